@@ -140,6 +140,7 @@ exceeded, and 2 if the input cannot be used or a threshold depends on something 
         hasFraction: true,
         help: 'how long an image that the model does not know takes until it listens; by default 0.3',
       },
+      'no-budgets': { isSwitch: true, help: 'the cluster of a dump really has no PodDisruptionBudgets' },
       'no-remedies': { isSwitch: true, help: 'do not try changes, which takes about as long again' },
       'max-lost': { range: [0, 1_000_000], help: 'a threshold: how many requests one failure may lose' },
       'max-outage': { range: [0, 419], help: 'a threshold: for how many seconds one failure may lose requests' },

@@ -154,6 +154,7 @@ export const LONG: readonly string[] = [
   'src/server/commands/dump.test.ts',
   'src/own-app/tests/boutique.test.ts',
   'src/own-app/tests/renaming.test.ts',
+  'src/own-app/tests/unmeasured.test.ts',
   'src/server/commands/limits.test.ts',
   // Its result depends on the machine's kubectl.
   'src/server/bridge/kubectl.test.ts',

@@ -2,14 +2,13 @@
 
 import { addPart } from '../engine/kernel/parts.ts';
 import type { Replay } from '../export/replay.ts';
-import { isGapInCopy, topicOf } from '../model/dump/copy.ts';
+import { topicOf } from '../model/dump/copy.ts';
 import {
   enlarged,
   type ImportChoice,
   type ImportPlan,
   type ImportResult,
   isOfDump,
-  leavesGap,
   type Omission,
   type Repository,
 } from '../model/import.ts';
@@ -129,18 +128,6 @@ function othersOf({ sources, chosen }: ImportPlan): string[] {
 /** In the form that editors and CI systems link to the line. */
 export const lineOf = (omission: Omission, shown: WantedImport['shown']): string =>
   `${omission.path ? `${shown(omission.path)}${omission.line ? `:${omission.line}` : ''}: ` : ''}${reasonOf(omission)}`;
-
-/** What is missing from the cluster, so that a drill of it proves nothing. */
-export const gapsOf = (
-  { omissions, copy }: ImportPlan,
-  { refused }: ImportResult,
-  shown: WantedImport['shown'],
-): string[] => [
-  ...[...omissions, ...refused]
-    .filter((one) => leavesGap(one) || one.why === 'refused')
-    .map((one) => lineOf(one, shown)),
-  ...(copy?.notes.filter(isGapInCopy).map(noteOf) ?? []),
-];
 
 /** A command names so many of the differences between a copy and its dump. */
 const MOST_DIFFERENCES = 10;

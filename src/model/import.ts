@@ -143,6 +143,7 @@ export interface Omission {
     | 'unknown-kinds'
     | 'cut-off'
     | 'old-dump'
+    | 'unplaced'
     | 'too-many'
     | 'node-name'
     | 'compose'

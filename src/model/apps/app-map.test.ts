@@ -50,6 +50,8 @@ describe('calls', () => {
     ['DB', 'Data Source=tcp:db,1433;Password=Pass@word', ['db']],
     ['DSN', "host='db' user=u dbname=d", ['db']],
     ['DSN', 'me:pass.io@tcp(db:3306)/d', ['db']],
+    ['DSN', 'mysql://me:pass@tcp(db:3306)/d', ['db']],
+    ['DSN', 'mysql://me:pass@tcp(store-0.store:3306)/d', ['store-0.store']],
     ['DB', 'jdbc:postgresql://pg.eu.rds.amazonaws.com/d', ['outside pg.eu.rds.amazonaws.com:5432']],
     ['PAY_URL', 'https://key@api.stripe.com/v1', ['outside api.stripe.com:443']],
     ['DB_HOST', '"db"', ['db']],

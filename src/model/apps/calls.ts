@@ -170,6 +170,8 @@ export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Servic
 }
 
 const LABEL = /^[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
+/** A pod of a StatefulSet that has the name of its Service. */
+export const MEMBER = /^([a-z\d-]+)-\d+\.\1$/;
 const NO_SERVICE = /^(?:localhost|true|false|none|x{3,}|change-?me)$/;
 
 /** The Service that a pod's resolver would find: `db`, `db.shop`, `db-0.db` or `db-0.db.shop.svc.cluster.local`. */
@@ -185,5 +187,5 @@ export function serviceNamed(
   if (labels.length > 3 || labels.includes('') || !LABEL.test(beforeLast)) return undefined;
   if (short !== host || store.get('Namespace', '', last) !== undefined) return [last, beforeLast];
   const headless = labels.length === 2 ? (store.get('Service', own, last) as Service | undefined) : undefined;
-  return headless?.spec.clusterIP === 'None' ? [own, last] : undefined;
+  return (headless ? headless.spec.clusterIP === 'None' : MEMBER.test(host)) ? [own, last] : undefined;
 }

@@ -25,6 +25,8 @@ const AFTER_KEY = /\b(?:host|server|data source|addr(?:ess)?)['"]? ?[=:] ?['"]?(
 /** `address: db`, `"brokers": ["one", "two"]`, a list below `hosts:`, and nginx's `server api;`. */
 const AFTER_SETTING =
   /(?:(?:addr(?:ess(?:es)?)?|hosts|(?:server|endpoint|broker|upstream|seed|ur[li])s?)["']? ?(?:=>?|:)[\s["']*(?:- +[\w.:"'-]+\s+|[\w.:-]+["']?, ?["']?)*(?:- +["']?)?|(?:[\n{]\s*server|_pass|reverse_proxy) +)$/i;
+/** Go's MySQL driver wraps the address in a URL, as in `mysql://me@tcp(db:3306)/shop`. */
+const GO_ADDRESS = /(?<=@|:\/\/)tcp\(([\w.:-]+)\)/g;
 /** The port and the protocol of an SRV record, as in `_grpc._tcp.store`. */
 const OF_RECORD = /^_[\w-]+\._(?:tcp|udp)\./;
 /** Its queries and links name whatever is measured. */
@@ -55,7 +57,9 @@ const withDefaults = (text: string): string =>
     .replace(/\$\((?!KUBERNETES)(\w+)_SERVICE_HOST\)/g, (_, name: string) => name.toLowerCase().replaceAll('_', '-'));
 
 export function* mentionsIn(text: string, name: string, where: string): Generator<Mention> {
-  const value = withDefaults(text).replace(/^(["'])([\w.:-]+)\1$/, '$2');
+  const value = withDefaults(text)
+    .replace(GO_ADDRESS, '$1')
+    .replace(/^(["'])([\w.:-]+)\1$/, '$2');
   const isVariable = where === 'env';
   if ((isVariable && NAMES_NO_PEER.test(name)) || DASHBOARD.test(value)) return;
   const manifest = /\.(py|js)$/.test(name) && /apiVersion["']?:/.exec(value);

@@ -14,6 +14,8 @@ export const IN_CLOUD = { profile: 'cloud', zones: ['zone-a'] } as const;
 
 /** The assumptions that the reader has changed. */
 export interface DrillSettings {
+  /** The cluster of a dump really has no PodDisruptionBudgets. */
+  readonly hasNoBudgets?: boolean;
   /** Of all entrances together. */
   readonly perSecond?: number;
   /** The Services to which users send their requests. */

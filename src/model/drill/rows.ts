@@ -74,6 +74,8 @@ export interface Cause {
   readonly fate?:
     | 'evicted'
     | 'restarted'
+    /** The control plane has failed with the node. */
+    | 'unnoticed'
     | 'not-replaced'
     | 'unready'
     | 'attach'

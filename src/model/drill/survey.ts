@@ -214,6 +214,11 @@ export interface Survey {
   readonly controllers: readonly string[];
   /** A line for each part of the app that its import has left out, or that the cluster has refused. */
   readonly undeployed?: readonly string[];
+  /** What the input lacks and the import has assumed in its place, in sentences. */
+  readonly madeUp?: readonly string[];
+  readonly isCopy?: boolean;
+  /** The dump has no PodDisruptionBudget, but its cluster may. */
+  readonly mayLackBudgets?: boolean;
   readonly zones: number;
   /** Why no failure can be played. */
   readonly obstacle?: 'no-workloads' | 'unknown-entrance' | 'failing';

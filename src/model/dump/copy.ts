@@ -36,6 +36,7 @@ export const COPY_NOTES = {
   unplayed: 'lacking',
   custom: 'lacking',
   secrets: 'replaced',
+  balancers: 'replaced',
   drivers: 'replaced',
   leftOut: 'replaced',
 } as const;

@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { knownOf } from '../../model/apps/app-map.ts';
-import { hostsNamedBy, serviceNamed } from '../../model/apps/calls.ts';
+import { hostsNamedBy, MEMBER, serviceNamed } from '../../model/apps/calls.ts';
 import type { Known } from '../../model/apps/known-calls.ts';
 import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
@@ -18,6 +18,7 @@ interface WantedPort {
   readonly port?: number;
   readonly name?: string;
   readonly isGuessed?: boolean;
+  readonly isHeadless?: boolean;
 }
 
 export type KnownApp = Known & { readonly store: ObjectStore };
@@ -70,7 +71,12 @@ export function servicesOfStandIns(
         // `redis:6379` may be an example in a file, but `shop-redis:6379` was written for this release.
         const isMeant = mention.isCertain || (mention.port !== undefined && mention.host.includes('-'));
         const isGuessed = !/:\d+$/.test(mention.source.text) && (mention.port ?? 80) === 80;
-        if (named && isMeant) missing.set(keyOf('Service', ...named), { port: mention.port, isGuessed });
+        if (named && isMeant)
+          missing.set(keyOf('Service', ...named), {
+            port: mention.port,
+            isGuessed,
+            isHeadless: MEMBER.test(mention.host),
+          });
       }
     for (const { service, port } of routesIn(store).flatMap(rulesOf))
       missing.set(service, typeof port === 'string' ? { name: port } : { port });
@@ -100,12 +106,16 @@ export function servicesOfStandIns(
           : anyServer(name, namespace, call.port ?? 80, settingsFor(app, store, name, chart, namespace));
       const server = another ? undefined : (standIn ?? added);
       const template = server && podTemplateOf(server);
-      if (template === undefined) return [];
+      if (template === undefined || (call.isHeadless && !added)) return [];
       if (chart) names.push(chart);
       const targetPort = template.spec?.containers[0]?.ports?.[0]?.containerPort;
       const portName = added && call.isGuessed ? 'guessed' : call.name;
       const port = { ...(portName && { name: portName }), port: call.port ?? targetPort, targetPort };
-      const spec = { selector: template.metadata?.labels, ports: [port] };
+      const spec = {
+        selector: template.metadata?.labels,
+        ports: [port],
+        ...(call.isHeadless && { clusterIP: 'None' }),
+      };
       const service = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
       return added ? [service, added] : [service];
     });
@@ -152,7 +162,11 @@ function anyServer(
   const volumes = settings.map((one, i) => ({ name: `settings-${i}`, configMap: { name: one } }));
   const volumeMounts = settings.map((one, i) => ({ name: `settings-${i}`, mountPath: `/etc/${one}` }));
   const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }], volumeMounts }];
-  const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers, volumes } } };
+  const spec = {
+    serviceName: name,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers, volumes } },
+  };
   const server = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace }, spec };
   return server;
 }

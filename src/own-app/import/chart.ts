@@ -16,6 +16,7 @@ import { complaintIn, settingsAskedFor } from './required-values.ts';
 import { MARK, SECRET_MARK } from './stand-in-charts.ts';
 import { subchartLimits } from './subchart-limits.ts';
 import { ASIDE, fieldsOf } from './survey.ts';
+import { allowPulls } from './tooling.ts';
 
 export interface Release {
   readonly path: string;
@@ -51,6 +52,7 @@ export function renderChart(build: Build, release: Release): Rendered {
   const home = folderAtHome(repository);
   const { files, absent } = completed(build, path);
   const own = new Map([...files, ...values.map((one) => [one, repository.files[one] ?? ''] as const)]);
+  allowPulls(build, own);
   const write = (): void => {
     for (const [file, text] of own) used.set(file, text);
     copy.submitFiles(TERMINAL, Object.fromEntries([...own].map(([file, text]) => [`${home}/${file}`, text])));

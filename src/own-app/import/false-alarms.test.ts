@@ -97,3 +97,22 @@ it('a liveness probe that begins late and fails in the model does not restart th
   ]);
   expect(result.ready).toBe(2);
 });
+
+it('a chart whose images are loaded by hand starts', () => {
+  const files = chart('shop', deployment('web', 'imagePullPolicy: {{ .Values.pullPolicy }}'));
+  expect(imported({ ...files, 'shop/values.yaml': 'pullPolicy: Never' }).unready).toEqual([]);
+});
+
+it('an overlay includes its base, and a pull secret that is kept out of Git is not refused', () => {
+  const secret = '{name: pull, type: kubernetes.io/dockerconfigjson, files: [.dockerconfigjson=login.json]}';
+  const { sources, refused } = imported(
+    {
+      'base/kustomization.yaml': 'resources: [web.yaml]',
+      'base/web.yaml': deployment('web'),
+      'prod/kustomization.yaml': `resources: [../base]\nsecretGenerator: [${secret}]`,
+    },
+    { sources: ['prod'] },
+  );
+  expect(refused).toEqual([]);
+  expect(sources.find(({ path }) => path === 'base')?.isIncluded).toBe(true);
+});

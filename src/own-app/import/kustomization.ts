@@ -152,7 +152,7 @@ function adapted(build: Build, path: string, given: Fields, files: Map<string, s
       const wanted = resolved(folder, entry);
       if (files.has(wanted)) continue;
       const example = exampleOf(wanted, [...files.keys()]);
-      files.set(wanted, files.get(example ?? '') ?? '');
+      files.set(wanted, files.get(example ?? '') ?? (generator.type === 'kubernetes.io/dockerconfigjson' ? '{}' : ''));
       build.omissions.push({ why: 'missing', path, detail: entry, ...(example && { names: [baseNameOf(example)] }) });
     }
   for (const [i, chart] of listAt({ helmCharts }, 'helmCharts').entries()) {

@@ -62,7 +62,9 @@ export function withoutTestHooks({ omissions }: Build, entries: readonly Entry[]
 }
 
 /** Turns the output of `kubectl get -o yaml` into manifests. Secrets that were listed in bulk lose their values. */
-export function withoutDumps({ copy, omissions, used }: Build, entries: readonly Entry[]): readonly Entry[] {
+export function withoutDumps({ choice, copy, omissions, used }: Build, entries: readonly Entry[]): readonly Entry[] {
+  const placed = entries.find(({ object }) => valueAt(object, 'spec', 'nodeName') && object.metadata.ownerReferences);
+  if (placed && !choice.redeploys) omissions.push({ why: 'unplaced', path: placed.path });
   const paths = new Set(entries.filter(({ object }) => isDumped(object)).map(({ path }) => path));
   const [path] = paths;
   if (path === undefined) return entries;

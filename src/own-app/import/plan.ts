@@ -26,6 +26,7 @@ import {
   COMPOSE_NAME,
   folderOf,
   isWithin,
+  KUSTOMIZATION_NAME,
   NOT_DEPLOYED,
   resolved,
   YAML_NAME,
@@ -115,8 +116,12 @@ function planApp(cluster: SimulatedCluster, repository: Repository, choice: Impo
   const { betterNamespace, ...own } = planOf(cluster, build, survey, group.parts, parts);
   if (betterNamespace) return planApp(cluster, repository, { ...choice, namespace: betterNamespace });
   const taken = new Set(candidates.flatMap(({ files }) => files));
-  const isIncluded = ({ kind, files }: Candidate): boolean =>
-    kind === 'manifests' && files.every((file) => taken.has(file));
+  const bases = [...build.used.keys()]
+    .filter((file) => KUSTOMIZATION_NAME.test(file))
+    .map(folderOf)
+    .filter((path) => !own.chosen.sources.includes(path));
+  const isIncluded = ({ kind, path, files }: Candidate): boolean =>
+    kind === 'kustomization' ? bases.includes(path) : kind === 'manifests' && files.every((file) => taken.has(file));
   return {
     ...own,
     ...(by && { declaredBy: by }),

@@ -1,6 +1,7 @@
 /** Some manifests are not meant for a plain `kubectl apply`. This does what their authors' tools would do first. */
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { podTemplateOf } from '../../model/references.ts';
+import { YAML_NAME } from '../../model/repository-files.ts';
 import { type Build, type Entry, isDeclined } from './build.ts';
 
 /** ko builds its images and fills in their names. An image that may never be pulled is loaded onto the nodes by hand. */
@@ -26,3 +27,15 @@ export const afterTooling = ({ choice, lacking }: Build, entries: readonly Entry
     const metadata = { ...object.metadata, ...(isNameless && { name: `${generateName}${number}` }) };
     return { path: entry.path, line: entry.line, object: { ...object, metadata } };
   });
+
+/** The same for the values and templates of a chart, which it changes in place. */
+export function allowPulls({ choice, lacking }: Build, files: Map<string, string>): void {
+  for (const [path, text] of files) {
+    const changed = YAML_NAME.test(path)
+      ? text.replace(/^( *(?:imageP|p)ullPolicy: *["']?)Never\b/gm, '$1IfNotPresent')
+      : text;
+    if (changed === text) continue;
+    lacking.tooling.push('imagePullPolicy: Never');
+    if (!isDeclined(choice, 'tooling')) files.set(path, changed);
+  }
+}

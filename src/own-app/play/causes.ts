@@ -214,7 +214,7 @@ export class Evidence {
       const behind = workloadsOfService(cluster, one.service);
       const own = [pod, old]
         .flatMap((one) => (one ? workloadOf(cluster, one) : []))
-        .find((key) => behind.includes(key));
+        .find((key) => behind.length === 0 || behind.includes(key));
       const why = this.#whyOf(one, pod, old);
       // It was only passing through the dead node, which says nothing about its target.
       if (why === 'unnoticed' && !this.#course.nodes.includes(old?.spec.nodeName ?? '')) {
@@ -276,6 +276,7 @@ export class Evidence {
       claims.some(({ workloads }) => workloads.includes(workload)) ? 'shared' : 'attach';
     const fateOf = (workload: string): Cause['fate'] => {
       const { ready = 1, unschedulable, status, message } = waiting.get(workload) ?? {};
+      if (isPowerLoss && !this.#course.isOver()) return 'unnoticed';
       if (unschedulable !== undefined) return unschedulable;
       if (ready === 0 && awaitsDisk(message)) return diskFateOf(workload);
       if (ready === 0 && isPowerLoss && status === 'Running' && this.#awaitsProbe(workload)) return 'evicted';

@@ -9,9 +9,14 @@ import { podsByWorkload } from './workloads.ts';
 
 const IMAGES = 'orrery-images';
 
-/** An import says of some images only that they exist. */
-const isDescribed = (description?: string): boolean =>
-  description !== undefined && !description.endsWith('"inherit":true}');
+/** With these fields, an import or a copy says only that an image exists and works. */
+const ASSUMED_FIELDS = ['image', 'inherit', 'ports', 'assumeHealthy'];
+
+function isDescribed(description?: string): boolean {
+  if (description === undefined) return false;
+  const fields = fieldsAt(parseYaml(description).documents[0]?.value);
+  return fields.inherit !== true || Object.keys(fields).some((name) => !ASSUMED_FIELDS.includes(name));
+}
 
 export function unknownImages(
   cluster: SimulatedCluster,

@@ -43,6 +43,13 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   };
   // Users that were there before have stopped, but the scripts of pods count in the cluster's total too.
   const total = () => cluster.usersTotal([...users.keys()]);
+  const lostBy = new Map<string, number>();
+  /** The newest failure of the other users has been explained already. */
+  const newlyFailing = (): ReadonlyMap<string, string> => {
+    const before = new Map(lostBy);
+    for (const name of users.keys()) lostBy.set(name, unansweredOf(cluster.usersTotal([name])));
+    return new Map([...users].filter(([name]) => lostBy.get(name) !== (before.get(name) ?? 0)));
+  };
   // After a loss of power, a workload that has other pods need not wait five minutes for the lost one to be replaced.
   const isPlanned = failure.kind === 'drain' || failure.kind === 'rollout';
   const needed = healthy.filter((key) => !survey.unreached.includes(key));
@@ -55,7 +62,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     copy.advance(STEP_MS, evidence.notice);
     const tally = total();
     const isWaiting = tally.sent - tally.answered - unansweredOf(tally) > users.size + survey.perSecond / 10;
-    if (unansweredOf(tally) > lost) evidence.add(() => newestBreaks(cluster, users));
+    if (unansweredOf(tally) > lost) evidence.add(() => newestBreaks(cluster, newlyFailing()));
     if (unansweredOf(tally) !== lost || isWaiting) quietSince = cluster.now;
     lost = unansweredOf(tally);
     if (cluster.now % COLLECT_EVERY_MS === 0) collect();

@@ -5,6 +5,7 @@ import type { PersistentVolumeClaim, Pod } from '../../model/api/generated/types
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
+import { isAssumed } from '../../model/assumed.ts';
 import type { SharedVolume } from '../../model/drill/survey.ts';
 import { keyIn } from '../../model/keys.ts';
 import { podTemplateOf } from '../../model/references.ts';
@@ -19,7 +20,7 @@ export const exclusiveClaimsOf = (cluster: SimulatedCluster, workload: Kubernete
     .flatMap(({ persistentVolumeClaim: source }) => source?.claimName ?? [])
     .map((name) => cluster.get('PersistentVolumeClaim', workload.metadata.namespace ?? '', name))
     .flatMap((claim) => (claim as PersistentVolumeClaim | undefined) ?? [])
-    .filter(isExclusive);
+    .filter((claim) => isExclusive(claim) && !isAssumed(claim));
 
 const specOf = (workload: KubernetesObject): Partial<Pod['spec']> => podTemplateOf(workload)?.spec ?? {};
 

@@ -39,7 +39,8 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   addCalls(actor, settings.addedCalls ?? []);
   settle(actor, () => workloadsOf(actor.cluster));
   const workloads = workloadsOf(actor.cluster);
-  if (!actor.cluster.options.copy) spreadDns(actor, workloads);
+  const isCopy = actor.cluster.options.copy !== undefined;
+  if (!isCopy) spreadDns(actor, workloads);
   const { images, startMs } = unknownImages(actor.cluster, workloads);
   if (settings.startMs !== undefined) assumeStart(actor, workloads, settings.startMs);
   const { cluster } = actor;
@@ -74,6 +75,8 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     images,
     startMs: settings.startMs ?? startMs,
     isStartGiven: settings.startMs !== undefined,
+    isCopy,
+    mayLackBudgets: isCopy && !settings.hasNoBudgets && cluster.list('PodDisruptionBudget').length === 0,
     failing,
     obstacle,
     unready,

@@ -36,16 +36,15 @@ export function capacityOf({ survey, rows }: DrillReport, say: Namer): Answer {
   const here = { nodes, size: nodeSize ? sizeOf(nodeSize) : '' };
   const crowded = crowdedOut(survey);
   const unplaced = keysOf(survey.unready.filter(({ unschedulable, status }) => unschedulable || status === undefined));
-  const pending = keysOf(
-    rows.flatMap(({ causes }) => causes.filter(({ fate }) => fate === 'room' || fate === 'rules')),
-  );
+  const fates = rows.flatMap(({ causes }) => causes.map(({ fate }) => fate));
   const isPlaced = unplaced.length === 0;
   const answer = answerFrom(
     {
       bad: when(crowded.length, () => words.tooSmall(here)),
       warn: [
         ...when(isPlaced && needsEveryNode, () => words.barely(here)),
-        ...when(isPlaced && pending.length, () => words.noSpareRoom(here)),
+        ...when(isPlaced && fates.includes('room'), () => words.noSpareRoom(here)),
+        ...when(isPlaced && fates.includes('rules'), () => words.noOtherNode(here)),
         ...(atMaximum?.fits === false ? [words.atMaximum(amountText(atMaximum.requested))] : []),
         ...heaps.map(({ workload, flag }) => words.heap({ name: say.name(workload), flag: code(flag) })),
       ],

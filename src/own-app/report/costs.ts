@@ -71,7 +71,8 @@ export const unfinishedOf = (rows: readonly DrillRow[]): string[] =>
 export function lossOf(rows: readonly DrillRow[], { standings }: Survey): string[] {
   const [worst] = rows.toSorted((a, b) => b.lost - a.lost);
   if (!worst?.lost) return [];
-  const time = worst.isLasting ? TEXT.over(timeOf(LONGEST_SECONDS)) : timeOf(outageOf(worst).seconds);
+  if (worst.isLasting) return [TEXT.cost.stillLost({ count: worst.lost, time: timeOf(LONGEST_SECONDS) })];
+  const time = timeOf(outageOf(worst).seconds);
   const isAssumed =
     worst.causes.every(isDrop) && worst.causes.some(({ workload }) => standings[workload]?.hasUnknownImage);
   return [TEXT.cost.lost({ count: worst.lost, time, isAssumed })];

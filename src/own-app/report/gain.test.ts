@@ -26,3 +26,9 @@ it.each([
   const survey = { unreached: [], standings: { db: { isStandIn } as Standing } };
   expect(gainOf({ before: [row(8000, 360)], after: [after], changed: ['web'] }, survey)).toBe(gain);
 });
+
+it('sees no gain in a budget that keeps pods up by blocking the drain', () => {
+  const before = [{ ...row(0, 420), unfinished: 'stuck' } as const];
+  const after = [{ ...row(0, 0), unfinished: 'blocked' } as const];
+  expect(gainOf({ before, after, changed: ['web'] }, { unreached: ['web'], standings: {} })).toBeUndefined();
+});

@@ -16,6 +16,8 @@ export interface Trial {
 
 export const unfinishedIn = (rows: readonly DrillRow[]): number => rows.filter((row) => row.unfinished).length;
 
+const blockedIn = (rows: readonly DrillRow[]): number => rows.filter((row) => row.unfinished === 'blocked').length;
+
 /** What has fallen. Downtime counts only where no request could show a gain. */
 export function gainOf(
   { before, after, changed }: Trial,
@@ -26,6 +28,8 @@ export function gainOf(
   const downAfter = after.flatMap(({ down }) => down).filter(({ workload }) => !unreached.includes(workload));
   const isMasked = downAfter.length > 0 && downAfter.every(({ workload }) => standings[workload]?.isStandIn);
   if (unfinishedIn(after) > unfinishedIn(before) || (!isMasked && is > (1 + NOISE.share) * was)) return undefined;
+  // Pods that stay up only because the drain never ends are no gain.
+  if (blockedIn(after) > blockedIn(before)) return undefined;
   if (unfinishedIn(after) < unfinishedIn(before)) return 'stuck';
   if (is < (1 - LEAST_GAIN) * was && (is === 0 || was - is >= NOISE.requests)) return 'requests';
   if (was > 0 && !isMasked && changed.some((key) => !unreached.includes(key))) return undefined;

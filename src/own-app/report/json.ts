@@ -36,7 +36,7 @@ export function asJson(report: DrillReport, { notes = [] }: ReportOptions = {}):
     obstacle,
     warnings: warningsOf(survey, say),
     unready,
-    undeployed: survey.undeployed,
+    undeployed: survey.undeployed?.concat(survey.madeUp ?? []),
     verdict: verdictOf(report, say).map((one) => ({ ...one, essential: one.essential ?? 0 })),
     findings: findings.map(({ weakness, workloads, source, title, cost, why, advice, inChart, effect }) => ({
       weakness,

@@ -68,7 +68,12 @@ export function outlineOf(
   const questions = questionsOf(report, say, hasDetails ? Infinity : undefined);
   const blocks: Block[] = [
     { type: 'headline', text: headlineOf(report, say) },
-    { type: 'paragraph', text: [...mainNotes.map(quoted), ...settingOf(survey, say)].join(' ') },
+    {
+      type: 'paragraph',
+      text: [...mainNotes.filter((note) => !survey.madeUp?.includes(note)).map(quoted), ...settingOf(survey, say)].join(
+        ' ',
+      ),
+    },
     few(
       TEXT.warning.title,
       warningsOf(survey, say).map((text) => ({ text })),

@@ -1,7 +1,8 @@
 /** What was neither played, nor read from a field, nor given by the user. A result that depends on it is never a pass. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { DrillCall } from '../../model/drill/survey.ts';
+import { type DrillRow, lostIn } from '../../model/drill/rows.ts';
+import type { DrillCall, FailureKind } from '../../model/drill/survey.ts';
 import type { Namer } from './names.ts';
 import { keysOf, TEXT } from './words.ts';
 
@@ -43,6 +44,15 @@ export function questionsOf(
   );
   const outvoted = keysOf(rows.flatMap(({ minorities }) => minorities));
   const held = survey.kinds.includes('rollout') ? workloads.filter((key) => standings[key]?.rolloutHold) : [];
+  const played = (kind: FailureKind): DrillRow[] => rows.filter(({ failure }) => failure.kind === kind);
+  const stranded = keysOf(storage.filter(({ place }) => /^(localVolume|hostPath)/.test(place))).filter(
+    (key) => standings[key]?.role !== 'stateless',
+  );
+  // SIGTERM races with the removal of the endpoint, so without a preStop hook a run that loses nothing was only lucky.
+  const wasLucky = [played('drain'), played('rollout')].some((all) => all.length > 0 && lostIn(all) === 0);
+  const abrupt = workloads.filter(
+    (key) => !survey.unreached.includes(key) && !standings[key]?.hasPreStop && standings[key]?.hasUnknownImage,
+  );
   return [
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),
@@ -55,6 +65,9 @@ export function questionsOf(
     ...ask('volume', keysOf(storage.filter(({ place }) => place === 'unclear')), ['data']),
     ...ask('missing', targetsOf('missing'), ['requests']),
     ...ask('start', survey.isStartGiven ? [] : timed, isTimedForUsers ? ['requests', 'downtime'] : ['downtime']),
+    ...ask('stop', wasLucky ? abrupt : [], ['requests']),
+    ...ask('disk', played('node').length + played('zone').length > 0 ? stranded : [], ['data']),
+    ...ask('budgets', survey.mayLackBudgets && played('drain').length > 0 ? workloads : [], ['progress']),
     ...ask('members', targetsOf('members'), ['requests']),
     ...ask('majority', outvoted, ['requests', 'downtime']),
     ...ask('rate', missed, ['requests']),

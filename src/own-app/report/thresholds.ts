@@ -58,7 +58,7 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
   // The part that is missing may be the cause of an excess.
   const isWhole = !survey.undeployed?.length && survey.unready.length === 0;
   if (exceeded.length > 0 && isWhole) return { exitCode: 1, reasons };
-  return { exitCode: unmeasured.length > 0 ? 2 : 0, reasons };
+  return reasons.length > 0 ? { exitCode: 2, reasons } : { exitCode: 0, reasons: ['Every threshold holds.'] };
 }
 
 function excessOf(row: DrillRow, thresholds: Thresholds, say: Namer): string | undefined {

@@ -46,6 +46,7 @@ export function verdictOf(report: DrillReport, say: Namer): Verdict[] {
   if (survey.workloads.length === 0) return [];
   const isPartial =
     survey.undeployed?.length ||
+    survey.madeUp?.length ||
     survey.operated.length > 0 ||
     survey.workloads.some((key) => survey.standings[key]?.isStandIn);
   const read = (topic: Topic, answer: Answer): Verdict => ({

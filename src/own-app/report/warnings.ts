@@ -17,10 +17,10 @@ const CALL_FAILURES: Readonly<Record<string, string>> = {
 const WORDS = TEXT.warning;
 
 export function warningsOf(survey: Survey, say: Namer): string[] {
-  const { undeployed = [], unready, standings, workloads, operated, activeFaults } = survey;
+  const { undeployed = [], madeUp = [], unready, standings, workloads, operated, activeFaults } = survey;
   const standIns = workloads.filter((key) => standings[key]?.isStandIn);
   return [
-    ...undeployed.map(quoted),
+    ...[...undeployed, ...madeUp].map(quoted),
     ...unready.map(({ workload, ready, wanted, status, message }) => {
       const reason = [status, message?.trim().replace(/\.$/, '')].filter(Boolean).join(': ');
       return WORDS.unready({ name: say.name(workload), ready, wanted, why: reason ? ` (${quoted(reason)}).` : '.' });

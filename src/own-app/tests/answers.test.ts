@@ -148,11 +148,17 @@ it('does not call an account powerless that is bound to a role which the cluster
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'from-an-add-on' },
     subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'default' }],
   };
-  const report = await drilled(`${app('web')}\n---\n${JSON.stringify(bound)}`, { kinds: [] });
+  const builtIn = {
+    ...bound,
+    metadata: { name: 'reviews' },
+    roleRef: { ...bound.roleRef, name: 'system:auth-delegator' },
+  };
+  const report = await drilled(`${app('web')}${JSON.stringify(bound)}\n---\n${JSON.stringify(builtIn)}`, { kinds: [] });
   const { answer, items } = permissionsOf(report, report.say);
   expect(answer.tone).toBe('unknown');
   expect(items.join()).toContain('from-an-add-on');
-  expect(JSON.stringify([answer, items])).not.toContain('No role grants');
+  expect(items.join()).toContain('tokenreviews');
+  expect(JSON.stringify([answer, items])).not.toContain('No role ');
 });
 
 it('gives no tick for requests that fit only until an autoscaler adds pods', async () => {

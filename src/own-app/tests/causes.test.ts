@@ -135,7 +135,7 @@ describe('the field that decides', () => {
     });
     const answer = answerOf(report, 'node');
     expect(answer).toMatch(
-      /^bad: `safe` loses its quorum.*requests fail within over 7 min.*`publishNotReadyAddresses: true`/,
+      /^bad: `safe` loses its quorum.*requests fail in 7 min, without recovery.*`publishNotReadyAddresses: true`/,
     );
     expect(answer).toMatch(/`stays` is down .*`shards` is left with 1 of 2 pods.*without `tolerationSeconds`/);
     expect(findingOf(report, 'majority')).toMatch(/Run three members/);

@@ -3,12 +3,11 @@
 import { checkOptions } from '../../engine/setup/options.ts';
 import type { Replay } from '../../export/replay.ts';
 import { entranceNamed } from '../../headless/corrections.ts';
-import { gapsOf, headlinesOf, importInto, notesOf } from '../../headless/import.ts';
+import { headlinesOf, importInto, lineOf, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../model/drill/survey.ts';
-
 import type { ImportResult } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
 import type { ClusterOptions } from '../../model/options.ts';
@@ -22,6 +21,7 @@ import { type DrillOrder, drill } from '../../own-app/report/run.ts';
 import type { Thresholds } from '../../own-app/report/thresholds.ts';
 import { checkOf } from '../../own-app/report/thresholds.ts';
 import { listOf, plain } from '../../own-app/report/words.ts';
+import { gapsOf } from '../../ui/features/import/gaps.ts';
 import { reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
@@ -38,6 +38,7 @@ export interface DrillArguments extends ImportArguments, LimitArguments, Thresho
   readonly only?: string;
   readonly rate?: number;
   readonly 'start-seconds'?: number;
+  readonly 'no-budgets'?: boolean;
   readonly 'no-remedies'?: boolean;
 }
 
@@ -63,6 +64,7 @@ export async function run(given: DrillArguments): Promise<number> {
       const drilled = await reportOfDrill(replay, progress, {
         kinds,
         perSecond,
+        hasNoBudgets: given['no-budgets'],
         skipsRemedies: given['no-remedies'],
         entrances: given.entrance?.map((name) => entranceNamed(replay, name)),
         startMs: seconds === undefined ? undefined : Math.round(seconds * 1000),
@@ -70,8 +72,8 @@ export async function run(given: DrillArguments): Promise<number> {
       // The report says itself what is not ready.
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       const mainNotes = [...headlinesOf(plan, result, wanted.shown), ...assumedOf(result)];
-      const undeployed = gapsOf(plan, result, wanted.shown);
-      const report = { ...drilled, survey: { ...drilled.survey, undeployed } };
+      const gaps = gapsOf(plan, (one) => lineOf(one, wanted.shown), result.refused);
+      const report = { ...drilled, survey: { ...drilled.survey, ...gaps } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);
       for (const reason of reasons) console.error(reason);

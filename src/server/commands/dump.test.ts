@@ -40,7 +40,7 @@ it('a drill does not judge the policies or the roles that a dump lacks', async (
   const files = [dumpOf(node(0), ...deployment({ name: 'web', on: [0] }), policy)];
   const { out } = await printedBy(() => drill({ files, only: 'rollout', 'no-remedies': true }));
   expect(out).toContain('the dump has no RoleBinding');
-  expect(out).not.toMatch(/No role grants|because the dump has no NetworkPolicy/);
+  expect(out).not.toMatch(/No role |because the dump has no NetworkPolicy/);
 });
 
 it('a drill names the custom resources that it left out, and passes nothing without a webhook for pods', async () => {

@@ -11,8 +11,8 @@ type Failure = Omit<Omission, 'path'>;
 /** The YAML parser needs many times a text's size, so a list is given to it in pieces of about so many characters. */
 const PIECE_LENGTH = 200_000;
 
-/** What `kubectl cluster-info dump` prints between its lists when it is given no folder. */
-const LOGS = /^==== START logs for [\s\S]*?==== END logs for .*$/gm;
+/** What `kubectl cluster-info dump` prints between and after its lists when it is given no folder. */
+const LOGS = /^==== START logs for [\s\S]*?==== END logs for .*$|^Cluster info dumped to .*$/gm;
 
 export function objectsIn(file: string): KubernetesObject[] | Failure {
   if ('unreadable' in decodeFile(file)) return yamlValues(file.slice(0, 100 * PIECE_LENGTH), 0) as Failure;

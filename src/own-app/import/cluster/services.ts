@@ -36,6 +36,7 @@ export function assignAddresses(dump: Dump): void {
     // The model's cloud stands in for whichever controller has made a load balancer.
     const { loadBalancerClass: _class, ...spec } = service.spec;
     if (spec.type === 'ExternalName' || spec.clusterIP === 'None') continue;
+    if (service.status?.loadBalancer?.ingress?.length) dump.note('balancers', fullNameOf(service));
     const isDns = fullNameOf(service) === 'kube-system/kube-dns';
     const clusterIP = isDns ? DNS_ADDRESS : `10.96.${1 + Math.floor(i / 250)}.${1 + (i % 250)}`;
     const addresses = { clusterIP, clusterIPs: [clusterIP], ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' };

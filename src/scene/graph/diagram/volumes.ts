@@ -2,6 +2,7 @@ import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { belongsToNode, dataPlaceOf } from '../../../model/apps/workload-data.ts';
+import { isAssumed } from '../../../model/assumed.ts';
 import type { ObjectStore } from '../../../model/object-store.ts';
 import { volumesIn } from '../../../model/references.ts';
 import type { Row } from './parts.ts';
@@ -19,7 +20,7 @@ export function volumesOf(store: ObjectStore, object: KubernetesObject): Row[] {
     ...volumeClaimTemplates.map((claim) => row(claim.metadata?.name, sizeOf(claim))),
     ...volumes.flatMap(({ name, persistentVolumeClaim: { claimName } = {}, ephemeral, hostPath, nfs, csi }) => {
       const claim = claimName && store.get('PersistentVolumeClaim', object.metadata.namespace ?? '', claimName);
-      const size = claim ? sizeOf(claim as Api.PersistentVolumeClaim) : undefined;
+      const size = claim && !isAssumed(claim) ? sizeOf(claim as Api.PersistentVolumeClaim) : undefined;
       if (claimName) return { ...row(claimName, size), isObject: true };
       if (ephemeral) return /te?mp/.test(name) ? [] : row(name, sizeOf(ephemeral.volumeClaimTemplate));
       if (hostPath) return belongsToNode(hostPath.path) ? [] : row(hostPath.path, 'hostPath');

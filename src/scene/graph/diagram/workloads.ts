@@ -103,7 +103,7 @@ function imagesOf(object: KubernetesObject): string[] {
     const version =
       (isDataRole(softwareOfImage(image)?.role) &&
         !name.includes('-') &&
-        /:v?\d+(\.\d+)?(?=$|[-.@])/.exec(image)?.[0]) ||
+        /^[^@]*(:v?\d[\w.-]*)(?=$|@)/.exec(image)?.[1]?.replace(/^(?=.{13})(:v?\d+(\.\d+)?).+/, '$1…')) ||
       '';
     const publisher = /(?:^|\/)(?!library\/)([\w-]+\/)[^/]+$/.exec(image)?.[1] ?? '';
     return ((publisher + name + version).length > LONGEST_IMAGE ? name : publisher + name) + version;

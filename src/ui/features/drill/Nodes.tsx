@@ -25,7 +25,7 @@ export function Nodes({ survey, order, options, onRun }: NodesProps): ReactNode 
   const { nodes, nodeSize } = survey.fit;
   if (nodeSize === undefined) return null;
   const larger = largerSize(survey);
-  const isInCloud = options.profile === IN_CLOUD.profile;
+  const isInCloud = options.profile === IN_CLOUD.profile && !survey.isCopy;
   const runOn = (others: Order['nodes']): void => onRun({ ...order, nodes: { ...order.nodes, ...others } });
   const sized = ({ cpus, gibs }: NodeSize): Order['nodes'] => ({
     nodeResources: { ...options.nodeResources, cpu: `${cpus}`, memory: `${gibs}Gi` },

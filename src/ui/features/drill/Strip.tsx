@@ -30,10 +30,10 @@ function hurtUntil(row: DrillRow): number {
   return losesQuorum(row) || isDoubled(row) ? row.seconds.length : 0;
 }
 
-/** A run over time: when a workload was down, and the requests at the entrance that has lost most. */
+/** A run over time: when a workload was down, and the requests at all entrances. */
 export function Strip({ row, survey }: StripProps): ReactNode {
-  const { seconds: all = [], lost: allLost = 0 } = row.entrances[0] ?? {};
-  const label = PAGE.strip({ lost: allLost, down: row.down.length });
+  const all = row.entrances.length > 0 ? row.seconds : [];
+  const label = PAGE.strip({ lost: row.lost, down: row.down.length });
   // Green says that the app has answered, which one that has not started as a whole has not.
   const isCounted = all.length > 0 && isWhole(survey);
   return (

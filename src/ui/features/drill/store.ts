@@ -67,8 +67,8 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
     const steps = drill(replay, rest);
     for (let isDone = false; !isDone; ) {
       const { value, done = false } = await steps.next();
-      const undeployed = gapsAround(session, value.survey.workloads);
-      const progress = { ...value, survey: { ...value.survey, undeployed } };
+      const gaps = gapsAround(session, value.survey.workloads);
+      const progress = { ...value, survey: { ...value.survey, ...gaps } };
       const base = store.getState().base ?? (await replay.query({ ask: 'run', isQuick: true }));
       abort.signal.throwIfAborted();
       store.setState({ progress, base, status: done ? 'done' : 'running' });

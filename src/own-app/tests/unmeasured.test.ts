@@ -1,0 +1,60 @@
+/** What a run cannot show neither passes a threshold nor is stated. */
+
+import { expect, it } from 'vitest';
+import { type DrillArguments, run } from '../../server/commands/drill.ts';
+import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
+import { deployment, listOf, node, statefulSet } from '../import/cluster/test-dumps.ts';
+import { app, DB, GRACEFUL } from './test-apps.ts';
+
+const checked = (text: string, flags: Partial<DrillArguments>): Promise<Printed> =>
+  printedBy(() => run({ files: [folderWith({ 'all.yaml': text })('all.yaml')], 'no-remedies': true, ...flags }));
+const dumpOf = (...objects: readonly object[]): string => JSON.stringify(listOf(objects));
+const open = (reason: string): object => ({ code: 2, err: expect.stringContaining(reason) });
+
+const service = { type: 'NodePort' };
+const WEB = deployment({ name: 'web', on: [0, 1] });
+
+it('asks about data on the disk of a dead node', async () => {
+  const flags = { only: 'node', workers: 2, 'fail-if-data-lost': true };
+  expect(await checked(DB, flags)).toMatchObject(open('a node’s disk'));
+  expect(await checked(DB, { ...flags, cloud: true })).toMatchObject({ code: 0 });
+});
+
+it('does not pass a drain that has won the race with SIGTERM', async () => {
+  const text = app('web', { replicas: 3, service, container: { readinessProbe: GRACEFUL.readinessProbe } });
+  expect(await checked(text, { only: 'drain', 'max-lost': 0, rate: 1 })).toMatchObject(open('after SIGTERM?'));
+});
+
+it('asks for the budgets that the output of cluster-info dump lacks', async () => {
+  const text = `${dumpOf(node(0), node(1), ...WEB)}\nCluster info dumped to standard output\n`;
+  const flags = { only: 'drain', 'fail-if-stuck': true };
+  expect(await checked(text, flags)).toMatchObject(open('PodDisruptionBudgets?'));
+  expect(await checked(text, { ...flags, 'no-budgets': true })).toMatchObject({ code: 0 });
+});
+
+it('asks how long the unknown images of a copy take to start', async () => {
+  const text = dumpOf(node(0), node(1), ...deployment({ name: 'web', on: [0] }));
+  const flags = { only: 'drain', 'max-down': 60 };
+  expect(await checked(text, flags)).toMatchObject(open('take to start?'));
+  expect(await checked(text, { ...flags, 'start-seconds': 90 })).toMatchObject({ code: 1 });
+});
+
+it('does not pass exported pods that it has placed anew', async () => {
+  const text = WEB.map((one) => JSON.stringify({ ...one, status: undefined })).join('\n');
+  expect(await checked(text, { only: 'drain', 'fail-if-stuck': true })).toMatchObject(open('deployed anew'));
+});
+
+it('blames neither the deployment, nor tolerations, nor room when the only node of a dump fails', async () => {
+  const only = node(0);
+  const labels = { ...only.metadata.labels, 'node-role.kubernetes.io/control-plane': '' };
+  const db = statefulSet({ name: 'db', on: [0] }).filter(({ kind }) => !kind.startsWith('PersistentVolume'));
+  const text = dumpOf({ ...only, metadata: { ...only.metadata, labels } }, ...db);
+  const { out } = await checked(text, { only: 'node,drain', format: 'markdown', details: true });
+  expect(out).toContain('The control plane is down too');
+  expect(out).not.toMatch(/not deployed|incomplete|toleration|not always fit|ReadWriteOnce/);
+});
+
+it('does not blame an entrance that has recovered for the outage of another', async () => {
+  const text = app('web', { replicas: 2, service }) + app('api', { service });
+  expect((await checked(text, { only: 'node', workers: 2, rate: 4, format: 'json' })).out).not.toContain('long after');
+});

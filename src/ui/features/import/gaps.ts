@@ -1,0 +1,22 @@
+import type { Survey } from '../../../model/drill/survey.ts';
+import { isGapInCopy } from '../../../model/dump/copy.ts';
+import { type ImportPlan, leavesGap, type Omission } from '../../../model/import.ts';
+import { noteOf } from './copy-text.ts';
+
+export type Gaps = Pick<Survey, 'undeployed' | 'madeUp'>;
+
+const isMadeUp = ({ why }: Omission): boolean => why === 'missing' || why === 'unplaced';
+
+/** What an import could not deploy or had to make up, so that a drill of it proves nothing. */
+export function gapsOf(
+  { omissions, copy }: ImportPlan,
+  lineOf: (omission: Omission) => string,
+  refused: readonly Omission[] = [],
+): Gaps {
+  return {
+    undeployed: [...omissions, ...refused]
+      .filter((one) => (leavesGap(one) || one.why === 'refused') && !isMadeUp(one))
+      .map(lineOf),
+    madeUp: [...omissions.filter(isMadeUp).map(lineOf), ...(copy?.notes.filter(isGapInCopy).map(noteOf) ?? [])],
+  };
+}
