@@ -61,9 +61,13 @@ export function withoutTestHooks({ omissions }: Build, entries: readonly Entry[]
   });
 }
 
+/** Nobody writes such a pod, so it was exported, even if a script has removed its status and its UID. */
+const isControlledPod = ({ kind, metadata }: Entry['object']): boolean =>
+  kind === 'Pod' && Boolean(metadata.ownerReferences ?? metadata.labels?.['pod-template-hash']);
+
 /** Turns the output of `kubectl get -o yaml` into manifests. Secrets that were listed in bulk lose their values. */
 export function withoutDumps({ choice, copy, omissions, used }: Build, entries: readonly Entry[]): readonly Entry[] {
-  const placed = entries.find(({ object }) => valueAt(object, 'spec', 'nodeName') && object.metadata.ownerReferences);
+  const placed = entries.find(({ object }) => isControlledPod(object));
   if (placed && !choice.redeploys) omissions.push({ why: 'unplaced', path: placed.path });
   const paths = new Set(entries.filter(({ object }) => isDumped(object)).map(({ path }) => path));
   const [path] = paths;
