@@ -74,7 +74,6 @@ test('a copy can be drained and lose a zone on the map', { tag: '@long' }, async
   await skipAhead(page, 60);
   await nodeOnMap(page, 'node-4').click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: say('commands.power-on') })).toBeVisible();
-  await page.screenshot({ path: '/tmp/d68/z.png' }); // TMP
 });
 
 test('a dump of 100 nodes and 3,000 pods opens', { tag: '@long' }, async ({ page }) => {
@@ -82,5 +81,4 @@ test('a dump of 100 nodes and 3,000 pods opens', { tag: '@long' }, async ({ page
   await chooseDump(page, largeCluster(100));
   await openCopy(page);
   await expect(page.getByText('west-a').first()).toBeVisible();
-  await page.screenshot({ path: '/tmp/d68/l.png' }); // TMP
 });

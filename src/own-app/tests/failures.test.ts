@@ -123,7 +123,7 @@ describe('a drill', () => {
     expect(headlineOf(report, say)).toBe('Your app does not fit on 2 nodes of 4 CPUs and 8 GiB');
     expect(answerOf(report, 'fit')).toMatch(/^bad: .*`web` lacks a CPU.*no room for `cart`.*request 64 CPUs/);
 
-    expect(asText(report)).toMatch(/--cpu\s+96 .*part of the app\s+never\s+started/s);
+    expect(asText(report)).toMatch(/--cpu\s+96 .*the app was incomplete/s);
     expect(assumptionsOf(report.survey, say)).toContain(
       'No loss of a zone was played, because the cluster has no zones.',
     );

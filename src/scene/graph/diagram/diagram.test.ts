@@ -366,13 +366,12 @@ it('a server stands before the junction that it calls through, although its call
   expect(junction[side]).toBeLessThan(callee[side]);
 });
 
-it('a status page names what it checks, without arrows', () => {
+it('a word in a variable’s name hides no arrow', () => {
   const objects = callingApps([[1, 2, 3, 4], [], [], [], []]).map((one) =>
     JSON.parse(JSON.stringify(one).replace(/"name":"([A-Z])/g, '"name":"HEALTH_$1')),
   );
   const scene = draw(objectsAlone(objects));
-  expect(scene.wires.filter(({ id }) => id.startsWith('call'))).toEqual([]);
-  expect(textOf(scene.boxes)).toContain('checks the health of');
+  expect(scene.wires.filter(({ id }) => id.startsWith('call'))).not.toEqual([]);
 });
 
 it('numbered StatefulSets with the same connections are one card', () => {

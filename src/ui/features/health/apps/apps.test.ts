@@ -62,8 +62,17 @@ describe('the apps', () => {
   it('work beside the Service of a part that their chart turns off, but not beside a wrong selector', () => {
     const ofChart = (text: string): string =>
       text.replace(/^metadata: \{ /gm, '$&annotations: { meta.helm.sh/release-name: shop }, ');
-    expect(seenIn(15, ofChart(app('shop-web', 'image: nginx') + service('shop-queue', 'app: none')))).toEqual([]);
-    expect(seenIn(1, ofChart(service('shop-web', 'app: wep')))).toHaveLength(1);
+    expect(
+      seenIn(
+        15,
+        ofChart(
+          app('shop-web', 'image: nginx') + service('shop-web', 'app: shop-web') + service('shop-queue', 'app: none'),
+        ),
+      ),
+    ).toEqual([]);
+    expect(seenIn(1, ofChart(service('shop-web', 'app: wep'))).map(([, brief]) => brief)).toContain(
+      'shop-web has no endpoints',
+    );
     const api = app('shop-api', 'image: nginx, ports: [{ containerPort: 80 }]');
     expect(seenIn(1, ofChart(api)).map(([, brief]) => brief)).toContain('shop-queue has no endpoints');
   });
