@@ -87,8 +87,9 @@ gives the same bytes.`,
         help: 'the SVG file to write, or a .mmd file for the diagram as Mermaid; by default, the standard output',
       },
       view: {
-        help: "diagram, diagram/plain, apps, machines, idea/NAME, pod/NAMESPACE/NAME or another; the start of a pod's name is enough",
+        help: "diagram, diagram/plain, apps, map, machines, idea/NAME, pod/NAMESPACE/NAME or another; the start of a pod's name is enough",
       },
+      layers: { help: "the map's layers, with commas: traffic, components, rules, capacity, storage" },
       step: { help: "a number from 1, a step's name, or 0 for the beginning; by default, the end" },
       theme: {
         choices: ['light', 'dark', 'auto', 'contrast', 'projector'],

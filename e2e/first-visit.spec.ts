@@ -60,7 +60,7 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   const verdict = page.getByText(like('visit.steps.placed.lead', { node: /worker\d?/ }));
   const [chosen] = /worker\d?/.exec(await verdict.innerText()) ?? [];
   await next();
-  await button(page, new RegExp(`^kubelet, kind-${chosen},`)).press('Enter');
+  await button(page, new RegExp(`^kubelet .*kind-${chosen},`)).press('Enter');
   await expect(part('card/running')).toBeVisible();
   await expect(part('etcd')).toHaveCount(0);
   await next();

@@ -5,7 +5,7 @@ import { type Import, isIn, sourceFiles, wrongImports } from './test-imports.ts'
 const AREAS = ['kit', 'map', 'close-ups', 'graph', 'figure'];
 
 function whyWrong(file: string, { target = '' }: Import): string | undefined {
-  if (file === 'scene/views.ts' || !isIn(target, 'scene')) return undefined;
+  if (['scene/views.ts', 'scene/pictures.ts'].includes(file) || !isIn(target, 'scene')) return undefined;
   const from = file.split('/')[1] ?? '';
   const to = target.split('/')[1];
   if (!AREAS.includes(from)) return `it belongs in one of ${AREAS.join(', ')}`;

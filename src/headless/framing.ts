@@ -11,6 +11,8 @@ import { PictureError } from './picture-error.ts';
 
 export interface Framing {
   readonly view?: string;
+  /** The map's layers, such as `traffic,rules`. */
+  readonly layers?: string;
   readonly width?: number;
   /** Without it the picture is as low as it can be without saying less. */
   readonly height?: number;
@@ -25,8 +27,9 @@ export async function drawn(replay: Replay, wanted: Framing, view: string, focus
   // The diagram takes the size that it needs. Its width is that of a README.
   if (address.startsWith('diagram'))
     return replay.scene(address, {}, { width: wanted.width ?? README_WIDTH, height: HIGHEST });
+  const choices = wanted.layers === undefined ? focus?.choices : { ...focus?.choices, layers: wanted.layers };
   const at = (height: number): Promise<Scene> =>
-    replay.scene(address, { ...focus, hasControls: false }, { width: wanted.width ?? WIDTH, height });
+    replay.scene(address, { ...focus, choices, hasControls: false }, { width: wanted.width ?? WIDTH, height });
   if (wanted.height !== undefined) return at(wanted.height);
   if (isIdea(address)) return at(pictureHeight(wanted.width ?? WIDTH));
   let best = await at(HIGHEST);

@@ -60,17 +60,22 @@ export const withoutNote = (caption: Caption | undefined): Caption | undefined =
 
 export interface SavedView {
   readonly view?: string;
+  readonly layers?: string;
   readonly telling?: Telling;
 }
 
-export const pictureOfRun = (run: Run, { view = FIRST_VIEW, telling }: SavedView, wanted: Wanted): Promise<Rendering> =>
+export const pictureOfRun = (
+  run: Run,
+  { view = FIRST_VIEW, layers, telling }: SavedView,
+  wanted: Wanted,
+): Promise<Rendering> =>
   inReplay(async (replay) => {
     const { missed = [] } = await replay.load({ ...run, shown: undefined }).catch((error: Error) => {
       throw new PictureError(`This run cannot be replayed: ${error.message}`);
     });
     const warnings = missed.map(({ act, why }) => `"${act}" worked when the run was saved, and fails now: ${why}`);
     const step = await goToStep(replay, beginningsOf(run), wanted, telling);
-    const scene = await drawn(replay, wanted, view, step?.focus);
+    const scene = await drawn(replay, { ...wanted, layers: wanted.layers ?? layers }, view, step?.focus);
     return { scene, caption: withoutNote(step?.caption) ?? captionOfScene(scene), warnings };
   });
 

@@ -42,7 +42,7 @@ const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<Vi
   'control-plane/cloud-controllers': () => controlPlane('cloud-controller-manager'),
   'node/NAME': async () => (await import('./close-ups/node/index.ts')).nodeView,
   'pod/NAMESPACE/NAME': async () => (await import('./close-ups/node/index.ts')).podView,
-  'idea/NAME': async (idea) => (await import('./close-ups/ideas/index.ts')).loadIdea(idea as IdeaName),
+  'idea/NAME': async (idea) => (await import('./pictures.ts')).loadIdea(idea as IdeaName),
 };
 
 export const loadViewMaker = (view: ViewName, name?: string): ViewMaker | Promise<ViewMaker> => VIEWS[view](name);

@@ -1,6 +1,6 @@
 /** Checks that what a lesson points at is in its picture, in the room that the pages of Learn give it. */
 import type { StopData } from '../../model/lessons/calls.ts';
-import { filled, isNamed, type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../model/lessons/lesson.ts';
+import { filled, isPartNamed, type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../model/lessons/tasks.ts';
 import { withOnly } from '../../model/only-objects.ts';
 import type { Box } from '../../scene/kit/scene.ts';
@@ -83,5 +83,5 @@ export class CauseCheck implements Observer {
 
 const absent = (path: string, parts: readonly string[], boxes: readonly Box[]): Flaw[] =>
   parts
-    .filter((part) => !boxes.some(({ id }) => isNamed([part], id)))
+    .filter((part) => !boxes.some((box) => isPartNamed([part], box)))
     .map((part) => [path, `${part} is not in the picture, which has: ${boxes.map(({ id }) => id).join(' ')}`]);

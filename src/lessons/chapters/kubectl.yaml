@@ -22,7 +22,7 @@ stops:
     typed: true
     do:
       - kubectl get nodes
-    say: The API server answered with a list of computers, called nodes. It runs on the first one itself. The two workers below it are for your programs.
+    say: The API server answered with a list of computers, called nodes. It runs on the first one itself. The two workers are for your programs.
     notes: Mention that kubectl is an HTTP client. Anything that it does, curl can do.
 
   - name: Your first pod

@@ -153,7 +153,7 @@ stops:
       - heal: all
       - users: stop
       - sh reset.sh shop.yaml
-    intro: The control plane, above, decides what should run. The nodes, below, run it. They meet only in the API server.
+    intro: The control plane decides what should run, and the nodes run it. They meet only in the API server.
     notes: 'Do not explain the boxes yet. Have the class look at the lines: none leads from the scheduler or a controller to a node. Call the API server a noticeboard, on which each part reads notes and pins up new ones. That image carries the whole lecture.'
 
   - name: You write down what you want

@@ -76,7 +76,7 @@ const STOP = fields(
     stepwise: { type: 'boolean', description: 'In Present mode, each step of the story waits for a press.' },
     say: sentence('The text that is shown at the end of the stop.'),
     show: list(
-      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says below the nodes how many pods each workload wants.',
+      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants.',
       PART,
     ),
     look: list('The parts that are highlighted.', PART),

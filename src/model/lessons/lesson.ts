@@ -259,6 +259,12 @@ export interface Evidence {
 export const isNamed = (names: readonly string[], id: string): boolean =>
   names.some((name) => (name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name));
 
+/** The same for a part that may have further names. */
+export const isPartNamed = (
+  names: readonly string[],
+  part: { readonly id: string; readonly aliases?: readonly string[] },
+): boolean => [part.id, ...(part.aliases ?? [])].some((id) => isNamed(names, id));
+
 /** The answer of somebody who does not know. */
 export const DONT_KNOW = -1;
 

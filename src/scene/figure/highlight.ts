@@ -1,5 +1,5 @@
 /** Finds the parts that an author names, and outlines or hides them. */
-import { isNamed } from '../../model/lessons/lesson.ts';
+import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
 import { bottom, centre, inset, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';
@@ -82,7 +82,7 @@ function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | undefine
     if (first === 'pod') return isOfKind && (last === own || last.startsWith(`${own}-`));
     return isOfKind && /^([A-Z]|node\/|from\/)/.test(id) && [own, `kind-${own}`].includes(last);
   };
-  const ways = [({ id }: Box) => isNamed([written], id), isOwn];
+  const ways = [(one: Box) => isPartNamed([written], one), isOwn];
   return ways.map((way) => boxes.filter(way)).find(({ length }) => length > 0);
 }
 

@@ -16,6 +16,7 @@ import { WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { countOf, podsBy, sampleOf } from '../../model/pod-groups.ts';
 import { podState } from '../../model/pod-status.ts';
 import { viewOf } from '../../model/views/components.ts';
+import { glyphFor } from './app-glyphs.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';
 import type { PodStyle } from './drawing/row.ts';
 import type { Colour } from './scene.ts';
@@ -126,7 +127,7 @@ export class Apps {
   /** How a pod is drawn. Nobody knows how it is while its node is off or silent. */
   styleOf(pod: Pod): PodStyle {
     const node = pod.spec.nodeName;
-    const { colour = SYSTEM_COLOUR, revisions } = this.ofPod(pod) ?? {};
+    const { colour = SYSTEM_COLOUR, revisions, object } = this.ofPod(pod) ?? {};
     const isOld = revisions?.find(({ has }) => has(pod))?.isOld;
     const { look } = podState(pod);
     const isOver = look === 'terminating' || look === 'succeeded' || look === 'failed';
@@ -135,7 +136,7 @@ export class Apps {
     const { namespace, name } = pod.metadata;
     const pulls = viewOf(this.#state.component(`kubelet@${node}`), 'kubelet')?.pulls;
     const pull = look === 'crash-loop' ? undefined : pulls?.find((one) => one.pod === `${namespace}/${name}`);
-    if (pull === undefined) return { colour, isOld, look };
+    if (pull === undefined) return { colour, isOld, look, glyph: glyphOf(object) };
     return { colour, isOld, look: 'pulling', fraction: pull.totalBytes > 0 ? pull.doneBytes / pull.totalBytes : 0 };
   }
 
@@ -189,6 +190,17 @@ function coloursFor(names: readonly string[]): Map<string, Colour> {
 }
 
 export { templateOf };
+
+const glyphs = new WeakMap<KubernetesObject, string>();
+
+/** The icon on the pods of a workload. */
+export function glyphOf(workload: KubernetesObject | undefined): string {
+  if (workload === undefined) return glyphFor('');
+  const glyph =
+    glyphs.get(workload) ?? glyphFor(workload.metadata.name, templateOf(workload)?.spec.containers[0]?.image);
+  glyphs.set(workload, glyph);
+  return glyph;
+}
 
 /** Whether a Service's selector matches the pods that an app has or would make. */
 export function selects({ metadata, spec }: Service, { object, pods }: App): boolean {

@@ -139,7 +139,9 @@ export class Roles {
 
   /** A lesson may point at all the kubelets at once. */
   agentActs(address: string, focus: Focus): boolean {
-    return this.#isActing(address) || focus.points?.includes(componentOf(address)) === true;
+    return (
+      this.#isActing(address) || [focus.points, focus.step?.actors].some((all) => all?.includes(componentOf(address)))
+    );
   }
 
   /** Whether the step is about this object or machine. */

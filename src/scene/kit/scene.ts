@@ -97,6 +97,8 @@ export interface Box extends Rect {
    * component its name or address, and a machine `node/NAME`.
    */
   readonly id: string;
+  /** Further names by which lessons and figures point at it. */
+  readonly aliases?: readonly string[];
   readonly layer: Layer;
   /** In the box's own coordinates, from the back to the front. */
   readonly marks: readonly Mark[];
@@ -242,6 +244,8 @@ export interface PodMark extends Point {
   readonly size: number;
   readonly colour: Colour;
   readonly look?: PodLook;
+  /** Its app's icon, which is the sign of a running pod. */
+  readonly glyph?: string;
   /** It belongs to an older revision of its workload. */
   readonly isOld?: boolean;
   /** How much of its image has arrived, from 0 to 1. */

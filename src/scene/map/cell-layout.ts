@@ -5,7 +5,7 @@ import { shortPodName } from '../kit/sheet/pods.ts';
 import { takesRoom } from '../kit/sheet/scheduling.ts';
 import { SMALL, widestOf } from '../kit/sheet/type.ts';
 import type { Note } from './contents/notes.ts';
-import type { ShownPod } from './contents/pod-looks.ts';
+import type { PodName, ShownPod } from './contents/pod-looks.ts';
 import { SHARED } from './text.ts';
 
 /** One pod, or several that are counted together. */
@@ -22,9 +22,12 @@ export interface CellStyle {
   /** Captions stand beside their tile, and not below it. */
   readonly isBeside: boolean;
   readonly hasAddresses: boolean;
+  /** Where pods bring their own names: which of them is written, and the width that each pod has. */
+  readonly naming?: { readonly form: number; readonly width: number };
 }
 
 export const ITEM_GAP = 8;
+const LEAST_NAME = 44;
 const DOT = 18;
 const SMALL_TILE = 32;
 /** No cell is wide enough for more dots than this. */
@@ -45,18 +48,21 @@ export function itemsOf(pods: readonly ShownPod[], width: number, style: CellSty
   return groups.map((group) => numbered(group, size));
 }
 
-const lookOf = ({ tile, tag, word, isEndpoint }: ShownPod): string => [tile.state, tag, word, isEndpoint].join();
+const lookOf = ({ tile, tag, word, isEndpoint }: ShownPod): string =>
+  [tile.state, tile.colour, tag, word, isEndpoint].join();
 
 /** From the most detailed to the most compact. Pods in trouble keep their word for as long as possible. */
 function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<Item[]> {
-  const { size, hasAddresses } = style;
+  const { size, hasAddresses, naming } = style;
+  if (naming) yield pods.map((pod) => withOwnName(pod, size, naming));
   const small = Math.min(size, SMALL_TILE);
   const medium = Math.min(size, 52);
   const singles = [...groupBy(pods, (one) => (takesRoom(one.pod) ? one.key : lookOf(one))).values()];
   if (singles.length <= MOST_SINGLE) {
     if (hasAddresses)
       yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
-    for (const each of [size, medium]) yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
+    for (const each of naming ? [] : [size, medium])
+      yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
     for (const each of [medium, small, DOT])
       yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
   }
@@ -82,6 +88,23 @@ function withCaptions(pods: Item['pods'], size: number, name?: string, address?:
     { words: word ?? address ?? '', colour: tone },
   ];
   return { pods, size, inside, captions: captions.filter(({ words }) => words !== '') };
+}
+
+function withOwnName(pod: ShownPod, size: number, { form, width }: NonNullable<CellStyle['naming']>): Item {
+  const [first = '', second = ''] = pod.names?.[form] ?? [];
+  const remark = pod.word !== undefined && widestOf([pod.word]) <= width ? pod.word : undefined;
+  const captions = [
+    { words: width < LEAST_NAME ? '' : shorten(first, { size: SMALL, isBold: true }, width - 1), colour: INK },
+    { words: remark ?? second, colour: remark ? pod.tone : SOFT },
+  ];
+  return { pods: [pod], size, captions: captions.filter(({ words }) => words !== '') };
+}
+
+/** All pods of a row are named alike: by the longest of their names that fits in the fullest cell. */
+export function formFor(pods: readonly ShownPod[], width: number): number {
+  const fits = (name: PodName): boolean => name.every((words = '') => widestOf([words]) < width);
+  const forms = pods.map(({ names = [] }) => (names.some(fits) ? names.findIndex(fits) : names.length - 1));
+  return Math.max(0, ...new Set(forms));
 }
 
 function numbered(pods: Item['pods'], size: number): Item {

@@ -25,6 +25,7 @@ export interface HeadingRoom {
   readonly width: number;
   readonly cellWidth: number;
   readonly isThin: boolean;
+  readonly hasGutter: boolean;
 }
 
 export const HEADING_INDENT = 12;
@@ -39,10 +40,10 @@ export function headingOf(
   sheet: Sheet,
   contents: Contents,
   row: ShownRow,
-  { width, cellWidth, isThin }: HeadingRoom,
+  { width, cellWidth, isThin, hasGutter }: HeadingRoom,
 ): Heading {
-  if (row.type === 'service') return { width, height: 0, isOneLine: true, notes: [], chips: [] };
-  const isOneLine = isThin || sheet.isNarrow || row.type === 'band';
+  if (!row.hasHeading) return { width, height: 0, isOneLine: true, notes: [], chips: [] };
+  const isOneLine = isThin || !hasGutter || row.type === 'band';
   const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
   const mayLackArrows = contents.calls.length > FEW_CALLS && contents.rows.length <= FEW_ROWS;
   const saysCalls = called.length > 0 && contents.layers.has('traffic') && (!isOneLine || mayLackArrows);
@@ -56,7 +57,7 @@ export function headingOf(
     height += high;
     return rect(HEADING_INDENT, height - high, width - HEADING_INDENT - 4, high);
   };
-  const waiting = row.pods.some(({ spec }) => !spec.nodeName) ? take(WAITING_HEIGHT) : undefined;
+  const waiting = row.shown.some(({ pod }) => !pod.spec.nodeName) ? take(WAITING_HEIGHT) : undefined;
   const chips = flow(shownChips(sheet, contents, row, isThin), take(0), chipSize);
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;

@@ -6,21 +6,9 @@ import { withApps } from '../kit/sheet/shared-prefix.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, withType } from '../kit/sheet/type.ts';
 import { contentsOf } from './contents/index.ts';
-import { addAgents } from './drawing/agents.ts';
-import { addAlerts } from './drawing/alerts.ts';
-import { addBars } from './drawing/bars.ts';
-import { addBeads } from './drawing/beads.ts';
-import { addCalls } from './drawing/calls.ts';
-import { addCapacity } from './drawing/capacity.ts';
-import { addShelf } from './drawing/chips.ts';
-import { addControlPlane } from './drawing/control-plane.ts';
-import { addEmptyRow, addHeading } from './drawing/headings.ts';
-import { addHistory } from './drawing/history.ts';
-import { addNodes } from './drawing/nodes.ts';
-import { addPods } from './drawing/pods.ts';
-import { addRules } from './drawing/rules.ts';
+import { drawMap } from './draw.ts';
+import { controlWires } from './drawing/control-wires.ts';
 import type { MapDrawing } from './drawing/shared.ts';
-import { addUsers } from './drawing/users.ts';
 import { comfortableSize, isNarrowSheet, layoutOf } from './layout.ts';
 import { tableOf } from './table.ts';
 
@@ -57,23 +45,8 @@ export const mapAt =
   };
 
 function draw(map: MapDrawing): void {
-  const { sheet, contents, layout } = map;
-  const { layers } = contents;
-  for (const row of layout.rows) addHeading(map, row);
-  addNodes(map);
-  addEmptyRow(map);
-  addAlerts(map);
-  const pods = addPods(map);
-  for (const row of layout.rows) addBars(map, row);
-  if (layers.has('capacity')) addCapacity(map);
-  const rules = layers.has('rules') && contents.service ? addRules(map, contents.service) : undefined;
-  addAgents(map);
-  if (contents.plane && layout.plane) addControlPlane(map, contents.plane, layout.plane);
-  addHistory(map);
-  addShelf(map);
-  if (!layers.has('traffic')) return;
-  if (contents.hasUsers) addUsers(map);
-  addCalls(map);
-  addBeads(map, pods, rules);
+  const { sheet, layout } = map;
+  drawMap(map);
+  if (layout.plane) sheet.wires.push(...controlWires(map, layout.plane));
   if (!sheet.focus.isLive) drawBeads(sheet);
 }

@@ -29,14 +29,20 @@ import {
   RULE_LINES,
   USERS_HEIGHT,
 } from './measures.ts';
-import { heightBelow } from './plane-layout.ts';
+import { heightBelow, type PlaneLayout, planeLayoutOf } from './plane-layout.ts';
 import { TEXT } from './text.ts';
 
 export interface Layout {
+  /** Headings stand beside the columns, and not across them. */
+  readonly hasGutter: boolean;
   /** Rows are thin: pods have their words beside them, and a bar is a line. */
   readonly isThin: boolean;
   readonly alerts: readonly Placed<Alert>[];
   readonly users: Rect;
+  /** Where there is room, the users are customers in front of a shop. */
+  readonly street?: Rect;
+  /** No Service is drawn, so the customers' pipe branches above the nodes. */
+  readonly forksAbove?: boolean;
   /** Everything above this stays in sight while the rest scrolls. */
   readonly headEnd: number;
   readonly columns: readonly Placed<Column>[];
@@ -46,7 +52,7 @@ export interface Layout {
   readonly rules: Rect;
   readonly agents: Rect;
   readonly agentLines: readonly (readonly string[])[];
-  readonly plane?: Rect;
+  readonly plane?: PlaneLayout;
   readonly isPlaneBeside: boolean;
   /** It comes with the components: in the free corner below the headings, or else below the control plane. */
   readonly history: Rect;
@@ -78,6 +84,7 @@ const LEAST_WITH_PLANE = 880;
 const LEAST_WITH_GUTTER = 840;
 const LEAST_FOR_THREE = 440;
 const LEAST_ROWS_HEIGHT = 360;
+const STREET_HEIGHT = 174;
 const LOW_SHEET = 720;
 
 /** Whether a sheet of this width lacks the room for headings beside the columns. */
@@ -92,7 +99,7 @@ export function comfortableSize(contents: Contents): Size {
   const height = 150 + roomyHeight(contents, CELLS.comfortable) + sum(Object.values(feetOf(contents, false, false)));
   return {
     width: GUTTER.most + columns + (hasPlane ? PLANE_WIDTH : 0),
-    height: Math.max(height, hasPlane ? 680 : 0),
+    height: Math.max(height + (wantsStreet(contents) ? STREET_HEIGHT : 0), hasPlane ? 680 : 0),
   };
 }
 
@@ -108,8 +115,10 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const most = clamp(Math.floor((across + GAP) / (COLUMN.least + GAP)), across < LEAST_FOR_THREE ? 2 : 3, MOST_COLUMNS);
   const shown = columnsOf(sheet, nodes, important, most);
 
-  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside), rect(MARGIN, 6, end - MARGIN, 0));
-  const top = Math.max(0, ...alerts.map(({ area }) => bottom(area))) + GAP;
+  const street = hasStreet(sheet, contents) ? rect(4, 2, end - 4, STREET_HEIGHT) : undefined;
+  const forAlerts = street ? rect(left, bottom(street) + 6, end - left, 0) : rect(MARGIN, 6, end - MARGIN, 0);
+  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside), forAlerts);
+  const top = Math.max(street ? bottom(street) : 0, ...alerts.map(({ area }) => bottom(area))) + GAP;
   const users = rect(
     MARGIN,
     top,
@@ -135,6 +144,7 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     width: sheet.by(gutter - GAP, end - left),
     cellWidth: across / shown.length,
     isThin,
+    hasGutter: !sheet.isNarrow,
   });
 
   // The nodes keep their height while rows come and go.
@@ -148,6 +158,8 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     ? rect(end + WIRE_ROOM, GAP, PLANE_WIDTH, sheet.height - GAP - CREDIT)
     : rect(MARGIN, bottom(agents) + WIRE_ROOM, end - MARGIN, planeHeight);
   return {
+    hasGutter: !sheet.isNarrow,
+    street,
     isThin,
     alerts,
     users,
@@ -158,7 +170,7 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
     rules,
     agents,
     agentLines: agentLinesOf(contents, isSlim),
-    plane: hasPlane ? plane : undefined,
+    plane: contents.plane && planeLayoutOf(sheet, contents.plane, plane, isPlaneBeside),
     isPlaneBeside,
     history: sheet.by(
       rect(MARGIN, rowsEnd, users.width - GAP, hasHistory ? bottom(agents) + WIRE_ROOM - rowsEnd - 2 : 0),
@@ -168,13 +180,20 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   };
 }
 
+/** With traffic alone, an app of few rows leaves room for it. */
+const wantsStreet = ({ layers, hasUsers, users, rows }: Contents): boolean =>
+  layers.size === 1 && hasUsers && users?.isAsking === true && rows.filter(hasPods).length <= 3;
+
+const hasStreet = (sheet: Sheet, contents: Contents): boolean =>
+  wantsStreet(contents) && !sheet.isNarrow && sheet.height >= STREET_HEIGHT + 170 + roomyHeight(contents, CELLS.least);
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 /** A narrow sheet has no line to spare for the system's pods on each node. */
-export const isCountedInHeading = ({ isNarrow }: Sheet, { isSystem, folded }: Row): boolean =>
-  isNarrow && isSystem && folded !== undefined;
+export const isCountedInHeading = ({ isSystem, folded }: Row, hasGutter: boolean): boolean =>
+  !hasGutter && isSystem && folded !== undefined;
 
-const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
+export const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
 
 function feetOf(contents: Contents, isSlim: boolean, isLow: boolean): Record<'capacity' | 'rules' | 'agents', number> {
   const { layers, service } = contents;
@@ -204,7 +223,7 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: Head
   const place = (cells: number): PlacedRow[] => {
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {
-      const placed = placeRow(sheet, row, headings[i] as Heading, { ...room, y, height: cells }, isThin);
+      const placed = placeRow(row, headings[i] as Heading, { ...room, y, height: cells }, forHeadings);
       y = bottom(placed.area) + (isThin ? 3 : GAP);
       return placed;
     });
@@ -216,24 +235,24 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: Head
   return place(CELLS.thin);
 }
 
-/** `room` has the height that its pods get. On a narrow sheet the heading stands above its bars. */
-function placeRow(sheet: Sheet, row: ShownRow, heading: Heading, room: Rect, isThin: boolean): PlacedRow {
-  let y = room.y + sheet.by(0, heading.height + 2);
+/** `room` has the height that its pods get. Without a gutter the heading stands above its bars. */
+export function placeRow(row: ShownRow, heading: Heading, room: Rect, { isThin, hasGutter }: HeadingRoom): PlacedRow {
+  let y = room.y + (hasGutter ? 0 : heading.height + 2);
   const bars = row.bars.map((bar) => {
     const area = rect(room.x, y + bar.entrances.length * ENTRANCE_PITCH, room.width, isThin ? BAR.thin : BAR.roomy);
     y = bottom(area) + 1;
     return { ...bar, area };
   });
   // Beside the Service's name a thin bar is only a line, and the pods move up to it.
-  const lift = isThin && !sheet.isNarrow && bars.length > 0 ? BAR.thin - BAR.line : 0;
+  const lift = isThin && hasGutter && bars.length > 0 ? BAR.thin - BAR.line : 0;
   const cells = rect(
     room.x,
     y - lift,
     room.width,
-    hasPods(row) ? room.height : row.folded && !isCountedInHeading(sheet, row) ? BAND : 0,
+    hasPods(row) ? room.height : row.folded && !isCountedInHeading(row, hasGutter) ? BAND : 0,
   );
-  const area = rect(room.x, sheet.by(y, room.y), heading.width, heading.height);
-  const top = sheet.by(bars.at(-1)?.area.y ?? y, room.y);
+  const area = rect(room.x, hasGutter ? y : room.y, heading.width, heading.height);
+  const top = hasGutter ? (bars.at(-1)?.area.y ?? y) : room.y;
   return {
     ...row,
     bars,

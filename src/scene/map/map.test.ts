@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../engine/index.ts';
 import { svgOf } from '../../export/svg.ts';
 import { answered } from '../../headless/scene.ts';
+import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { zoneNames } from '../../model/sizes.ts';
 import '../../words/index.ts';
 import { BAD } from '../kit/colours.ts';
@@ -193,6 +194,36 @@ describe('workloads', () => {
 });
 
 describe('the cluster', () => {
+  it('answers to the names that released lessons and figures point at', () => {
+    const watched = running([{ ...WEB, service: 'LoadBalancer' }], { profile: 'cloud' });
+    watched.cluster.run('kubectl create configmap spare');
+    watched.cluster.advance(30_000);
+    const { boxes } = look(watched);
+    const names = [
+      'cloud/balancer',
+      'lists/workloads',
+      'lists/services',
+      'lists/others',
+      'lists/system',
+      'lists/Pod/*',
+    ];
+    expect(names.filter((name) => !boxes.some((box) => isPartNamed([name], box)))).toEqual([]);
+  });
+
+  it('has the disk of a cloud outside the nodes', () => {
+    const { all } = look(running([{ name: 'db', kind: 'StatefulSet', replicas: 1 }], { profile: 'cloud' }), 'storage');
+    expect(all('volumes/')).toEqual([]);
+    expect(right(all('PersistentVolume/')[0]!)).toBeLessThan(all('tray/')[0]!.x);
+  });
+
+  it('has the street until another layer needs its room', () => {
+    const watched = running();
+    watched.cluster.ask({ to: 'Service/default/web', perSecond: 5 });
+    watched.cluster.advance(5_000);
+    expect(look(watched, 'traffic').text('browser')).toContain('nginx');
+    expect(look(watched, 'traffic,rules').box('browser')).toBeUndefined();
+  });
+
   it('every wire of a component ends at the API server', () => {
     const wires = look(running()).wires.filter(({ carries }) => carries === 'control');
     expect(wires.map(({ to }) => to)).toEqual(Array(7).fill('apiserver'));

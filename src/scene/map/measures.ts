@@ -21,6 +21,11 @@ export const CHIP_PITCH = 32;
 /** The strip in a heading for pods without a node. */
 export const WAITING_HEIGHT = 46;
 
+export const CARD_INDENT = 38;
+/** The wires of the nodes join this far below them, and rise this far from the control plane. */
+export const TRUNK = 17;
+export const RAIL = 9;
+
 export const METER_PITCH = 40;
 export const RULE_LINES = 4;
 export const AGENT_PITCH = 36;

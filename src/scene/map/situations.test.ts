@@ -3,11 +3,14 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
+import { isSystemKey } from '../../model/keys.ts';
 import { MAP_LAYERS } from '../../model/map-layers.ts';
 import type { Scene } from '../kit/scene.ts';
+import { pictureView } from '../kit/sheet/frame.ts';
 import { anyFocus, anySize } from '../testing/clusters.ts';
 import { inEachLanguage } from '../testing/languages.ts';
 import { anySituation, momentsOf } from '../testing/situations.ts';
+import { picture } from './plain/picture.ts';
 import { falseClaims, orderOf } from './test-claims.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and `SCENE_MANIFESTS=FOLDER` tries other apps. */
@@ -29,6 +32,13 @@ it.each(
   let before: Scene | undefined;
   const wrong: string[] = [];
   for (const watched of momentsOf(situation)) {
+    for (const parts of ['workers users', 'workers users services workloads', 'kubectl scheduler kubelet']) {
+      const [size] = fc.sample(anySize, { seed: seed + i + parts.length, numRuns: 1 });
+      const { boxes } = answered(pictureView(picture, ''), watched, { choices: { parts } }, size!);
+      const shown = boxes.flatMap(({ pods = [] }) => pods).filter((key) => !watched.state.unboundPods().includes(key));
+      const placed = watched.state.machineNames().flatMap((node) => watched.state.podsOnNode(node));
+      expect(shown.sort(), `the plain map with ${parts}`).toEqual(placed.filter((key) => !isSystemKey(key)).sort());
+    }
     const looks = fc.tuple(fc.constantFrom(...views), anyFocus(watched.state), anySize, fc.subarray([...MAP_LAYERS]));
     const sampled = fc.sample(fc.noBias(looks), { seed: seed + i + Math.floor(watched.state.now), numRuns: 5 });
     for (const [[language, view], focus, size, layers] of sampled) {

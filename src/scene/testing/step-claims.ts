@@ -38,18 +38,14 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
     if (view !== 'apps') claim(`the node of ${pod.id}`, object?.spec.nodeName, nodeUnder(pod));
   }
 
-  // It draws what the step is about. The picture of the idea has room for three nodes, and counts the pods that do not fit.
-  const isFull = (node: string): boolean =>
-    boxes.some(({ id }) => id === `pods/${node}`) && drawn.every((pod) => nodeUnder(pod) !== node || own.includes(pod));
-  const hasRoomOn = (node = ''): boolean =>
-    view !== 'idea/cluster' || (nodes.some(({ id }) => id === `node/${node}`) && !isFull(node));
+  // It draws what the step is about.
   const kinds = view === 'apps' ? /^(Pod|Deployment|StatefulSet|DaemonSet|Service)\/default\// : /^Pod\/default\//;
   for (const key of objects.filter((one) => kinds.test(one))) {
     const object = objectAt(key);
     const isDrawn = [...boxes, ...drawn].some(
       ({ id, selects }) => id === key || (selects?.type === 'object' && selects.key === key),
     );
-    if (object && hasRoomOn(object.spec?.nodeName)) claim(`${key} is drawn`, true, isDrawn);
+    if (object) claim(`${key} is drawn`, true, isDrawn);
   }
 
   const words = wordsOf(beat);
@@ -57,7 +53,7 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
   if (words.includes('only an object in etcd')) claim('pods on nodes', 0, own.filter(nodeUnder).length);
   if (fact.say === 'pods-placed' && view !== 'apps')
     for (const { node, pods } of fact.nodes)
-      if (hasRoomOn(node)) claim(`pods on ${node}`, pods, own.filter((pod) => nodeUnder(pod) === node).length);
+      claim(`pods on ${node}`, pods, own.filter((pod) => nodeUnder(pod) === node).length);
   if (view !== 'machines') return claims;
   const withoutNode = own.filter((pod) => nodeUnder(pod) === undefined).length;
   const waiting = /(\w+) still waits? for a node/.exec(words)?.[1];

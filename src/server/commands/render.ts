@@ -10,6 +10,7 @@ import { pictureOfManifests } from '../../headless/manifests.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { pictureOfLesson, pictureOfRun, type Rendering, type Wanted } from '../../headless/pictures.ts';
 import { lineIn, readLesson } from '../../lessons/read.ts';
+import { MAP_LAYERS, parseLayers } from '../../model/map-layers.ts';
 import type { ClusterOptions } from '../../model/options.ts';
 import { ARCHIVE_NAME } from '../../model/repository-files.ts';
 import { isViewAddress } from '../../model/view-addresses.ts';
@@ -25,6 +26,7 @@ import { type ImportArguments, importOf, isFolder, isList } from './repository.t
 export interface RenderArguments extends LimitArguments, ImportArguments {
   readonly out?: string;
   readonly view?: string;
+  readonly layers?: string;
   readonly step?: string;
   readonly theme?: SvgFileOptions['theme'];
   readonly size?: string;
@@ -102,13 +104,17 @@ function checkOut({ out, check, view }: RenderArguments): void {
 /** The smallest and the largest width or height. */
 const [LEAST, MOST] = [200, 8000];
 
-function wantedOf({ view, step, size }: RenderArguments): Wanted {
+function wantedOf({ layers, view = layers === undefined ? undefined : 'map', step, size }: RenderArguments): Wanted {
+  if (layers !== undefined && parseLayers(layers) === undefined)
+    throw new PictureError(`--layers takes ${MAP_LAYERS.join(', ')}, not "${layers}".`);
+  if (layers !== undefined && view !== 'map' && view !== 'machines')
+    throw new PictureError(`Only the map has layers, so --layers does not go with --view ${view}.`);
   if (view !== undefined) checkView(view);
-  if (size === undefined) return { view, step };
+  if (size === undefined) return { view, layers, step };
   const lengths = /^\d+(x\d+)?$/.test(size) ? size.split('x').map(Number) : [0];
   if (lengths.some((length) => length < LEAST || length > MOST))
     throw new PictureError(`--size has to be WIDTH or WIDTHxHEIGHT, from ${LEAST} to ${MOST} each, not ${size}.`);
-  return { view, step, width: lengths[0], height: lengths[1] };
+  return { view, layers, step, width: lengths[0], height: lengths[1] };
 }
 
 type Kind = 'manifest' | 'lesson' | 'run' | 'figure';
@@ -122,6 +128,7 @@ const kindOf = (path: string, text: string): Kind => {
 /** Flags that only some kinds of file have a use for. */
 const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>> = {
   view: ['manifest', 'lesson', 'run'],
+  layers: ['manifest', 'lesson', 'run'],
   block: ['figure'],
   value: ['figure'],
   seed: ['manifest', 'lesson'],
@@ -223,8 +230,9 @@ async function ofRun(text: string, wanted: Wanted): ReturnType<typeof pictureOf>
   } catch (error) {
     throw new PictureError([{ file: 0, what: `This run cannot be opened: ${(error as Error).message}` }]);
   }
-  const { view, telling } = Object(JSON.parse(text).sight);
+  const { view, telling, layers } = Object(JSON.parse(text).sight);
   const sight = {
+    layers: typeof layers === 'string' ? layers : undefined,
     view: typeof view === 'string' && isViewAddress(view) ? view : undefined,
     telling: ['gist', 'parts', 'messages'].includes(telling) ? telling : undefined,
   };

@@ -141,7 +141,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
         </ViewportPortal>
         <Boundary isFloating>{hasUsers && !scene.live && !scene.beads && <RequestLayer scene={scene} />}</Boundary>
         <MotionLayer scene={scene} />
-        {showsMap && <Overview scene={scene} />}
+        {showsMap && !scene.table && <Overview scene={scene} />}
       </ReactFlow>
     </div>
   );

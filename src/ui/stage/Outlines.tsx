@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isNamed } from '../../model/lessons/lesson.ts';
+import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { inset } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import styles from './TrailLayer.module.css';
@@ -10,7 +10,7 @@ export function Outlines({ scene, names }: { readonly scene: Scene; readonly nam
     <svg className={styles.layer} width={scene.width} height={scene.height} aria-hidden="true">
       {scene.boxes.map(
         (box) =>
-          isNamed(names, box.id) && (
+          isPartNamed(names, box) && (
             <rect key={box.id} {...inset(box, -3)} rx={10} className={styles.evidence} data-outlined={box.id} />
           ),
       )}

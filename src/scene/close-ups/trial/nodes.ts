@@ -1,17 +1,19 @@
 /** The figures of a control that have a row for each node. */
+
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { cpuMillis } from '../../../model/api/quantity.ts';
 import type { Trial } from '../../../model/lessons/calls.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { requestsOf } from '../../../model/resource-requests.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { glyphFor } from '../../kit/app-glyphs.ts';
 import { APP_COLOURS, BAD, BAD_SURFACE, GOOD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { point, rect } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { scaleOf, span } from '../../kit/sheet/charts.ts';
 import { SERVICE, TRAY } from '../../kit/sheet/colours.ts';
 import { box } from '../../kit/sheet/marks.ts';
-import { glyphFor, shortPodName, TILE_STATES, tile } from '../../kit/sheet/pods.ts';
+import { shortPodName, TILE_STATES, tile } from '../../kit/sheet/pods.ts';
 import { pill, selected } from '../../kit/sheet/shapes.ts';
 import { text } from '../../kit/sheet/type.ts';
 import type { Heading, Rows } from './rows.ts';

@@ -24,8 +24,9 @@ const SIGNS: Readonly<Record<PodLook, { readonly solid?: string; readonly line?:
 
 /** Smaller than this, a pod has no sign: its fill and outline say how it is. */
 const WITH_SIGN = 12;
+const WITH_ICON = 18;
 
-export function podShapes({ x, y, size, colour, look, isOld, fraction }: PodMark): Shape[] {
+export function podShapes({ x, y, size, colour, look, isOld, fraction, glyph }: PodMark): Shape[] {
   const isWrong = look === 'crash-loop' || look === 'failed';
   const isEmpty = look === 'pending' || look === 'unknown';
   const isOver = look === 'terminating' || look === 'succeeded';
@@ -43,9 +44,13 @@ export function podShapes({ x, y, size, colour, look, isOld, fraction }: PodMark
   };
   const shapes: Shape[] = [{ tag: 'path', attributes: { ...box, ...place } }];
   if (look === undefined || size < WITH_SIGN) return shapes;
+  const stroke = { fill: 'none', stroke: ink, strokeWidth: 2.4, strokeLinecap: 'round', strokeLinejoin: 'round' };
+  if (look === 'running' && glyph && size >= WITH_ICON) {
+    const transform = `${place.transform} translate(7.4 7.4) scale(0.8)`;
+    return [...shapes, { tag: 'path', attributes: { d: glyph, ...stroke, transform } }];
+  }
   const { line, solid = look === 'pulling' ? sector(fraction ?? 0.3) : undefined } = SIGNS[look];
   if (solid) shapes.push({ tag: 'path', attributes: { d: solid, fill: look === 'pending' ? colour : ink, ...place } });
-  const stroke = { fill: 'none', stroke: ink, strokeWidth: 2.4, strokeLinecap: 'round', strokeLinejoin: 'round' };
   if (line) shapes.push({ tag: 'path', attributes: { d: line, ...stroke, ...place } });
   return shapes;
 }

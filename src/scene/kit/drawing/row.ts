@@ -60,11 +60,12 @@ export interface PodStyle {
   readonly look?: PodLook;
   readonly isOld?: boolean;
   readonly fraction?: number;
+  readonly glyph?: string;
 }
 
-export const pod = ({ colour, look, isOld, fraction }: PodStyle, size: number): Item => ({
+export const pod = ({ colour, look, isOld, fraction, glyph }: PodStyle, size: number): Item => ({
   width: size,
-  draw: (x, y) => [{ type: 'pod', x, y: y - size / 2, size, colour, look, isOld, fraction }],
+  draw: (x, y) => [{ type: 'pod', x, y: y - size / 2, size, colour, look, isOld, fraction, glyph }],
 });
 
 /** Any item on a rounded ground. */

@@ -34,6 +34,8 @@ const MOST_UPRIGHT_SCALE = 1;
 const BAR = 36;
 /** React Flow's credit stands below it. */
 const CREDIT = 12;
+/** A sheet that follows its room counts as wide from this width on. */
+const LEAST_WIDE = 790;
 const SQUARE = 0.75;
 const MARGIN = 0.985;
 
@@ -44,10 +46,12 @@ export const pictureView =
     const top = focus.isLive && focus.hasControls && !guided ? BAR : 0;
     const room = { width: size.width, height: size.height - (top && top + CREDIT) };
     const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
-    const isNarrow = guided
+    const own = picture.sizeIn?.(room, new Sheet(state, focus, false));
+    const prefersNarrow = guided
       ? room.width < NARROW.width ||
         (narrow > wide && wide <= (guided.isBesideTask ? TASK_WIDE_SCALE : GUIDED_WIDE_SCALE))
       : room.width < WIDE.width * LEAST_SCALE || (narrow > wide && !focus.hasDock);
+    const isNarrow = own ? own.width < LEAST_WIDE : prefersNarrow;
     const most = { width: (MARGIN * room.width) / LEAST_SCALE, height: (MARGIN * room.height) / LEAST_SCALE };
     const isSquare = guided?.isBesideTask && room.width >= NARROW.width && room.height > SQUARE * room.width;
     const sheet = withType(guided?.isPresented && !isNarrow ? PRESENTED_TYPE : typeSize(), () =>
@@ -58,12 +62,14 @@ export const pictureView =
         isNarrow,
         keyIn(state, subject),
         guided ? undefined : most,
+        own,
       ),
     );
     addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);
-    const crop = guided && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
-    const inner = guided?.isBesideTask && !isNarrow ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
+    const crop = guided && !own && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
+    const inner =
+      guided?.isBesideTask && !isNarrow && !own ? { ...room, width: room.width - 2 * gutterIn(room) } : room;
     const scale = Math.max(
       guided ? (guided.isPresented ? PRESENTED_SCALE : 0) : focus.hasDock && !isNarrow ? LOW_ROOM_SCALE : LEAST_SCALE,
       Math.min(scaleFor(crop ?? sheet, inner), isNarrow && guided?.isBesideTask ? MOST_UPRIGHT_SCALE : Infinity),
@@ -118,9 +124,12 @@ export function drawn(
   isNarrow: boolean,
   subject?: string,
   room?: Size,
+  size?: Size,
 ): Sheet {
   const sheet = new Sheet(state, focus, isNarrow, subject);
   sheet.room = room;
+  sheet.width = size?.width ?? sheet.width;
+  sheet.height = size?.height ?? sheet.height;
   if (sheet.choice('preparing') !== undefined) {
     sheet.add(
       'preparing',

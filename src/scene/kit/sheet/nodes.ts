@@ -1,7 +1,7 @@
 /** A node is a grey tray on a dark bar. */
 import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/short-host.ts';
-import { BAD, mix, OUTLINE, SOFT } from '../colours.ts';
+import { BAD_SURFACE, mix, OUTLINE } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
 import { bottom, inset, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
@@ -13,12 +13,14 @@ import { boundsOf, box, type Drawing, disc, glyph, ornament } from './marks.ts';
 import { reworded } from './own-words.ts';
 import type { BoxOptions, Sheet } from './sheet.ts';
 import { TEXT } from './text.ts';
-import { named, SMALL, text, typeSize } from './type.ts';
+import { named, SMALL, text, typeSize, withType } from './type.ts';
 
 export const BAR_HEIGHT = 46;
 export const PLUG_WIDTH = 42;
 export const LAMP_ON = '#62e08a';
-const [LAMP_WRONG, ON_BAR_SOFT, BAR_WRONG] = ['#ff8a75', '#c4cdd8', '#b3261e'];
+export const DEAD_BAR = '#b3261e';
+const LAMP_WRONG = '#ff8a75';
+const ON_BAR_SOFT = '#c4cdd8';
 
 export interface NodeOptions extends BoxOptions {
   /** The reader can pull its plug. */
@@ -73,35 +75,46 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
 }
 
 /** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
-export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0): Drawing {
+export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0, saysKind = false): Drawing {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;
   const y = area.y + area.height / 2;
-  const hasLamp = area.width - spare >= Math.max(130, Math.min(170, widestName(sheet, name, SMALL, shortHost) + 46));
+  const hasLamp =
+    area.width - spare >=
+    Math.max(130, Math.min(170, widestName(sheet, name, SMALL, shortHost) + 46), saysKind ? 180 : 0);
   const indent = hasLamp ? 38 : 11;
-  const width = area.width - indent - spare - 6;
-  // The back row cannot see the colour of a lamp.
-  if (sheet.focus.guided?.isPresented && state.object(`Node//${name}`) && !nodeStatus(state, name).isReady) {
-    const style = { width: width + indent - 11, align: 'start', colour: ON_NODE_BAR, kindColour: ON_NODE_BAR } as const;
-    return [box(area, { fill: BAR_WRONG }), named(point(area.x + 11, y), name, 'NotReady', style)];
-  }
+  const width = area.width - indent - spare - (hasLamp ? 6 : 1);
+  // Nobody could see the colour of a lamp from the back row, or on a bar that is too short to have one.
+  const needsWord = sheet.focus.guided?.isPresented || (saysKind && !hasLamp && isOn);
+  const isWrong =
+    needsWord &&
+    area.height >= BAR_HEIGHT &&
+    state.object(`Node//${name}`) !== undefined &&
+    !nodeStatus(state, name).isReady;
   const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady ? LAMP_ON : LAMP_WRONG;
   // Where the word "Node" is being taught, a narrow bar has it in a line of its own.
-  const isStacked = sheet.isNarrow && sheet.choice('nodes') === 'named';
+  const [kind, shownName] = titleOf(sheet, name, width);
+  const isStacked =
+    isWrong || (kind === '' && area.height >= BAR_HEIGHT && (saysKind || sheet.choice('nodes') === 'named'));
+  const ownName = withType(SMALL, () => nodeName(sheet, name, width));
+  const [upper, lower] = isWrong ? [ownName, 'NotReady'] : [TEXT.node, ownName];
   const row = { width, align: 'start', colour: ON_NODE_BAR, isName: true } as const;
   const title = isStacked
-    ? [
-        ...text(point(area.x + indent, y - 10), TEXT.node, row),
-        ...text(point(area.x + indent, y + 10), shortHost(name), { ...row, isBold: true }),
-      ]
-    : named(point(area.x + indent, y), ...titleOf(sheet, name, width), {
-        ...{ width, size: 20, align: 'start' },
-        ...{ colour: ON_NODE_BAR, kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR },
+    ? withType(SMALL, () => [
+        ...text(point(area.x + indent, y - 10), upper, row),
+        ...text(point(area.x + indent, y + 10), lower, { ...row, isBold: true }),
+      ])
+    : named(point(area.x + indent, y), kind, shownName, {
+        width,
+        size: 20,
+        align: 'start',
+        colour: ON_NODE_BAR,
+        kindColour: isOn ? ON_BAR_SOFT : ON_NODE_BAR,
       });
   const vents = [0, 1, 2, 3, 4].map((i) => rect(right(area) - spare - 22 - 10 * i, y - 10, 4, 20));
-  const hasVents = spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
+  const hasVents = isOn && !saysKind && spare <= PLUG_WIDTH && right(boundsOf(title)) < right(area) - spare - 84;
   return [
-    box(area, { fill: isOn ? NODE_BAR : mix(NODE_BAR, 55, '#8793a2') }),
+    box(area, { fill: isOn && !isWrong ? NODE_BAR : DEAD_BAR }),
     hasLamp &&
       (isOn && state.object<Node>(`Node//${name}`)?.spec?.unschedulable
         ? glyph(point(area.x + 21, y), GLYPHS.ban, 24, LAMP_WRONG)
@@ -126,25 +139,25 @@ export function addNode(
     [
       ornament(box({ ...bar, y: bar.y + 4 }, { fill: SHADOW })),
       ornament(box(inset(area, -1.5), { radius: 19, fill: OUTLINE })),
-      box(area, { radius: 18, fill: isOn ? TRAY : mix(SOFT, 16, TRAY) }),
+      box(area, { radius: 18, fill: isOn ? TRAY : BAD_SURFACE }),
       nodeBar(sheet, name, bar, showsPlug ? PLUG_WIDTH : spare),
       outline !== undefined && box(area, { radius: 16, stroke: outline, strokeWidth: 3.5 }),
     ],
     { label: nodeLabel(sheet.state, name), selects: { type: 'object', key: `Node//${name}` }, ...options },
   );
-  if (showsPlug) {
-    const at = point(right(bar) - 24, bar.y + BAR_HEIGHT / 2);
-    const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
-    sheet.add(
-      `plug/${name}`,
-      [
-        disc(at, 18, { fill: isOn ? ON_NODE_BAR : BAD }),
-        glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : ON_NODE_BAR),
-      ],
-      sheet.canAct
-        ? { layer: 'control', label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') }
-        : {},
-    );
-  }
+  if (showsPlug) addNodePlug(sheet, name, bar);
   return rect(area.x + 10, area.y + 10, area.width - 20, area.height - BAR_HEIGHT - 20);
+}
+
+/** At the right end of a node's bar. */
+export function addNodePlug(sheet: Sheet, name: string, bar: Rect, options: BoxOptions = {}): void {
+  const isOn = sheet.state.machine(name)?.powered !== false;
+  const at = point(right(bar) - 23, bar.y + bar.height / 2);
+  const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
+  const drawing = [
+    disc(at, 17, { fill: ON_NODE_BAR }),
+    glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : DEAD_BAR),
+  ];
+  const control = sheet.canAct && { label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') };
+  sheet.add(`plug/${name}`, drawing, { layer: 'control', ...control, ...options });
 }

@@ -2,7 +2,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { keyIn, splitKey } from '../../../model/keys.ts';
 import type { PodLook } from '../../../model/pod-status.ts';
-import { type App, templateOf } from '../apps.ts';
+import { type App, glyphOf } from '../apps.ts';
 import { BAD, BAD_SURFACE, FAINT, ON_APP, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../colours.ts';
 import { type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
@@ -40,32 +40,8 @@ export const TILE_STATES: Readonly<Record<PodLook, TileState>> = {
   unknown: 'unknown',
 };
 
-const APP_GLYPHS: readonly (readonly [RegExp, string])[] = [
-  [/\b(shop|cart|store|checkout)/, GLYPHS.shoppingBag],
-  [/\b(stock|inventory|catalog|product|shipping)/, GLYPHS.package],
-  [/postgres|mysql|maria|mongo|cassandra|database|\bdb\b/, GLYPHS.database],
-  [/redis|cache|valkey/, GLYPHS.zap],
-  [/client|curl|toolbox|netshoot|debug/, GLYPHS.terminal],
-  [/agent|metric|exporter|monitor|prometheus|\blog/, GLYPHS.chartColumn],
-  [/mail|queue|rabbit|kafka/, GLYPHS.mail],
-  [/waiter|barista/, GLYPHS.coffee],
-  [/baker/, GLYPHS.croissant],
-  [/cook\b|chef/, GLYPHS.chefHat],
-  [/\b(cashier|till|pay|billing)/, GLYPHS.coins],
-  [/clean/, GLYPHS.sparkles],
-  [/experiment/, GLYPHS.flask],
-  [/\bsearch/, GLYPHS.search],
-  [/report|backup|job|invoice/, GLYPHS.fileText],
-  [/web|front|nginx|httpd|caddy|ingress|gateway/, GLYPHS.globe],
-];
-
-/** An icon that goes with the first of these names that suggests one. It only tells apps apart. */
-export const glyphFor = (...names: readonly string[]): string =>
-  names.map((name) => APP_GLYPHS.find(([pattern]) => pattern.test(name))?.[1]).find(Boolean) ?? GLYPHS.box;
-
 export function appTile(app: App | undefined, state: TileState = 'ready'): Tile {
-  const image = (app && templateOf(app.object)?.spec.containers[0]?.image) ?? '';
-  return { state, colour: app?.colour ?? SYSTEM_COLOUR, glyph: glyphFor(app?.object.metadata.name ?? '', image) };
+  return { state, colour: app?.colour ?? SYSTEM_COLOUR, glyph: glyphOf(app?.object) };
 }
 
 /** A pod on a node that is only out of touch may well be running, and one on a node without power is not. */

@@ -16,6 +16,8 @@ export const NARROW: Size = { width: 480, height: 660 };
 export interface Picture {
   /** Draws the cluster, and says one sentence about it with `sheet.say`. */
   draw(sheet: Sheet): void;
+  /** The size of its sheet, if that follows the shape of the room. */
+  sizeIn?(room: Size, sheet: Sheet): Size;
   /** Comes first, and says whether it has drawn the end of a subject that no longer exists. */
   drawGone?(sheet: Sheet): boolean;
   /** The speed at which its idea can be watched. */

@@ -1,23 +1,35 @@
-import type { Deployment } from '../../../model/api/generated/types.ts';
+import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import { shortHost } from '../../../model/short-host.ts';
+import { ageText } from '../../kit/api-time.ts';
+import { SOFT } from '../../kit/colours.ts';
 import { shorten } from '../../kit/drawing/measure.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SMALL, widestOf } from '../../kit/sheet/type.ts';
 import { TEXT } from '../text.ts';
+import type { Note } from './notes.ts';
 
 export interface Card {
-  readonly number: number;
+  readonly id: string;
+  readonly number?: number;
   readonly words: string;
+  /** Its words have a name in them, which may be cut. */
+  readonly hasName?: boolean;
+  readonly detail?: Note;
+  readonly label: string;
   readonly writer: 'kubectl' | 'controller-manager' | 'scheduler' | 'kubelet';
   readonly reader?: 'controller-manager' | 'scheduler' | 'kubelet' | 'kube-proxy';
-  readonly entry: TrailEntry;
+  /** A heartbeat has none, and neither has a card that is missing. */
+  readonly entry?: TrailEntry;
+  readonly isBad?: boolean;
+  /** Pods without a node that have no other place. */
+  readonly waiting?: readonly Pod[];
 }
 
-const ROLES: Readonly<Record<TrailEntry['what'], Pick<Card, 'writer' | 'reader'>>> = {
+export const ROLES: Readonly<Record<TrailEntry['what'], Pick<Card, 'writer' | 'reader'>>> = {
   wanted: { writer: 'kubectl', reader: 'controller-manager' },
   deleted: { writer: 'kubectl' },
   applied: { writer: 'kubectl' },
@@ -30,15 +42,23 @@ const ROLES: Readonly<Record<TrailEntry['what'], Pick<Card, 'writer' | 'reader'>
   endpoints: { writer: 'controller-manager', reader: 'kube-proxy' },
 };
 
-/** `width` is the room for a card's words. */
-export function cardsOf(sheet: Sheet, width: number): Card[] {
-  const entries = sheet.ask('trail', { notBefore: sheet.focus.commandsFrom }) ?? [];
-  return entries.map((entry, i) => ({
-    number: i + 1,
-    words: fittingWords(sheet, entry, width),
-    entry,
-    ...ROLES[entry.what],
-  }));
+/** `width` is the room for a card's words. The first entry is the cause of the others, so it stays where not all fit. */
+export function cardsOf(sheet: Sheet, entries: readonly TrailEntry[], most: number, width: number): Card[] {
+  return entries.toSpliced(most > 1 ? 1 : 0, entries.length - most).map((entry, i) => {
+    const roles = ROLES[entry.what];
+    const words = fittingWords(sheet, entry, width);
+    const from = TEXT.cards.from(entry.program ?? TEXT.writers[roles.writer]);
+    const number = most > 1 ? i + 1 : entries.length;
+    return {
+      ...roles,
+      id: `card/${entries.indexOf(entry) + 1}`,
+      number,
+      words,
+      detail: { words: `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`, short: from, colour: SOFT },
+      label: `${number}. ${words}, ${from}`,
+      entry,
+    };
+  });
 }
 
 /** It is the name that gets shorter, so that what has happened can always be read. */

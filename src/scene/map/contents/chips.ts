@@ -69,7 +69,16 @@ export function affecting(state: ClusterState, row: Row, others: readonly Kubern
     );
   };
   const acting = others.filter((other) => row.apps.some((app) => affects(other, app))).map(keyIn);
-  return [...new Set([...acting, ...used])].filter((key) => !IN_EVERY_NAMESPACE.test(key));
+  return [...new Set([...acting, ...used.flatMap((key) => [key, ...outsideVolumeOf(state, key)])])].filter(
+    (key) => !IN_EVERY_NAMESPACE.test(key),
+  );
+}
+
+/** The volume of a claim, unless that is drawn inside a node. */
+function outsideVolumeOf(state: ClusterState, claim: string): string[] {
+  if (!claim.startsWith('PersistentVolumeClaim/') || localVolumeOf(state, claim)) return [];
+  const name = state.object<PersistentVolumeClaim>(claim)?.spec?.volumeName;
+  return name ? [keyOf('PersistentVolume', '', name)] : [];
 }
 
 export function chipOf(state: ClusterState, key: string): Chip {

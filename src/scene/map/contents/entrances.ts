@@ -1,7 +1,7 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { isHttpRoute, sharesOf } from '../../../model/gateways.ts';
+import { isGateway, isHttpRoute, listenerProblems, parentKey, sharesOf } from '../../../model/gateways.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { routesIn, rulesOf } from '../../../model/route-rules.ts';
@@ -39,7 +39,26 @@ export function entrancesOf(state: ClusterState): Entrance[] {
     }),
   );
   const services = objectsOf<Service>(state, state.keysOfKind('Service'));
-  return [...routed, ...services.flatMap((service) => ownEntrance(state, service) ?? [])];
+  const withGateways = routed.flatMap((one) => [...gatewaysOf(state, one), one]);
+  const distinct = new Map(withGateways.map((one) => [`${one.key} ${one.service}`, one]));
+  return [...distinct.values(), ...services.flatMap((service) => ownEntrance(state, service) ?? [])];
+}
+
+/** The Gateways to which a route is attached. */
+function gatewaysOf(state: ClusterState, { key, service }: Entrance): Entrance[] {
+  const route = state.object(key);
+  if (!isHttpRoute(route)) return [];
+  const parents = objectsOf(
+    state,
+    (route.spec.parentRefs ?? []).map((parent) => parentKey(route, parent)),
+  );
+  return parents.filter(isGateway).map((gateway) => ({
+    key: keyIn(gateway),
+    service,
+    kind: gateway.kind,
+    words: gateway.metadata.name,
+    problem: listenerProblems(gateway)[0]?.condition.reason,
+  }));
 }
 
 const problemOf = ({ kind, message }: RouteFlaw): string =>

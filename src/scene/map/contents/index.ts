@@ -29,6 +29,9 @@ import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
 
 export interface Contents {
+  /** See ../plain/picture.ts. */
+  readonly isPlain: boolean;
+  readonly hasPlugs: boolean;
   readonly layers: ReadonlySet<MapLayer>;
   readonly roles: Roles;
   readonly rows: readonly ShownRow[];
@@ -51,6 +54,7 @@ export interface Contents {
 }
 
 export interface ShownRow extends Row {
+  readonly hasHeading: boolean;
   readonly shown: readonly ShownPod[];
   readonly bars: readonly Bar[];
   readonly notes: readonly Note[];
@@ -71,11 +75,11 @@ export interface Bar {
 }
 
 /** The nodes of so small a workload are worth keeping open. */
-const FEW_PODS = 10;
+export const FEW_PODS = 10;
 const DNS = 'Service/kube-system/kube-dns';
 const MOST_REQUESTS = 40;
 /** The first objects of a step say what it is about. */
-const MOST_NAMED = 40;
+export const MOST_NAMED = 40;
 
 export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Contents {
   const { state, focus } = sheet;
@@ -126,6 +130,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
       const bars = hasBars ? barsOf(row, rows, services, entrances) : [];
       return {
         ...row,
+        hasHeading: row.type !== 'service',
         bars,
         shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures),
         notes: notesOf(state, row, evictions),
@@ -140,6 +145,8 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const hasComponent = (part: string): boolean => layers.has('components') && showsPart(focus.only, part);
   const nodes = nodesOf(sheet, rows, entry);
   return {
+    isPlain: false,
+    hasPlugs: true,
     layers,
     roles: new Roles(focus),
     rows: shownRows,
@@ -161,11 +168,16 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
 /** A headless Service and an ExternalName are only names in DNS. */
 export const hasRules = ({ spec }: Service): boolean => Boolean(spec.clusterIP) && spec.clusterIP !== 'None';
 
-function barsOf(row: Row, rows: readonly Row[], wanted: readonly Service[], entrances: readonly Entrance[]): Bar[] {
+export function barsOf(
+  row: Row,
+  rows: readonly Row[],
+  wanted: readonly Service[],
+  entrances: readonly Entrance[],
+): Bar[] {
   const open = wanted.find((service) => row.services.includes(service));
   return row.services.map((service) => {
     const key = keyIn(service);
-    const isFirst = rows.find(({ services }) => services.includes(service)) === row;
+    const isFirst = rows.find(({ services }) => services.includes(service))?.id === row.id;
     return {
       id: isFirst ? key : `${key}#${row.id}`,
       key,
@@ -176,7 +188,7 @@ function barsOf(row: Row, rows: readonly Row[], wanted: readonly Service[], entr
   });
 }
 
-function importantNodes(
+export function importantNodes(
   state: ClusterState,
   nodes: readonly string[],
   selected: readonly string[],

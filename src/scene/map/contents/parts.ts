@@ -2,7 +2,7 @@
 
 import { componentOf, programAt } from '../../../model/address.ts';
 import type { Lease, Service } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { shortHost } from '../../../model/short-host.ts';
@@ -25,6 +25,8 @@ export interface Part {
   readonly icon: IconName;
   /** Empty unless there are several. */
   readonly replicas: readonly ComponentView[];
+  /** Where its replicas are not listed, they are stacked behind it. */
+  readonly copies?: number;
   readonly options: BoxOptions;
 }
 
@@ -102,8 +104,11 @@ function balancer(process: ComponentView): Part {
 
 function cloudPart(process: ComponentView): Part {
   const { address } = process;
-  const { api = 'failing', balancers = [] } = viewOf(process, 'cloud') ?? {};
-  const says = api === 'works' ? SHARED.cloud.balancers(balancers.length) : SHARED.cloud.api[api];
+  const { api = 'failing', balancers = [], counts } = viewOf(process, 'cloud') ?? {};
+  const stock = counts?.disks
+    ? TEXT.plane.cloudHas(balancers.length, counts.disks)
+    : SHARED.cloud.balancers(balancers.length);
+  const says = api === 'works' ? stock : SHARED.cloud.api[api];
   return {
     ...SINGLE,
     id: address,
@@ -133,7 +138,7 @@ const DETAILS: Readonly<Record<Component, Pick<BoxOptions, 'term' | 'opens'>>> =
   'cloud-controller-manager': { term: 'cloud controller manager', opens: 'control-plane/cloud-controllers' },
 };
 
-function componentPart(sheet: Sheet, component: Component, nodes: readonly string[]): Part {
+export function componentPart(sheet: Sheet, component: Component, nodes: readonly string[]): Part {
   const { state } = sheet;
   const isOfCloud = component === CLOUD_CONTROLLER;
   const part = {
@@ -172,7 +177,12 @@ function componentPart(sheet: Sheet, component: Component, nodes: readonly strin
 }
 
 /** A kubelet renews its Lease every ten seconds. */
-const OVERDUE_SECONDS = 12;
+export const OVERDUE_SECONDS = 12;
+
+export function secondsSinceHeartbeat(state: ClusterState, node: string): number | undefined {
+  const renewedAt = virtualTime(state.object<Lease>(`Lease/kube-node-lease/${node}`)?.spec?.renewTime);
+  return renewedAt === undefined ? undefined : Math.max(0, Math.floor((state.now - renewedAt) / 1000));
+}
 
 /** The controller that acts in this step, or else how long one has been waiting for a node that it still takes for Ready. */
 function controllersWork({ state, focus: { step } }: Sheet, nodes: readonly string[]): string {
@@ -183,8 +193,7 @@ function controllersWork({ state, focus: { step } }: Sheet, nodes: readonly stri
   const silent = nodes.find(
     (node) => state.machine(node)?.running.includes('kubelet') === false && nodeStatus(state, node).isReady,
   );
-  const renewedAt = virtualTime(state.object<Lease>(`Lease/kube-node-lease/${silent}`)?.spec?.renewTime) ?? state.now;
-  const seconds = Math.floor((state.now - renewedAt) / 1000);
+  const seconds = secondsSinceHeartbeat(state, silent ?? '') ?? 0;
   return silent && seconds > OVERDUE_SECONDS
     ? TEXT.plane.silent(shortHost(silent), seconds)
     : TEXT.jobs['controller-manager'];

@@ -2,6 +2,7 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
+import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { endpointsOf } from '../../../model/requests.ts';
@@ -10,16 +11,23 @@ import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
-import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import type { Row } from './rows.ts';
 import { whyWaiting } from './verdicts.ts';
 
+/** One or two lines. */
+export type PodName = readonly [string, string?];
+
 export interface ShownPod {
   readonly key: string;
   readonly pod: Pod;
   readonly tile: Tile;
+  /** From the longest to the shortest, where it is not simply known by the end of its name. */
+  readonly names?: readonly PodName[];
+  /** What a click does instead of selecting it. */
+  readonly control?: BoxOptions;
   /** Its revision, during a rollout. */
   readonly tag?: string;
   /** Any state but ready. */
@@ -31,14 +39,19 @@ export interface ShownPod {
   readonly isEndpoint: boolean;
 }
 
+/** The keys of a Service's ready endpoints. */
+export function readyPods(state: ClusterState, service: string | undefined): Set<string | undefined> {
+  const endpoints = service === undefined ? [] : endpointsOf(state, service);
+  return new Set(endpoints.filter(({ isReady }) => isReady).map(({ pod }) => pod));
+}
+
 export function shownPods(
   sheet: Sheet,
   row: Row,
   service: string | undefined,
   failures: ReadonlyMap<string, string>,
 ): ShownPod[] {
-  const endpoints = service === undefined ? [] : endpointsOf(sheet.state, service);
-  const ready = new Set(endpoints.filter(({ isReady }) => isReady).map(({ pod }) => pod));
+  const ready = readyPods(sheet.state, service);
   // Pods of one controller wait for the same reason, and there may be thousands of them.
   const ownerOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid ?? pod.metadata.uid;
   const waiting = groupBy(row.pods.filter(isWaiting), ownerOf);

@@ -1,39 +1,59 @@
 /** The programs at the foot of each node. */
 
+import { viewOf } from '../../../model/views/components.ts';
 import { hueOf } from '../../kit/colours.ts';
+import { wrap } from '../../kit/drawing/measure.ts';
 import { centre, columns, inset, type Rect, rect } from '../../kit/geometry.ts';
-import { box } from '../../kit/sheet/marks.ts';
+import { box, faded } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
-import { text } from '../../kit/sheet/type.ts';
-import { AGENT_PITCH } from '../measures.ts';
+import { SMALL, text } from '../../kit/sheet/type.ts';
+import { isOff } from '../contents/columns.ts';
+import { PLAIN } from '../plain/text.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { type MapDrawing, partOf } from './shared.ts';
+import { namePlate } from './name-plate.ts';
+import { type MapDrawing, partOf, stepsBack } from './shared.ts';
 
 const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
 
 export function addAgents(map: MapDrawing): void {
-  const { sheet, layout } = map;
+  const { sheet, contents, layout } = map;
+  const pitch = (layout.agents.height - 4) / layout.agentLines.length;
   for (const { node = '', area } of layout.columns) {
     if (!sheet.state.machine(node)) continue;
-    const { x, y, width } = inset(partOf(area, layout.agents), -3, 0);
+    const { x, y, width } = inset(partOf(area, layout.agents), contents.isPlain ? -2 : -3, 0);
     for (const [i, agents] of layout.agentLines.entries()) {
-      const cells = columns(rect(x, y + 2 + i * AGENT_PITCH, width, AGENT_PITCH - 5), agents.length, 4);
+      const cells = columns(rect(x, y + 2 + i * pitch, width, pitch - 5), agents.length, 4);
       for (const [n, agent] of agents.entries()) addAgent(map, agent, node, cells[n] as Rect);
     }
   }
 }
 
-function addAgent({ sheet, contents }: MapDrawing, agent: string, node: string, area: Rect): void {
+function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): void {
+  const { sheet, contents } = map;
   const address = `${agent}@${node}`;
   const isDown = !sheet.state.machine(node)?.running.includes(agent);
   const acts = contents.roles.agentActs(address, sheet.focus);
-  const { ink, paint } = partColours(hueOf(agent), isDown ? 'down' : acts ? 'acting' : 'idle');
+  // On a node without power, a newcomer needs no further alarms.
+  const isDark = contents.isPlain && isOff(sheet.state, node);
+  const mode = isDown && !isDark ? 'down' : acts && !isDark ? 'acting' : 'idle';
+  const { ink, paint } = partColours(hueOf(agent), mode);
   const term = agent === 'cni' ? 'CNI' : agent;
+  const name = NAMES[agent] ?? agent;
+  const job = mode === 'down' ? PLAIN.down : jobOf(map, agent, node);
+  const lines = area.height > 76 ? 2 : area.height > 54 ? 1 : 0;
+  const says =
+    wrap(job ?? '', { size: SMALL }, area.width - 4, 3)
+      .slice(0, lines)
+      .join(' ') === job
+      ? job
+      : undefined;
   const drawing = [
     box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
-    text(centre(area), NAMES[agent] ?? agent, { width: area.width, isBold: area.width > 84, colour: ink }),
+    contents.isPlain
+      ? namePlate(area, { id: address, name, says, mode }, true)
+      : text(centre(area), name, { width: area.width, isBold: area.width > 84, colour: ink }),
   ];
-  sheet.add(address, drawing, {
+  sheet.add(address, faded(drawing, isDark || (mode === 'idle' && stepsBack(map))), {
     area,
     term,
     glides: true,
@@ -43,3 +63,18 @@ function addAgent({ sheet, contents }: MapDrawing, agent: string, node: string, 
     isActive: acts,
   });
 }
+
+/** One node's agents say what they do, and so does any kubelet that is waiting for an image. */
+function jobOf({ sheet: { state, focus }, layout }: MapDrawing, agent: string, node: string): string | undefined {
+  if (agent === 'kubelet' && viewOf(state.component(`kubelet@${node}`), 'kubelet')?.pulls.length) return PLAIN.pulls;
+  const explained = layout.columns.findLast((column) => column.node !== undefined && !isOff(state, column.node));
+  const { cards = [] } = layout.plane ?? {};
+  const isAlone = layout.agentLines.length === 1;
+  // A long trail of cards has the words that the jobs would take.
+  if (isOff(state, node) || (node !== explained?.node && !focus.guided?.isPresented) || (cards.length > 3 && !isAlone))
+    return undefined;
+  if (agent !== 'kubelet' || !isAlone) return JOBS[agent];
+  return layout.plane?.spokes.some(({ id }) => id === 'scheduler') ? PLAIN.likeDocker : PLAIN.reports;
+}
+
+const JOBS: Readonly<Partial<Record<string, string>>> = PLAIN.jobs;

@@ -24,6 +24,12 @@ export function addAlerts({ sheet, layout }: MapDrawing): void {
         colour: BAD,
       }),
     ];
-    sheet.add(id, drawing, { area, label, tooltip: label, isPinned: true, action: { do: 'heal', id: fault } });
+    sheet.add(id, drawing, {
+      area,
+      label,
+      tooltip: label,
+      isPinned: !layout.street,
+      action: { do: 'heal', id: fault },
+    });
   }
 }

@@ -27,7 +27,7 @@ export function addBars(map: MapDrawing, row: PlacedRow): void {
   }
 }
 
-const isLine = ({ sheet, layout }: MapDrawing): boolean => layout.isThin && !sheet.isNarrow;
+const isLine = ({ layout }: MapDrawing): boolean => layout.isThin && layout.hasGutter;
 
 /** The height at which drops leave a bar. */
 export const barEdge = (map: MapDrawing, bar: Rect): number => (isLine(map) ? bar.y + BAR.line : bottom(bar));
@@ -63,6 +63,7 @@ function addEntrance(sheet: Sheet, entrance: Entrance, area: Rect): void {
     tooltip: label,
     glides: true,
     selects: selecting(key),
+    aliases: kind === SHARED.balancer.title ? ['cloud/balancer'] : [],
     opens: `idea/${key === entrance.service ? 'entrances' : 'routes'}/${key}`,
   });
 }
@@ -72,7 +73,8 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const { state } = sheet;
   const failure = contents.failures.get(key);
   const { ready, all } = countEndpoints(state, key);
-  const isBad = failure !== undefined || (ready === 0 && !service.spec.externalName && !isStarting(sheet, row.apps[0]));
+  const isEmpty = ready === 0 && !service.spec.externalName && !isStarting(sheet, row.apps[0]);
+  const isBad = !contents.isPlain && (failure !== undefined || isEmpty);
   const isNamed = contents.roles.concerns(key);
   const paint = {
     radius: 17,
@@ -97,7 +99,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
 
   const start = point(area.x + HEADING_INDENT, centre(area).y);
   const width = area.width - 2 * HEADING_INDENT - (failure ? 24 : 0);
-  const isSpacious = isWhole && !sheet.isNarrow;
+  const isSpacious = isWhole && layout.hasGutter;
   const status = failure ?? endpointsText(state, service);
   const address =
     service.spec.clusterIP === 'None' ? SHARED.lists.headless : contents.layers.has('rules') && service.spec.clusterIP;
@@ -106,15 +108,16 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     failure || service.spec.externalName ? [] : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
   // Among many rows, the drops say enough while all is well.
   const isQuiet = layout.isThin && isOpen && !failure && !address && ready > 0 && ready === all;
-  const words = isQuiet
-    ? ''
-    : fitting(
-        left,
-        [address, status].filter(Boolean).join(' · '),
-        (ready === all && !isBad && address) || status,
-        status,
-        ...briefest,
-      );
+  const words =
+    isQuiet || contents.isPlain
+      ? ''
+      : fitting(
+          left,
+          [address, status].filter(Boolean).join(' · '),
+          (ready === all && !isBad && address) || status,
+          status,
+          ...briefest,
+        );
   const taken = isSpacious ? left : Math.min(widestOf([words]), Math.max(left, width / 2));
   const drawing = [
     box(area, paint),
@@ -133,12 +136,15 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     }),
     failure !== undefined && cross(point(right(area) - 16, start.y), 11),
   ];
-  const spoken = serviceLabel(state, service, contents.failures);
+  const spoken = contents.isPlain
+    ? `Service ${service.metadata.name}`
+    : serviceLabel(state, service, contents.failures);
   const label = id === key ? spoken : TEXT.service.continued(spoken);
   sheet.add(id, drawing, {
     area,
     // Beads pass behind a name, and along the edge of a whole bar.
-    layer: isWhole ? 'card' : 'item',
+    aliases: ['lists/services'],
+    layer: isWhole && !contents.isPlain ? 'card' : 'item',
     glides: true,
     label,
     tooltip: label,

@@ -30,7 +30,15 @@ export function addChip({ sheet, contents }: MapDrawing, id: string, chip: Chip,
     noteText(point(right(area) - GAP, y), { words: status, colour: isBad ? BAD : SOFT }, taken - GAP, 'end'),
   ];
   const label = [`${splitKey(key).kind} ${name}`, status].filter(Boolean).join(', ');
-  sheet.add(id, drawing, { area, label, tooltip: label, glides: true, selects: selecting(key), isActive: isNamed });
+  sheet.add(id, drawing, {
+    area,
+    label,
+    tooltip: label,
+    glides: true,
+    aliases: ['lists/others'],
+    selects: selecting(key),
+    isActive: isNamed,
+  });
 }
 
 const BUTTON_WIDTH = 170;
@@ -48,6 +56,7 @@ export function addShelf(map: MapDrawing): void {
   if (all.every(({ area }) => area.y === room.y)) return;
   const area = rect(right(room) + GAP, room.y, BUTTON_WIDTH, CHIP_PITCH - 4);
   addButton(sheet, 'shelf', area, isOpen ? TEXT.shelf.fewer : TEXT.shelf.more(left), {
+    aliases: ['lists/pager'],
     action: { do: 'choose', name: 'shelf', value: isOpen ? 'folded' : 'open' },
   });
   if (isOpen && left > 0)

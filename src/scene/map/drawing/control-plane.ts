@@ -3,65 +3,53 @@
 import { componentOf } from '../../../model/address.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { ageText } from '../../kit/api-time.ts';
 import { roleOf } from '../../kit/cards/part.ts';
-import {
-  BAD,
-  BAD_SURFACE,
-  FAINT,
-  GROUND_CONTROL,
-  hueOf,
-  INVERSE,
-  mix,
-  OUTLINE,
-  SOFT,
-  SURFACE,
-} from '../../kit/colours.ts';
-import { centre, columns, point, type Rect, rect } from '../../kit/geometry.ts';
+import { BAD, BAD_SURFACE, FAINT, GROUND_CONTROL, hueOf, mix, OUTLINE, SURFACE } from '../../kit/colours.ts';
+import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, disc, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
+import { box, faded, glyph, shifted } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus } from '../../kit/status.ts';
-import { type Card, cardsOf } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
-import type { Plane } from '../contents/parts.ts';
-import type { Placed } from '../layout.ts';
 import { GAP } from '../measures.ts';
-import { cardWidth, PART_HEIGHT, type PlacedPart, planeLayoutOf } from '../plane-layout.ts';
+import { PLAIN } from '../plain/text.ts';
+import { heightOf, PART_HEIGHT, type PlacedPart, type PlaneLayout } from '../plane-layout.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { addControlWires } from './control-wires.ts';
+import { addCard } from './cards.ts';
+import { namePlate } from './name-plate.ts';
 import { addPlug, barColour, machineBar } from './nodes.ts';
-import { fitting, type MapDrawing, selecting } from './shared.ts';
+import { type MapDrawing, selecting, stepsBack } from './shared.ts';
 
-const CARD_INDENT = 38;
-
-export function addControlPlane(map: MapDrawing, parts: Plane, room: Rect): void {
-  const { sheet, layout } = map;
-  const all = cardsOf(sheet, cardWidth(room, layout.isPlaneBeside) - CARD_INDENT);
-  const plane = planeLayoutOf(parts, room, layout.isPlaneBeside, all.length);
-  // The first card is the cause of the others, so it stays.
-  const cards = all
-    .toSpliced(plane.cards.length > 1 ? 1 : 0, all.length - plane.cards.length)
-    .map((card, i) => ({ ...card, area: plane.cards[i] as Rect }));
-  sheet.backdrop('control-plane', box(plane.frame, { fill: GROUND_CONTROL, stroke: OUTLINE, strokeWidth: 1.5 }));
+export function addControlPlane(map: MapDrawing, plane: PlaneLayout): void {
+  const { sheet, contents } = map;
+  const { cards, apiserver } = plane;
+  // A newcomer hears of the control plane once it is complete.
+  if (!contents.isPlain || plane.spokes.some(({ id }) => id === 'etcd')) addGround(sheet, plane);
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
-  for (const one of [plane.apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
-  for (const card of cards) addCard(sheet, card, card === cards.at(-1));
-  if (cards.length === 0 && plane.cards[0])
-    sheet.add(
-      'no-cards',
-      text(centre(plane.cards[plane.cards.length > 2 ? 1 : 0] as Rect), TEXT.cards.none, {
-        width: plane.cards[0].width - GAP,
-        lines: 2,
-        colour: FAINT,
-      }),
-    );
-  addControlWires(map, plane, cards);
+  for (const one of [apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
+  for (const card of cards) addCard(sheet, card, card.entry !== undefined && card === cards.at(-1));
+  if (cards.length > 0 || contents.isPlain) return;
+  const { area } = apiserver;
+  const at = shifted(centre(area), 0, heightOf(apiserver) / 2);
+  sheet.add('no-cards', text(at, TEXT.cards.none, { width: area.width - 20, lines: 2, colour: FAINT }));
 }
 
-function addMachine({ sheet, layout }: MapDrawing, name: string | undefined, area: Rect, among: number): void {
+function addGround(sheet: Sheet, { grounds, title }: PlaneLayout): void {
+  const colour = hueOf('apiserver');
+  const machines = sheet.state.machineNames().filter((name) => sheet.state.machine(name)?.role === 'control-plane');
+  const words = machines.length > 1 ? PLAIN.controlPlanes(machines.length) : PLAIN.controlPlane;
+  sheet.backdrop('control-plane', [
+    grounds.map((area) => box(inset(area, -1.5), { radius: 17, fill: mix(colour, 35, OUTLINE) })),
+    grounds.map((area) => box(area, { radius: 16, fill: mix(colour, 5, GROUND_CONTROL) })),
+    title &&
+      text(point(title.x + 6, centre(title).y), words, { width: title.width, align: 'start', colour, isBold: true }),
+  ]);
+}
+
+function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among: number): void {
+  const { sheet, layout } = map;
   const { state } = sheet;
   const title = name !== undefined && among > 1 ? shortHost(name) : SHARED.controlPlane.title;
   const fill = barColour(state, name);
@@ -73,7 +61,7 @@ function addMachine({ sheet, layout }: MapDrawing, name: string | undefined, are
   const { role } = state.machine(name) ?? {};
   const shown = role === 'outside' && among === 1 ? TEXT.plane.hosted : title;
   const { word, colour } = nodeStatus(state, name);
-  const hasPlug = addPlug(sheet, name, area);
+  const hasPlug = addPlug(map, name, area);
   // A machine without power is red, and has its plug pulled.
   const saysStatus = colour !== FAINT && !isOff(state, name);
   sheet.add(`node/${name}`, machineBar(area, saysStatus ? shown : '', saysStatus ? word : shown, fill, hasPlug), {
@@ -86,26 +74,37 @@ function addMachine({ sheet, layout }: MapDrawing, name: string | undefined, are
 }
 
 function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
-  const { id, name, says, area, replicas, options } = shown;
+  const { id, name, says, area, replicas, copies = 1, options } = shown;
   const acts = contents.roles.acts(id);
+  const isPerson = contents.isPlain && shown.icon === 'terminal';
+  const isBoard = id === 'apiserver';
   // The API server is never filled, as its cards lie on it.
-  const mode = shown.mode === 'idle' && acts && id !== 'apiserver' ? 'acting' : shown.mode;
-  const { ink, accent, paint } = partColours(hueOf(componentOf(id)), mode);
-  const hasIcon = area.width >= 270;
-  const indent = hasIcon ? 42 : 10;
-  const height = says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described;
-  const style = { width: area.width - indent - 4, align: 'start' } as const;
+  const mode = shown.mode === 'idle' && acts && !isBoard && !isPerson ? 'acting' : shown.mode;
+  const hue = hueOf(componentOf(id));
+  const { paint } = partColours(hue, mode);
+  const usual = says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described;
+  const height = contents.isPlain ? area.height : usual;
   const drawing = [
-    box(area, { radius: 12, ...paint, strokeWidth: acts ? 4 : 2 }),
-    hasIcon && icon(shifted(area, 22, height / 2), shown.icon, 24, accent),
-    text(shifted(area, indent, 17), name, { ...style, size: 20, isBold: true, colour: ink }),
-    says !== undefined && text(shifted(area, indent, 40), says, { ...style, colour: mode === 'idle' ? SOFT : ink }),
+    [2, 1].map(
+      (i) =>
+        i < copies &&
+        box({ ...area, ...shifted(area, 3 * i, -2 * i) }, { fill: SURFACE, stroke: hue, strokeWidth: 1.5 }),
+    ),
+    // The reader is no program, and gets no box.
+    !isPerson &&
+      box(area, {
+        radius: 12,
+        ...paint,
+        ...(mode === 'idle' && !isBoard && { fill: mix(hue, 7) }),
+        strokeWidth: acts ? 4 : 2.5,
+      }),
+    namePlate(shown.nameArea ?? { ...area, height }, { ...shown, mode }, contents.isPlain),
   ];
-  sheet.add(id, drawing, {
+  sheet.add(id, faded(drawing, mode === 'idle' && !acts && stepsBack({ sheet, contents })), {
     ...options,
     area,
     handle: rect(0, 0, area.width, height - 2),
-    layer: 'card',
+    layer: isBoard && contents.isPlain ? 'frame' : 'card',
     isActive: acts,
   });
   const strip = rect(area.x + GAP, area.y + height - 2, area.width - 2 * GAP, 26);
@@ -133,25 +132,4 @@ function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentVie
     const label = `${SHARED.on(name, host)}, ${role}`;
     sheet.add(address, drawing, { area, label, tooltip: label, selects: { type: 'component', address } });
   }
-}
-
-function addCard(sheet: Sheet, { number, words, writer, entry, area }: Placed<Card>, isNewest: boolean): void {
-  const hue = hueOf(writer);
-  const at = point(area.x + 17, centre(area).y);
-  const style = { width: area.width - CARD_INDENT, align: 'start' } as const;
-  const from = TEXT.cards.from(entry.program ?? TEXT.writers[writer]);
-  const source = fitting(style.width, `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`, from);
-  const drawing = [
-    box(area, { radius: 9, fill: mix(hue, isNewest ? 16 : 8), stroke: isNewest ? hue : undefined, strokeWidth: 1.5 }),
-    disc(at, 13, { fill: hue }),
-    text(at, String(number), { width: 26, isBold: true, colour: INVERSE }),
-    text(shifted(at, 19, -11), words, { ...style, isBold: true }),
-    text(shifted(at, 19, 11), source, { ...style, colour: SOFT }),
-  ];
-  sheet.add(`card/${number}`, drawing, {
-    area,
-    glides: true,
-    label: `${number}. ${words}, ${from}`,
-    selects: selecting(entry.key),
-  });
 }

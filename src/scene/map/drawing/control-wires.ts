@@ -2,25 +2,27 @@
 
 import { isNodeAgent, programAt } from '../../../model/address.ts';
 import { isBetween, linkBetween } from '../../../model/links.ts';
-import { BAD, hueOf, OUTLINE, WARN } from '../../kit/colours.ts';
-import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
+import { BAD, FAINT, hueOf, OUTLINE, WARN } from '../../kit/colours.ts';
+import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { withStep } from '../../kit/wires.ts';
 import type { Card } from '../contents/cards.ts';
-import type { Placed } from '../layout.ts';
-import { PART_HEIGHT, type PlaneLayout } from '../plane-layout.ts';
+import type { Layout, Placed } from '../layout.ts';
+import { RAIL, TRUNK } from '../measures.ts';
+import type { PlaneLayout } from '../plane-layout.ts';
 import type { MapDrawing } from './shared.ts';
 
-export function addControlWires(map: MapDrawing, plane: PlaneLayout, cards: readonly Placed<Card>[]): void {
-  const { sheet } = map;
+export function controlWires(map: MapDrawing, plane: PlaneLayout): Wire[] {
+  const { sheet, contents } = map;
+  // The plain map has arrows and messages of its own.
+  const cards = contents.isPlain ? [] : plane.cards;
   const { step, numbered } = sheet.focus;
-  const wires = withStep(
-    [...spokeWires(map, plane, cards), ...nodeWires(map, plane, cards), ...cloudWires(map, plane)],
-    step,
-    numbered,
-  );
+  const all = [...spokeWires(map, plane, cards), ...nodeWires(map, plane, cards), ...cloudWires(map, plane)];
+  const wires = contents.isPlain
+    ? all.map((wire) => ({ ...wire, carries: undefined, colour: FAINT, width: 3 }))
+    : withStep(all, step, numbered);
   const faultsOn = ({ link }: Wire): string[] =>
     sheet.state.faults.filter((one) => link && isBetween(one, link)).map(({ fault }) => fault.kind);
   const isBroken = (wire: Wire): boolean => faultsOn(wire).length > 0;
@@ -29,7 +31,7 @@ export function addControlWires(map: MapDrawing, plane: PlaneLayout, cards: read
       ? { ...wire, colour: BAD, isDashed: true, start: 'cross', end: undefined }
       : { ...wire, colour: WARN, isDashed: true };
   // Whole wires lie on top, so that a shared trunk stays whole while anything uses it.
-  sheet.wires.push(...wires.filter(isBroken).map(broken), ...wires.filter((wire) => !isBroken(wire)));
+  return [...wires.filter(isBroken).map(broken), ...wires.filter((wire) => !isBroken(wire))];
 }
 
 function wireFrom({ state }: Sheet, from: string, points: readonly Point[], side = from): Wire {
@@ -49,7 +51,7 @@ function wireFrom({ state }: Sheet, from: string, points: readonly Point[], side
 }
 
 function spokeWires(
-  { sheet, layout }: MapDrawing,
+  { sheet }: MapDrawing,
   { spokes, apiserver: { area: apiserver } }: PlaneLayout,
   cards: readonly Placed<Card>[],
 ): Wire[] {
@@ -69,25 +71,37 @@ function spokeWires(
         y > bottom(apiserver)
           ? [point(area.x, y), point(centre(apiserver).x, y), point(centre(apiserver).x, bottom(apiserver))]
           : [point(area.x, y), point(right(apiserver), y)];
-      const wire = wireFrom(sheet, spoke, layout.isPlaneBeside ? beside : below);
+      const wire = wireFrom(sheet, spoke, area.x < right(apiserver) ? beside : below);
       return card ? { ...wire, colour: hueOf(spoke), [writes ? 'end' : 'start']: 'arrow' } : wire;
     });
 }
 
+/**
+ * On the plain map no two nodes share a wire, lest they seem to talk to each other. This is the end of the level piece
+ * of a column's wire.
+ */
+export function laneOf({ columns, agents, isPlaneBeside }: Layout, board: Rect, index: number): Point {
+  const share = index / Math.max(1, columns.length - 1);
+  if (isPlaneBeside) return point(board.x, bottom(agents) + 52 - 26 * share);
+  const { x } = centre(columns[index]?.area ?? board);
+  return point(Math.min(x, right(board) - 24 - 80 * (1 - share)), bottom(agents) + 8 + 18 * share);
+}
+
 function nodeWires(
-  { sheet, layout }: MapDrawing,
+  { sheet, contents, layout }: MapDrawing,
   { frame, apiserver: { area: apiserver } }: PlaneLayout,
   cards: readonly Placed<Card>[],
 ): Wire[] {
   const card = cards.findLast(({ writer, reader = '' }) => isNodeAgent(writer) || isNodeAgent(reader));
-  const level = card ? centre(card.area).y : apiserver.y + PART_HEIGHT.named / 2;
-  return layout.columns.map(({ id, nodes, area }) => {
+  const level = card ? centre(card.area).y : Math.min(bottom(apiserver) - 12, bottom(layout.agents) + TRUNK);
+  return layout.columns.map(({ id, nodes, area }, i) => {
     const start = point(centre(area).x, bottom(area));
-    const trunk = start.y + 15;
-    const rest = layout.isPlaneBeside
-      ? [point(frame.x - 9, trunk), point(frame.x - 9, level), point(apiserver.x, level)]
-      : [point(centre(apiserver).x, trunk), point(centre(apiserver).x, apiserver.y)];
-    const own = [start, point(start.x, trunk)] as const;
+    const { x, y } = contents.isPlain ? laneOf(layout, apiserver, i) : point(centre(apiserver).x, start.y + TRUNK);
+    const beside = contents.isPlain
+      ? [point(x, y)]
+      : [point(frame.x - RAIL, y), point(frame.x - RAIL, level), point(apiserver.x, level)];
+    const rest = layout.isPlaneBeside ? beside : [point(x, y), point(x, apiserver.y)];
+    const own = [start, point(start.x, y)] as const;
     return { ...wireFrom(sheet, `tray/${id}`, [...own, ...rest], id), machines: nodes, own };
   });
 }

@@ -10,31 +10,36 @@ import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import { statusOf, titleOf } from '../contents/notes.ts';
+import { type Note, statusOf, titleOf } from '../contents/notes.ts';
 import type { Row } from '../contents/rows.ts';
 import { HEADING_INDENT } from '../heading-layout.ts';
 import type { PlacedRow } from '../layout.ts';
 import { isCountedInHeading } from '../layout.ts';
 import { GAP, LINE } from '../measures.ts';
+import { PLAIN } from '../plain/text.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addChip } from './chips.ts';
 import { addButton, fitting, type MapDrawing, noteText, selecting } from './shared.ts';
 
-export function addHeading(map: MapDrawing, row: PlacedRow): void {
-  if (row.type === 'service') return;
-  const { sheet, contents } = map;
-  const { area, chips, scaling } = row.heading;
+export function addRowGround({ sheet, contents }: MapDrawing, row: PlacedRow): void {
+  if (!row.hasHeading) return;
   const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
   const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
   sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), { glides: true });
+}
+
+export function addHeading(map: MapDrawing, row: PlacedRow): void {
+  if (!row.hasHeading) return;
+  const { sheet, contents } = map;
+  const { area, chips, scaling } = row.heading;
   // Across the columns, a heading must not seem to be on a node.
-  if (sheet.isNarrow)
+  if (!map.layout.hasGutter)
     sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
-      layer: 'card',
+      layer: contents.isPlain ? 'item' : 'card',
       glides: true,
     });
   if (row.type === 'band') addBandTitle(map, row);
-  else addTitle(sheet, row);
+  else addTitle(map, row);
   for (const chip of chips) {
     const isFirst = sheet.boxes.every(({ id }) => id !== chip.key);
     addChip(map, isFirst ? chip.key : `${chip.key}#${row.id}`, chip, within(area, chip.area));
@@ -44,10 +49,10 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
 
 export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, ...shifted(outer, inner.x, inner.y) });
 
-function addTitle(sheet: Sheet, row: PlacedRow): void {
+function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
   const { area, isOneLine, notes, chips, waiting, scaling } = row.heading;
   const [kind, name] = titleOf(row);
-  const status = statusOf(sheet.state, row);
+  const status = (contents.isPlain && wishOf(sheet, row)) || statusOf(sheet.state, row);
   const width = area.width - HEADING_INDENT - 6;
   const first = shifted(area, HEADING_INDENT, isOneLine ? 13 : 18);
   const second = shifted(first, 0, isOneLine ? 0 : LINE + 2);
@@ -78,8 +83,16 @@ function addTitle(sheet: Sheet, row: PlacedRow): void {
     tooltip: spoken.join('\n'),
     selects: selecting(keyIn(row.object)),
     opens: closeUpOf(row),
+    aliases: ['lists/workloads'],
     isActive: row.isNamed,
   });
+}
+
+function wishOf({ state }: Sheet, { object }: Row): Required<Note> | undefined {
+  const { replicas } = summaryOf(state, object) ?? {};
+  return replicas === undefined
+    ? undefined
+    : { words: PLAIN.wants(replicas), short: PLAIN.wants(replicas), colour: INK };
 }
 
 function closeUpOf({ id, type, object, apps }: Row): string | undefined {
@@ -94,7 +107,9 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const [kind, name] = titleOf(row);
   const area = { ...heading.area, height: LINE + 2 };
   const { y } = centre(area);
-  const nodes = new Set(isCountedInHeading(sheet, row) ? [] : layout.columns.flatMap((column) => column.nodes));
+  const nodes = new Set(
+    isCountedInHeading(row, layout.hasGutter) ? [] : layout.columns.flatMap((column) => column.nodes),
+  );
   const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
   const room = area.width - widestOf([name]) - 48;
   const troubled = elsewhere.filter(({ tone }) => tone === BAD).length;
@@ -119,6 +134,7 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
     area,
     glides: true,
     label: folded ? TEXT.unfold(title, SHARED.pods(pods.length)) : TEXT.fold(title),
+    aliases: row.isSystem ? ['lists/system'] : [],
     pods: elsewhere.map(({ key }) => key),
     action: { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
   });
@@ -139,9 +155,9 @@ function addScaling(sheet: Sheet, { id: key, object }: Row, { x, y }: Rect): voi
 }
 
 /** The place of the first workload, in a cluster that has none. */
-export function addEmptyRow({ sheet, layout: { rows, headEnd } }: MapDrawing): void {
+export function addEmptyRow({ sheet, contents, layout: { rows, headEnd } }: MapDrawing): void {
   const [first] = rows;
-  if (first === undefined || rows.some(({ isSystem }) => !isSystem)) return;
+  if (contents.isPlain || first === undefined || rows.some(({ isSystem }) => !isSystem)) return;
   const area = { ...first.area, y: headEnd + 2, height: first.area.y - headEnd - GAP };
   const drawing = [
     box(area, { fill: mix(CANVAS, 70, 'transparent'), stroke: OUTLINE, strokeWidth: 1.5, isDashed: true }),

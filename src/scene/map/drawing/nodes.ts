@@ -4,16 +4,15 @@ import type { Node } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { LINK_FAULTS } from '../../../model/links.ts';
 import { entryOf } from '../../../model/requests.ts';
+import { shortHost } from '../../../model/short-host.ts';
 import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from '../../kit/colours.ts';
-import { textWidth } from '../../kit/drawing/measure.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
-import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { boundsOf, box, type Drawing, disc, glyph, line } from '../../kit/sheet/marks.ts';
-import { nodeName, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
-import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
+import { boundsOf, box, type Drawing, line } from '../../kit/sheet/marks.ts';
+import { addNodePlug, DEAD_BAR, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
@@ -23,7 +22,6 @@ import { LINE, NODE_HEAD } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, noteText, selecting } from './shared.ts';
 
-const DEAD_BAR = '#b3261e';
 /** The rows' colours show through a little. */
 const TRAY_OPACITY = 72;
 const FOLDED_BAR = '#5b6573';
@@ -31,14 +29,16 @@ const FOLDED_BAR = '#5b6573';
 export function addNodes(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
   const { state } = sheet;
-  const pod = contents.layers.has('capacity') || sheet.focus.step ? judgedPod(sheet) : undefined;
+  const { isPlain } = contents;
+  const isPinned = !isPlain && !layout.street;
+  const pod = contents.layers.has('capacity') || (sheet.focus.step && !isPlain) ? judgedPod(sheet) : undefined;
   const decision = pod && decisionFor(sheet, pod);
   const ground = rect(0, 0, right(layout.agents) + 4, layout.headEnd - 2);
   const trays = layout.columns.map((column) => ({
     ...column,
     isDead: column.nodes.every((node) => isOff(state, node)),
   }));
-  sheet.backdrop('head', box(ground, { radius: 0, fill: CANVAS }), { isPinned: true });
+  if (isPinned) sheet.backdrop('head', box(ground, { radius: 0, fill: CANVAS }), { isPinned });
   // Lessons and figures can point at all nodes together.
   sheet.backdrop('workers', trays.length > 0 && box(boundsOf(trays.map(({ area }) => box(area, {}))), {}));
   for (const column of trays) {
@@ -54,19 +54,20 @@ export function addNodes(map: MapDrawing): void {
     const bar = { ...area, height: NODE_HEAD };
     const verdict = decision && verdictOn(decision, column);
     const notes = headNotes(map, column, verdict).slice(0, Math.floor((head.height - NODE_HEAD) / LINE));
-    const hasPlug = node !== undefined && addPlug(sheet, node, bar, { isPinned: true });
+    const hasPlug = node !== undefined && addPlug(map, node, bar, isPinned);
     const isChosen = nodes.includes(decision?.node ?? '');
     sheet.add(
       id,
       [
-        box(rect(area.x, area.y + 20, area.width, head.height - 20), {
-          radius: 0,
-          fill: mix(fill, TRAY_OPACITY, CANVAS),
-        }),
-        [area.x, right(area)].map((x) => line([point(x, area.y + 20), point(x, bottom(head))], outline)),
+        isPinned &&
+          box(rect(area.x, area.y + 20, area.width, head.height - 20), {
+            radius: 0,
+            fill: mix(fill, TRAY_OPACITY, CANVAS),
+          }),
+        isPinned && [area.x, right(area)].map((x) => line([point(x, area.y + 20), point(x, bottom(head))], outline)),
         node === undefined
           ? machineBar(bar, '', TEXT.node.folded(nodes.length), isDead ? DEAD_BAR : FOLDED_BAR, false)
-          : machineBar(bar, ...titleOfNode(map, node, bar.width - 16 - PLUG_WIDTH), barColour(state, node), hasPlug),
+          : nodeBar(sheet, node, bar, hasPlug || trays.some((one) => one.isDead) ? PLUG_WIDTH : 0, isPlain),
         (isChosen || contents.roles.concerns(id)) &&
           box(inset(bar, -2), { stroke: isChosen ? SCHEDULER : BRAND, strokeWidth: 3 }),
         notes.map((note, i) =>
@@ -74,25 +75,23 @@ export function addNodes(map: MapDrawing): void {
         ),
       ],
       {
-        area: head,
+        // A newcomer may click anywhere on a node, and pipes pass behind its name.
+        area: isPlain ? area : head,
         handle: rect(0, 0, head.width - (hasPlug ? PLUG_WIDTH : 0), head.height),
-        layer: 'card',
+        layer: isPlain ? 'item' : 'card',
         glides: true,
-        isPinned: true,
+        isPinned,
         label: [columnLabel(state, column), verdict].filter(Boolean).join(', '),
         ...(node === undefined
-          ? { action: { do: 'open', view: 'fleet' }, tooltip: nodes.slice(0, 30).join(', ') }
+          ? {
+              action: isPlain && sheet.focus.guided ? undefined : { do: 'open', view: 'fleet' },
+              aliases: ['more-nodes'],
+              tooltip: nodes.slice(0, 30).join(', '),
+            }
           : { selects: selecting(`Node//${node}`), opens: id }),
       },
     );
   }
-}
-
-/** All nodes are named alike: as kubectl prints them if that fits, and with their kind if that fits too. */
-function titleOfNode({ sheet, layout }: MapDrawing, node: string, width: number): [kind: string, name: string] {
-  const titles = layout.columns.map((column) => `Node ${nodeName(sheet, column.node ?? '', width)}`);
-  const hasKind = titles.every((title) => textWidth(title, { size: 20, isBold: true }) + 2 <= width);
-  return [hasKind ? 'Node' : '', nodeName(sheet, node, width)];
 }
 
 export const barColour = (state: ClusterState, machine: string | undefined): Colour =>
@@ -110,25 +109,13 @@ export const machineBar = (area: Rect, kind: string, name: string, fill: Colour,
 ];
 
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */
-export function addPlug(sheet: Sheet, machine: string, bar: Rect, options: BoxOptions = {}): boolean {
-  const id = `plug/${machine}`;
+export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: Rect, isPinned = false): boolean {
   const isDead = isOff(sheet.state, machine);
-  if (!sheet.state.machine(machine) || !(isDead || sheet.offers(id))) return false;
-  const at = point(right(bar) - 23, centre(bar).y);
+  const works = contents.hasPlugs && sheet.offers(`plug/${machine}`);
+  if (!sheet.state.machine(machine) || !(isDead || works)) return false;
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
-  sheet.add(
-    id,
-    [
-      disc(at, 17, { fill: ON_NODE_BAR }),
-      glyph(at, isDead ? GLYPHS.unplug : GLYPHS.plug, 21, barColour(sheet.state, machine)),
-    ],
-    {
-      layer: 'control',
-      glides: true,
-      ...options,
-      ...(sheet.offers(id) && { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } }),
-    },
-  );
+  const control: BoxOptions = { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } };
+  addNodePlug(sheet, machine, bar, { glides: true, isPinned, ...(works && !contents.isPlain && control) });
   return true;
 }
 
@@ -143,6 +130,8 @@ function headNotes({ sheet, contents }: MapDrawing, column: Column, verdict: str
     notes.push({ words: version, colour: WARN });
   if (layers.has('rules') && users?.isAsking && column.nodes.includes(entryOf(sheet.state, users) ?? ''))
     notes.push({ words: TEXT.node.entry, short: TEXT.node.entryShort, colour: SERVICE });
+  if (column.node === undefined && column.nodes.length <= 2)
+    notes.push(...column.nodes.map((node) => ({ words: shortHost(node), colour: SOFT })));
   if (column.zone !== undefined) notes.push({ words: column.zone, colour: SOFT });
   return notes;
 }

@@ -10,15 +10,16 @@ import { around, boundsOf, box, type Drawing, disc, glyph, ornament, shifted } f
 import { tile } from '../../kit/sheet/pods.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { text } from '../../kit/sheet/type.ts';
+import { text, widestOf } from '../../kit/sheet/type.ts';
 import { podLabel } from '../../kit/status.ts';
-import { ITEM_GAP, type Item, itemsOf, itemWidth, totalWidth } from '../cell-layout.ts';
+import { type CellStyle, formFor, ITEM_GAP, type Item, itemsOf, itemWidth, totalWidth } from '../cell-layout.ts';
 import { type LocalVolume, localVolumeOf } from '../contents/chips.ts';
+import type { Bar } from '../contents/index.ts';
 import { titleOf } from '../contents/notes.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
 import type { Row } from '../contents/rows.ts';
 import type { PlacedRow } from '../layout.ts';
-import { isCountedInHeading } from '../layout.ts';
+import { isCountedInHeading, type Layout, type Placed } from '../layout.ts';
 import { LINE } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { barEdge } from './bars.ts';
@@ -36,12 +37,14 @@ type Places = Map<string, PodPlace>;
 /** A local volume has a caption only in a cell that is three times as wide as that. */
 const VOLUME_WIDTH = { bare: 44, captioned: 104 };
 /** Below the first height captions have to stand beside their tiles. Below the second they do if the cells are wide. */
-const BESIDE = { always: 96, ifWide: 150, width: 215 };
+const BESIDE = { always: 96, ifWide: 150, width: 215, plainWidth: 170 };
 
 interface Cell extends Rect {
   readonly id: string;
   readonly pods: readonly ShownPod[];
   readonly isBeside: boolean;
+  /** On the plain map: how many pods the fullest cell has. */
+  readonly most: number;
 }
 
 /** Returns their places by their keys. */
@@ -49,55 +52,99 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
   const { sheet, contents, layout } = map;
   const places: Places = new Map();
   const columnOf = new Map(layout.columns.flatMap((column) => column.nodes.map((node) => [node, column] as const)));
+  const most = contents.isPlain ? mostInOneCell(layout) : 0;
   for (const row of layout.rows) {
     const byColumn = groupBy(row.shown, ({ pod }) => columnOf.get(pod.spec.nodeName ?? ''));
     const volumes = contents.layers.has('storage')
       ? row.chips.flatMap(({ key }) => localVolumeOf(sheet.state, key) ?? [])
       : [];
     const isWide = [...byColumn].every(([column, pods]) => !column || pods.length * BESIDE.width <= column.area.width);
-    const isBeside = row.cells.height < (isWide ? BESIDE.ifWide : BESIDE.always);
-    for (const column of isCountedInHeading(sheet, row) ? [] : layout.columns) {
+    const isBeside = contents.isPlain
+      ? !layout.plane &&
+        row.cells.height < BESIDE.ifWide &&
+        layout.columns.every(({ area }) => most * BESIDE.plainWidth <= area.width)
+      : row.cells.height < (isWide ? BESIDE.ifWide : BESIDE.always);
+    for (const column of isCountedInHeading(row, layout.hasGutter) ? [] : layout.columns) {
       const id = `${row.id}/${column.id}`;
       const pods = byColumn.get(column) ?? [];
       const local = volumes.filter(({ node }) => columnOf.get(node) === column);
       const cell = partOf(column.area, row.cells);
       const hasRoom = cell.width >= 3 * VOLUME_WIDTH.captioned && cell.height > 70;
       const width = cell.width - (local.length === 0 ? 0 : hasRoom ? VOLUME_WIDTH.captioned : VOLUME_WIDTH.bare);
-      if (row.folded) addCount(sheet, id, pods, cell);
-      else addCell(map, row, { ...cell, width, id, pods, isBeside }, places);
+      if (row.folded) addCount(sheet, id, pods, cell, row.isSystem);
+      else addCell(map, row, { ...cell, width, id, pods, isBeside, most }, places);
       addVolumes(sheet, id, local, { ...cell, x: cell.x + width, width: cell.width - width });
     }
     const { area, waiting } = row.heading;
     const unbound = row.shown.filter(({ pod }) => !pod.spec.nodeName);
     if (waiting)
-      addCell(map, row, { ...within(area, waiting), id: `${row.id}/waiting`, pods: unbound, isBeside: true }, places);
+      addCell(
+        map,
+        row,
+        { ...within(area, waiting), id: `${row.id}/waiting`, pods: unbound, isBeside: true, most },
+        places,
+      );
   }
   return places;
+}
+
+function mostInOneCell({ rows, columns }: Layout): number {
+  const counts = rows.flatMap(({ shown }) =>
+    columns.map(({ node }) => shown.filter(({ pod }) => pod.spec.nodeName === node).length),
+  );
+  return Math.max(1, ...counts);
 }
 
 function addCell(map: MapDrawing, row: PlacedRow, cell: Cell, places: Places): void {
   const { id, pods, isBeside } = cell;
   if (pods.length === 0) return;
-  const { sheet, contents } = map;
+  const { contents } = map;
   const isWaiting = !pods[0]?.pod.spec.nodeName;
   const bar = isWaiting ? undefined : row.bars.find(({ isOpen }) => isOpen);
-  const drop = bar ? Math.round(cell.height * (isBeside ? 0.24 : 0.16)) : 6;
-  const size = Math.min(isBeside ? 68 : 96, cell.height - drop - (isBeside ? 3 : 2 * LINE + 4));
   const hasAddresses = contents.layers.has('rules') && bar !== undefined && bar.service === contents.service;
-  const style = { size, isBeside, hasAddresses };
+  const { drop, ...measures } = contents.isPlain
+    ? plainMeasures(map, row, cell)
+    : usualMeasures(cell, bar !== undefined);
+  const { size } = measures;
+  const style = { ...measures, isBeside, hasAddresses };
   const items = itemsOf(pods, cell.width, style);
   const free = cell.width - totalWidth(items, style);
   const spare = clamp(free / (items.length + 1), 0, 16);
-  let x = cell.x + (isWaiting ? 0 : isBeside ? spare : (free - spare * (items.length - 1)) / 2);
+  let x = cell.x + (isWaiting ? 0 : isBeside && !contents.isPlain ? spare : (free - spare * (items.length - 1)) / 2);
   for (const [i, item] of items.entries()) {
     const width = itemWidth(item, style);
     const square = around(point(x + (isBeside ? item.size : width) / 2, cell.y + drop + size / 2), item.size);
     const own = item.pods.length === 1 ? item.pods[0].key : `pods/${id}/${i}`;
-    if (bar && item.pods[0].isEndpoint) addDrop(sheet, own, item, barEdge(map, bar.area), square);
+    if (bar && item.pods[0].isEndpoint) addDrop(map, bar, own, item, square);
     addItem(map, row, own, item, square, captionsOf(item, square, cell, isBeside));
     for (const { key } of item.pods) places.set(key, { tile: square, row });
     x += width + ITEM_GAP + spare;
   }
+}
+
+/** `drop` is the room above the tiles. */
+type Measures = Pick<CellStyle, 'size' | 'naming'> & { readonly drop: number };
+
+function usualMeasures({ height, isBeside }: Cell, hasBar: boolean): Measures {
+  const drop = hasBar ? Math.round(height * (isBeside ? 0.24 : 0.16)) : 6;
+  return { drop, size: Math.min(isBeside ? 68 : 96, height - drop - (isBeside ? 3 : 2 * LINE + 4)) };
+}
+
+/** The fullest cell decides how large all pods are. */
+function plainMeasures(
+  { layout }: MapDrawing,
+  row: PlacedRow,
+  { width, height, isBeside, most, pods }: Cell,
+): Measures {
+  const pitchFor = (count: number): number => Math.floor((width + ITEM_GAP) / count - ITEM_GAP);
+  const free = height - (layout.plane || isBeside ? 4 : 2 * LINE + 2);
+  const size = clamp(Math.min(pitchFor(most), 0.8 * free), 32, isBeside ? 68 : layout.plane ? 100 : 124);
+  const taken = isBeside ? size + 9 : 0;
+  return {
+    size,
+    drop: Math.max(2, (free - size) * (layout.plane || isBeside ? 0.6 : 0.9)),
+    naming: { form: formFor(row.shown, pitchFor(most) - taken), width: pitchFor(pods.length) - taken },
+  };
 }
 
 function captionsOf({ captions }: Item, square: Rect, cell: Rect, isBeside: boolean): Drawing {
@@ -108,7 +155,7 @@ function captionsOf({ captions }: Item, square: Rect, cell: Rect, isBeside: bool
     ? point(right(square) + 9, Math.min(y - span / 2, bottom(cell) - 12 - span))
     : point(x, bottom(square) + 17);
   return captions.map((note, i) =>
-    noteText(shifted(first, 0, i * pitch), note, cell.width, isBeside ? 'start' : 'middle'),
+    noteText(shifted(first, 0, i * pitch), note, widestOf([note.words]) + 1, isBeside ? 'start' : 'middle'),
   );
 }
 
@@ -121,7 +168,7 @@ function addItem(
   captions: Drawing,
 ): void {
   const { pods, size, inside } = item;
-  const [{ key, pod, tile: look, word }] = pods;
+  const [{ key, pod, tile: look, word, control }] = pods;
   const isFailing = pods.some((one) => one.isFailing);
   const isNamed = pods.some((one) => contents.roles.concerns(one.key));
   const at = centre(square);
@@ -131,13 +178,15 @@ function addItem(
       ? disc(at, size / 2, { fill: look.colour, stroke: ON_APP, strokeWidth: 2 })
       : tile(at, size, { ...look, word: inside }),
     isFailing && cross(shifted(at, size * 0.42, -size * 0.42), clamp(size * 0.22, 10, 17)),
-    captions,
+    !contents.isPlain && captions,
   ];
+  if (contents.isPlain) sheet.add(`word/${id}`, captions, { glides: true });
   const isOne = pods.length === 1;
   const spoken = isOne ? podLabel(sheet.state, pod) : SHARED.pod.counted(pods.length, titleOf(row)[1]);
   const label = word === undefined || spoken.includes(word) ? spoken : `${spoken}, ${word}`;
   sheet.add(id, drawing, {
-    area: boundsOf([box(square, {}), captions]),
+    area: contents.isPlain ? square : boundsOf([box(square, {}), captions]),
+    aliases: isOne ? [`lists/${key}`] : [`pods/${pod.spec.nodeName}`],
     glides: true,
     label,
     tooltip: label,
@@ -145,25 +194,35 @@ function addItem(
     selects: selecting(isOne ? key : keyIn(row.object)),
     opens: isOne ? `idea/pod/${key}` : undefined,
     isActive: isNamed,
+    ...(isOne && control),
   });
 }
 
-function addDrop(sheet: Sheet, id: string, { pods, size }: Item, top: number, square: Rect): void {
+function addDrop(map: MapDrawing, bar: Placed<Bar>, id: string, { pods, size }: Item, square: Rect): void {
+  const top = barEdge(map, bar.area);
   const width = clamp(size / 5, 7, 14);
   const area = rect(centre(square).x - width / 2, top - 2, width, square.y - top + 4);
   const paint = pods.some(({ isFailing }) => isFailing)
     ? { fill: BAD, stroke: BAD }
     : { fill: pods[0].tile.colour, stroke: SOFT };
-  sheet.add(`drop/${id}`, box(area, { radius: 0, strokeWidth: 1.5, ...paint }), { layer: 'card', glides: true });
+  map.sheet.add(`drop/${id}`, box(area, { radius: 0, strokeWidth: 1.5, ...paint }), {
+    layer: 'card',
+    glides: true,
+    aliases: [`endpoints/${bar.key}`],
+  });
 }
 
 /** The cell of a folded band. */
-function addCount(sheet: Sheet, id: string, pods: readonly ShownPod[], cell: Rect): void {
+function addCount(sheet: Sheet, id: string, pods: readonly ShownPod[], cell: Rect, isSystem: boolean): void {
   if (pods.length === 0) return;
   const troubled = pods.filter(({ tone }) => tone === BAD).length;
   const note =
     troubled === 0
-      ? { words: SHARED.pods(pods.length), colour: SOFT }
+      ? {
+          words: (isSystem ? TEXT.pod.ofSystem : SHARED.pods)(pods.length),
+          short: isSystem ? `+${pods.length}` : undefined,
+          colour: SOFT,
+        }
       : {
           words: TEXT.pod.troubled(troubled, pods.length),
           short: TEXT.pod.troubledShort(troubled, pods.length),

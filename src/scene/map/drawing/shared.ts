@@ -42,3 +42,7 @@ export function addButton(sheet: Sheet, id: string, area: Rect, words: string, o
   ];
   sheet.add(id, drawing, { area, layer: 'control', label: words, glides: true, ...options });
 }
+
+/** While a lesson points at something on the plain map, the other components fade. */
+export const stepsBack = ({ sheet, contents }: Omit<MapDrawing, 'layout'>): boolean =>
+  contents.isPlain && Boolean(sheet.focus.points?.length);

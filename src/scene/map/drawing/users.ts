@@ -5,7 +5,7 @@ import { percentNow, unansweredOf } from '../../../model/tallies.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';
-import { centre, type Point, point, rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, type Point, point, rect, right } from '../../kit/geometry.ts';
 import type { Action, Wire } from '../../kit/scene.ts';
 import { customers } from '../../kit/sheet/customers.ts';
 import { faded, line, shifted } from '../../kit/sheet/marks.ts';
@@ -41,16 +41,18 @@ export function addUsers(map: MapDrawing): void {
   const room = area.width - FACES_WIDTH - GAP;
   const buttonWidth = control ? Math.min(sheet.by(room, room / 2), widestOf([control.words]) + 20) : 0;
   const width = room - sheet.by(0, buttonWidth + 4);
-  const start = shifted(area, FACES_WIDTH + GAP, 13);
+  const start = shifted(area, layout.street ? 66 : FACES_WIDTH + GAP, 13);
   const drawing = [
-    faded(
-      customers(shifted(area, FACES_WIDTH / 2, 26), Math.min(percent, front?.pleased ?? 100), 0.72),
-      front === undefined,
-    ),
+    !layout.street &&
+      faded(
+        customers(shifted(area, FACES_WIDTH / 2, 26), Math.min(percent, front?.pleased ?? 100), 0.72),
+        front === undefined,
+      ),
     notes
       .slice(0, control || sheet.isNarrow ? 2 : 3)
       .map((note, i) => noteText(shifted(start, 0, i * LINE), note, width)),
     !sheet.isNarrow &&
+      !layout.street &&
       text(shifted(area, FACES_WIDTH / 2, 64), SHARED.users.title, { width: FACES_WIDTH, colour: SOFT }),
   ];
   const label = [
@@ -61,12 +63,13 @@ export function addUsers(map: MapDrawing): void {
   ]
     .filter(Boolean)
     .join(' ');
-  sheet.add('users', drawing, {
+  const hasCustomers = layout.street !== undefined && front !== undefined;
+  sheet.add(hasCustomers ? 'users/figures' : 'users', drawing, {
     area,
     label,
     tooltip: label,
     handle: rect(0, 0, FACES_WIDTH + width, 50),
-    isPinned: true,
+    isPinned: !layout.street,
     glides: true,
     selects: { type: 'ghost', component: 'users' },
   });
@@ -78,13 +81,13 @@ export function addUsers(map: MapDrawing): void {
     addButton(sheet, 'users/button', place, control.words, {
       label: isBad && control.action.do === 'follow' ? SHARED.users.followFailed : control.words,
       action: control.action,
-      isPinned: true,
+      isPinned: !layout.street,
     });
   }
   const pipes = pipesOf(map);
   sheet.wires.push(...pipes);
   // The pinned head covers the beginning of the pipes.
-  for (const { points, colour, width: strokeWidth } of pipes.slice(-1)) {
+  for (const { points, colour, width: strokeWidth } of layout.street ? [] : pipes.slice(-1)) {
     const top = points[0] as Point;
     const stub = line([top, point(top.x, layout.headEnd)], { stroke: colour, strokeWidth });
     sheet.add('users/pipe', stub, { layer: 'card', isPinned: true });
@@ -130,14 +133,21 @@ function pipesOf({ sheet, contents, layout }: MapDrawing): Wire[] {
       const direct = askers.find(({ service }) => service === bar.key);
       if (routed < 0 && direct === undefined) continue;
       const isOutside = (direct?.spec.from ?? 'outside') === 'outside';
-      const index = routed >= 0 ? routed : bar.entrances.findIndex(({ key }) => isOutside && key === bar.key);
+      const index =
+        routed >= 0
+          ? routed - Number(bar.entrances[routed - 1]?.kind === 'Gateway')
+          : bar.entrances.findIndex(({ key }) => isOutside && key === bar.key);
       const entrance = bar.entrances[index];
       const { y } = centre(entrance ? entranceArea(row, bar, index) : bar.area);
       pipes.push({
         id: `users ${bar.id}`,
         from: 'users',
         to: entrance ? entranceId(entrance) : bar.id,
-        points: [point(x, layout.users.y + 52), point(x, y), point(bar.area.x, y)],
+        points: [
+          point(x, layout.street && shopfrontOf(sheet) ? bottom(layout.street) - GAP : layout.users.y + 52),
+          point(x, y),
+          point(bar.area.x, y),
+        ],
         colour: mix(row.colour, 75, INK),
         width: sheet.by(9, 6),
       });

@@ -1,8 +1,8 @@
 /** Carries out what the reader does in the picture of an idea. */
 import type { Speed } from '../../../model/playback.ts';
-import { loadPicture } from '../../../scene/close-ups/ideas/index.ts';
 import type { Action, Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
 import { attemptOf, commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
+import { loadPicture } from '../../../scene/pictures.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
 import { focusPrompt } from '../../kit/prompt.ts';
 import type { StartOptions } from '../../kit/start.ts';

@@ -1,13 +1,13 @@
 /** The picture of the cluster as plain SVG, so that a first visit needs neither the stage nor React Flow. */
 import { memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { picture } from '../../../scene/close-ups/ideas/cluster/picture.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Answers } from '../../../scene/kit/questions.ts';
 import type { Box, Layer } from '../../../scene/kit/scene.ts';
 import { pictureView } from '../../../scene/kit/sheet/frame.ts';
 import { line } from '../../../scene/kit/sheet/marks.ts';
+import { picture } from '../../../scene/map/plain/picture.ts';
 import { Shapes } from '../../kit/Shapes.tsx';
 import { useSize } from '../../kit/use-size.ts';
 import { BeadLayer } from '../../session/BeadLayer.tsx';

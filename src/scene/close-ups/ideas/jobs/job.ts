@@ -1,6 +1,7 @@
 import type { Job } from '../../../../model/api/generated/types.ts';
 import { splitKey } from '../../../../model/keys.ts';
 import type { JobRun } from '../../../../model/pictures/workloads.ts';
+import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, GOOD, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, clamp, inset, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
@@ -8,7 +9,7 @@ import { scaleOf } from '../../../kit/sheet/charts.ts';
 import { CONTROLLER, TRAY } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, arrow, boundsOf, box, type Drawing, disc, line, shifted } from '../../../kit/sheet/marks.ts';
-import { glyphFor, tile } from '../../../kit/sheet/pods.ts';
+import { tile } from '../../../kit/sheet/pods.ts';
 import { badge, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, captioned, named, TITLE, text } from '../../../kit/sheet/type.ts';
@@ -61,7 +62,7 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
     if (hasTiles)
       sheet.add(
         `tile/${i}`,
-        tile(point(50, y), height, { state: TILES[own], colour, glyph: glyphFor(splitKey(pod).name, 'job') }),
+        tile(point(50, y), height, { state: TILES[own], colour, glyph: glyphFor(`${splitKey(pod).name} job`) }),
       );
     sheet.add(`attempt/${i}`, attemptBar(timeline, attempt, y, height, hasParts ? name : TEXT.attempts[own]), {
       label: `${name}: ${TEXT.attempts[own]}`,

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
+import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, BAD_SURFACE, GOOD, hueOf, INK, INVERSE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { TRAY } from '../../../kit/sheet/colours.ts';
@@ -6,7 +7,6 @@ import { crate } from '../../../kit/sheet/crate.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { box, type Drawing, disc, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { card } from '../../../kit/sheet/opened-pod.ts';
-import { glyphFor } from '../../../kit/sheet/pods.ts';
 import { badge, cross, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, TITLE, text } from '../../../kit/sheet/type.ts';

@@ -1,6 +1,8 @@
 /** A pod with one container: the tile of the other pictures, enlarged and cut open, on its node. */
+
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/keys.ts';
+import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD_SURFACE, BRAND, INK, mix, ON_APP, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { inset, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { type CrateLook, crate } from '../../../kit/sheet/crate.ts';
@@ -8,7 +10,7 @@ import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, type Drawing, disc, line, ornament, shifted } from '../../../kit/sheet/marks.ts';
 import { addNode, BAR_HEIGHT } from '../../../kit/sheet/nodes.ts';
 import { statusOf } from '../../../kit/sheet/opened-pod.ts';
-import { glyphFor, podName, tileBody, tileOf } from '../../../kit/sheet/pods.ts';
+import { podName, tileBody, tileOf } from '../../../kit/sheet/pods.ts';
 import { pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, named, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';

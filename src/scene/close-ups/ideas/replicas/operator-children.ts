@@ -1,6 +1,8 @@
 /** The children of a custom resource, each with how it is doing. */
+
 import { splitKey } from '../../../../model/keys.ts';
 import { traitsOf } from '../../../../model/kinds.ts';
+import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, INK, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
@@ -9,7 +11,7 @@ import { doing, remove } from '../../../kit/sheet/acts.ts';
 import { note } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, disc, glyph, shifted } from '../../../kit/sheet/marks.ts';
-import { addMore, appTile, fewOf, glyphFor, grid, type TileState, tile } from '../../../kit/sheet/pods.ts';
+import { addMore, appTile, fewOf, grid, type TileState, tile } from '../../../kit/sheet/pods.ts';
 import { grouping } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { BODY, SMALL, text } from '../../../kit/sheet/type.ts';

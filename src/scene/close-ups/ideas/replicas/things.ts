@@ -1,26 +1,17 @@
 /** What exists: the pods or other objects that the controller counts, and the pod that has just gone. */
+
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/keys.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
 import { podState } from '../../../../model/pod-status.ts';
+import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { attemptOf, remove } from '../../../kit/sheet/acts.ts';
 import { CONTROLLER, washed } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, shifted } from '../../../kit/sheet/marks.ts';
-import {
-  addMore,
-  addPod,
-  appTile,
-  fewOf,
-  glyphFor,
-  grid,
-  podName,
-  shortPodName,
-  tile,
-  tileOf,
-} from '../../../kit/sheet/pods.ts';
+import { addMore, addPod, appTile, fewOf, grid, podName, shortPodName, tile, tileOf } from '../../../kit/sheet/pods.ts';
 import { cross, pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { isNews } from '../../../kit/sheet/slow-motion.ts';

@@ -11,7 +11,7 @@ export type ViewsByIdea = ReadonlyMap<IdeaName, (subject: string) => View>;
 
 export const picturesByLanguage = (): Promise<(readonly [code: string, views: ViewsByIdea])[]> =>
   inEachLanguage(async () => {
-    const { loadIdea } = await import('../index.ts');
+    const { loadIdea } = await import('../../../pictures.ts');
     const views = new Map<IdeaName, (subject: string) => View>();
     for (const idea of TESTED_IDEAS) {
       const maker = await loadIdea(idea);

@@ -11,9 +11,9 @@ import type { Box, Scene, View } from '../../../kit/scene.ts';
 import { scale } from '../../../kit/sheet/acts.ts';
 import { pictureView } from '../../../kit/sheet/frame.ts';
 import type { Picture } from '../../../kit/sheet/sheet.ts';
+import { loadPicture } from '../../../pictures.ts';
 import { type Watched, watch } from '../../../testing/clusters.ts';
 import { textOf } from '../../../testing/flaws.ts';
-import { loadPicture } from '../index.ts';
 
 export const DESK: Size = { width: 1000, height: 562 };
 export const PHONE: Size = { width: 390, height: 560 };
@@ -176,6 +176,9 @@ export class Reader {
   }
 }
 
-const STATE_FILES = import.meta.glob<States>('../*/test-states.ts', { import: 'STATES' });
+const STATE_FILES = import.meta.glob<States>(['../*/test-states.ts', '../../../map/plain/test-states.ts'], {
+  import: 'STATES',
+});
 
-export const statesOf = (idea: IdeaName): Promise<States> | undefined => STATE_FILES[`../${idea}/test-states.ts`]?.();
+export const statesOf = (idea: IdeaName): Promise<States> | undefined =>
+  STATE_FILES[`../${idea === 'cluster' ? '../../map/plain' : idea}/test-states.ts`]?.();

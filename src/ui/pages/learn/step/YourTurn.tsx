@@ -103,7 +103,7 @@ function placeOf(stop: Stop, { boxes, wires, width }: Scene): Point {
     const { x, y } = pointAt(pathOf(cable.own ?? longestPiece(cable.points)), 0.5);
     return { x, y: y - 20 };
   }
-  const box = boxes.find(({ id }) => id === stop.buttonAt);
+  const box = boxes.find(({ id, aliases = [] }) => [id, ...aliases].includes(stop.buttonAt ?? ''));
   return box === undefined ? { x: width / 2, y: 24 } : placeBeside(box, stop.button ?? '', { boxes, width });
 }
 

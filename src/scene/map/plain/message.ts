@@ -1,12 +1,13 @@
 /** The one message that is shown, and what it says. */
-import { componentOf, hostOf, isNodeAgent } from '../../../../model/address.ts';
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import type { MessageView } from '../../../../model/frame.ts';
-import { LAPTOP } from '../../../../model/links.ts';
-import { isCommand, mainMessages } from '../../../../model/main-messages.ts';
-import { hasFactWords, messageLabel } from '../../../../words/first-words.ts';
-import type { Sheet } from '../../../kit/sheet/sheet.ts';
-import { TEXT } from './text.ts';
+
+import { componentOf, hostOf, isNodeAgent } from '../../../model/address.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { MessageView } from '../../../model/frame.ts';
+import { LAPTOP } from '../../../model/links.ts';
+import { isCommand, mainMessages } from '../../../model/main-messages.ts';
+import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { PLAIN } from './text.ts';
 
 export interface Shown {
   readonly message: MessageView;
@@ -58,7 +59,7 @@ export const isOnCard = ({ fact, from }: MessageView): boolean =>
   fact?.say === 'binding-wanted' ||
   (fact?.say === 'object-wanted' && /^(Pod|Node|EndpointSlice|ReplicaSet|Deployment)$/.test(fact.kind));
 
-const CALLS: Readonly<Partial<Record<string, string>>> = TEXT.calls;
+const CALLS: Readonly<Partial<Record<string, string>>> = PLAIN.calls;
 
 export const wordsOf = ({ fact, label }: MessageView): string =>
   (fact?.say === 'called' && CALLS[fact.call]) || (fact && hasFactWords() ? messageLabel(fact) : label);

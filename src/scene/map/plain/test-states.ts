@@ -1,5 +1,5 @@
-import { scale } from '../../../kit/sheet/acts.ts';
-import type { Reader, States } from '../testing/reader.ts';
+import type { Reader, States } from '../../close-ups/ideas/testing/reader.ts';
+import { scale } from '../../kit/sheet/acts.ts';
 import { ONE_POD, SHOP } from './examples.ts';
 
 const first = (reader: Reader, say: string): Reader => reader.example('one').story(ONE_POD, say);
@@ -11,8 +11,8 @@ export const STATES: States = {
   'nothing yet': (reader) => reader.example('one').until(/a computer.*API server/),
   'you ask': (reader) => first(reader, 'copies-wanted').until(/Wanted: 1.pod/),
   'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/counted 0 of 1/),
-  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Assigned to kind-worker.*needs a node/),
-  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*sees its pod/),
+  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/picks a node.*Assigned to kind-worker/),
+  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*Assigned to/),
   'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/^(?!.*counted).*It is running.*Delete it/),
   'you delete the pod': (reader) =>
     reader
@@ -28,7 +28,7 @@ export const STATES: States = {
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/starts pods.*runs containers.*writes rules.*asks the cloud/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/writes rules.*runs containers.*starts pods.*asks the cloud/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')

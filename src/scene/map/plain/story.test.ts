@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { mainMessages } from '../../../../model/main-messages.ts';
-import { BAD } from '../../../kit/colours.ts';
-import type { Scene } from '../../../kit/scene.ts';
-import { scale } from '../../../kit/sheet/acts.ts';
-import { apply, service, workload } from '../../../kit/sheet/examples.ts';
-import { textOf } from '../../../testing/flaws.ts';
-import { pictureFlaws } from '../testing/flaws.ts';
-import { DESK, PHONE, Reader } from '../testing/reader.ts';
+import { mainMessages } from '../../../model/main-messages.ts';
+import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
+import { DESK, PHONE, Reader } from '../../close-ups/ideas/testing/reader.ts';
+import { BAD } from '../../kit/colours.ts';
+import type { Scene } from '../../kit/scene.ts';
+import { scale } from '../../kit/sheet/acts.ts';
+import { apply, service, workload } from '../../kit/sheet/examples.ts';
+import { textOf } from '../../testing/flaws.ts';
 import { ONE_POD } from './examples.ts';
 import { picture } from './picture.ts';
 
@@ -40,7 +40,7 @@ it('brings in one part at a time, and keeps what each has written', () => {
 it('never shows a pod on a node before the card that put it there, also for a file of many objects', () => {
   const file = apply(service('db'), ...['db', 'a', 'b', 'c'].map((name) => workload(name)));
   const scenes = [...scenesOf(new Reader(picture).start({ workers: 3 }).story(file))];
-  const isOnNode = ({ id, y }: Scene['boxes'][number]): boolean => id.startsWith('Pod/') && y > 370;
+  const isOnNode = ({ id, x }: Scene['boxes'][number]): boolean => id.startsWith('Pod/') && x < DESK.width / 2;
   const withPods = scenes.filter(({ boxes }) => boxes.some(isOnNode));
   expect(withPods.length).toBeGreaterThan(5);
   for (const scene of withPods) expect(cardsOf(scene).join()).toMatch(/Scheduler/);

@@ -1,0 +1,119 @@
+import { componentOf } from '../../../model/address.ts';
+import { BAD, hueOf } from '../../kit/colours.ts';
+import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
+import type { Colour } from '../../kit/scene.ts';
+import { arrow, type Drawing, marksOf, shifted } from '../../kit/sheet/marks.ts';
+import { cross } from '../../kit/sheet/shapes.ts';
+import { nodeStatus } from '../../kit/status.ts';
+import type { Card } from '../contents/cards.ts';
+import { isOff } from '../contents/columns.ts';
+import { controlWires, laneOf } from '../drawing/control-wires.ts';
+import type { MapDrawing } from '../drawing/shared.ts';
+import type { Placed } from '../layout.ts';
+import { GAP } from '../measures.ts';
+import type { PlaneLayout } from '../plane-layout.ts';
+import type { Trail } from './cards.ts';
+import type { Cast } from './cast.ts';
+
+/** Between two boxes. A node's agents are named by their addresses. */
+export interface Way {
+  readonly from: string;
+  readonly to: string;
+  readonly points: readonly Point[];
+}
+
+/**
+ * Returns all ways on which a message can travel. With the choice `arrows` as `latest` only the newest card has arrows,
+ * and with `none` no card.
+ */
+export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail: Trail): Way[] {
+  const { sheet } = map;
+  const choice = sheet.choice('arrows');
+  const written =
+    choice === 'none' ? [] : plane.cards.filter(({ entry, writer }) => entry !== undefined || writer === 'kubelet');
+  const arrows = written.flatMap((card, i) => {
+    const { writer, reader, entry } = card;
+    const later = written.slice(i + 1);
+    const writes = choice && entry && later.length > 0 ? [] : waysTo(map, plane, card, writer, true);
+    const isRead =
+      reader !== undefined &&
+      !(choice && reader === 'kubelet') &&
+      !(choice && later.length > 1) &&
+      hasSeen(reader, later, cast, trail);
+    const reads = isRead ? waysTo(map, plane, card, reader, false) : [];
+    for (const { from, points } of writes)
+      sheet.lines(`wrote/${entry?.what ?? 'report'}/${from}`, arrow(points, hueOf(writer), 4));
+    for (const { from, points } of reads)
+      sheet.add(`saw/${entry?.what}/${from}`, dotted(points.toReversed(), hueOf(componentOf(from))), {
+        layer: 'card',
+        aliases: [`reason/${reader}`],
+      });
+    return [...writes, ...reads];
+  });
+  // An arrow stands for its part's wire, unless that is broken.
+  const wires = controlWires(map, plane);
+  const hasArrow = (id: string): boolean => arrows.some(({ from }) => from === id);
+  sheet.wires.push(
+    ...wires.filter(
+      ({ from, isDashed, machines }) => isDashed || !hasArrow(machines ? `kubelet@${machines[0]}` : from),
+    ),
+  );
+  for (const { machines: [node] = [], own, colour } of wires)
+    if (own && (isOff(sheet.state, node) || colour === BAD))
+      sheet.add(`cut/apiserver kubelet@${node}`, cross(shifted(own[0], 0, 8), 11), { layer: 'control' });
+  return [...arrows.toReversed(), ...wires];
+}
+
+function hasSeen(reader: string, later: readonly Card[], cast: Cast, { cards, isOfOutage }: Trail): boolean {
+  // The ways to the kubelets and to kube-proxy share one lane.
+  const isRouting = cards.at(-1)?.entry?.what === 'endpoints' && (isOfOutage || cast.acts('kube-proxy'));
+  if (reader === 'kube-proxy' || (reader === 'kubelet' && isRouting)) return isRouting && later.length === 0;
+  const { from = '', to = '' } = cast.message?.message ?? {};
+  const isAtWork = [from, to].some((address) => componentOf(address) === reader);
+  return later.length === 0 ? isAtWork : later[0]?.writer === reader;
+}
+
+/** From a part, or from its copy on each node that the card is about, to the card. */
+function waysTo(
+  { sheet, layout }: MapDrawing,
+  plane: PlaneLayout,
+  card: Placed<Card>,
+  part: string,
+  writes: boolean,
+): Way[] {
+  const { y } = centre(card.area);
+  const spoke = plane.spokes.find(({ id }) => id === part)?.area;
+  if (spoke) {
+    const drop = y - centre(spoke).y;
+    // An arrow to a card that is further away would cross the others, and the card's colour says who wrote it.
+    if (Math.abs(drop) > 1.5 * card.area.height) return [];
+    const aside = Math.abs(drop) < GAP ? 0 : (Math.sign(drop) * spoke.height) / 3;
+    const start = point(spoke.x - 3, aside === 0 ? y : centre(spoke).y + aside);
+    const end = point(right(card.area) + 2, y - aside);
+    return [{ from: part, to: 'apiserver', points: [start, end] }];
+  }
+  return layout.columns.flatMap(({ node = '', area }, i) => {
+    const agent = sheet.boxes.find(({ id }) => id === `${part}@${node}`);
+    const isMeant =
+      part === 'kubelet'
+        ? (card.entry?.nodes.includes(node) ?? (card.id === `report/${node}` && !card.isBad))
+        : nodeStatus(sheet.state, node).isReady;
+    if (agent === undefined || !isMeant) return [];
+    const isLowest = layout.agentLines.at(-1)?.includes(part);
+    const x = isLowest ? centre(area).x + (writes ? 0 : 40) : right(area) + 3;
+    const out = isLowest
+      ? [point(x, bottom(agent))]
+      : [point(right(agent) - 4, centre(agent).y), point(x, centre(agent).y)];
+    const board = plane.apiserver.area;
+    const lane = laneOf(layout, board, i);
+    // Below the nodes there is room for one arrow on each wire.
+    if (!writes && !layout.isPlaneBeside && card !== plane.cards.at(-1)) return [];
+    const trunk = writes || !layout.isPlaneBeside ? lane.y : bottom(area) + 15;
+    const rail = layout.isPlaneBeside ? plane.frame.x - (!writes ? 26 : card.entry ? 12 : 10 + 9 * i) : lane.x;
+    const rest = layout.isPlaneBeside ? [point(rail, y), point(card.area.x - 2, y)] : [point(rail, board.y)];
+    return { from: agent.id, to: 'apiserver', points: [...out, point(x, trunk), point(rail, trunk), ...rest] };
+  });
+}
+
+const dotted = (points: readonly Point[], colour: Colour): Drawing =>
+  marksOf(arrow(points, colour, 3.5)).map((mark, i) => (i === 0 ? { ...mark, isDotted: true } : mark));

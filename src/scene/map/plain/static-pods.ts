@@ -1,0 +1,59 @@
+/** A picture about a control plane node shows it in place of the workers, with the pods that its kubelet runs from files. */
+
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { isSystemKey } from '../../../model/keys.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import { BAD, hueOf, INK, mix, SYSTEM_COLOUR } from '../../kit/colours.ts';
+import { centre, type Point, point, rect } from '../../kit/geometry.ts';
+import { GLYPHS } from '../../kit/sheet/glyphs.ts';
+import { arrow, type Drawing, faded, glyph, shifted } from '../../kit/sheet/marks.ts';
+import { workersOf } from '../../kit/sheet/nodes.ts';
+import { addPod } from '../../kit/sheet/pods.ts';
+import { cross } from '../../kit/sheet/shapes.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { text } from '../../kit/sheet/type.ts';
+import type { MapDrawing } from '../drawing/shared.ts';
+import type { Cast } from './cast.ts';
+import { PLAIN } from './text.ts';
+
+const PARTS = ['apiserver', 'controller-manager', 'scheduler', 'etcd'] as const;
+const POD_SIZE = 56;
+
+/** A node that also runs the reader's pods is drawn as a worker. */
+export function controlPlaneNode(sheet: Sheet, cast: Cast): string | undefined {
+  const name = sheet.subject?.replace('Node//', '') ?? '';
+  const isOwn = sheet.state.machine(name)?.role === 'control-plane' && !workersOf(sheet).includes(name);
+  return isOwn && cast.has('apiserver') && sheet.state.podsOnNode(name).every(isSystemKey) ? name : undefined;
+}
+
+/** Each part has a place of its own, with the file that the kubelet has read and the pod that it has made of it. */
+export function addStaticPods({ sheet, contents, layout: { agents, headEnd } }: MapDrawing): void {
+  const [name = ''] = contents.nodes;
+  const pods = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(name));
+  const kubelet = viewOf(sheet.state.component(`kubelet@${name}`), 'kubelet');
+  const width = agents.width / 2;
+  const height = (agents.y - headEnd) / 2;
+  for (const [i, part] of PARTS.entries()) {
+    const isOwn = (key: string): boolean => key.endsWith(`${part}-${name}`);
+    const pod = pods.find(({ metadata }) => isOwn(metadata.name));
+    // Only etcd may run on other machines.
+    if (pod === undefined && part === 'etcd') continue;
+    const hasFile = kubelet?.pods.some(({ key, isStatic, stage }) => isStatic && stage === 'sync' && isOwn(key));
+    const { x, y } = centre(rect(agents.x + (i % 2) * width, headEnd + Math.floor(i / 2) * height, width, height));
+    const isRunning = sheet.state.component(`${part}@${name}`)?.running;
+    if (hasFile !== undefined) sheet.add(`file/${part}`, manifest(point(x - 42, y - 16), hasFile));
+    if (pod !== undefined)
+      addPod(sheet, pod, point(x + 42, y - 16), POD_SIZE, {
+        layer: 'control',
+        tile: { colour: mix(hueOf(part), 35, SYSTEM_COLOUR), ...(!isRunning && { state: 'gone' }) },
+      });
+    const title = part === 'controller-manager' ? PLAIN.controllers : PLAIN.names[part];
+    sheet.add(`word/${part}`, text(point(x, y + 32), title, { width, isBold: true, colour: isRunning ? INK : BAD }));
+  }
+}
+
+const manifest = (at: Point, isRead: boolean): Drawing =>
+  isRead
+    ? [glyph(at, GLYPHS.fileText, 62, INK, 1.5), arrow([shifted(at, 26), shifted(at, 54)], hueOf('kubelet'))]
+    : [faded(glyph(at, GLYPHS.fileText, 62, BAD, 1.5), true), cross(shifted(at, 18, 14))];
