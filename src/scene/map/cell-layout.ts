@@ -27,6 +27,8 @@ export interface CellStyle {
 }
 
 export const ITEM_GAP = 8;
+/** A finger can still hit a tile of this size. */
+export const LEAST_TILE = 36;
 const LEAST_NAME = 44;
 const DOT = 18;
 const SMALL_TILE = 32;
@@ -54,15 +56,19 @@ const lookOf = ({ tile, tag, word, isEndpoint }: ShownPod): string =>
 /** From the most detailed to the most compact. Pods in trouble keep their word for as long as possible. */
 function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<Item[]> {
   const { size, hasAddresses, naming } = style;
-  if (naming) yield pods.map((pod) => withOwnName(pod, size, naming));
+  if (naming) {
+    yield pods.map((pod) => withOwnName(pod, size, naming));
+    const alike = [...groupBy(pods, lookOf).values()];
+    for (const each of [Math.min(size, 52), LEAST_TILE]) yield alike.map((group) => numbered(group, each));
+    return;
+  }
   const small = Math.min(size, SMALL_TILE);
   const medium = Math.min(size, 52);
   const singles = [...groupBy(pods, (one) => (takesRoom(one.pod) ? one.key : lookOf(one))).values()];
   if (singles.length <= MOST_SINGLE) {
     if (hasAddresses)
       yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
-    for (const each of naming ? [] : [size, medium])
-      yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
+    for (const each of [size, medium]) yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
     for (const each of [medium, small, DOT])
       yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
   }

@@ -43,6 +43,8 @@ export interface Layout {
   readonly street?: Rect;
   /** No Service is drawn, so the customers' pipe branches above the nodes. */
   readonly forksAbove?: boolean;
+  /** The nodes have their names at their feet, as in the close-ups. */
+  readonly hasBarsBelow?: boolean;
   /** Everything above this stays in sight while the rest scrolls. */
   readonly headEnd: number;
   readonly columns: readonly Placed<Column>[];

@@ -16,11 +16,11 @@ import { type MapDrawing, partOf, stepsBack } from './shared.ts';
 const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
 
 export function addAgents(map: MapDrawing): void {
-  const { sheet, contents, layout } = map;
+  const { sheet, layout } = map;
   const pitch = (layout.agents.height - 4) / layout.agentLines.length;
   for (const { node = '', area } of layout.columns) {
     if (!sheet.state.machine(node)) continue;
-    const { x, y, width } = inset(partOf(area, layout.agents), contents.isPlain ? -2 : -3, 0);
+    const { x, y, width } = inset(partOf(area, layout.agents), -3, 0);
     for (const [i, agents] of layout.agentLines.entries()) {
       const cells = columns(rect(x, y + 2 + i * pitch, width, pitch - 5), agents.length, 4);
       for (const [n, agent] of agents.entries()) addAgent(map, agent, node, cells[n] as Rect);
@@ -65,14 +65,13 @@ function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): voi
 }
 
 /** One node's agents say what they do, and so does any kubelet that is waiting for an image. */
-function jobOf({ sheet: { state, focus }, layout }: MapDrawing, agent: string, node: string): string | undefined {
+function jobOf({ sheet: { state }, layout }: MapDrawing, agent: string, node: string): string | undefined {
   if (agent === 'kubelet' && viewOf(state.component(`kubelet@${node}`), 'kubelet')?.pulls.length) return PLAIN.pulls;
   const explained = layout.columns.findLast((column) => column.node !== undefined && !isOff(state, column.node));
   const { cards = [] } = layout.plane ?? {};
   const isAlone = layout.agentLines.length === 1;
   // A long trail of cards has the words that the jobs would take.
-  if (isOff(state, node) || (node !== explained?.node && !focus.guided?.isPresented) || (cards.length > 3 && !isAlone))
-    return undefined;
+  if (node !== explained?.node || (cards.length > 3 && !isAlone)) return undefined;
   if (agent !== 'kubelet' || !isAlone) return JOBS[agent];
   return layout.plane?.spokes.some(({ id }) => id === 'scheduler') ? PLAIN.likeDocker : PLAIN.reports;
 }

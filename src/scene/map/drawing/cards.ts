@@ -1,7 +1,7 @@
 import { keyIn } from '../../../model/keys.ts';
 import { BAD, hueOf, INK, INVERSE, mix } from '../../kit/colours.ts';
 import { centre, point, right } from '../../kit/geometry.ts';
-import { box, disc } from '../../kit/sheet/marks.ts';
+import { around, box, disc, shifted } from '../../kit/sheet/marks.ts';
 import { addPod } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SMALL, text, withType } from '../../kit/sheet/type.ts';
@@ -41,6 +41,11 @@ export function addCard(sheet: Sheet, card: Placed<Card>, isNewest: boolean): vo
       text(at, String(number), { width: 26, isBold: true, colour: INVERSE }),
     ],
     title,
+    // A small card is a pinned note, with lines for its words.
+    words === '' && [
+      disc(point(centre(area).x, area.y), 6, { fill: hue }),
+      [-10, 2, 14].map((down) => box(around(shifted(centre(area), 0, down), 30, 4), { fill: mix(hue, 40) })),
+    ],
     detail &&
       withType(detailSize, () =>
         noteText(point(area.x + indent, (title.at(-1)?.y ?? at.y) + 1.1 * detailSize), detail, style.width),

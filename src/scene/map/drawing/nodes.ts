@@ -51,9 +51,9 @@ export function addNodes(map: MapDrawing): void {
       { glides: true },
     );
     const head = { ...area, height: bottom(ground) - area.y };
-    const bar = { ...area, height: NODE_HEAD };
+    const bar = { ...area, y: layout.hasBarsBelow ? bottom(area) - NODE_HEAD : area.y, height: NODE_HEAD };
     const verdict = decision && verdictOn(decision, column);
-    const notes = headNotes(map, column, verdict).slice(0, Math.floor((head.height - NODE_HEAD) / LINE));
+    const notes = isPlain ? [] : headNotes(map, column, verdict).slice(0, Math.floor((head.height - NODE_HEAD) / LINE));
     const hasPlug = node !== undefined && addPlug(map, node, bar, isPinned);
     const isChosen = nodes.includes(decision?.node ?? '');
     sheet.add(
@@ -77,7 +77,7 @@ export function addNodes(map: MapDrawing): void {
       {
         // A newcomer may click anywhere on a node, and pipes pass behind its name.
         area: isPlain ? area : head,
-        handle: rect(0, 0, head.width - (hasPlug ? PLUG_WIDTH : 0), head.height),
+        handle: rect(0, bar.y - area.y, head.width - (hasPlug ? PLUG_WIDTH : 0), (isPlain ? bar : head).height),
         layer: isPlain ? 'item' : 'card',
         glides: true,
         isPinned,

@@ -12,7 +12,16 @@ import { cross } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
 import { podLabel } from '../../kit/status.ts';
-import { type CellStyle, formFor, ITEM_GAP, type Item, itemsOf, itemWidth, totalWidth } from '../cell-layout.ts';
+import {
+  type CellStyle,
+  formFor,
+  ITEM_GAP,
+  type Item,
+  itemsOf,
+  itemWidth,
+  LEAST_TILE,
+  totalWidth,
+} from '../cell-layout.ts';
 import { type LocalVolume, localVolumeOf } from '../contents/chips.ts';
 import type { Bar } from '../contents/index.ts';
 import { titleOf } from '../contents/notes.ts';
@@ -137,8 +146,12 @@ function plainMeasures(
   { width, height, isBeside, most, pods }: Cell,
 ): Measures {
   const pitchFor = (count: number): number => Math.floor((width + ITEM_GAP) / count - ITEM_GAP);
-  const free = height - (layout.plane || isBeside ? 4 : 2 * LINE + 2);
-  const size = clamp(Math.min(pitchFor(most), 0.8 * free), 32, isBeside ? 68 : layout.plane ? 100 : 124);
+  const free = height - (layout.plane || isBeside ? 4 : 2 * LINE + (height > 170 ? 20 : 2));
+  const size = clamp(
+    Math.min(pitchFor(most) < LEAST_TILE ? 52 : pitchFor(most), 0.8 * free),
+    LEAST_TILE,
+    isBeside ? 68 : layout.plane ? 100 : 124,
+  );
   const taken = isBeside ? size + 9 : 0;
   return {
     size,
@@ -153,7 +166,7 @@ function captionsOf({ captions }: Item, square: Rect, cell: Rect, isBeside: bool
   const span = (captions.length - 1) * pitch;
   const first = isBeside
     ? point(right(square) + 9, Math.min(y - span / 2, bottom(cell) - 12 - span))
-    : point(x, bottom(square) + 17);
+    : point(x, bottom(square) + (square.height > 96 ? 22 : 17));
   return captions.map((note, i) =>
     noteText(shifted(first, 0, i * pitch), note, widestOf([note.words]) + 1, isBeside ? 'start' : 'middle'),
   );
@@ -194,7 +207,7 @@ function addItem(
     selects: selecting(isOne ? key : keyIn(row.object)),
     opens: isOne ? `idea/pod/${key}` : undefined,
     isActive: isNamed,
-    ...(isOne && control),
+    ...(isOne && size >= LEAST_TILE && control),
   });
 }
 

@@ -1,8 +1,8 @@
-import { componentOf } from '../../../model/address.ts';
-import { BAD, hueOf } from '../../kit/colours.ts';
+import { componentOf, isNodeAgent } from '../../../model/address.ts';
+import { BAD, FAINT, hueOf } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';
-import { arrow, type Drawing, marksOf, shifted } from '../../kit/sheet/marks.ts';
+import { arrow, type Drawing, line, marksOf, shifted } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import type { Card } from '../contents/cards.ts';
@@ -42,7 +42,10 @@ export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail
       hasSeen(reader, later, cast, trail);
     const reads = isRead ? waysTo(map, plane, card, reader, false) : [];
     for (const { from, points } of writes)
-      sheet.lines(`wrote/${entry?.what ?? 'report'}/${from}`, arrow(points, hueOf(writer), 4));
+      sheet.lines(
+        `wrote/${entry?.what ?? 'report'}/${from}`,
+        card.isBad ? dotted(points, BAD) : arrow(points, hueOf(writer), 4),
+      );
     for (const { from, points } of reads)
       sheet.add(`saw/${entry?.what}/${from}`, dotted(points.toReversed(), hueOf(componentOf(from))), {
         layer: 'card',
@@ -53,15 +56,28 @@ export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail
   // An arrow stands for its part's wire, unless that is broken.
   const wires = controlWires(map, plane);
   const hasArrow = (id: string): boolean => arrows.some(({ from }) => from === id);
+  const hasNodeArrow = arrows.some(({ from }) => isNodeAgent(from));
+  // Beside an arrow to one node, the wires of the others would seem to be part of it.
   sheet.wires.push(
-    ...wires.filter(
-      ({ from, isDashed, machines }) => isDashed || !hasArrow(machines ? `kubelet@${machines[0]}` : from),
-    ),
+    ...wires.filter(({ from, isDashed, machines }) => isDashed || !(machines ? hasNodeArrow : hasArrow(from))),
   );
+  if (!hasNodeArrow) addProxyWires(map);
   for (const { machines: [node] = [], own, colour } of wires)
-    if (own && (isOff(sheet.state, node) || colour === BAD))
+    if (own && (colour === BAD || (isOff(sheet.state, node) && (!hasNodeArrow || hasArrow(`kubelet@${node}`)))))
       sheet.add(`cut/apiserver kubelet@${node}`, cross(shifted(own[0], 0, 8), 11), { layer: 'control' });
   return [...arrows.toReversed(), ...wires];
+}
+
+/** kube-proxy has a connection of its own, which passes the agents below it and joins its node's wire. */
+function addProxyWires({ sheet, layout }: MapDrawing): void {
+  for (const { node, area } of layout.agentLines.length > 1 ? layout.columns : []) {
+    const proxy = sheet.boxes.find(({ id }) => id === `kube-proxy@${node}`);
+    if (proxy === undefined || isOff(sheet.state, node)) continue;
+    const start = point(right(proxy), centre(proxy).y);
+    const corner = point(right(area) + 3, bottom(area) + GAP);
+    const way = [start, point(corner.x, start.y), corner, point(centre(area).x, corner.y)];
+    sheet.lines(`wire/${proxy.id}`, line(way, { stroke: FAINT, strokeWidth: 3, radius: 6 }));
+  }
 }
 
 function hasSeen(reader: string, later: readonly Card[], cast: Cast, { cards, isOfOutage }: Trail): boolean {
@@ -96,7 +112,7 @@ function waysTo(
     const agent = sheet.boxes.find(({ id }) => id === `${part}@${node}`);
     const isMeant =
       part === 'kubelet'
-        ? (card.entry?.nodes.includes(node) ?? (card.id === `report/${node}` && !card.isBad))
+        ? (card.entry?.nodes.includes(node) ?? card.id === `report/${node}`)
         : nodeStatus(sheet.state, node).isReady;
     if (agent === undefined || !isMeant) return [];
     const isLowest = layout.agentLines.at(-1)?.includes(part);
@@ -105,7 +121,7 @@ function waysTo(
       ? [point(x, bottom(agent))]
       : [point(right(agent) - 4, centre(agent).y), point(x, centre(agent).y)];
     const board = plane.apiserver.area;
-    const lane = laneOf(layout, board, i);
+    const lane = laneOf(layout, board, card.entry && layout.isPlaneBeside ? 0 : i);
     // Below the nodes there is room for one arrow on each wire.
     if (!writes && !layout.isPlaneBeside && card !== plane.cards.at(-1)) return [];
     const trunk = writes || !layout.isPlaneBeside ? lane.y : bottom(area) + 15;

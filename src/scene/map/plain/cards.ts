@@ -84,7 +84,7 @@ export function trailOf(sheet: Sheet, cast: Cast, contents: Contents): Trail {
     cards.push(...reporters.flatMap((node) => reportOf(sheet, node) ?? []));
   const areSmall = sheet.choice('cards') === 'small';
   return {
-    cards: areSmall ? cards.map((card) => ({ ...card, words: '', detail: undefined })) : cards,
+    cards: areSmall ? cards.map((card) => ({ ...card, number: undefined, words: '', detail: undefined })) : cards,
     slots,
     isOfOutage,
     waiting,

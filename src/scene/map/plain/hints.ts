@@ -7,7 +7,7 @@ import { button, note } from '../../kit/sheet/controls.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { fittest } from '../../kit/sheet/subjects.ts';
-import { text } from '../../kit/sheet/type.ts';
+import { text, widestOf } from '../../kit/sheet/type.ts';
 import { isOff } from '../contents/columns.ts';
 import type { PodPlace } from '../drawing/pods.ts';
 import type { MapDrawing } from '../drawing/shared.ts';
@@ -26,9 +26,17 @@ export function addHints(map: MapDrawing, cast: Cast, trail: Trail, pods: Readon
   const isWell =
     !contents.nodes.some((node) => isOff(sheet.state, node)) &&
     layout.rows.every(({ shown }) => shown.every(({ tone }) => tone !== BAD));
-  const isFree = layout.rows.every(({ hasHeading, bars }) => !hasHeading && bars.length === 0);
+  const isFree = sheet.boxes.every(
+    (one) =>
+      !/^(word|Pod)\//.test(one.id) ||
+      bottom(one) < layout.agents.y - 34 ||
+      right(one) < sheet.width - widestOf([PLAIN.tryPlug]) - 34,
+  );
   if (!layout.plane && last && pods.size > 0 && isWell && isFree)
-    note(sheet, 'plug', point(right(last) - 24, last.y + NODE_HEAD - 6), PLAIN.tryPlug, { side: 'below', width: 190 });
+    note(sheet, 'plug', point(right(last) - 24, bottom(last) - NODE_HEAD + 7), PLAIN.tryPlug, {
+      side: 'above',
+      width: 190,
+    });
   if (!cast.isGrowing) return;
   const style = { width: layout.users.width, align: 'start' } as const;
   if (!sheet.focus.guided)
@@ -77,7 +85,7 @@ function addVacancies(
   const top = cells?.y ?? Math.max(layout.headEnd, ...layout.rows.map(({ area }) => bottom(area)));
   for (const { node, area } of layout.columns) {
     if (node === undefined || sheet.state.podsOnNode(node).some((key) => pods.has(key))) continue;
-    const at = point(centre(area).x, (top + bottom(cells ?? area)) / 2);
+    const at = point(centre(area).x, (top + (cells ? bottom(cells) : layout.agents.y)) / 2);
     const words = cast.isGrowing ? PLAIN.computer : trail.waiting.length > 0 ? PLAIN.emptyNode : vacancyOf(sheet, node);
     sheet.add(`word/${node}`, text(at, words, { width: area.width - 16, lines: 2, colour: SOFT }));
   }

@@ -61,7 +61,7 @@ export const hasPipes = (sheet: Sheet, { hasUsers }: Contents): boolean => hasUs
 export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trail: Trail): Layout {
   const hasPlane = cast.has('apiserver');
   const isPlaneBeside = hasPlane && isBesideOn(sheet);
-  const planeWidth = isPlaneBeside ? 0.48 * sheet.width : sheet.width - 4;
+  const planeWidth = isPlaneBeside ? 0.47 * sheet.width : sheet.width - 4;
   const planeHeight = hasPlane && !isPlaneBeside ? Math.max(340, (contents.hasUsers ? 0.48 : 0.54) * sheet.height) : 0;
   const forksAbove = contents.hasUsers && contents.rows.every(({ bars }) => bars.length === 0);
   const left = contents.hasUsers && !forksAbove ? (hasPlane || sheet.isNarrow ? 30 : 64) : 4;
@@ -75,8 +75,11 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
 
   const strip = rect(4, 2, end - 4, stripHeight(sheet, cast, contents));
   const top = bottom(strip) + (forksAbove ? clamp(0.4 * strip.height, 32, 70) : strip.height > 0 ? GAP : 2);
-  const headEnd = top + NODE_HEAD + 6;
+  // Pipes come from above, so a node stands on its bar unless wires need its foot.
+  const foot = hasPlane ? 0 : NODE_HEAD + 4;
+  const headEnd = top + (hasPlane ? NODE_HEAD : 0) + 6;
   const agentsHeight =
+    foot +
     contents.agents.length *
       (isPlaneBeside
         ? (AGENT_PITCHES[contents.agents.length] ?? 0)
@@ -108,6 +111,7 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
     alerts: [],
     users: strip,
     forksAbove,
+    hasBarsBelow: !hasPlane,
     street: contents.hasUsers ? strip : undefined,
     headEnd,
     columns: shown.map((column, i) => ({ ...column, area: areas[i] as Rect })),
@@ -175,7 +179,7 @@ function boardLayoutOf(
   const board = rect(
     room.x + GAP,
     room.y + (isBeside ? TITLE_HEIGHT : 0) + 6,
-    parts.length > 1 ? 0.465 * room.width : room.width - 2 * GAP,
+    parts.length > 1 ? 0.47 * room.width : room.width - 2 * GAP,
     room.height - TITLE_HEIGHT - 14,
   );
   const pitch =
@@ -187,36 +191,40 @@ function boardLayoutOf(
       board.width - 12,
       pitch - (isBeside ? 8 : 4),
     );
-  const isLong = isOfOutage && slots === 5;
+  const isBare = cards.every(({ words }) => words === '');
+  // Small cards have no places that the parts would have to match.
+  const isSpread = isBare && cards.length > 0 && parts.length <= 4 && parts[0]?.id !== 'kubectl';
+  const isLong = isOfOutage && slots === 5 && !isSpread;
   const places: Readonly<Record<string, number>> = {
     kubectl: 0,
-    'controller-manager': 1,
+    'controller-manager': isSpread ? 0 : 1,
     scheduler: isLong ? 3 : 2,
     'cloud-controller-manager': isLong ? 2 : 3,
     etcd: slots - 1,
   };
   // Beside the nodes, the board has its name at its foot, where their wires and that of etcd arrive.
   const foot = { ...board, y: bottom(board) - BOARD_HEAD + 2, height: BOARD_HEAD - 2 };
-  const x = right(board) + 0.115 * room.width;
+  const x = right(board) + 0.11 * room.width;
   const spokes = parts.flatMap((part) => {
     const place = places[part.id];
     if (place === undefined) return [];
-    const slot = isBeside && part.id === 'etcd' ? foot : slotAt(place);
+    const slot = isBeside && !isSpread && part.id === 'etcd' ? foot : slotAt(place);
     const hasNeighbour = parts.some(({ id }) => Math.abs((places[id] ?? place) - place) === 1);
     const area = inset(
       { ...slot, x, width: right(room) - GAP - x },
       0,
-      Math.max(hasNeighbour || place === slots - 1 ? 0 : -7, (slot.height - 84) / 2),
+      Math.max(hasNeighbour || part.id === 'kubectl' ? 0 : -7, (slot.height - 84) / 2),
     );
     return {
       ...part,
       area:
-        place === 0 ? { ...area, y: area.y + (isBeside ? 12 : 0), height: area.height - (isBeside ? 16 : 4) } : area,
+        part.id === 'kubectl'
+          ? { ...area, y: area.y + (isBeside ? 12 : 0), height: area.height - (isBeside ? 16 : 4) }
+          : area,
     };
   });
-  const isBare = cards.every(({ words }) => words === '');
   const smallSlotAt = (i: number): Rect =>
-    around(shifted(centre(board), 40 * (i - (cards.length - 1) / 2), 90), 34, 46);
+    around(shifted(centre(board), 62 * (i < 3 ? i - 1 : i - 3.5), i < 3 ? -100 : 100), 50, 56);
   const corner = slotAt(1).y - 5;
   return {
     frame: room,

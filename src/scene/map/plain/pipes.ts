@@ -9,7 +9,6 @@ import { hasService } from '../contents/rows.ts';
 import type { PodPlace } from '../drawing/pods.ts';
 import type { MapDrawing } from '../drawing/shared.ts';
 import type { PlacedRow } from '../layout.ts';
-import { NODE_HEAD } from '../measures.ts';
 
 export function addPipes({ sheet, contents, layout }: MapDrawing, pods: ReadonlyMap<string, PodPlace>): void {
   const front = shopfrontOf(sheet);
@@ -17,7 +16,7 @@ export function addPipes({ sheet, contents, layout }: MapDrawing, pods: Readonly
   const { percent, requests, service } = front;
   const shop = sheet.boxes.find(({ id }) => id === 'browser' || id === 'shop') ?? layout.users;
   const start = point(layout.forksAbove ? centre(shop).x : layout.agents.x / 2 + 2, bottom(layout.users) - 12);
-  const fork = point(start.x, (bottom(layout.users) + layout.headEnd - NODE_HEAD) / 2 - 5);
+  const fork = point(start.x, (bottom(layout.users) + (layout.columns[0]?.area.y ?? layout.headEnd)) / 2 - 2);
   const [width, radius] = layout.plane || sheet.isNarrow ? [13, 14] : [17, 19];
   const colour = sheet.apps.of(service)?.colour ?? BRAND;
   const along = (row: PlacedRow | undefined, x: number): Point[] => {
@@ -31,7 +30,7 @@ export function addPipes({ sheet, contents, layout }: MapDrawing, pods: Readonly
   };
   const wayTo = ({ row, tile }: PodPlace, isLost: boolean): Point[] => {
     const { x, y } = centre(tile);
-    return [...along(row, x), point(x, isLost ? tile.y + 4 : y)];
+    return [...along(row, x), point(x, isLost ? Math.min(tile.y + 4, y - radius - 10) : y)];
   };
   const addPipe = (name: string, way: readonly Point[], isLost: boolean): void => {
     sheet.lines(`pipe/${name}`, pipe(way, isLost ? BAD : colour, width));

@@ -39,7 +39,7 @@ export function plainPods(sheet: Sheet, cast: Cast, { pods }: Row, service: stri
         key,
         pod,
         tile: { ...tileOf(sheet, pod), state: stateOnNode(sheet, pod) },
-        names: hasWords ? namesOf(sheet, pod) : [],
+        names: hasWords && !(words && sheet.choice('names')) ? namesOf(sheet, pod) : [],
         word: words,
         tone: colour,
         isFailing: false,
