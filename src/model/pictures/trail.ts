@@ -17,6 +17,8 @@ export interface TrailEntry {
     | 'endpoints';
   /** Of the first of its writes. */
   readonly at: number;
+  /** Its writes have gone on for more than half a minute, so that no one time describes it. */
+  readonly isDrawnOut?: true;
   readonly count: number;
   /** The key of the first object that was written. */
   readonly key: string;

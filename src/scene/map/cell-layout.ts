@@ -1,3 +1,4 @@
+import { shortHost } from '../../model/short-host.ts';
 import { BAD, INK, SOFT } from '../kit/colours.ts';
 import { shorten } from '../kit/drawing/measure.ts';
 import { groupBy } from '../kit/group-by.ts';
@@ -22,6 +23,10 @@ export interface CellStyle {
   /** Captions stand beside their tile, and not below it. */
   readonly isBeside: boolean;
   readonly hasAddresses: boolean;
+  /** The column stands for several nodes, so a pod is known by its node. */
+  readonly isFolded?: boolean;
+  /** The captions of a tile share a line. */
+  readonly hasOneLine?: boolean;
   /** Where pods bring their own names: which of them is written, and the width that each pod has. */
   readonly naming?: { readonly form: number; readonly width: number };
 }
@@ -44,10 +49,18 @@ export const totalWidth = (items: readonly Item[], style: CellStyle): number =>
   items.reduce((sum, item) => sum + itemWidth(item, style) + ITEM_GAP, -ITEM_GAP);
 
 export function itemsOf(pods: readonly ShownPod[], width: number, style: CellStyle): Item[] {
-  for (const items of arrangements(pods, style)) if (totalWidth(items, style) <= width) return items;
+  for (const arranged of arrangements(pods, style)) {
+    const items = style.hasOneLine ? arranged.map(inOneLine) : arranged;
+    if (totalWidth(items, style) <= width) return items;
+  }
   const groups = [...groupBy(pods, ({ isEndpoint, tone }) => `${isEndpoint} ${tone === SOFT}`).values()];
   const size = Math.min(style.size, (width + ITEM_GAP) / groups.length - ITEM_GAP);
   return groups.map((group) => numbered(group, size));
+}
+
+function inOneLine(item: Item): Item {
+  const [first, second] = item.captions;
+  return first && second ? { ...item, captions: [{ ...second, words: `${first.words} ${second.words}` }] } : item;
 }
 
 const lookOf = ({ tile, tag, word, isEndpoint }: ShownPod): string =>
@@ -62,13 +75,15 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
     for (const each of [Math.min(size, 52), LEAST_TILE]) yield alike.map((group) => numbered(group, each));
     return;
   }
+  const nameOf = style.isFolded ? nodeOf : ownNameOf;
   const small = Math.min(size, SMALL_TILE);
   const medium = Math.min(size, 52);
   const singles = [...groupBy(pods, (one) => (takesRoom(one.pod) ? one.key : lookOf(one))).values()];
   if (singles.length <= MOST_SINGLE) {
-    if (hasAddresses)
+    if (hasAddresses && !style.isFolded)
       yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
-    for (const each of [size, medium]) yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
+    for (const each of [size, medium, ...(style.isFolded ? [small] : [])])
+      yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
     for (const each of [medium, small, DOT])
       yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
   }
@@ -79,8 +94,11 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
 }
 
 /** The end of a generated name, and otherwise the name. */
-const nameOf = ({ key }: ShownPod): string =>
+const ownNameOf = ({ key }: ShownPod): string =>
   shorten(shortPodName(key).replace('…', ''), { size: SMALL, isBold: true }, 136, true);
+
+const nodeOf = ({ pod }: ShownPod): string =>
+  shorten(shortHost(pod.spec.nodeName ?? ''), { size: SMALL, isBold: true }, 110, true);
 
 function withCaptions(pods: Item['pods'], size: number, name?: string, address?: string): Item {
   const [{ tag, word, tone }] = pods;

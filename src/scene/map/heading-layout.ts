@@ -8,12 +8,14 @@ import { SMALL, widestOf } from '../kit/sheet/type.ts';
 import type { Chip } from './contents/chips.ts';
 import type { Contents, ShownRow } from './contents/index.ts';
 import type { Note } from './contents/notes.ts';
-import { CHIP_PITCH, flow, GAP, LINE, WAITING_HEIGHT } from './measures.ts';
+import { CHIP_PITCH, flow, GAP, LINE, TAB_WIDTH, WAITING_HEIGHT } from './measures.ts';
 import { TEXT } from './text.ts';
 
 export interface Heading extends Size {
   /** The status stands beside the name, and not below it. */
   readonly isOneLine: boolean;
+  /** Its only Service has the same name, which among many rows is written once. */
+  readonly hasTab?: boolean;
   readonly notes: readonly Note[];
   /** These areas are relative to the heading's corner. */
   readonly waiting?: Rect;
@@ -40,8 +42,14 @@ export function headingOf(
   sheet: Sheet,
   contents: Contents,
   row: ShownRow,
-  { width, cellWidth, isThin, hasGutter }: HeadingRoom,
+  { width: whole, cellWidth, isThin, hasGutter }: HeadingRoom,
 ): Heading {
+  const [bar, ...more] = row.bars;
+  const isNamesake =
+    row.type === 'owner' && more.length === 0 && bar?.service.metadata.name === row.object.metadata.name;
+  const hasTab =
+    isThin && hasGutter && contents.rows.length > FEW_ROWS && isNamesake && !contents.failures.has(bar?.key ?? '');
+  const width = whole - (hasTab ? TAB_WIDTH - 6 : 0);
   if (!row.hasHeading) return { width, height: 0, isOneLine: true, notes: [], chips: [] };
   const isOneLine = isThin || !hasGutter || row.type === 'band';
   const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
@@ -62,7 +70,7 @@ export function headingOf(
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
   const scaling = isScaled ? take(44) : undefined;
-  return { width, height, isOneLine, notes, waiting, chips, scaling };
+  return { width, height, isOneLine, hasTab, notes, waiting, chips, scaling };
 }
 
 /** Why pods fail, where their cells are too narrow to say it beside two small tiles. */

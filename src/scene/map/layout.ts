@@ -1,7 +1,7 @@
 /** Where everything on the map stands, in the units of its sheet. */
 
 import { wrap } from '../kit/drawing/measure.ts';
-import { bottom, clamp, columns, type Rect, rect, type Size } from '../kit/geometry.ts';
+import { bottom, clamp, columns, point, type Rect, rect, type Size } from '../kit/geometry.ts';
 import { groupBy } from '../kit/group-by.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, widestOf } from '../kit/sheet/type.ts';
@@ -27,6 +27,7 @@ import {
   METER_PITCH,
   NODE_HEAD,
   RULE_LINES,
+  TAB_WIDTH,
   USERS_HEIGHT,
 } from './measures.ts';
 import { heightBelow, type PlaneLayout, planeLayoutOf } from './plane-layout.ts';
@@ -77,7 +78,7 @@ const COLUMN = { least: 156, comfortable: 250, most: 520 };
 const GUTTER = { least: 280, most: 400 };
 const PLANE_WIDTH = 336;
 /** The height of the strip for a row's pods. */
-const CELLS = { thin: 44, least: 90, comfortable: 156, most: 190 };
+const CELLS = { oneLine: 30, thin: 44, least: 90, comfortable: 156, most: 190 };
 /** Between the columns and the control plane, for the wires. */
 const WIRE_ROOM = 22;
 
@@ -226,15 +227,16 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: Head
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {
       const placed = placeRow(row, headings[i] as Heading, { ...room, y, height: cells }, forHeadings);
-      y = bottom(placed.area) + (isThin ? 3 : GAP);
+      y = bottom(placed.area) + (cells === CELLS.oneLine ? 1 : isThin ? 3 : GAP);
       return placed;
     });
   };
-  for (let cells = CELLS.most; cells > CELLS.thin; cells -= 4) {
+  const least = headings.some(({ hasTab }) => hasTab) ? CELLS.oneLine : CELLS.thin;
+  for (let cells = CELLS.most; cells > least; cells -= 4) {
     const rows = place(cells);
     if (rows.every(({ area }) => bottom(area) + 6 <= bottom(room))) return rows;
   }
-  return place(CELLS.thin);
+  return place(least);
 }
 
 /** `room` has the height that its pods get. Without a gutter the heading stands above its bars. */
@@ -246,14 +248,15 @@ export function placeRow(row: ShownRow, heading: Heading, room: Rect, { isThin, 
     return { ...bar, area };
   });
   // Beside the Service's name a thin bar is only a line, and the pods move up to it.
-  const lift = isThin && hasGutter && bars.length > 0 ? BAR.thin - BAR.line : 0;
+  const lift = isThin && hasGutter && bars.length > 0 ? BAR.thin - (heading.hasTab ? 0 : BAR.line) : 0;
   const cells = rect(
     room.x,
     y - lift,
     room.width,
     hasPods(row) ? room.height : row.folded && !isCountedInHeading(row, hasGutter) ? BAND : 0,
   );
-  const area = rect(room.x, hasGutter ? y : room.y, heading.width, heading.height);
+  const corner = heading.hasTab ? point(room.x + TAB_WIDTH - 6, cells.y + 3) : point(room.x, hasGutter ? y : room.y);
+  const area = { ...corner, width: heading.width, height: heading.height };
   const top = hasGutter ? (bars.at(-1)?.area.y ?? y) : room.y;
   return {
     ...row,

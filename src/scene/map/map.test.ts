@@ -81,6 +81,7 @@ describe('traffic', () => {
     const unnoticed = look(watched);
     expect(unnoticed.text('node/kind-worker')).toContain('No power API: Ready');
     expect(unnoticed.text('users')).toMatch(/^\d\d % served worker is off/);
+    expect(podsOf(watched).filter((pod) => !unnoticed.text(pod).includes('answers'))).toEqual([dead]);
     expect(unnoticed.box(`drop/${dead}`)?.marks).toMatchObject([{ fill: BAD }]);
     cluster.advance(35_000);
     const noticed = look(watched);
@@ -189,6 +190,12 @@ describe('workloads', () => {
     const sceneOf = (count: number) =>
       mapAt('map')(objectsAlone(callingApps(Array(count).fill([])).filter(({ kind }) => kind !== 'Pod')), {}, SIZE);
     expect(sceneOf(12).height).toBe(SIZE.height);
+    const fullest = mapAt('machines')(
+      objectsAlone(callingApps(Array(12).fill([])).filter(({ kind }) => kind !== 'Pod')),
+      {},
+      SIZE,
+    );
+    expect(fullest.height).toBe(SIZE.height);
     expect(sceneOf(200).boxes.filter(({ id }) => id.startsWith('Deployment/'))).toHaveLength(40);
   });
 });
@@ -236,6 +243,24 @@ describe('the cluster', () => {
     const { all, text } = look(watched, 'traffic');
     expect(all('nodes/').map(({ action }) => action)).toEqual(Array(3).fill({ do: 'open', view: 'fleet' }));
     expect(text('node/kind-worker9')).toContain('No power');
+  });
+
+  it('a pod in a folded column says which node it is on', () => {
+    const watched = running([{ ...WEB, replicas: 4 }], { workers: 12 });
+    const { all, box, text } = look(watched, 'traffic');
+    const folded = all('Pod/').filter(({ x }) => x > box('nodes/')!.x);
+    expect(folded).toHaveLength(1);
+    expect(watched.state.podsOnNode(`kind-${text(folded[0]!.id)}`)).toContain(folded[0]!.id);
+  });
+
+  it('a count that no controller keeps up says so', () => {
+    const watched = running();
+    watched.cluster.inject({ kind: 'component-crash', target: 'controller-manager', stay: true });
+    watched.cluster.advance(1_000);
+    expect(look(watched).text('Deployment/default/web')).not.toContain('out of date');
+    watched.cluster.run('kubectl delete pods --all');
+    watched.cluster.advance(5_000);
+    expect(look(watched).text('Deployment/default/web')).toContain('3 of 3 ready status is out of date');
   });
 
   it('a control-plane node that is not a column says when it is not ready', () => {

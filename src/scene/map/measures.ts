@@ -15,7 +15,9 @@ export const USERS_HEIGHT = 90;
 export const NODE_HEAD = 46;
 
 export const BAND = 30;
-export const BAR = { roomy: 34, thin: 25, line: 7 } as const;
+export const BAR = { roomy: 34, thin: 25, line: 5 } as const;
+/** The width of a bar that is only a tab before its row's heading. */
+export const TAB_WIDTH = 46;
 export const ENTRANCE_PITCH = 30;
 export const CHIP_PITCH = 32;
 /** The strip in a heading for pods without a node. */

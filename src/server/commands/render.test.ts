@@ -54,6 +54,12 @@ it('the diagram, and no other view, can be written as Mermaid', async () => {
   );
 });
 
+it('the layers of the map can be chosen', async () => {
+  expect(await render(WEB, { layers: 'capacity' })).toMatch(/^(?!.*API server).*of 4 CPUs/);
+  expect(await render(WEB, { layers: 'rulez' })).toContain('--layers takes traffic, components');
+  expect(await render(WEB, { layers: 'rules', view: 'apps' })).toContain('Only the map has layers');
+});
+
 it('the view, the step and the size can be chosen', async () => {
   expect(await render(WEB, { view: 'pod/shop/web' })).toMatch(/readiness/i);
   expect(await render(WEB, { step: '3', size: '1280x700' })).toContain('The scheduler assigns');

@@ -148,6 +148,8 @@ function merged(changes: readonly Change[]): TrailEntry[] {
     const { what, at, key, program } = group[0] as Change;
     const latest = [...new Map(group.map((one) => [one.key, one.count])).values()];
     const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
-    return { what, at, key, nodes, count: latest.reduce((sum, count) => sum + count, 0), ...(program && { program }) };
+    const count = latest.reduce((sum, one) => sum + one, 0);
+    const isDrawnOut = group.some((one) => one.at - at > 30_000);
+    return { what, at, key, nodes, count, ...(program && { program }), ...(isDrawnOut && { isDrawnOut }) };
   });
 }

@@ -54,7 +54,11 @@ export function cardsOf(sheet: Sheet, entries: readonly TrailEntry[], most: numb
       id: `card/${entries.indexOf(entry) + 1}`,
       number,
       words,
-      detail: { words: `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`, short: from, colour: SOFT },
+      detail: {
+        words: entry.isDrawnOut ? from : `${from}, ${TEXT.cards.ago(ageText(sheet.state.now, entry.at))}`,
+        short: from,
+        colour: SOFT,
+      },
       label: `${number}. ${words}, ${from}`,
       entry,
     };

@@ -54,7 +54,9 @@ export function columnsOf(
     nodes: rest.filter((one) => folds !== zones || one.zone === zone).flatMap((one) => one.nodes),
     zone,
   }));
-  return [...all.filter(({ node = '' }) => open.includes(node)), ...folded.filter((one) => one.nodes.length > 0)];
+  // A fold of one node would save nothing.
+  open.push(...folded.flatMap((one) => (one.nodes.length === 1 ? one.nodes : [])));
+  return [...all.filter(({ node = '' }) => open.includes(node)), ...folded.filter((one) => one.nodes.length > 1)];
 }
 
 const MOST_BESIDE_FOLDS = 3;

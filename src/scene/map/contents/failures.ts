@@ -4,6 +4,7 @@ import { causeOfFailure } from '../../../model/failure-cause.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { endpointsOf } from '../../../model/requests.ts';
+import { isGood } from '../../../model/served.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -25,12 +26,20 @@ export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<
     // A failed call is marked where it has failed, and not at each of its callers.
     if (end === 'answered' || failure?.because === 'call-failed' || hasLeftRules(state, request)) continue;
     const isAtSender =
-      failure?.because === 'no-name' || (failure?.because === 'policy' && failure.direction === 'Egress');
+      (failure?.because === 'no-power' && failure.machine === state.object<Pod>(sender)?.spec.nodeName) ||
+      failure?.because === 'no-name' ||
+      (failure?.because === 'policy' && failure.direction === 'Egress');
     const existing = isAtPod(state, request) ? pod : service;
     const place = isAtSender ? sender : failure?.because === 'no-backend' ? `Service/${failure.service}` : existing;
     if (place !== undefined) failures.set(place, causeOf(request));
   }
   return failures;
+}
+
+/** While only some of the users' requests fail: the keys of the pods that have answered the others. */
+export function stillAnswering({ now }: ClusterState, requests: readonly PastRequest[]): Set<string | undefined> {
+  const latest = requests.filter(({ sentAt, sender }) => now - sentAt <= SHOWN_MS && !sender.startsWith('Pod/'));
+  return new Set(latest.every(isGood) ? [] : latest.filter(isGood).map(({ pod }) => pod));
 }
 
 /** A pod is not to blame when it is another node that is off or cut off. */

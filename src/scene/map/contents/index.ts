@@ -21,7 +21,7 @@ import { inBands } from './bands.ts';
 import { affecting, type Chip, chipOf, otherObjects } from './chips.ts';
 import { nodesOf } from './columns.ts';
 import { type Entrance, entrancesOf } from './entrances.ts';
-import { failuresOf } from './failures.ts';
+import { failuresOf, stillAnswering } from './failures.ts';
 import { type Note, notesOf } from './notes.ts';
 import { type Call, callsAmong, inOrder, settledOrder } from './order.ts';
 import { type Plane, planeOf } from './parts.ts';
@@ -100,6 +100,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const users = mainUsers(state.users);
   const requests = (layers.has('traffic') && sheet.ask('requests', { most: MOST_REQUESTS, withCalls: true })) || [];
   const failures = failuresOf(sheet, requests);
+  const answering = stillAnswering(state, requests);
   const usersFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
   const servicesOf = (some: readonly Row[]): string[] =>
     usersFirst(some.flatMap(({ services }) => services.map(keyIn)));
@@ -132,7 +133,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
         ...row,
         hasHeading: row.type !== 'service',
         bars,
-        shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures),
+        shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures, answering),
         notes: notesOf(state, row, evictions),
         chips: affecting(state, row, others).map((key) => chipOf(state, key)),
         isSelected: selectedRows.includes(row),

@@ -10,6 +10,7 @@ import { isActive } from '../../kit/sheet/workloads.ts';
 import { type Summary, summaryOf } from '../../kit/summaries.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
+import { outageOf } from './components.ts';
 import type { Row } from './rows.ts';
 
 export interface Note {
@@ -60,6 +61,7 @@ export function notesOf(state: ClusterState, row: Row, evictions: Evictions): No
   );
   const notes: Note[] = [];
   if (unnoticed.length > 0) notes.push({ words: TEXT.row.unnoticed(unnoticed.length), colour: BAD });
+  if (isOutOfDate(state, row)) notes.push({ words: TEXT.row.outOfDate, colour: WARN });
   if (countdown !== undefined) notes.push({ words: TEXT.row.evictsIn(countdown), colour: SOFT });
   if (problem?.reason !== undefined) notes.push({ words: problem.reason, colour: BAD });
   for (const { tag, isOld, pods } of row.apps[0]?.revisions.slice(0, MOST_REVISIONS) ?? []) {
@@ -70,6 +72,13 @@ export function notesOf(state: ClusterState, row: Row, evictions: Evictions): No
 }
 
 const MOST_REVISIONS = 3;
+
+/** A workload's status is written by its controller, and stays as it is while that cannot work. */
+function isOutOfDate(state: ClusterState, { type, object, pods }: Row): boolean {
+  if (type !== 'owner' || !outageOf(state, 'controller-manager')) return false;
+  const { counts } = summaryOf(state, object) ?? {};
+  return counts?.of === 'ready' && counts.actual !== pods.filter((pod) => podState(pod).look === 'running').length;
+}
 
 /** The countdown is that of a node's next eviction, which says nothing about a pod that tolerates the taint for longer. */
 const hasUsualToleration = ({ spec }: Pod): boolean =>

@@ -6,7 +6,7 @@ import type { ClusterState } from '../../../model/cluster-state.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { endpointsOf } from '../../../model/requests.ts';
-import { BAD, mix, SOFT, WARN } from '../../kit/colours.ts';
+import { BAD, GOOD, mix, SOFT, WARN } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
@@ -50,6 +50,7 @@ export function shownPods(
   row: Row,
   service: string | undefined,
   failures: ReadonlyMap<string, string>,
+  answering: ReadonlySet<string | undefined>,
 ): ShownPod[] {
   const ready = readyPods(sheet.state, service);
   // Pods of one controller wait for the same reason, and there may be thousands of them.
@@ -62,7 +63,8 @@ export function shownPods(
     const revision = sheet.apps.revisionOf(pod);
     const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
     const failure = failures.get(key);
-    const own = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : stateOf(sheet, pod, tile);
+    const usual = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : stateOf(sheet, pod, tile);
+    const own = usual.word === undefined && answering.has(key) ? { word: TEXT.pod.answers, tone: GOOD } : usual;
     return {
       key,
       pod,

@@ -16,7 +16,7 @@ import type { Entrance } from '../contents/entrances.ts';
 import { type Bar, type Contents, hasRules } from '../contents/index.ts';
 import { chipSize, HEADING_INDENT } from '../heading-layout.ts';
 import type { Placed, PlacedRow } from '../layout.ts';
-import { BAR, ENTRANCE_PITCH, GAP } from '../measures.ts';
+import { BAR, ENTRANCE_PITCH, GAP, TAB_WIDTH } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { fitting, type MapDrawing, selecting } from './shared.ts';
 
@@ -84,7 +84,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     isDashed: !hasRules(service),
   };
   const isWhole = row.type === 'service' || (isOpen && !isLine(map));
-  const area = isWhole ? whole : { ...whole, width: row.heading.width };
+  const area = isWhole ? whole : { ...whole, width: row.heading.hasTab ? TAB_WIDTH : row.heading.width };
   const span = isWhole ? whole : rect(whole.x + 14, whole.y, whole.width - 14, BAR.line);
   // A Service is only the rules on each node, so it does nothing on one that is off.
   const veils = layout.columns
@@ -109,7 +109,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   // Among many rows, the drops say enough while all is well.
   const isQuiet = layout.isThin && isOpen && !failure && !address && ready > 0 && ready === all;
   const words =
-    isQuiet || contents.isPlain
+    isQuiet || contents.isPlain || row.heading.hasTab
       ? ''
       : fitting(
           left,
@@ -122,12 +122,14 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const drawing = [
     box(area, paint),
     area.width === whole.width && veils,
-    named(start, 'Service', service.metadata.name, {
-      width: width - taken - GAP,
-      size: layout.isThin ? SMALL : 20,
-      align: 'start',
-      kindColour: INK,
-    }),
+    row.heading.hasTab
+      ? text(centre(area), 'svc', { width: TAB_WIDTH })
+      : named(start, 'Service', service.metadata.name, {
+          width: width - taken - GAP,
+          size: layout.isThin ? SMALL : 20,
+          align: 'start',
+          kindColour: INK,
+        }),
     text(shifted(start, isSpacious ? width - left : width), words, {
       width: taken,
       colour: isBad ? BAD : INK,

@@ -12,6 +12,7 @@ import { partColours } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus } from '../../kit/status.ts';
+import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
 import { GAP } from '../measures.ts';
 import { PLAIN } from '../plain/text.ts';
@@ -29,12 +30,17 @@ export function addControlPlane(map: MapDrawing, plane: PlaneLayout): void {
   if (!contents.isPlain || plane.spokes.some(({ id }) => id === 'etcd')) addGround(sheet, plane);
   for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
   for (const one of [apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
-  for (const card of cards) addCard(sheet, card, card.entry !== undefined && card === cards.at(-1));
+  for (const card of cards) addCard(sheet, card, card === cards.at(-1) && isNews(map, card));
   if (cards.length > 0 || contents.isPlain) return;
   const { area } = apiserver;
   const at = shifted(centre(area), 0, heightOf(apiserver) / 2);
   sheet.add('no-cards', text(at, TEXT.cards.none, { width: area.width - 20, lines: 2, colour: FAINT }));
 }
+
+const NEWS_MS = 30_000;
+
+const isNews = ({ sheet, contents }: MapDrawing, { entry }: Card): boolean =>
+  entry !== undefined && (contents.isPlain || sheet.state.now - entry.at < NEWS_MS);
 
 function addGround(sheet: Sheet, { grounds, title }: PlaneLayout): void {
   const colour = hueOf('apiserver');

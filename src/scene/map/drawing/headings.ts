@@ -59,13 +59,13 @@ function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
   const hidden = row.chips.length - chips.length;
   const clip = hidden > 0 ? 24 : 0;
   const words = fitting(
-    width - clip - (isOneLine ? widestOf([`${kind} ${name}`]) + GAP : 0),
+    width - clip - (isOneLine ? widestOf([row.heading.hasTab ? name : `${kind} ${name}`]) + GAP : 0),
     status.words,
     status.short,
   );
   const taken = isOneLine ? Math.min(width / 2, widestOf([words])) : width - clip;
   const drawing = [
-    named(first, kind, name, {
+    named(first, row.heading.hasTab ? '' : kind, name, {
       width: isOneLine ? width - taken - clip - GAP : width,
       size: isOneLine ? SMALL : 20,
       align: 'start',

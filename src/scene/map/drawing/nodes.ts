@@ -10,7 +10,7 @@ import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
-import { boundsOf, box, type Drawing, line } from '../../kit/sheet/marks.ts';
+import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
 import { addNodePlug, DEAD_BAR, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named } from '../../kit/sheet/type.ts';
@@ -53,8 +53,23 @@ export function addNodes(map: MapDrawing): void {
     const head = { ...area, height: bottom(ground) - area.y };
     const bar = { ...area, y: layout.hasBarsBelow ? bottom(area) - NODE_HEAD : area.y, height: NODE_HEAD };
     const verdict = decision && verdictOn(decision, column);
-    const notes = isPlain ? [] : headNotes(map, column, verdict).slice(0, Math.floor((head.height - NODE_HEAD) / LINE));
     const hasPlug = node !== undefined && addPlug(map, node, bar, isPinned);
+    const title =
+      node === undefined
+        ? machineBar(bar, '', TEXT.node.folded(nodes.length), isDead ? DEAD_BAR : FOLDED_BAR, false)
+        : nodeBar(
+            sheet,
+            node,
+            bar,
+            hasPlug || (!sheet.focus.guided?.isPresented && trays.some((one) => one.isDead)) ? PLUG_WIDTH : 0,
+            isPlain,
+          );
+    const isInTitle = ({ words }: Note): boolean =>
+      marksOf(title).some((mark) => mark.type === 'text' && mark.text.includes(words));
+    const lines = isPlain ? 0 : Math.floor((head.height - NODE_HEAD) / LINE);
+    const notes = headNotes(map, column, verdict)
+      .filter((note) => note.words !== column.zone || !isInTitle(note))
+      .slice(0, lines);
     const isChosen = nodes.includes(decision?.node ?? '');
     sheet.add(
       id,
@@ -65,9 +80,7 @@ export function addNodes(map: MapDrawing): void {
             fill: mix(fill, TRAY_OPACITY, CANVAS),
           }),
         isPinned && [area.x, right(area)].map((x) => line([point(x, area.y + 20), point(x, bottom(head))], outline)),
-        node === undefined
-          ? machineBar(bar, '', TEXT.node.folded(nodes.length), isDead ? DEAD_BAR : FOLDED_BAR, false)
-          : nodeBar(sheet, node, bar, hasPlug || trays.some((one) => one.isDead) ? PLUG_WIDTH : 0, isPlain),
+        title,
         (isChosen || contents.roles.concerns(id)) &&
           box(inset(bar, -2), { stroke: isChosen ? SCHEDULER : BRAND, strokeWidth: 3 }),
         notes.map((note, i) =>

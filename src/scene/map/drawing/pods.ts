@@ -54,6 +54,7 @@ interface Cell extends Rect {
   readonly isBeside: boolean;
   /** On the plain map: how many pods the fullest cell has. */
   readonly most: number;
+  readonly isFolded?: boolean;
 }
 
 /** Returns their places by their keys. */
@@ -81,7 +82,7 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
       const hasRoom = cell.width >= 3 * VOLUME_WIDTH.captioned && cell.height > 70;
       const width = cell.width - (local.length === 0 ? 0 : hasRoom ? VOLUME_WIDTH.captioned : VOLUME_WIDTH.bare);
       if (row.folded) addCount(sheet, id, pods, cell, row.isSystem);
-      else addCell(map, row, { ...cell, width, id, pods, isBeside, most }, places);
+      else addCell(map, row, { ...cell, width, id, pods, isBeside, most, isFolded: !column.node }, places);
       addVolumes(sheet, id, local, { ...cell, x: cell.x + width, width: cell.width - width });
     }
     const { area, waiting } = row.heading;
@@ -115,7 +116,7 @@ function addCell(map: MapDrawing, row: PlacedRow, cell: Cell, places: Places): v
     ? plainMeasures(map, row, cell)
     : usualMeasures(cell, bar !== undefined);
   const { size } = measures;
-  const style = { ...measures, isBeside, hasAddresses };
+  const style = { ...measures, isBeside, hasAddresses, isFolded: cell.isFolded };
   const items = itemsOf(pods, cell.width, style);
   const free = cell.width - totalWidth(items, style);
   const spare = clamp(free / (items.length + 1), 0, 16);
@@ -132,9 +133,10 @@ function addCell(map: MapDrawing, row: PlacedRow, cell: Cell, places: Places): v
 }
 
 /** `drop` is the room above the tiles. */
-type Measures = Pick<CellStyle, 'size' | 'naming'> & { readonly drop: number };
+type Measures = Pick<CellStyle, 'size' | 'naming' | 'hasOneLine'> & { readonly drop: number };
 
 function usualMeasures({ height, isBeside }: Cell, hasBar: boolean): Measures {
+  if (height < 44) return { drop: hasBar ? 8 : 2, size: Math.max(22, height - 10), hasOneLine: true };
   const drop = hasBar ? Math.round(height * (isBeside ? 0.24 : 0.16)) : 6;
   return { drop, size: Math.min(isBeside ? 68 : 96, height - drop - (isBeside ? 3 : 2 * LINE + 4)) };
 }
@@ -160,15 +162,20 @@ function plainMeasures(
   };
 }
 
-function captionsOf({ captions }: Item, square: Rect, cell: Rect, isBeside: boolean): Drawing {
+function captionsOf({ captions }: Item, square: Rect, cell: Cell, isBeside: boolean): Drawing {
   const { x, y } = centre(square);
   const pitch = LINE - 3;
   const span = (captions.length - 1) * pitch;
   const first = isBeside
-    ? point(right(square) + 9, Math.min(y - span / 2, bottom(cell) - 12 - span))
+    ? point(right(square) + 9, Math.min(y - span / 2, bottom(cell) - 11 - span))
     : point(x, bottom(square) + (square.height > 96 ? 22 : 17));
   return captions.map((note, i) =>
-    noteText(shifted(first, 0, i * pitch), note, widestOf([note.words]) + 1, isBeside ? 'start' : 'middle'),
+    noteText(
+      shifted(first, 0, i * pitch),
+      note,
+      isBeside || cell.pods.length > 1 ? widestOf([note.words]) + 1 : cell.width,
+      isBeside ? 'start' : 'middle',
+    ),
   );
 }
 
@@ -187,7 +194,7 @@ function addItem(
   const at = centre(square);
   const drawing = [
     isNamed && ornament(box(inset(square, -4), { radius: size * 0.26 + 4, stroke: BRAND, strokeWidth: 3 })),
-    size < 24
+    size < 22
       ? disc(at, size / 2, { fill: look.colour, stroke: ON_APP, strokeWidth: 2 })
       : tile(at, size, { ...look, word: inside }),
     isFailing && cross(shifted(at, size * 0.42, -size * 0.42), clamp(size * 0.22, 10, 17)),
@@ -199,7 +206,7 @@ function addItem(
   const label = word === undefined || spoken.includes(word) ? spoken : `${spoken}, ${word}`;
   sheet.add(id, drawing, {
     area: contents.isPlain ? square : boundsOf([box(square, {}), captions]),
-    aliases: isOne ? [`lists/${key}`] : [`pods/${pod.spec.nodeName}`],
+    aliases: isOne ? [`lists/${key}`] : [`pods/${pod.spec.nodeName ?? ''}`],
     glides: true,
     label,
     tooltip: label,

@@ -96,7 +96,9 @@ function linesOf(
   const earlier = (tree.changedAt ?? -Infinity) > freshFrom ? before : endpoints;
   const now = new Set(endpoints.map(({ address }) => address));
   const then = new Set(earlier.map(({ address }) => address));
-  const listed = new Set(endpointsOf(state, key).flatMap(({ ip, isReady }) => (isReady ? ip : [])));
+  const listed = new Set(
+    endpointsOf(state, key).flatMap(({ ip, isReady, pod }) => (isReady && (!pod || state.object(pod)) ? ip : [])),
+  );
   const most = Math.floor(layout.rules.height / LINE) - 1;
   const removed = earlier.filter(({ address }) => !now.has(address));
   // Removed lines never push out all of those that are in force.

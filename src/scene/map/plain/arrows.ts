@@ -56,12 +56,15 @@ export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail
   // An arrow stands for its part's wire, unless that is broken.
   const wires = controlWires(map, plane);
   const hasArrow = (id: string): boolean => arrows.some(({ from }) => from === id);
-  const hasNodeArrow = arrows.some(({ from }) => isNodeAgent(from));
-  // Beside an arrow to one node, the wires of the others would seem to be part of it.
+  const hasNodeArrow = sheet.focus.guided !== undefined && arrows.some(({ from }) => isNodeAgent(from));
+  // Beside an arrow to one node, the wires of the others would seem to be part of it. In free play they can be cut.
   sheet.wires.push(
-    ...wires.filter(({ from, isDashed, machines }) => isDashed || !(machines ? hasNodeArrow : hasArrow(from))),
+    ...wires.filter(
+      ({ from, isDashed, machines }) =>
+        isDashed || !(machines ? hasNodeArrow || hasArrow(`kubelet@${machines[0]}`) : hasArrow(from)),
+    ),
   );
-  if (!hasNodeArrow) addProxyWires(map);
+  if (!arrows.some(({ from }) => isNodeAgent(from))) addProxyWires(map);
   for (const { machines: [node] = [], own, colour } of wires)
     if (own && (colour === BAD || (isOff(sheet.state, node) && (!hasNodeArrow || hasArrow(`kubelet@${node}`)))))
       sheet.add(`cut/apiserver kubelet@${node}`, cross(shifted(own[0], 0, 8), 11), { layer: 'control' });

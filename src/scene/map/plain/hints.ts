@@ -32,7 +32,7 @@ export function addHints(map: MapDrawing, cast: Cast, trail: Trail, pods: Readon
       bottom(one) < layout.agents.y - 34 ||
       right(one) < sheet.width - widestOf([PLAIN.tryPlug]) - 34,
   );
-  if (!layout.plane && last && pods.size > 0 && isWell && isFree)
+  if (!layout.plane && last && pods.size > 0 && isWell && (isFree || sheet.choice('names') !== undefined))
     note(sheet, 'plug', point(right(last) - 24, bottom(last) - NODE_HEAD + 7), PLAIN.tryPlug, {
       side: 'above',
       width: 190,

@@ -65,7 +65,7 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
   const planeHeight = hasPlane && !isPlaneBeside ? Math.max(340, (contents.hasUsers ? 0.48 : 0.54) * sheet.height) : 0;
   const forksAbove = contents.hasUsers && contents.rows.every(({ bars }) => bars.length === 0);
   const left = contents.hasUsers && !forksAbove ? (hasPlane || sheet.isNarrow ? 30 : 64) : 4;
-  const end = sheet.width - 4 - (isPlaneBeside ? planeWidth + WIRE_ROOM : 0);
+  const end = sheet.width - 4 - (isPlaneBeside ? planeWidth + WIRE_ROOM : cast.has('kube-proxy') ? 10 : 0);
   const shown = columnsOf(
     sheet,
     contents.nodes,

@@ -57,7 +57,9 @@ function namesOf(sheet: Sheet, pod: Pod): PodName[] {
   const end = shortPodName(keyIn(pod));
   const [first, second] = end === name ? [name] : [app, end];
   const short = first + (second ?? '');
-  return [[`Pod ${name}`], [`Pod ${short}`], [short], [first, second], [first]];
+  // Nobody copies a whole name from a slide.
+  const longest = sheet.focus.guided?.isPresented ? short : name;
+  return [[`Pod ${longest}`], [`Pod ${short}`], [short], [first, second], [first]];
 }
 
 /** With the choice `newSince`, a time, the pods that were created after it say so. */
