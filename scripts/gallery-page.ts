@@ -19,8 +19,8 @@ type Gallery = typeof import('../src/server/figures/gallery.ts');
 /** Each thread holds an engine of its own. */
 const THREADS = Math.min(availableParallelism(), 4);
 
-/** The figures that CI records. scripts/size-journeys.mjs plays the last one. */
-const SAMPLE = ['labels-and-selectors', 'the-components', 'rolling-updates'];
+/** The figures that CI records. e2e/figures.spec.ts and scripts/size-journeys.mjs play the last two. */
+const SAMPLE = ['the-components', 'statefulset', 'rolling-updates'];
 
 /** The files of the gallery's page, by their paths in the site. The engine records each figure that `folder` lacks. */
 export async function galleryPage(folder: string, isSample: boolean): Promise<Record<string, string>> {

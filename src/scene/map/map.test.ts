@@ -254,13 +254,13 @@ describe('the cluster', () => {
   });
 
   it('a count that no controller keeps up says so', () => {
-    const watched = running();
+    const watched = running([{ name: 'web', kind: 'DaemonSet' }]);
     watched.cluster.inject({ kind: 'component-crash', target: 'controller-manager', stay: true });
     watched.cluster.advance(1_000);
-    expect(look(watched).text('Deployment/default/web')).not.toContain('out of date');
+    expect(look(watched).text('DaemonSet/default/web')).not.toContain('out of date');
     watched.cluster.run('kubectl delete pods --all');
     watched.cluster.advance(5_000);
-    expect(look(watched).text('Deployment/default/web')).toContain('3 of 3 ready status is out of date');
+    expect(look(watched).text('DaemonSet/default/web')).toContain('3 of 3 ready status is out of date');
   });
 
   it('a control-plane node that is not a column says when it is not ready', () => {

@@ -43,7 +43,13 @@ export function alertsOf(state: ClusterState, columns: readonly Column[], showsC
   const faults = state.faults
     .filter(({ fault }) => !(fault.kind === 'node-power-off' && columns.some(({ node }) => node === fault.target)))
     .map((one) => ({ id: `fault/${one.id}`, words: brokenText(one), fault: one.id }));
-  const down = showsComponents ? [] : COMPONENTS.filter((component) => outageOf(state, component));
+  const hasOwnAlert = (component: Component): boolean =>
+    replicasOf(state, component).every(({ address }) =>
+      state.faults.some(({ fault }) => fault.kind === 'component-crash' && fault.target === address),
+    );
+  const down = showsComponents
+    ? []
+    : COMPONENTS.filter((component) => outageOf(state, component) && !hasOwnAlert(component));
   const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
     id: `outage/${components[0]}`,
     words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,

@@ -47,7 +47,7 @@ const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, head
 
 /** From the users to the rules of the node at which they enter. */
 function addWayIn({ sheet, contents: { users, service }, layout }: MapDrawing): void {
-  const column = layout.columns.find(({ node }) => node !== undefined && node === entryOf(sheet.state, users));
+  const column = layout.columns.find(({ nodes }) => nodes.includes(entryOf(sheet.state, users) ?? ''));
   const isShown =
     users?.isAsking && service && users.service === keyIn(service) && !users.spec.from?.startsWith('Pod/');
   if (!isShown || column === undefined || isOff(sheet.state, column.node)) return;

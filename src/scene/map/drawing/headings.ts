@@ -30,12 +30,13 @@ export function addRowGround({ sheet, contents }: MapDrawing, row: PlacedRow): v
 
 export function addHeading(map: MapDrawing, row: PlacedRow): void {
   if (!row.hasHeading) return;
-  const { sheet, contents } = map;
+  const { sheet } = map;
   const { area, chips, scaling } = row.heading;
   // Across the columns, a heading must not seem to be on a node.
   if (!map.layout.hasGutter)
     sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
-      layer: contents.isPlain ? 'item' : 'card',
+      // Requests pass behind it.
+      layer: 'item',
       glides: true,
     });
   if (row.type === 'band') addBandTitle(map, row);
