@@ -15,6 +15,7 @@ import {
 import type { ClusterOptions } from '../model/options.ts';
 import importPart from '../own-app/import/index.ts';
 import { COPY_TEXT, differenceOf, noteOf, summaryOf } from '../ui/features/import/copy-text.ts';
+import { type Gaps, gapsOf } from '../ui/features/import/gaps.ts';
 import {
   assumedOf,
   assumptionOf,
@@ -128,6 +129,9 @@ function othersOf({ sources, chosen }: ImportPlan): string[] {
 /** In the form that editors and CI systems link to the line. */
 export const lineOf = (omission: Omission, shown: WantedImport['shown']): string =>
   `${omission.path ? `${shown(omission.path)}${omission.line ? `:${omission.line}` : ''}: ` : ''}${reasonOf(omission)}`;
+
+export const gapsIn = (plan: ImportPlan, { refused }: ImportResult, shown: WantedImport['shown']): Gaps =>
+  gapsOf(plan, (one) => lineOf(one, shown), refused);
 
 /** A command names so many of the differences between a copy and its dump. */
 const MOST_DIFFERENCES = 10;

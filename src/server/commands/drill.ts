@@ -3,7 +3,7 @@
 import { checkOptions } from '../../engine/setup/options.ts';
 import type { Replay } from '../../export/replay.ts';
 import { entranceNamed } from '../../headless/corrections.ts';
-import { headlinesOf, importInto, lineOf, notesOf } from '../../headless/import.ts';
+import { gapsIn, headlinesOf, importInto, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
@@ -21,7 +21,6 @@ import { type DrillOrder, drill } from '../../own-app/report/run.ts';
 import type { Thresholds } from '../../own-app/report/thresholds.ts';
 import { checkOf } from '../../own-app/report/thresholds.ts';
 import { listOf, plain } from '../../own-app/report/words.ts';
-import { gapsOf } from '../../ui/features/import/gaps.ts';
 import { reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
@@ -72,7 +71,7 @@ export async function run(given: DrillArguments): Promise<number> {
       // The report says itself what is not ready.
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       const mainNotes = [...headlinesOf(plan, result, wanted.shown), ...assumedOf(result)];
-      const gaps = gapsOf(plan, (one) => lineOf(one, wanted.shown), result.refused);
+      const gaps = gapsIn(plan, result, wanted.shown);
       const report = { ...drilled, survey: { ...drilled.survey, ...gaps } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);
