@@ -1,4 +1,4 @@
-import { appsView } from '../src/scene/graph/apps-view/index.ts';
+import { appsView } from '../src/scene/graph/live/index.ts';
 import { callingApps, objectsAlone } from '../src/scene/testing/calling-apps.ts';
 
 const RUNS = 10;

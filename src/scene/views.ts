@@ -14,12 +14,12 @@ async function controlPlane(part?: ControlPlaneComponent): Promise<ViewMaker> {
 }
 
 async function apps(): Promise<ViewMaker> {
-  const { appsView } = await import('./graph/apps-view/index.ts');
+  const { appsView } = await import('./graph/live/index.ts');
   return () => appsView;
 }
 
 async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMaker> {
-  const views = await import('./graph/diagram/index.ts');
+  const views = await import('./graph/diagram.ts');
   return () => views[name];
 }
 

@@ -84,7 +84,7 @@ export class Beads {
       const last = this.#lanes.find(({ from, to }) => to === pod && (isEntry(from) || !from.includes('@'))) ?? branch;
       // Where no lane leads to the pod, a request is followed as far as its node, or its app's entrance.
       const first = this.#lanes.find(({ to }) => isEntry(to) || /^(Service|Ingress|Gateway)\/[^#]*$/.test(to));
-      const lanes = [last ?? first].flatMap((lane) => lane ?? []);
+      const lanes = [last ?? first ?? this.#lanes.find(({ from }) => from === 'users')].flatMap((lane) => lane ?? []);
       // Each lane begins where the one before it ends, and the first begins at the users.
       for (let before = lanes[0]; before !== undefined && lanes.length < 5; ) {
         before = this.#lanes.find(

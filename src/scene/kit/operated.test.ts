@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { operatedAt } from '../../model/apps/operated.ts';
 import { storeOf } from '../../model/object-store.ts';
-import { appsView } from '../graph/apps-view/index.ts';
-import { diagramView, plainDiagramView } from '../graph/diagram/index.ts';
+import { diagramView, plainDiagramView } from '../graph/diagram.ts';
+import { appsView } from '../graph/live/index.ts';
 import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
 import { BAD } from './colours.ts';
@@ -87,11 +87,12 @@ it.each([
   expect(operatedAt(store, `Service/team-0/${name}`)?.kind).toBe(kind);
 });
 
-it('a card names its requests where there is room, and not on a phone', () => {
+it('a card names its requests once it is open', () => {
   const state = objectsAlone([
     ...appsWith('"resources":{"requests":{"cpu":"250m","memory":"2Gi"}}'),
     ...callingApps([[], [], [], [], [1], [1]]).slice(8),
   ]);
-  expect(textOf(appsView(state, {}, SIZE).boxes)).toContain('requests 250m CPU, 2Gi');
-  expect(textOf(appsView(state, {}, { width: 390, height: 700 }).boxes)).not.toContain('250m CPU');
+  const choices = { 'open/Deployment/team-0/app-1': 'yes' };
+  expect(textOf(appsView(state, { choices }, SIZE).boxes)).toContain('requests 250m CPU, 2Gi');
+  expect(textOf(appsView(state, {}, SIZE).boxes)).not.toContain('250m CPU');
 });

@@ -4,7 +4,7 @@ import { answered } from '../../headless/scene.ts';
 import template from '../../model/operator.yaml?raw';
 import website from '../../ui/features/examples/operator-object.yaml?raw';
 import { controlPlaneView } from '../close-ups/control-plane/index.ts';
-import { appsView } from '../graph/apps-view/index.ts';
+import { appsView } from '../graph/live/index.ts';
 import { type Watched, watch } from '../testing/clusters.ts';
 import { flawsOf, textOf } from '../testing/flaws.ts';
 

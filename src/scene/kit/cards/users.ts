@@ -117,7 +117,7 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
 }
 
 /** The users' one button sends them to the Service that is open, or follows one of their requests. */
-function controlOf(
+export function controlOf(
   { users, service }: Context,
   offered: string | undefined,
   isBad: boolean,

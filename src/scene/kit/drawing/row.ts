@@ -26,7 +26,7 @@ export interface TextStyle extends Partial<Type> {
   readonly isName?: boolean;
 }
 
-export const TEXT_SIZE = 13;
+const TEXT_SIZE = 13;
 /** No text in a scene is smaller. */
 export const SMALL = 12;
 const GAP = 6;

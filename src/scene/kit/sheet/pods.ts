@@ -45,7 +45,7 @@ export function appTile(app: App | undefined, state: TileState = 'ready'): Tile 
 }
 
 /** A pod on a node that is only out of touch may well be running, and one on a node without power is not. */
-export function tileOf({ apps, state }: Sheet, pod: Pod): Tile {
+export function tileOf({ apps, state }: Pick<Sheet, 'apps' | 'state'>, pod: Pod): Tile {
   const isOff = state.machine(pod.spec.nodeName ?? '')?.powered === false;
   const { look = 'running' } = apps.styleOf(pod);
   // A deleted pod ends as Completed or Error for a moment, which is neither a success nor a failure of its own.

@@ -7,7 +7,7 @@ import { annotationsFor, type Caller, callersIn, usersIn } from '../../../model/
 import { POD_CALLS } from '../../../model/apps/pod-calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
 import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
-import { doubtAbout } from '../../../scene/graph/diagram/ways-in.ts';
+import { doubtAbout } from '../../../scene/graph/reading/ways-in.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import parts from '../../kit/Form.module.css';
 import { CallerRow } from './CallerRow.tsx';

@@ -4,7 +4,7 @@ import { pngOf, svgOf } from '../../../export/index.ts';
 import type { Annotations } from '../../../model/annotating.ts';
 import type { CallEdits } from '../../../model/apps/edit-calls.ts';
 import { README_WIDTH } from '../../../model/sizes.ts';
-import { diagramView, plainDiagramView } from '../../../scene/graph/diagram/index.ts';
+import { diagramView, plainDiagramView } from '../../../scene/graph/diagram.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';

@@ -1,5 +1,5 @@
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
-import { callersAt, tailOf } from '../../../scene/graph/diagram/callers-at.ts';
+import { callersAt, tailOf } from '../../../scene/graph/callers-at.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { useSvgUrl } from '../export/preview.ts';
 import { TEXT } from '../export/text.ts';

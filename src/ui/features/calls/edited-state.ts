@@ -1,6 +1,6 @@
 import { annotated, type CallEdits } from '../../../model/apps/edit-calls.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
-import { withPreview } from '../../../scene/graph/apps-view/preview.ts';
+import { withPreview } from '../../../scene/graph/live/preview.ts';
 
 /** The cluster as it would be with the edits. */
 export function editedState(real: ClusterState, edits: CallEdits): ClusterState {

@@ -1,0 +1,99 @@
+/** The graph for a README. It depends on the objects' specs, never on what runs. */
+import { gatewayServedBy } from '../../model/api/gateway.ts';
+import type { Deployment } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { appMapOf, isPeoples, workloadsIn } from '../../model/apps/app-map.ts';
+import { ADD_ON } from '../../model/apps/app-roles.ts';
+import { listedIn } from '../../model/apps/calls.ts';
+import { pastJobsIn } from '../../model/apps/past-jobs.ts';
+import type { ClusterState } from '../../model/cluster-state.ts';
+import { releaseOf } from '../../model/helm-release.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { LEFT_OUT } from '../../model/left-out.ts';
+import { storeOf } from '../../model/object-store.ts';
+import { isCustomRoute } from '../../model/route-rules.ts';
+import { customResourcesIn, EXTRA, isMonitoring } from '../kit/custom-resources.ts';
+import { connected } from './layout/connected.ts';
+import { mermaidOf } from './mermaid.ts';
+import { addArrows, uncalledIn } from './reading/arrows.ts';
+import { GraphBuilder } from './reading/builder.ts';
+import type { Graph, Part, Row } from './reading/parts.ts';
+import { titleOf } from './reading/title.ts';
+import { fewOf, workloadPart } from './reading/workloads.ts';
+import { merged, nested, withFewerArrows } from './simplifying/fewer-arrows.ts';
+import { withPublishedOnCards } from './simplifying/published.ts';
+import { withShardsAsOne } from './simplifying/shards.ts';
+import { isSetting, withoutCommonImage, withoutRepeats } from './simplifying/shared.ts';
+import { WORDS } from './text.ts';
+
+const MOST_LISTED = 5;
+
+const isAddOn = (one: KubernetesObject): boolean =>
+  isSystemKey(keyIn(one)) || ADD_ON.test(one.metadata.namespace ?? '') || gatewayServedBy(one) !== undefined;
+
+/** Dapr's Components are settings of the sidecars, whose calls are drawn. */
+const isExtra = (one: KubernetesObject): boolean =>
+  EXTRA.test(one.kind) || isMonitoring(one) || one.apiVersion.startsWith('dapr.io/');
+
+export function graphOf(state: ClusterState, hasSettings = true): Graph {
+  const store = storeOf(state);
+  const all = workloadsIn(store).filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']?.includes('test'));
+  const map = appMapOf(store, all.every(isAddOn) ? all : all.filter((one) => !isAddOn(one)));
+  const customs = customResourcesIn(state).filter((one) => isPeoples(one) && !isCustomRoute(one));
+  const graph = new GraphBuilder(store, map, customs);
+  const past = pastJobsIn(store);
+  for (const job of past) graph.add(workloadPart(store, job, [], map));
+  const notes = addArrows(graph);
+  if (!hasSettings)
+    for (const { rows } of graph.parts.values()) rows.splice(0, rows.length, ...rows.filter((row) => !isSetting(row)));
+  const left = customs.filter((one) => !graph.parts.has(keyIn(one)));
+  const extras = new Set(left.flatMap((one) => (isExtra(one) && all.length > 0 ? one.kind : [])));
+  if (extras.size > 0) notes.push(WORDS.also([...extras].join(', ')));
+  const off = map.workloads.filter((one) => isTurnedOff(one, customs)).map((one) => graph.part(keyIn(one)));
+  const whole = {
+    parts: [...graph.parts.values(), ...customParts(left.filter(({ kind }) => !extras.has(kind)))],
+    arrows: [...graph.arrows.values()].filter(({ from }) => !off.includes(from)),
+  };
+  const uncalled = uncalledIn(whole);
+  const islands = connected(
+    whole.parts,
+    whole.arrows.map(({ from, to }) => [from, to] as const),
+  ).filter((set) => set.some(({ type, role = 'front' }) => type === 'workload' && role === 'front'));
+  const isInferred = map.calls.some(({ source }) => source.in !== 'annotation');
+  if (isInferred || uncalled.length > 0 || islands.length > 1) notes.push(WORDS.incomplete);
+  const gaps = [...new Set(all.flatMap((one) => listedIn(one, LEFT_OUT)))];
+  if (gaps.length > 0)
+    notes.push(WORDS.notImported(gaps.slice(0, MOST_LISTED).join(', '), Math.max(0, gaps.length - MOST_LISTED)));
+  const plain = withoutRepeats(withoutCommonImage(withShardsAsOne(merged(withPublishedOnCards(whole)))));
+  return {
+    ...plain,
+    ...withFewerArrows(nested(plain)),
+    title: titleOf([...map.workloads, ...past]),
+
+    notes: [...(plain.notes ?? []), ...notes],
+    uncalled,
+    mermaid: mermaidOf({ ...whole, notes }),
+    followsPolicies: map.guesses.length > 0,
+  };
+}
+
+/** A chart may install an optional part with no replicas. It calls nothing, unless KEDA starts it. */
+const isTurnedOff = (one: KubernetesObject, customs: readonly KubernetesObject[]): boolean =>
+  (one as Deployment).spec?.replicas === 0 &&
+  releaseOf(one.metadata) !== undefined &&
+  !customs.some(({ kind }) => kind === 'ScaledObject');
+
+/** One part for each kind in a namespace. */
+function customParts(customs: readonly KubernetesObject[]): Part[] {
+  const groups = new Map<string, KubernetesObject[]>();
+  for (const one of customs) {
+    const id = keyOf(one.kind, one.metadata.namespace, '');
+    groups.set(id, [...(groups.get(id) ?? []), one]);
+  }
+  return [...groups].map(([id, all]) => {
+    const { kind: name, namespace } = splitKey(id);
+    const kind = WORDS.custom;
+    const rows = all.map(({ metadata }): Row => ({ sign: 'text', name: metadata.name }));
+    return { id, type: 'custom', name, kind, namespace: namespace || undefined, rows: fewOf(rows, MOST_LISTED) };
+  });
+}
