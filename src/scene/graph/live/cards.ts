@@ -41,7 +41,8 @@ export function liveCard(context: CardContext, part: Part): Card {
   if (part.merged) return mergedCard(context, part, part.merged);
   if (id.startsWith('empty/')) return stack([sentence(part.kind ?? '', SENTENCE_WIDTH)], 0, 4);
   const object = context.state.object(id);
-  if (object === undefined) return /^(Service|Gateway)\//.test(id) ? missingCard(context, part) : cardOf(part);
+  if (object === undefined)
+    return /^(Service|Gateway)\//.test(id) ? missingCard(context, part) : remoteCard(context, part);
   if (object.kind === 'Service') {
     const problems = policyProblems(callsTo(context, part)).map((one) => problemBlock(context, one, SENTENCE_WIDTH));
     return serviceCard(context, object as Service, SENTENCE_WIDTH, problems);
@@ -118,6 +119,15 @@ function rulesText({ rules = [] }: Role): string {
   return `${first.verbs.join(', ')}: ${first.resources?.join(', ') ?? ''}${more.length > 0 ? ` +${more.length}` : ''}`;
 }
 
+/** Lessons and figures name what lies outside an app by the namespace that calls it. */
+const remoteNames = ({ state }: CardContext, name: string): string[] =>
+  state.keysOfKind('Namespace').map((key) => `remote/${splitKey(key).name}/${name}`);
+
+function remoteCard(context: CardContext, part: Part): Card {
+  const card = cardOf(part);
+  return { ...card, behaviour: { id: part.id, ...card.behaviour, aliases: remoteNames(context, part.name) } };
+}
+
 /** A Service or a Gateway that is named and does not exist. */
 function missingCard(context: CardContext, part: Part): Card {
   const { state, store, map } = context;
@@ -134,7 +144,7 @@ function missingCard(context: CardContext, part: Part): Card {
     {
       paint: emphasisOf(context, part.id, isBad),
       body: [sentence(`${kind} ${says}`, SENTENCE_WIDTH, isBad ? BAD : SOFT)],
-      behaviour: objectBehaviour(context, part.id, [says, source]),
+      behaviour: { ...objectBehaviour(context, part.id, [says, source]), aliases: remoteNames(context, name) },
     },
   );
 }

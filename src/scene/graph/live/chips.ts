@@ -59,7 +59,12 @@ export const FAILING: Paint = { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 1.5
 export const emphasisOf = ({ roles }: AppsContext, key: string, isBad = false): Paint =>
   isBad ? FAILING : roles.concerns(key) ? { stroke: BRAND, strokeWidth: 2 } : {};
 
-export function chipBlock(context: AppsContext, { key, title, says, isMissing, isBad }: Chip, width: number): Block {
+export function chipBlock(
+  context: AppsContext,
+  { key, title, says, isMissing, isBad }: Chip,
+  width: number,
+  user?: string,
+): Block {
   const { kind, name } = splitKey(key);
   const hasName = title === undefined && !says.startsWith(name);
   const head = [note(title ?? (kind === 'PersistentVolumeClaim' ? 'PVC' : kind)), hasName && strong(name)];
@@ -67,7 +72,8 @@ export function chipBlock(context: AppsContext, { key, title, says, isMissing, i
   const whole = line(head, [status]);
   const lines = whole.width <= width - 12 ? [whole] : [line(head), line([status])];
   const paint = { ...CARD, ...emphasisOf(context, key, isBad), isDashed: isMissing };
-  const block = boxed(objectBehaviour(context, key, [says]), painted(paint, 7, stack(lines, 6, 2)));
+  const aliases = user === undefined ? [] : [`uses/${user}`];
+  const block = boxed({ ...objectBehaviour(context, key, [says]), aliases }, painted(paint, 7, stack(lines, 6, 2)));
   return { ...stack([block], 0, 2), width: Math.min(width, block.width) };
 }
 

@@ -55,6 +55,7 @@ function barOf(
   const paint = { ...emphasisOf(context, key, isBad), isDashed: service.spec.clusterIP === 'None' };
   const behaviour = {
     ...objectBehaviour(context, key, [typeOf(service), endpointsText(context, service)]),
+    aliases: app ? [`port/${app.key}`] : [],
     opens: context.hasControls ? `idea/request/${key}` : undefined,
   };
   return { ...serviceBar(app?.colour ?? SYSTEM_COLOUR, lines, paint), behaviour };

@@ -69,7 +69,7 @@ export function workloadCard(context: CardContext, part: Part, app: App): Card {
   ];
   const footOf = (chips: readonly Chip[], width: number): Blocks => {
     const all = [
-      ...[...missingOf(context, object, app), ...chips].map((one) => chipBlock(context, one, width)),
+      ...[...missingOf(context, object, app), ...chips].map((one) => chipBlock(context, one, width, key)),
       ...problems.map((one) => problemBlock(context, one, width)),
     ];
     return [...all, (isOpen || all.length > 0) && gap(4)];

@@ -34,7 +34,7 @@ export function addKubernetesApi(graph: GraphBuilder): void {
   const arrows = [...graph.arrows.values()];
   const joined = parts.filter((part) => arrows.some(({ from }) => from === part));
   // So many more lines would wind through the whole picture.
-  const told = joined.length > MOST_CROSSING ? joined.filter(({ name }) => !/controller|operator/.test(name)) : [];
+  const told = joined.length > MOST_CROSSING ? joined : [];
   for (const [i, part] of parts.entries())
     if (told.includes(part)) part.rows.push({ sign: 'text', name: WORDS.api.used });
     else graph.join(part, [api], 'guess', { source: { text: clients[i]?.account ?? '', in: 'env' } });
