@@ -24,6 +24,8 @@ import { BAR_HEIGHT, BY_ROLE, glyph, junctionSign, STORE, serviceBar, signOf, TI
 
 export interface Card extends Block, CardSize {
   readonly behaviour?: Behaviour;
+  /** Further names of a card that has no behaviour of its own. */
+  readonly aliases?: readonly string[];
   /** Its size apart from what comes and goes. The plan of the layout depends only on this. */
   readonly usual?: CardSize;
   /** Takes its place where the arrows run from left to right. */

@@ -56,7 +56,7 @@ export function plannedGraph(graph: Graph, room: Room, overlay?: Overlay): Plann
     const boxes = [...areas].flatMap(([part, area]) => {
       const card = sizeOf(part, island.plan.isDown);
       if (part.members) return boxesOf({ id: part.id, layer: 'frame' }, card, area);
-      const behaviour = card.behaviour ?? { id: part.id, label: labelOf(part, graph.arrows) };
+      const behaviour = card.behaviour ?? { id: part.id, aliases: card.aliases, label: labelOf(part, graph.arrows) };
       return boxesOf({ layer: 'card', ...behaviour }, card, area);
     });
     return {

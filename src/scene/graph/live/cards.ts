@@ -42,7 +42,9 @@ export function liveCard(context: CardContext, part: Part): Card {
   if (id.startsWith('empty/')) return stack([sentence(part.kind ?? '', SENTENCE_WIDTH)], 0, 4);
   const object = context.state.object(id);
   if (object === undefined)
-    return /^(Service|Gateway)\//.test(id) ? missingCard(context, part) : remoteCard(context, part);
+    return /^(Service|Gateway)\//.test(id)
+      ? missingCard(context, part)
+      : { ...cardOf(part), aliases: remoteNames(context, part.name) };
   if (object.kind === 'Service') {
     const problems = policyProblems(callsTo(context, part)).map((one) => problemBlock(context, one, SENTENCE_WIDTH));
     return serviceCard(context, object as Service, SENTENCE_WIDTH, problems);
@@ -122,11 +124,6 @@ function rulesText({ rules = [] }: Role): string {
 /** Lessons and figures name what lies outside an app by the namespace that calls it. */
 const remoteNames = ({ state }: CardContext, name: string): string[] =>
   state.keysOfKind('Namespace').map((key) => `remote/${splitKey(key).name}/${name}`);
-
-function remoteCard(context: CardContext, part: Part): Card {
-  const card = cardOf(part);
-  return { ...card, behaviour: { id: part.id, ...card.behaviour, aliases: remoteNames(context, part.name) } };
-}
 
 /** A Service or a Gateway that is named and does not exist. */
 function missingCard(context: CardContext, part: Part): Card {
