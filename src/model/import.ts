@@ -144,6 +144,7 @@ export interface Omission {
     | 'cut-off'
     | 'old-dump'
     | 'unplaced'
+    | 'namespace'
     | 'too-many'
     | 'node-name'
     | 'compose'

@@ -114,7 +114,10 @@ function planApp(cluster: SimulatedCluster, repository: Repository, choice: Impo
     ...lacked.map(({ chart }) => ({ why: 'remote' as const, path: by, detail: chart })),
   );
   const { betterNamespace, ...own } = planOf(cluster, build, survey, group.parts, parts);
-  if (betterNamespace) return planApp(cluster, repository, { ...choice, namespace: betterNamespace });
+  if (betterNamespace) {
+    const plan = planApp(cluster, repository, { ...choice, namespace: betterNamespace });
+    return { ...plan, omissions: [...plan.omissions, { why: 'namespace', path: '', detail: betterNamespace }] };
+  }
   const taken = new Set(candidates.flatMap(({ files }) => files));
   const bases = [...build.used.keys()]
     .filter((file) => KUSTOMIZATION_NAME.test(file))
@@ -242,14 +245,14 @@ function planOf(
         };
       }),
     );
-  const appOf = (some: readonly Built[]): needs.App => ({
+  const appOf = (some: readonly Built[], usual = namespace): needs.App => ({
     cluster,
     served,
     chartSecrets: build.chartSecrets,
     objects: placed(
       some.flatMap(({ entries }) => entries.map(({ object }) => object)),
       served,
-      namespace,
+      usual,
     ),
   });
   const bare = appOf([...read, ...rendered]);
@@ -289,6 +292,8 @@ function planOf(
   const assumed = [...assumptions, standInServices].filter(({ kind }) => !isDeclined(choice, kind));
   const gaps = notingGaps(app, app.objects.filter(isLasting), omissions);
   const isOpen = !choice.namespace && (namespace === 'default' || !targets.some((one) => one.namespace));
+  if (isOpen && namespace !== 'default' && namespaceThatLacks(appOf(read, 'default')) === namespace)
+    omissions.push({ why: 'namespace', path: '', detail: namespace });
   return {
     betterNamespace: isOpen
       ? ((namespace === 'default' ? namespaceThatLacks(bare) : undefined) ?? namespaceThatIsCalled(bare, read))

@@ -42,6 +42,8 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
         if (kind === 'toleration' && survey.standings[cause.workload]?.role !== 'stateless') continue;
         // No run could show what these do for a workload that gets no requests.
         if ((kind === 'readiness' || kind === 'pre-stop') && survey.unreached.includes(cause.workload)) continue;
+        // They would keep two pods on the same files for longer.
+        if ((kind === 'readiness' || kind === 'pre-stop') && survey.sharingVolumes.includes(cause.workload)) continue;
         const change = changeOf(kind, { cluster, workload, pod, failure: failure.kind });
         const isGuess =
           (kind === 'replicas' || kind === 'surge') && survey.standings[cause.workload]?.role !== 'stateless';

@@ -16,6 +16,12 @@ import { isAutoscaled, knownRoleOf, rolloutHoldOf, singletonSignsOf } from './in
 import type { Traffic } from './traffic.ts';
 import { appOf, replicasOf, workloadsOfService } from './workloads.ts';
 
+/** A chart's value is known to reach only the first container. */
+function hasRequests(workload: KubernetesObject): boolean {
+  const { cpu, memory } = podTemplateOf(workload)?.spec?.containers[0]?.resources?.requests ?? {};
+  return cpu !== undefined && memory !== undefined;
+}
+
 export function standingsOf(
   cluster: SimulatedCluster,
 
@@ -51,7 +57,7 @@ export function standingsOf(
     bypassed: hookedBy(key, false),
     chartLimit:
       declaredRoleOf(workload) === 'stateless' || isAutoscaled(cluster, workload) ? undefined : limits.get(key),
-    chartValues: chartValuesOf(workload),
+    chartValues: { ...chartValuesOf(workload), ...(hasRequests(workload) && { requests: undefined }) },
     isVoting: softwareOfImage(databaseIn(workload)?.image)?.votes === true,
     isAutoscaled: isAutoscaled(cluster, workload),
     hasPreStop: podTemplateOf(workload)?.spec?.containers.some(({ lifecycle }) => lifecycle?.preStop) === true,

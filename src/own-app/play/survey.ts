@@ -17,6 +17,7 @@ import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
 import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
+import { autoscalerOf } from './intent.ts';
 import { operatedIn } from './operated.ts';
 import { reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
@@ -27,6 +28,7 @@ import {
   nodesFor,
   objectAt,
   podsByWorkload,
+  replicasOf,
   unreadyAmong,
   workloadsOf,
   workloadsOfService,
@@ -37,9 +39,10 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   for (const change of settings.changes ?? []) actor.act(actOf(change));
   for (const [key, role] of Object.entries(settings.roles ?? {})) actor.act(annotating(key, { [ROLE]: role }));
   addCalls(actor, settings.addedCalls ?? []);
+  const isCopy = actor.cluster.options.copy !== undefined;
+  if (!isCopy) scaleToMinimum(actor);
   settle(actor, () => workloadsOf(actor.cluster));
   const workloads = workloadsOf(actor.cluster);
-  const isCopy = actor.cluster.options.copy !== undefined;
   if (!isCopy) spreadDns(actor, workloads);
   const { images, startMs } = unknownImages(actor.cluster, workloads);
   if (settings.startMs !== undefined) assumeStart(actor, workloads, settings.startMs);
@@ -99,6 +102,15 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     kinds: FAILURE_KINDS,
     failures: obstacle ? [] : failures,
   };
+}
+
+/** An autoscaler does that to a quiet app after five minutes, and a budget may then allow no eviction. */
+function scaleToMinimum(actor: Actor): void {
+  for (const workload of appOf(actor.cluster)) {
+    const replicas = autoscalerOf(actor.cluster, workload)?.spec.minReplicas;
+    if (replicas && replicas < replicasOf(workload))
+      actor.act({ act: 'scale', ref: splitKey(keyIn(workload)), replicas });
+  }
 }
 
 /** The DNS pods of a new cluster all start on the first node that is ready, which is no fault of the app. */

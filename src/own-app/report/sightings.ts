@@ -33,7 +33,7 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (field === 'failurePolicy') return 'webhook';
   if (isVoting && why === 'all-pods-hit') return 'majority';
   if (fate === 'room') return 'room';
-  if (fate === 'rules') return 'pinned';
+  if (fate === 'rules' || (why === 'all-pods-hit' && replicas > 1 && survey.fit.nodes === 1)) return 'pinned';
   const single = replicas === 1 ? obstacleTo(survey, workload) : undefined;
   if (why === 'all-pods-hit')
     return (

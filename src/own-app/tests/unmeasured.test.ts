@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
 import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
 import { deployment, listOf, node, statefulSet } from '../import/cluster/test-dumps.ts';
-import { app, DB, GRACEFUL } from './test-apps.ts';
+import { app, budget, CLAIM, DB, GRACEFUL, redis } from './test-apps.ts';
 
 const checked = (text: string, flags: Partial<DrillArguments>): Promise<Printed> =>
   printedBy(() => run({ files: [folderWith({ 'all.yaml': text })('all.yaml')], 'no-remedies': true, ...flags }));
@@ -57,4 +57,37 @@ it('blames neither the deployment, nor tolerations, nor room when the only node 
 it('does not blame an entrance that has recovered for the outage of another', async () => {
   const text = app('web', { replicas: 2, service }) + app('api', { service });
   expect((await checked(text, { only: 'node', workers: 2, rate: 4, format: 'json' })).out).not.toContain('long after');
+});
+
+it('drains an autoscaled workload at its minimum', async () => {
+  const spec = {
+    scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
+    minReplicas: 2,
+    maxReplicas: 5,
+  };
+  const scaler = { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'web' }, spec };
+  const text = app('web', { replicas: 3 }) + budget('web', 2) + JSON.stringify(scaler);
+  expect(await checked(text, { only: 'drain', 'fail-if-stuck': true })).toMatchObject({ code: 1 });
+});
+
+it('does not pass an app that starts only in an assumed namespace', async () => {
+  const web = app('web', { container: { envFrom: [{ secretRef: { name: 'keys' } }] } });
+  const secret = JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'keys' } });
+  const text = web.replaceAll('{"name":"web"}', '{"name":"web","namespace":"shop"}') + secret;
+  const flags = { only: 'rollout', 'fail-if-stuck': true };
+  expect(await checked(text, flags)).toMatchObject(open('--namespace shop'));
+  expect(await checked(text, { ...flags, namespace: 'shop' })).toMatchObject({ code: 0 });
+});
+
+it('neither spreads pods over one node, nor keeps two pods on one volume for longer', async () => {
+  const store = redis('store', {
+    service,
+    container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+    pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+  });
+  const text =
+    app('web', { replicas: 2 }) + store + JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...CLAIM });
+  const { out } = await checked(text, { only: 'node,rollout', workers: 1, format: 'json', 'no-remedies': false });
+  expect(out).toContain('"pinned"');
+  expect(out).not.toMatch(/"together"|preStop:/);
 });

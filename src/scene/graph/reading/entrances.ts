@@ -104,7 +104,7 @@ function merged(routes: readonly KubernetesObject[], map: AppMap, mayMerge: MayM
 }
 
 /** Without the pattern that only catches the rest of a path, as in `/api(/|$)(.*)`. */
-const plainPath = (path = '/'): string => path.replace(/\/?\??(\((\/\|\$|\/?\.[*+])\)\??|\.?\*)+$/, '') || '/';
+const plainPath = (path = '/'): string => path.replace(/\/?\??(\((\/\|\$|\/?\.[*+])?\)\??|\.?\*)+$/, '') || '/';
 
 /** A host is named once. Where a route leads to several workloads, each address says to which. */
 function addressesOf(rules: readonly RouteRule[], nameOf: (service: string) => string): Row[] {
