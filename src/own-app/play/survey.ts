@@ -1,5 +1,6 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
+import type { Act } from '../../model/act.ts';
 import { annotating } from '../../model/annotating.ts';
 import { apiClientsAmong } from '../../model/apps/api-clients.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
@@ -104,13 +105,19 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   };
 }
 
-/** An autoscaler does that to a quiet app after five minutes, and a budget may then allow no eviction. */
+/** For five minutes, an autoscaler would restore the replicas that it first saw. */
+const STABILIZED_MS = 330_000;
+
+/** An autoscaler does that to a quiet app, and a budget may then allow no eviction. */
 function scaleToMinimum(actor: Actor): void {
-  for (const workload of appOf(actor.cluster)) {
+  const acts = appOf(actor.cluster).flatMap((workload): Act[] => {
     const replicas = autoscalerOf(actor.cluster, workload)?.spec.minReplicas;
-    if (replicas && replicas < replicasOf(workload))
-      actor.act({ act: 'scale', ref: splitKey(keyIn(workload)), replicas });
-  }
+    return replicas && replicas < replicasOf(workload)
+      ? [{ act: 'scale', ref: splitKey(keyIn(workload)), replicas }]
+      : [];
+  });
+  if (acts.length > 0) actor.advance(STABILIZED_MS);
+  for (const act of acts) actor.act(act);
 }
 
 /** The DNS pods of a new cluster all start on the first node that is ready, which is no fault of the app. */

@@ -66,7 +66,10 @@ it('drains an autoscaled workload at its minimum', async () => {
     maxReplicas: 5,
   };
   const scaler = { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'web' }, spec };
-  const text = app('web', { replicas: 3 }) + budget('web', 2) + JSON.stringify(scaler);
+  const text =
+    app('web', { replicas: 3, container: { resources: { requests: { cpu: '100m' } } } }) +
+    budget('web', 2) +
+    JSON.stringify(scaler);
   expect(await checked(text, { only: 'drain', 'fail-if-stuck': true })).toMatchObject({ code: 1 });
 });
 
