@@ -50,7 +50,7 @@ function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): voi
   const drawing = [
     box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
     contents.isPlain
-      ? namePlate(area, { id: address, name, says, mode }, true)
+      ? namePlate(sheet, area, { id: address, name, says, mode }, true)
       : text(centre(area), name, { width: area.width, isBold: area.width > 84, colour: ink }),
   ];
   sheet.add(address, faded(drawing, isDark || (mode === 'idle' && stepsBack(map))), {

@@ -104,7 +104,7 @@ function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
         ...(mode === 'idle' && !isBoard && { fill: mix(hue, 7) }),
         strokeWidth: acts ? 4 : 2.5,
       }),
-    namePlate(shown.nameArea ?? { ...area, height }, { ...shown, mode }, contents.isPlain),
+    namePlate(sheet, shown.nameArea ?? { ...area, height }, { ...shown, mode }, contents.isPlain),
   ];
   sheet.add(id, faded(drawing, mode === 'idle' && !acts && stepsBack({ sheet, contents })), {
     ...options,

@@ -4,8 +4,9 @@ import { componentOf } from '../../../model/address.ts';
 import { BRAND, hueOf, SOFT } from '../../kit/colours.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import { centre, point, type Rect } from '../../kit/geometry.ts';
-import { boundsOf, type Drawing, icon, ornament, shifted } from '../../kit/sheet/marks.ts';
+import { boundsOf, type Drawing, icon, shifted } from '../../kit/sheet/marks.ts';
 import { type PartOptions, partColours, person, robot } from '../../kit/sheet/shapes.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { HUGE, SMALL, text, widestOf, withType } from '../../kit/sheet/type.ts';
 
 export interface NamePlate {
@@ -20,7 +21,7 @@ export interface NamePlate {
 const ROBOTS = ['controller-manager', 'cloud-controller-manager', 'scheduler', 'kubelet', 'kube-proxy'];
 const SIGN = 34;
 
-export function namePlate(area: Rect, plate: NamePlate, isCentred: boolean): Drawing {
+export function namePlate({ focus }: Sheet, area: Rect, plate: NamePlate, isCentred: boolean): Drawing {
   const { id, name, says = '', mode } = plate;
   const hue = hueOf(componentOf(id));
   const { ink, accent } = partColours(hue, mode);
@@ -37,7 +38,8 @@ export function namePlate(area: Rect, plate: NamePlate, isCentred: boolean): Dra
       colour: mode === 'idle' ? SOFT : ink,
     }),
   );
-  const isRobot = ROBOTS.includes(componentOf(id)) && mode !== 'absent' && area.height > 44;
+  // A figure saves the bytes of the robots.
+  const isRobot = !focus.figure && ROBOTS.includes(componentOf(id)) && mode !== 'absent' && area.height > 44;
   const indent = !isHuge && (isRobot || plate.icon) && widestOf([name]) + SIGN + 6 <= width ? SIGN : 0;
   const at = shifted(middle, isCentred ? indent / 2 : indent, job.length > 1 ? -pitch - 10 : -pitch * job.length);
   const size = isHuge ? HUGE : area.height > 64 ? 23 : area.height > 32 ? 20 : SMALL;
@@ -53,9 +55,5 @@ export function namePlate(area: Rect, plate: NamePlate, isCentred: boolean): Dra
   const isPerson = plate.icon === 'terminal' && isCentred;
   if (indent === 0) return [title, job];
   if (isPerson) return [person(shifted(sign, -10, 1), false, Math.min(0.85, area.height / 70), 1, BRAND), title];
-  return [
-    isRobot ? ornament(robot(sign, 26, hue, mode)) : plate.icon && icon(sign, plate.icon, 22, accent),
-    title,
-    job,
-  ];
+  return [isRobot ? robot(sign, 26, hue, mode) : plate.icon && icon(sign, plate.icon, 22, accent), title, job];
 }

@@ -1,18 +1,16 @@
 /** The plain map has no gutter, and fills a sheet that does not scroll. */
 
 import { destinationsOf } from '../../../model/requests.ts';
-import { bottom, centre, clamp, columns, inset, type Rect, rect, right, type Size } from '../../kit/geometry.ts';
-import { around, shifted } from '../../kit/sheet/marks.ts';
+import { bottom, clamp, columns, type Rect, rect, type Size } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { WIDE } from '../../kit/sheet/sheet.ts';
 import { SMALL } from '../../kit/sheet/type.ts';
 import { columnsOf } from '../contents/columns.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
-import type { Part } from '../contents/parts.ts';
 import { headingOf } from '../heading-layout.ts';
 import { hasPods, type Layout, type PlacedRow, placeRow } from '../layout.ts';
 import { AGENT_PITCH, GAP, NODE_HEAD, WAITING_HEIGHT } from '../measures.ts';
-import type { PlaneLayout } from '../plane-layout.ts';
+import { boardLayoutOf } from './board-layout.ts';
 import type { Trail } from './cards.ts';
 import { Cast } from './cast.ts';
 import { inOneRow } from './contents.ts';
@@ -30,13 +28,13 @@ const ROW = { least: 62, named: 84, most: 240 };
 /** Above the pods, for the customers' pipe. */
 const PIPE_LANE = 22;
 const WIRE_ROOM = 38;
-/** Beside the control plane, by the number of agents. */
-const AGENT_PITCHES = [0, 96, 66, 66];
 const STATIC_PODS_HEIGHT = 190;
 const HELP_HEIGHT = 76;
 
 /** It has the shape of its room, and is as small as its contents allow, so that its type is large. */
 export function sheetFor(room: Size, sheet: Sheet): Size {
+  // A hidden stage has no room at all.
+  if (room.width <= 0 || room.height <= 0) return WIDE;
   const cast = new Cast(sheet);
   // Present mode enlarges the whole scene.
   const legible = sheet.focus.guided?.isPresented ? 0 : LEGIBLE;
@@ -78,15 +76,7 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
   // Pipes come from above, so a node stands on its bar unless wires need its foot.
   const foot = hasPlane ? 0 : NODE_HEAD + 4;
   const headEnd = top + (hasPlane ? NODE_HEAD : 0) + 6;
-  const agentsHeight =
-    foot +
-    contents.agents.length *
-      (isPlaneBeside
-        ? (AGENT_PITCHES[contents.agents.length] ?? 0)
-        : sheet.height > 660 && contents.agents.length === 1
-          ? 62
-          : AGENT_PITCH) +
-    2;
+  const agentsHeight = foot + contents.agents.length * agentPitch(sheet, contents.agents.length) + 2;
   const below = hasPlane
     ? WIRE_ROOM + (isPlaneBeside ? 36 : planeHeight)
     : 8 + (trail.waiting.length > 0 ? WAITING_HEIGHT : 0);
@@ -127,6 +117,12 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
   };
 }
 
+/** An agent is tall enough to say what it does where there is height to spare. */
+function agentPitch(sheet: Size, count: number): number {
+  if (isBesideOn(sheet)) return count === 1 ? 96 : 66;
+  return sheet.height > 660 && count === 1 ? 62 : AGENT_PITCH;
+}
+
 /** Of the strip above the nodes. The street gives way to the control plane, and to further rows. */
 function stripHeight({ width, height, isNarrow }: Sheet, cast: Cast, { hasUsers, rows }: Contents): number {
   if (cast.isGrowing) return HELP_HEIGHT;
@@ -165,85 +161,3 @@ function rowsIn(sheet: Sheet, cast: Cast, contents: Contents, room: Rect): Place
 
 /** So many rows keep their headings even if the sheet has to grow. */
 const MOST_NAMED_ROWS = 4;
-
-const BOARD_HEAD = 60;
-const TITLE_HEIGHT = 28;
-
-/** The API server is a board, and each other part stands beside the card that it usually writes. */
-function boardLayoutOf(
-  parts: readonly Part[],
-  { cards, slots, isOfOutage }: Trail,
-  room: Rect,
-  isBeside: boolean,
-): PlaneLayout {
-  const board = rect(
-    room.x + GAP,
-    room.y + (isBeside ? TITLE_HEIGHT : 0) + 6,
-    parts.length > 1 ? 0.47 * room.width : room.width - 2 * GAP,
-    room.height - TITLE_HEIGHT - 14,
-  );
-  const pitch =
-    (board.height - BOARD_HEAD - 2) / (parts.length === 1 && !cards[0]?.entry ? Math.max(3, cards.length) : slots);
-  const slotAt = (i: number): Rect =>
-    rect(
-      board.x + 6,
-      board.y + (isBeside ? GAP : BOARD_HEAD) + i * pitch,
-      board.width - 12,
-      pitch - (isBeside ? 8 : 4),
-    );
-  const isBare = cards.every(({ words }) => words === '');
-  // Small cards have no places that the parts would have to match.
-  const isSpread = isBare && cards.length > 0 && parts.length <= 4 && parts[0]?.id !== 'kubectl';
-  const isLong = isOfOutage && slots === 5 && !isSpread;
-  const places: Readonly<Record<string, number>> = {
-    kubectl: 0,
-    'controller-manager': isSpread ? 0 : 1,
-    scheduler: isLong ? 3 : 2,
-    'cloud-controller-manager': isLong ? 2 : 3,
-    etcd: slots - 1,
-  };
-  // Beside the nodes, the board has its name at its foot, where their wires and that of etcd arrive.
-  const foot = { ...board, y: bottom(board) - BOARD_HEAD + 2, height: BOARD_HEAD - 2 };
-  const x = right(board) + 0.11 * room.width;
-  const spokes = parts.flatMap((part) => {
-    const place = places[part.id];
-    if (place === undefined) return [];
-    const slot = isBeside && !isSpread && part.id === 'etcd' ? foot : slotAt(place);
-    const hasNeighbour = parts.some(({ id }) => Math.abs((places[id] ?? place) - place) === 1);
-    const area = inset(
-      { ...slot, x, width: right(room) - GAP - x },
-      0,
-      Math.max(hasNeighbour || part.id === 'kubectl' ? 0 : -7, (slot.height - 84) / 2),
-    );
-    return {
-      ...part,
-      area:
-        part.id === 'kubectl'
-          ? { ...area, y: area.y + (isBeside ? 12 : 0), height: area.height - (isBeside ? 16 : 4) }
-          : area,
-    };
-  });
-  const smallSlotAt = (i: number): Rect =>
-    around(shifted(centre(board), 62 * (i < 3 ? i - 1 : i - 3.5), i < 3 ? -100 : 100), 50, 56);
-  const corner = slotAt(1).y - 5;
-  return {
-    frame: room,
-    // The reader stands outside the control plane.
-    grounds: parts.some(({ id }) => id === 'kubectl')
-      ? [
-          { ...room, width: board.width + 2 * GAP },
-          { ...room, y: corner, height: bottom(room) - corner },
-        ]
-      : [room],
-    title: { ...board, y: isBeside ? room.y + 3 : bottom(board) + 7, height: TITLE_HEIGHT },
-    machines: [],
-    spokes,
-    apiserver: {
-      ...(parts.find(({ id }) => id === 'apiserver') as Part),
-      area: board,
-      nameArea: isBare ? board : isBeside ? foot : { ...foot, y: board.y },
-    },
-    outside: [],
-    cards: cards.map((card, i) => ({ ...card, area: isBare ? smallSlotAt(i) : slotAt(i) })),
-  };
-}

@@ -129,3 +129,7 @@ it('marks the static pod whose file is gone', () => {
   const red = boxes.filter(({ id, marks }) => id.startsWith('file/') && JSON.stringify(marks).includes(BAD));
   expect(red.map(({ id }) => id)).toEqual(['file/scheduler']);
 });
+
+it('is drawn even while its stage has no height', () => {
+  expect(pictureFlaws(new Reader(picture).scene({ width: 800, height: 0 }))).toEqual([]);
+});
