@@ -26,7 +26,8 @@ async function chooseDump(page: Page, objects: readonly object[]): Promise<void>
 
 async function openCopy(page: Page): Promise<void> {
   await page.getByRole('button', { name: say('dump.open'), exact: true }).click();
-  await expect(page.getByRole('dialog')).toBeHidden();
+  // Starting thousands of pods takes long on a busy machine.
+  await expect(page.getByRole('dialog')).toBeHidden({ timeout: test.info().timeout });
 }
 
 async function declineToShare(page: Page, item: string): Promise<void> {

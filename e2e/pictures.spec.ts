@@ -32,7 +32,7 @@ test('a story brings in one part of the cluster at a time and leaves a trail, in
   page,
 }) => {
   await openExample(page, 'cluster');
-  await expect(stage(page).locator('[data-part="note/add"]')).toBeVisible();
+  await expect(stage(page).locator('[data-id="note/add"]')).toBeVisible();
   await expect(page.locator('[data-examples="ready"]')).toBeVisible();
   await expect(stage(page).locator('[data-part=scheduler]')).toHaveCount(0);
   await stage(page)

@@ -1,5 +1,5 @@
 import { shortHost } from '../../model/short-host.ts';
-import { BAD, INK, SOFT } from '../kit/colours.ts';
+import { BAD, GOOD, INK, SOFT } from '../kit/colours.ts';
 import { shorten } from '../kit/drawing/measure.ts';
 import { groupBy } from '../kit/group-by.ts';
 import { shortPodName } from '../kit/sheet/pods.ts';
@@ -86,6 +86,14 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
       yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
     for (const each of [medium, small, DOT])
       yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
+  }
+  // Good news is no reason to count pods that could be drawn one by one.
+  if (pods.some(({ tone }) => tone === GOOD)) {
+    yield* arrangements(
+      pods.map((pod) => (pod.tone === GOOD ? { ...pod, word: undefined, tone: SOFT } : pod)),
+      style,
+    );
+    return;
   }
   const alike = [...groupBy(pods, lookOf).values()];
   yield alike.map((group) => withCaptions(group, medium));

@@ -74,7 +74,10 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
   return [widestName(sheet, name, 20, shown) <= roomAfter(TEXT.node) ? TEXT.node : '', shown(name)];
 }
 
-/** The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. */
+/**
+ * The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. With
+ * `saysKind`, a short bar takes two lines and gives up its lamp to keep the word "Node" and the whole name.
+ */
 export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0, saysKind = false): Drawing {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;

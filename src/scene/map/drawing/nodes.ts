@@ -62,7 +62,7 @@ export function addNodes(map: MapDrawing): void {
             node,
             bar,
             hasPlug || (!sheet.focus.guided?.isPresented && trays.some((one) => one.isDead)) ? PLUG_WIDTH : 0,
-            isPlain,
+            true,
           );
     const isInTitle = ({ words }: Note): boolean =>
       marksOf(title).some((mark) => mark.type === 'text' && mark.text.includes(words));
