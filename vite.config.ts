@@ -45,9 +45,11 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** A test that replaces modules or globals, or changes the page's preferences, needs a process of its own. */
+/** A test that replaces modules or globals, or changes the language or the preferences, needs a process of its own. */
 const needsIsolation = (file: string): boolean =>
-  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState/.test(readFileSync(file, 'utf8'));
+  /\bvi\.(?!(fn|spyOn|restoreAllMocks|waitFor|waitUntil)\b)\w|\bpreferences\.setState|testing\/languages\.ts/.test(
+    readFileSync(file, 'utf8'),
+  );
 
 /** Most of what the engine allocates is short-lived, and with more room it dies before it is copied. */
 const LARGE_NURSERY = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
