@@ -6,13 +6,13 @@ import { isSystemKey, keyIn, splitKey } from '../../model/keys.ts';
 import { kindsWhere, WORKLOAD_KINDS } from '../../model/kinds.ts';
 import { endpointsOf } from '../../model/requests.ts';
 import { byAge } from '../kit/apps.ts';
-import { BAD, SOFT, SURFACE } from '../kit/colours.ts';
+import { BAD, INK, SOFT, SURFACE } from '../kit/colours.ts';
 import { centre, type Point, point, type Rect } from '../kit/geometry.ts';
-import { CONTROLLER, SERVICE, SERVICE_SURFACE } from '../kit/sheet/colours.ts';
+import { CONTROLLER, SERVICE } from '../kit/sheet/colours.ts';
 import { GLYPHS } from '../kit/sheet/glyphs.ts';
 import { around, box, type Drawing, glyph, marksOf } from '../kit/sheet/marks.ts';
 import { appTile, tile } from '../kit/sheet/pods.ts';
-import { cylinder, part } from '../kit/sheet/shapes.ts';
+import { cylinder, part, servicePaint } from '../kit/sheet/shapes.ts';
 import { named, SMALL } from '../kit/sheet/type.ts';
 import { replicasOf } from '../kit/status.ts';
 import { summaryOf } from '../kit/summaries.ts';
@@ -227,8 +227,8 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
     const rows = isFlat ? 1 : 1 + own.length;
     const drawing = [
       isFlat
-        ? named(row(0), 'Service', name, { width: room - 12, size: SMALL, kindColour: SERVICE })
-        : [words(row(0), 'Service', { width: room, colour: SERVICE }), own],
+        ? named(row(0), 'Service', name, { width: room - 12, size: SMALL, kindColour: INK })
+        : [words(row(0), 'Service', { width: room }), own],
       height >= 55 && words(row(rows), notes, { width: room, colour }),
       detailLines(
         row(rows + 1),
@@ -244,7 +244,7 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
     const area = core(given);
     const { drawing } = faceIn(given, point(centre(area).x, area.y));
     const label = [`Service ${name}`, notes[0], ...details.map(([long]) => long)].join(', ');
-    sheet.add(id, [box(area, { radius: 27, fill: SERVICE_SURFACE, stroke: SERVICE }), drawing], { area, label });
+    sheet.add(id, [box(area, { radius: 27, ...servicePaint(sheet, id) }), drawing], { area, label });
   };
   const width = Math.max(152, widthFor(piecesOf(name)), widthOfDetails(details));
   const heightAt = (room: number): number => faceIn({ width: room, height: Infinity }, point(0, 0)).height;

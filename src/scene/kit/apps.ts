@@ -175,6 +175,9 @@ const USUAL = [
 
 const usualPlace = (name: string): number => USUAL.findIndex((names) => names.split(' ').includes(name));
 
+/** For each place in `APP_COLOURS`, that of the colour which is most easily taken for it. */
+const LOOK_ALIKES = [0, 4, 2, 5, 1, 3];
+
 /** A colour follows from the name, so it is the same in every cluster and namespace; the next free one avoids twins. */
 function coloursFor(names: readonly string[]): Map<string, Colour> {
   const [colours, taken] = [new Map<string, Colour>(), new Set<number>()];
@@ -182,7 +185,9 @@ function coloursFor(names: readonly string[]): Map<string, Colour> {
     if (taken.size === APP_COLOURS.length) taken.clear();
     let place = usualPlace(name);
     if (place < 0) place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % APP_COLOURS.length;
-    while (taken.has(place)) place = (place + 1) % APP_COLOURS.length;
+    const free = APP_COLOURS.map((_, i) => (place + i) % APP_COLOURS.length).filter((one) => !taken.has(one));
+    const distinct = usualPlace(name) < 0 ? free.find((one) => !taken.has(LOOK_ALIKES[one] ?? one)) : undefined;
+    place = distinct ?? (free[0] as number);
     taken.add(place);
     colours.set(name, APP_COLOURS[place] as Colour);
   }

@@ -7,9 +7,18 @@ import { type ComponentView, isLeader, viewOf } from '../../model/views/componen
 import { isOutOfTouch, readyOf } from './apps.ts';
 import { BAD, FAINT, WARN } from './colours.ts';
 import type { IconName } from './drawing/icons.ts';
-import { either, group, type Item, icon, text } from './drawing/row.ts';
+import { chip, either, group, type Item, icon, text } from './drawing/row.ts';
 import type { Colour } from './scene.ts';
+import { DEAD_BAR, NODE_BAR, ON_NODE_BAR } from './sheet/colours.ts';
 import { TEXT } from './text.ts';
+
+/** A node's name on the dark bar by which the map and the pictures know a node. It is red without power. */
+export const nodePlate = (state: ClusterState, name: string, size: number): Item =>
+  chip(
+    text(name, { size, colour: ON_NODE_BAR, isBold: true, isName: true }),
+    { fill: state.machine(name)?.powered === false ? DEAD_BAR : NODE_BAR },
+    size + 7,
+  );
 
 export interface NodeStatus {
   readonly word: string;

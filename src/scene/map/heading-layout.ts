@@ -7,7 +7,7 @@ import type { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL, widestOf } from '../kit/sheet/type.ts';
 import type { Chip } from './contents/chips.ts';
 import type { Contents, ShownRow } from './contents/index.ts';
-import type { Note } from './contents/notes.ts';
+import { type Note, statusOf } from './contents/notes.ts';
 import { CHIP_PITCH, flow, GAP, LINE, TAB_WIDTH, WAITING_HEIGHT } from './measures.ts';
 import { TEXT } from './text.ts';
 
@@ -16,6 +16,11 @@ export interface Heading extends Size {
   readonly isOneLine: boolean;
   /** Its only Service has the same name, which among many rows is written once. */
   readonly hasTab?: boolean;
+  /**
+   * The same on a narrow sheet: its kind and status take this much of the Service's bar, and whatever else it has stands
+   * below the pods.
+   */
+  readonly onBar?: { readonly width: number; readonly kind: string };
   readonly notes: readonly Note[];
   /** These areas are relative to the heading's corner. */
   readonly waiting?: Rect;
@@ -44,11 +49,10 @@ export function headingOf(
   row: ShownRow,
   { width: whole, cellWidth, isThin, hasGutter }: HeadingRoom,
 ): Heading {
-  const [bar, ...more] = row.bars;
-  const isNamesake =
-    row.type === 'owner' && more.length === 0 && bar?.service.metadata.name === row.object.metadata.name;
-  const hasTab =
-    isThin && hasGutter && contents.rows.length > FEW_ROWS && isNamesake && !contents.failures.has(bar?.key ?? '');
+  const isFailing = row.bars.some(({ key }) => contents.failures.has(key));
+  const hasTab = isThin && hasGutter && contents.rows.length > FEW_ROWS && hasNamesake(row) && !isFailing;
+  const onBar =
+    !hasGutter && !contents.isPlain && hasNamesake(row) ? placeOnBar(sheet, row, whole, isFailing) : undefined;
   const width = whole - (hasTab ? TAB_WIDTH - 6 : 0);
   if (!row.hasHeading) return { width, height: 0, isOneLine: true, notes: [], chips: [] };
   const isOneLine = isThin || !hasGutter || row.type === 'band';
@@ -60,7 +64,7 @@ export function headingOf(
     ...longReasons(row, cellWidth),
     ...(saysCalls ? [{ words: TEXT.row.calls(called.join(', ')), colour: SOFT }] : []),
   ];
-  let height = (isOneLine ? LINE + 2 : 2 * LINE + 12) + notes.length * LINE;
+  let height = (onBar ? 0 : isOneLine ? LINE + 2 : 2 * LINE + 12) + notes.length * LINE;
   const take = (high: number): Rect => {
     height += high;
     return rect(HEADING_INDENT, height - high, width - HEADING_INDENT - 4, high);
@@ -70,7 +74,20 @@ export function headingOf(
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
   const scaling = isScaled ? take(44) : undefined;
-  return { width, height, isOneLine, hasTab, notes, waiting, chips, scaling };
+  return { width, height, isOneLine, hasTab, onBar, notes, waiting, chips, scaling };
+}
+
+/** Whether a workload's only Service has its name. */
+export const hasNamesake = ({ type, bars, object }: ShownRow): boolean =>
+  type === 'owner' && bars.length === 1 && bars[0]?.service.metadata.name === object.metadata.name;
+
+/** The workload's kind gives way to the Service's name, and to the cause of failing requests. */
+function placeOnBar({ state }: Sheet, row: ShownRow, barWidth: number, isFailing: boolean): Heading['onBar'] {
+  const { kind, metadata } = row.object;
+  const alone = Math.min(barWidth / 3, widestOf([statusOf(state, row).short]) + 2 * HEADING_INDENT);
+  const withKind = alone + widestOf([kind]) + GAP;
+  const fits = !isFailing && withKind + widestOf([`Service ${metadata.name}`]) + 3 * HEADING_INDENT <= barWidth;
+  return fits ? { width: withKind, kind } : { width: alone, kind: '' };
 }
 
 /** Why pods fail, where their cells are too narrow to say it beside two small tiles. */

@@ -9,7 +9,7 @@ import { type Column, columnsOf } from './contents/columns.ts';
 import { type Alert, alertsOf } from './contents/components.ts';
 import type { Bar, Contents, ShownRow } from './contents/index.ts';
 import type { Row } from './contents/rows.ts';
-import { type Heading, type HeadingRoom, headingOf } from './heading-layout.ts';
+import { type Heading, type HeadingRoom, hasNamesake, headingOf } from './heading-layout.ts';
 import {
   AGENT_PITCH,
   AGENTS_SIDE_BY_SIDE,
@@ -141,7 +141,7 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const rowsTop = headEnd + (layers.has('rules') && contents.hasUsers ? 14 : 0);
   const shelfHeight = contents.shelf.length > 0 ? CHIP_PITCH + GAP : 0;
   const free = sheet.height - rowsTop - sum(Object.values(feet)) - belowColumns - shelfHeight - CREDIT;
-  const headings = sheet.by(0, (LINE + 6) * contents.rows.filter(hasPods).length);
+  const headings = sheet.by(0, (LINE + 6) * contents.rows.filter((row) => hasPods(row) && !hasNamesake(row)).length);
   const isThin = roomyHeight(contents, CELLS.least) + headings > free + top;
   const rows = fitRows(sheet, contents, rect(left, rowsTop, end - left, free), {
     width: sheet.by(gutter - GAP, end - left),
@@ -241,7 +241,8 @@ function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: Head
 
 /** `room` has the height that its pods get. Without a gutter the heading stands above its bars. */
 export function placeRow(row: ShownRow, heading: Heading, room: Rect, { isThin, hasGutter }: HeadingRoom): PlacedRow {
-  let y = room.y + (hasGutter ? 0 : heading.height + 2);
+  const isAbove = !hasGutter && heading.onBar === undefined;
+  let y = room.y + (isAbove ? heading.height + 2 : 0);
   const bars = row.bars.map((bar) => {
     const area = rect(room.x, y + bar.entrances.length * ENTRANCE_PITCH, room.width, isThin ? BAR.thin : BAR.roomy);
     y = bottom(area) + 1;
@@ -255,9 +256,11 @@ export function placeRow(row: ShownRow, heading: Heading, room: Rect, { isThin, 
     room.width,
     hasPods(row) ? room.height : row.folded && !isCountedInHeading(row, hasGutter) ? BAND : 0,
   );
-  const corner = heading.hasTab ? point(room.x + TAB_WIDTH - 6, cells.y + 3) : point(room.x, hasGutter ? y : room.y);
+  const corner = heading.hasTab
+    ? point(room.x + TAB_WIDTH - 6, cells.y + 3)
+    : point(room.x, isAbove ? room.y : hasGutter ? y : bottom(cells));
   const area = { ...corner, width: heading.width, height: heading.height };
-  const top = hasGutter ? (bars.at(-1)?.area.y ?? y) : room.y;
+  const top = isAbove ? room.y : (bars.at(-1)?.area.y ?? y);
   return {
     ...row,
     bars,

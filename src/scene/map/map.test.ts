@@ -135,6 +135,24 @@ describe('traffic', () => {
     expect(first({ order: ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'] })).toBe('Deployment/team-0/app-1');
   });
 
+  it('says that a workload calls a Service which does not exist', () => {
+    const watched = running();
+    watched.cluster.run('kubectl set env deployment/web LEDGER_URL=http://ledger.default.svc:8080');
+    watched.cluster.advance(30_000);
+    expect(look(watched, 'traffic').box('Deployment/default/web')?.label).toContain('calls ledger (missing)');
+  });
+
+  it('on a phone, a workload shares the bar of its namesake Service', () => {
+    const watched = running(THREE_TIERS);
+    const scene = answered(mapAt('map'), watched, {}, { width: 390, height: 600 });
+    const [service, workload] = ['Service', 'Deployment'].map((kind) =>
+      scene.boxes.find(({ id }) => id === `${kind}/default/seats`),
+    );
+    expect(workload?.y).toBe(service?.y);
+    expect(textOf([service!, workload!])).toMatch(/^Service seats Deployment \d of \d$/);
+    expect(falseClaims(scene, watched)).toEqual([]);
+  });
+
   it('draws every kind of Service', () => {
     const { text, all } = look(
       running([

@@ -8,7 +8,7 @@ import { Roles } from '../../kit/focus.ts';
 import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
 import { programBoxes } from '../../kit/outside-programs.ts';
 import type { Box, Wire } from '../../kit/scene.ts';
-import { nodeStatus, replicasOf, statusItem } from '../../kit/status.ts';
+import { nodePlate, nodeStatus, replicasOf, statusItem } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import type { Context, ControlPlaneComponent } from './context.ts';
 import type { Layout } from './layout.ts';
@@ -20,10 +20,7 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
   const { state, focus, request } = context;
   const hosts = replicasOf(state, 'apiserver').map(({ host }) => host);
   const machine = (name: string, i: number) =>
-    optional(
-      5 + i,
-      group([icon('machine', SOFT, 14), text(name, { colour: INK }), statusItem(nodeStatus(state, name))]),
-    );
+    optional(5 + i, group([nodePlate(state, name, 13), statusItem(nodeStatus(state, name))]));
   // The wire from kubectl crosses the heading, so the machines stand to the right of it.
   const wire = centre(kubectl).x - frame.x;
   const name = title(TEXT.controlPlane.title, 16);

@@ -9,7 +9,7 @@ import { centred, code, group, icon, optional, pod, row, SMALL, text } from '../
 import { EVICTION_HUE } from '../../kit/evictions.ts';
 import { type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
-import { nodeLabel, nodeStatus, statusItem } from '../../kit/status.ts';
+import { nodeLabel, nodePlate, nodeStatus, statusItem } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import type { FleetNode, Zone } from './census.ts';
 import { WHOLE_CARDS } from './layout.ts';
@@ -63,13 +63,7 @@ export function lensBoxes(context: Context, node: FleetNode, countdown: string |
   const room = rect(area.x + 10, area.y + top, area.width - 20, area.height - top - 5);
   const marks = [
     ground(area, 12, isOn ? acting(CARD, INK) : DOWN),
-    ...row(
-      12,
-      headEnd,
-      17,
-      [optional(5, icon('machine', SOFT, 16)), text(name, { size: 13, colour: INK, isBold: true, isName: true })],
-      [statusItem(nodeStatus(state, name), SMALL)],
-    ),
+    ...row(12, headEnd, 17, [nodePlate(state, name, 13)], [statusItem(nodeStatus(state, name), SMALL)]),
     ...row(
       12,
       hasControls ? way.x - area.x - 6 : area.width - 10,

@@ -2,11 +2,11 @@
 import { keyIn } from '../../../model/keys.ts';
 import { BAD, SOFT, WARN } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';
-import { code, icon, optional, row, SMALL, space, title } from '../../kit/drawing/row.ts';
+import { code, optional, row, SMALL, space } from '../../kit/drawing/row.ts';
 import { bottom, clamp, columns, type Rect, rect, right, type Size } from '../../kit/geometry.ts';
 import { TEXT } from '../../kit/node-text.ts';
 import type { Box, Mark, Scene } from '../../kit/scene.ts';
-import { nodeLabel, nodeStatus, statusItem } from '../../kit/status.ts';
+import { nodeLabel, nodePlate, nodeStatus, statusItem } from '../../kit/status.ts';
 import { agentBox, apiServerBar } from './agents.ts';
 import { imagesCard, podsCard, podsOf, resourcesCard, SUMMARY_HEIGHT } from './contents.ts';
 import type { NodeContext } from './context.ts';
@@ -128,7 +128,7 @@ function noticeOf({ state, node, isPowered }: NodeContext, slot: Slot): Card[] {
 function nodeFrame(context: NodeContext, area: Rect, { crossings, labels }: Wiring): Box {
   const { state, node, isPowered } = context;
   const ip = optional(3, code(state.machine(node)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
-  const name = [optional(5, icon('machine')), title(node, 15), ip];
+  const name = [nodePlate(state, node, 15), ip];
   const status = [...usersOf(context), space(6), statusItem(nodeStatus(state, node))];
   const [y, end] = [HEADER / 2 + 1, area.width - PAD];
   const [first, last] = [Math.min(...crossings) - area.x, Math.max(...crossings) - area.x];

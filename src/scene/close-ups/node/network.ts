@@ -10,7 +10,7 @@ import { chip, code, group, type Item, type Items, icon, optional, row, SMALL, t
 import { clamp, columns, type Rect } from '../../kit/geometry.ts';
 import { TEXT } from '../../kit/node-text.ts';
 import type { Box } from '../../kit/scene.ts';
-import { nodeStatus, statusItem } from '../../kit/status.ts';
+import { nodePlate, nodeStatus, statusItem } from '../../kit/status.ts';
 import type { NodeContext } from './context.ts';
 import { type Card, CardWriter, CONTROL_HEIGHT, foldOf, note, type Slot } from './sheet.ts';
 
@@ -121,14 +121,13 @@ export function otherNodes({ state, node }: NodeContext, area: Rect, service?: s
       return { id: 'more-nodes', ...tab([note(label, INK)]), label, action: { do: 'open', view: 'machines' } };
     }
     const ip = optional(2, code(state.machine(name)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
-    const called = { ...title(name, 13), cut: code(name, { size: SMALL }).cut };
     const endpoints = service && viewOf(state.component(`machine@${name}`), 'machine')?.endpoints?.[service];
     const rules =
       endpoints && group([icon('filter', hueOf('kube-proxy'), 13), note(TEXT.network.rules(endpoints.length))]);
     return {
       id: `node/${name}`,
       ...tab(
-        [optional(5, icon('machine', SOFT, 14)), called, ip],
+        [nodePlate(state, name, 13), ip],
         [rules && optional(1, rules), statusItem(nodeStatus(state, name), SMALL)],
       ),
       label: TEXT.network.goTo(name),

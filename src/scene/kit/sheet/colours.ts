@@ -3,6 +3,7 @@ import { CANVAS, hueOf, mix } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 
 export const NODE_BAR = 'var(--node-bar)';
+export const DEAD_BAR = '#b3261e';
 export const ON_NODE_BAR = '#ffffff';
 export const TRAY = 'var(--tray)';
 export const NOTE = 'var(--note)';

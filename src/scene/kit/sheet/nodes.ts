@@ -7,7 +7,7 @@ import { bottom, inset, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { nodeLabel, nodeStatus } from '../status.ts';
 import { doing, switchPower } from './acts.ts';
-import { NODE_BAR, ON_NODE_BAR, SHADOW, TRAY } from './colours.ts';
+import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SHADOW, TRAY } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
 import { boundsOf, box, type Drawing, disc, glyph, ornament } from './marks.ts';
 import { reworded } from './own-words.ts';
@@ -18,7 +18,6 @@ import { named, SMALL, text, typeSize, withType } from './type.ts';
 export const BAR_HEIGHT = 46;
 export const PLUG_WIDTH = 42;
 export const LAMP_ON = '#62e08a';
-export const DEAD_BAR = '#b3261e';
 const LAMP_WRONG = '#ff8a75';
 const ON_BAR_SOFT = '#c4cdd8';
 

@@ -1,9 +1,24 @@
 /** The things that several pictures draw. Each looks the same, and means the same, in all of them. */
-import { BAD, BAD_SURFACE, GOOD, hueOf, INK, INVERSE, mix, ON_APP, OUTLINE, SOFT, SURFACE, WARN } from '../colours.ts';
+import { splitKey } from '../../../model/keys.ts';
+import {
+  BAD,
+  BAD_SURFACE,
+  GOOD,
+  hueOf,
+  INK,
+  INVERSE,
+  mix,
+  ON_APP,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+  SYSTEM_COLOUR,
+  WARN,
+} from '../colours.ts';
 import type { IconName } from '../drawing/icons.ts';
 import { centre, inset, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour, Paint } from '../scene.ts';
-import { GOOD_SURFACE, pipeColour, SERVICE, SERVICE_SURFACE, SHADOW, WARN_SURFACE } from './colours.ts';
+import { GOOD_SURFACE, pipeColour, SERVICE, SHADOW, WARN_SURFACE } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
 import {
   around,
@@ -20,6 +35,7 @@ import {
   placed,
   shifted,
 } from './marks.ts';
+import type { Sheet } from './sheet.ts';
 import { BODY, captioned, named, type TextOptions, text } from './type.ts';
 
 export const badge = (at: Point, sign: string, colour: Colour, radius = 16): Drawing => [
@@ -69,10 +85,16 @@ export const pipe = (points: readonly Point[], colour: Colour, width = 16): Draw
 /** A way that requests do not take. */
 export const thinLine = (points: readonly Point[]): Drawing => line(points, { stroke: OUTLINE, radius: 26 });
 
-/** A Service is a sign with a name. It never contains pods. */
-export const serviceSign = (at: Point, name: string, width = 200, height = 54, lines = 1): Drawing => [
-  box(around(at, width, height), { radius: 27, fill: SERVICE_SURFACE, stroke: SERVICE }),
-  named(at, 'Service', name, { width: width - 24, lines, kindColour: SERVICE }),
+/** A Service is a rounded bar in the colour of the pods that it selects. It never contains them. `tint` is in percent. */
+export const servicePaint = ({ apps }: Sheet, key: string, tint = 26): Paint => ({
+  fill: mix(apps.of(key)?.colour ?? SYSTEM_COLOUR, tint),
+  stroke: SOFT,
+  strokeWidth: 1.5,
+});
+
+export const serviceSign = (sheet: Sheet, key: string, at: Point, width = 200, height = 54, lines = 1): Drawing => [
+  box(around(at, width, height), { radius: 27, ...servicePaint(sheet, key, 42) }),
+  named(at, 'Service', splitKey(key).name, { width: width - 24, lines, kindColour: INK }),
 ];
 
 /** The dotted line around the pods that a selector matches. */

@@ -22,7 +22,7 @@ import { affecting, type Chip, chipOf, otherObjects } from './chips.ts';
 import { nodesOf } from './columns.ts';
 import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf, stillAnswering } from './failures.ts';
-import { type Note, notesOf } from './notes.ts';
+import { missingCallNotes, type Note, notesOf } from './notes.ts';
 import { type Call, callsAmong, inOrder, settledOrder } from './order.ts';
 import { type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
@@ -86,7 +86,9 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
   const unordered = rowsOf(sheet);
-  const calls = callsAmong(sheet, unordered);
+  const allCalls = callsAmong(sheet, unordered);
+  const calls = allCalls.filter(({ service }) => state.object(service));
+  const unanswerable = layers.has('traffic') ? allCalls.filter(({ service }) => !state.object(service)) : [];
   const all = inOrder(
     unordered,
     calls.filter(({ isDeclared }) => isDeclared),
@@ -134,7 +136,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
         hasHeading: row.type !== 'service',
         bars,
         shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures, answering),
-        notes: notesOf(state, row, evictions),
+        notes: [...notesOf(state, row, evictions), ...missingCallNotes(row, unanswerable)],
         chips: affecting(state, row, others).map((key) => chipOf(state, key)),
         isSelected: selectedRows.includes(row),
         isNamed: namedRows.includes(row),

@@ -2,6 +2,7 @@
 
 import type { CronJob, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/cluster-state.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
 import type { Evictions } from '../../kit/evictions.ts';
@@ -11,6 +12,7 @@ import { type Summary, summaryOf } from '../../kit/summaries.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { outageOf } from './components.ts';
+import type { Call } from './order.ts';
 import type { Row } from './rows.ts';
 
 export interface Note {
@@ -72,6 +74,15 @@ export function notesOf(state: ClusterState, row: Row, evictions: Evictions): No
 }
 
 const MOST_REVISIONS = 3;
+
+/** A Service that does not exist has no bar at which an arrow could end. */
+export function missingCallNotes(row: Row, calls: readonly Call[]): Note[] {
+  const names = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
+  if (names.length === 0) return [];
+  return [
+    { words: TEXT.row.callsMissing(names.join(', ')), short: TEXT.row.lacksServices(names.length), colour: WARN },
+  ];
+}
 
 /** A workload's status is written by its controller, and stays as it is while that cannot work. */
 function isOutOfDate(state: ClusterState, { type, object, pods }: Row): boolean {

@@ -16,7 +16,7 @@ export interface Call {
   readonly isDeclared: boolean;
 }
 
-/** The calls that the manifests name, and those that a pod's own programs are making. */
+/** The calls that the manifests name, and those that a pod's own programs are making. Their Service may be missing. */
 export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
   const { state } = sheet;
   const own = rows.filter(({ isSystem }) => !isSystem);
@@ -25,11 +25,12 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
     isAsking && from && service ? { from, service, isDeclared: false } : [],
   );
   const calls = new Map<string, Call>();
-  const declared = knownOf(storeOf(state), workloads).calls.map((call) => ({ ...call, isDeclared: true }));
+  const declared = knownOf(storeOf(state), workloads)
+    .calls.filter(({ exists, isOperated }) => exists || !isOperated)
+    .map((call) => ({ ...call, isDeclared: true }));
   for (const { from: key, service, isDeclared } of [...made, ...declared]) {
     const from = rowWith(sheet, own, key);
-    if (from && state.object(service) && !hasService(from, service))
-      calls.set(`${from.id} ${service}`, { from, service, isDeclared });
+    if (from && !hasService(from, service)) calls.set(`${from.id} ${service}`, { from, service, isDeclared });
   }
   return [...calls.values()];
 }

@@ -7,7 +7,7 @@ import { countEndpoints } from '../../../model/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, mix, SOFT, SURFACE } from '../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { box, shifted } from '../../kit/sheet/marks.ts';
-import { cross } from '../../kit/sheet/shapes.ts';
+import { cross, servicePaint } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
 import { isStarting } from '../../kit/trouble.ts';
@@ -77,10 +77,10 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const isBad = !contents.isPlain && (failure !== undefined || isEmpty);
   const isNamed = contents.roles.concerns(key);
   const paint = {
+    ...servicePaint(sheet, key, isOpen ? 42 : 16),
+    ...(isNamed && { stroke: BRAND, strokeWidth: 3 }),
+    ...(isBad && { fill: BAD_SURFACE, stroke: BAD }),
     radius: 17,
-    fill: isBad ? BAD_SURFACE : mix(sheet.apps.of(key)?.colour ?? row.colour, isOpen ? 42 : 16),
-    stroke: isBad ? BAD : isNamed ? BRAND : SOFT,
-    strokeWidth: isNamed ? 3 : 1.5,
     isDashed: !hasRules(service),
   };
   const isWhole = row.type === 'service' || (isOpen && !isLine(map));
@@ -98,7 +98,8 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   if (isOpen && !isWhole) sheet.add(`line/${id}`, [box(span, paint), veils], { layer: 'card', glides: true });
 
   const start = point(area.x + HEADING_INDENT, centre(area).y);
-  const width = area.width - 2 * HEADING_INDENT - (failure ? 24 : 0);
+  const end = right(area) - (row.heading.onBar?.width ?? 0);
+  const width = end - area.x - 2 * HEADING_INDENT - (failure ? 24 : 0);
   const isSpacious = isWhole && layout.hasGutter;
   const status = failure ?? endpointsText(state, service);
   const address =
@@ -107,7 +108,9 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const briefest =
     failure || service.spec.externalName ? [] : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
   // Among many rows, the drops say enough while all is well.
-  const isQuiet = layout.isThin && isOpen && !failure && !address && ready > 0 && ready === all;
+  const isQuiet = row.heading.onBar
+    ? !isBad
+    : layout.isThin && isOpen && !failure && !address && ready > 0 && ready === all;
   const words =
     isQuiet || contents.isPlain || row.heading.hasTab
       ? ''
@@ -136,7 +139,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
       isBold: isBad,
       align: isSpacious ? 'start' : 'end',
     }),
-    failure !== undefined && cross(point(right(area) - 16, start.y), 11),
+    failure !== undefined && cross(point(end - 16, start.y), 11),
   ];
   const spoken = contents.isPlain
     ? `Service ${service.metadata.name}`

@@ -37,7 +37,7 @@ export function addCalls({ sheet, contents, layout }: MapDrawing): void {
       );
       sheet.wires.push({
         id: `${from.id} ${to.id}`,
-        from: from.heading.hasTab ? `ground/${from.id}` : from.id,
+        from: from.heading.hasTab || from.heading.onBar ? `ground/${from.id}` : from.id,
         to: to.id,
         points: [point(from.area.x, startOf(from)), point(x, startOf(from)), point(x, y), point(to.area.x, y)],
         colour: isFailing ? BAD : mix(from.colour, 45, INK),
@@ -50,7 +50,8 @@ export function addCalls({ sheet, contents, layout }: MapDrawing): void {
     }
 }
 
-const startOf = ({ heading }: PlacedRow): number => heading.area.y + (heading.hasTab ? 20 : 16);
+const startOf = ({ heading, cells }: PlacedRow): number =>
+  heading.onBar ? cells.y + 16 : heading.area.y + (heading.hasTab ? 20 : 16);
 
 /** The arrows of one caller share a lane, and so do callers whose arrows pass different rows. */
 function lanesOf(arrows: readonly Arrow[]): Arrow[][] {

@@ -3,16 +3,16 @@
 import { keyIn } from '../../../model/keys.ts';
 import { traitsOf } from '../../../model/kinds.ts';
 import { isBuiltIn } from '../../../model/references.ts';
-import { BAD, CANVAS, INK, mix, OUTLINE, SOFT } from '../../kit/colours.ts';
+import { BAD, CANVAS, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
-import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { type Note, statusOf, titleOf } from '../contents/notes.ts';
 import type { Row } from '../contents/rows.ts';
-import { HEADING_INDENT } from '../heading-layout.ts';
+import { HEADING_INDENT, type Heading } from '../heading-layout.ts';
 import type { PlacedRow } from '../layout.ts';
 import { isCountedInHeading } from '../layout.ts';
 import { GAP, LINE } from '../measures.ts';
@@ -33,13 +33,14 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
   const { sheet } = map;
   const { area, chips, scaling } = row.heading;
   // Across the columns, a heading must not seem to be on a node.
-  if (!map.layout.hasGutter)
+  if (!map.layout.hasGutter && area.height > 0)
     sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
       // Requests pass behind it.
       layer: 'item',
       glides: true,
     });
   if (row.type === 'band') addBandTitle(map, row);
+  else if (row.heading.onBar) addTitleOnBar(map, row, row.heading.onBar);
   else addTitle(map, row);
   for (const chip of chips) {
     const isFirst = sheet.boxes.every(({ id }) => id !== chip.key);
@@ -75,10 +76,35 @@ function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
     hidden > 0 && glyph(shifted(second, width - 9), GLYPHS.paperclip, 16, SOFT),
     notes.map((note, i) => noteText(shifted(second, 0, (i + 1) * LINE), note, width)),
   ];
-  const spoken = [SHARED.named(kind, name, row.namespace).trim(), status.words, ...notes.map((one) => one.words)];
+  const height = (waiting ?? chips[0]?.area ?? scaling)?.y ?? area.height;
+  sheet.add(row.id, drawing, { ...titleOptions(row, status), area: { ...area, height } });
+}
+
+function addTitleOnBar({ sheet }: MapDrawing, row: PlacedRow, { width, kind }: NonNullable<Heading['onBar']>): void {
+  const bar = row.bars[0]?.area ?? row.area;
+  const area = { ...bar, x: right(bar) - width, width };
+  const { y } = centre(area);
+  const status = statusOf(sheet.state, row);
+  const room = width - 2 * HEADING_INDENT;
+  const drawing = [
+    box(area, { radius: 17, fill: SURFACE, stroke: SOFT, strokeWidth: 1.5 }),
+    text(point(area.x + HEADING_INDENT, y), kind, { width: room, align: 'start', colour: SOFT }),
+    noteText(point(right(area) - HEADING_INDENT, y), { ...status, words: status.short }, room + 1, 'end'),
+  ];
+  sheet.add(row.id, drawing, { ...titleOptions(row, status), area });
+  const { area: below, notes } = row.heading;
+  const lines = notes.map((note, i) =>
+    noteText(shifted(below, HEADING_INDENT, 12 + i * LINE), note, below.width - 2 * HEADING_INDENT),
+  );
+  sheet.add(`notes/${row.id}`, lines, { glides: true });
+}
+
+function titleOptions(row: PlacedRow, status: Note): BoxOptions {
+  const { notes, chips } = row.heading;
+  const hidden = row.chips.length - chips.length;
+  const spoken = [SHARED.named(...titleOf(row), row.namespace).trim(), status.words, ...notes.map((one) => one.words)];
   if (hidden > 0) spoken.push(TEXT.row.moreObjects(hidden));
-  sheet.add(row.id, drawing, {
-    area: { ...area, height: (waiting ?? chips[0]?.area ?? scaling)?.y ?? area.height },
+  return {
     glides: true,
     label: spoken.join(', '),
     tooltip: spoken.join('\n'),
@@ -86,7 +112,7 @@ function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
     opens: closeUpOf(row),
     aliases: ['lists/workloads'],
     isActive: row.isNamed,
-  });
+  };
 }
 
 function wishOf({ state }: Sheet, { object }: Row): Required<Note> | undefined {

@@ -9,9 +9,9 @@ import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
-import { NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
+import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
 import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
-import { addNodePlug, DEAD_BAR, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';

@@ -79,7 +79,7 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
     );
   const isDirect = isHeadless(service);
   const sign = isDirect ? places.aside.service : places.service;
-  sheet.add(key, serviceSign(sign, service.metadata.name, sheet.by(180, isDirect ? 170 : 200)), {
+  sheet.add(key, serviceSign(sheet, key, sign, sheet.by(180, isDirect ? 170 : 200)), {
     label: `Service ${service.metadata.name}`,
     selects: { type: 'object', key },
   });

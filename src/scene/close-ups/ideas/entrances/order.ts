@@ -40,7 +40,7 @@ export function addOrder(sheet: Sheet, service: Service, way: Way): void {
   sheet.lines('from/internet', pipe([CALLER, door], isIn ? colour : BAD));
   if (isIn) sheet.lines('in/internet', pipe([point(right(BALANCER), SIGN.y), shifted(SIGN, -90)], colour));
   const { name } = service.metadata;
-  sheet.add(key, serviceSign(SIGN, name, 200), { label: `Service ${name}`, selects: { type: 'object', key } });
+  sheet.add(key, serviceSign(sheet, key, SIGN, 200), { label: `Service ${name}`, selects: { type: 'object', key } });
   const style = { width: 300, size: TITLE, isBold: true, isName: true, colour: SERVICE };
   sheet.add('type', text(shifted(SIGN, 0, 58), `type: ${service.spec?.type}`, style));
   sheet.add('caller/internet', person(CALLER, !isIn, 1.7), { label: TEXT.who.internet });

@@ -2,14 +2,14 @@
 
 import { type Requirement, selectorText } from '../../../../model/api/selectors.ts';
 import { splitKey } from '../../../../model/keys.ts';
-import { SOFT, SURFACE } from '../../../kit/colours.ts';
+import { INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';
-import { SERVICE, SERVICE_SURFACE } from '../../../kit/sheet/colours.ts';
 import { button, choosing, draggable, note, wasTried } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { boundsOf, box, glyph, shifted } from '../../../kit/sheet/marks.ts';
+import { servicePaint } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { named, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
 import { chip, wordsOf } from './chips.ts';
@@ -27,13 +27,13 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
   const { key, object, requirements, spare, next } = selection;
   const [area, isService] = [signOf(sheet, selection), object.kind === 'Service'];
   const { x } = centre(area);
-  const colour = isService ? SERVICE : SOFT;
+  const colour = isService ? INK : SOFT;
   const y = bottom(area) - 31;
   const { replicas } = (object as { spec?: { replicas?: number } }).spec ?? {};
   sheet.add(
     key,
     [
-      box(area, { radius: 28, fill: isService ? SERVICE_SURFACE : SURFACE, stroke: colour }),
+      box(area, { radius: 28, ...(isService ? servicePaint(sheet, key) : { fill: SURFACE, stroke: SOFT }) }),
       named(point(x, area.y + 27), object.kind, object.metadata.name, {
         width: area.width - 40,
         size: TITLE,

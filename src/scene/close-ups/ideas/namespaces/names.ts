@@ -212,7 +212,7 @@ function addService(sheet: Sheet, service: Service, at: Point, colour: string | 
   const key = keyIn(service);
   const [pod] = podsBehind(sheet, key, 1).pods;
   const end = shifted(at, sheet.by(158, 150));
-  sheet.add(key, serviceSign(at, service.metadata.name, 190, 52), {
+  sheet.add(key, serviceSign(sheet, key, at, 190, 52), {
     label: `Service ${service.metadata.name}`,
     selects: { type: 'object', key },
   });

@@ -79,5 +79,8 @@ export function addPipes(sheet: Sheet, layout: Layout, service: Service, pods: r
     sheet.lines('pipe/nowhere', pipe([sign, fork], BAD));
     sheet.add('lost/nowhere', cross(fork, 18), { layer: 'control', label: TEXT.lost });
   }
-  sheet.add(key, serviceSign(sign, name, 230, 44), { label: `Service ${name}`, selects: { type: 'object', key } });
+  sheet.add(key, serviceSign(sheet, key, sign, 230, 44), {
+    label: `Service ${name}`,
+    selects: { type: 'object', key },
+  });
 }

@@ -1,11 +1,14 @@
 /** The Service, which takes requests on one port and forwards them to another. Both can be changed. */
+
 import type { Service, ServicePort } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/keys.ts';
+import { INK } from '../../../kit/colours.ts';
 import { centre, type Point, point } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';
-import { SERVICE, SERVICE_SURFACE } from '../../../kit/sheet/colours.ts';
+import { SERVICE } from '../../../kit/sheet/colours.ts';
 import { field } from '../../../kit/sheet/controls.ts';
 import { around, arrow, box, shifted } from '../../../kit/sheet/marks.ts';
+import { servicePaint } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { captioned, HUGE, named, TITLE, text } from '../../../kit/sheet/type.ts';
 import { layoutOf } from './layout.ts';
@@ -31,11 +34,11 @@ export function addService(sheet: Sheet, service: Service, port: ServicePort | u
   sheet.add(
     key,
     [
-      box(area, { radius: 34, fill: SERVICE_SURFACE, stroke: SERVICE }),
+      box(area, { radius: 34, ...servicePaint(sheet, key) }),
       named(point(centre(area).x, area.y + (hidesPorts(sheet) ? 48 : 28)), 'Service', service.metadata.name, {
         width: area.width - 40,
         size: hidesPorts(sheet) ? HUGE : TITLE,
-        kindColour: SERVICE,
+        kindColour: INK,
       }),
       hidesPorts(sheet)
         ? text(point(centre(area).x, centre(area).y + 16), service.spec?.clusterIP ?? '', {

@@ -232,7 +232,7 @@ function addBackend(
   const exists = sheet.state.object(service) !== undefined;
   const width = sheet.focus.figure ? 200 : sheet.by(180, 200);
   const isLong = name.includes('-') && textWidth(reworded(name), { size: SMALL, isBold: true }) > width - 24;
-  sheet.add(service, serviceSign(at, name, width, isLong ? 58 : 50, isLong ? 2 : 1), {
+  sheet.add(service, serviceSign(sheet, service, at, width, isLong ? 58 : 50, isLong ? 2 : 1), {
     label: `Service ${name}`,
     selects: exists ? { type: 'object', key: service } : undefined,
   });
