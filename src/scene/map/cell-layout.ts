@@ -7,7 +7,7 @@ import { takesRoom } from '../kit/sheet/scheduling.ts';
 import { SMALL, widestOf } from '../kit/sheet/type.ts';
 import type { Note } from './contents/notes.ts';
 import type { PodName, ShownPod } from './contents/pod-looks.ts';
-import { SHARED } from './text.ts';
+import { SHARED, TEXT } from './text.ts';
 
 /** One pod, or several that are counted together. */
 export interface Item {
@@ -106,7 +106,7 @@ const ownNameOf = ({ key }: ShownPod): string =>
   shorten(shortPodName(key).replace('…', ''), { size: SMALL, isBold: true }, 136, true);
 
 const nodeOf = ({ pod }: ShownPod): string =>
-  shorten(shortHost(pod.spec.nodeName ?? ''), { size: SMALL, isBold: true }, 110, true);
+  TEXT.pod.on(shorten(shortHost(pod.spec.nodeName ?? ''), { size: SMALL, isBold: true }, 110, true));
 
 function withCaptions(pods: Item['pods'], size: number, name?: string, address?: string): Item {
   const [{ tag, word, tone }] = pods;

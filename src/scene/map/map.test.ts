@@ -79,7 +79,7 @@ describe('traffic', () => {
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     cluster.advance(20_000);
     const unnoticed = look(watched);
-    expect(unnoticed.text('node/kind-worker')).toContain('No power API: Ready');
+    expect(unnoticed.text('node/kind-worker')).toContain('No power API still says Ready');
     expect(unnoticed.text('users')).toMatch(/^\d\d % served worker is off/);
     expect(podsOf(watched).filter((pod) => !unnoticed.text(pod).includes('answers'))).toEqual([dead]);
     expect(unnoticed.box(`drop/${dead}`)?.marks).toMatchObject([{ fill: BAD }]);
@@ -100,7 +100,7 @@ describe('traffic', () => {
     watched.cluster.advance(5_000);
     const { box, text } = look(watched);
     expect(WORKERS.map((node) => addressesIn(box(`rules/${node}`)?.label).length)).toEqual([2, 2, 3]);
-    expect(text('node/kind-worker3')).toContain('network is cut');
+    expect(text('node/kind-worker3')).toContain('network is cut API still says Ready');
   });
 
   it('a request passes the rule of the node at which it enters', () => {
@@ -268,7 +268,7 @@ describe('the cluster', () => {
     const { all, box, text } = look(watched, 'traffic');
     const folded = all('Pod/').filter(({ x }) => x > box('nodes/')!.x);
     expect(folded).toHaveLength(1);
-    expect(watched.state.podsOnNode(`kind-${text(folded[0]!.id)}`)).toContain(folded[0]!.id);
+    expect(watched.state.podsOnNode(text(folded[0]!.id).replace('on ', 'kind-'))).toContain(folded[0]!.id);
   });
 
   it('a count that no controller keeps up says so', () => {

@@ -95,7 +95,7 @@ function balancer(process: ComponentView): Part {
   return {
     ...SINGLE,
     id: address,
-    name: SHARED.balancer.title,
+    name: TEXT.plane.balancer,
     mode: running ? 'idle' : 'down',
     icon: 'balancer',
     options: { label, term: 'load balancer', selects: { type: 'component', address } },

@@ -162,7 +162,7 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   }
   const machine = state.machine(node);
   if (machine === undefined) return [{ words: TEXT.node.missing, colour: BAD }];
-  const { word, belief, colour } = nodeStatus(state, node);
+  const { word, belief, colour, isReady } = nodeStatus(state, node);
   const stopped = AGENTS.find((agent) => machine.powered && !machine.running.includes(agent));
   const notes: Note[] = [];
   const ofNetwork = state.faults.flatMap(({ fault }) =>
@@ -172,8 +172,10 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   if (colour !== FAINT) notes.push({ words: word, colour });
-  if (belief !== undefined && replicasOf(state, 'apiserver').some(({ running }) => running))
-    notes.push({ words: belief, colour: SOFT });
+  if (!replicasOf(state, 'apiserver').some(({ running }) => running)) return notes;
+  if (isReady && (belief !== undefined || ofNetwork.includes('partition') || stopped === 'kubelet'))
+    notes.push({ words: TEXT.node.stillReady, short: SHARED.node.apiSays('Ready'), colour: SOFT });
+  else if (belief !== undefined) notes.push({ words: belief, colour: SOFT });
   return notes;
 }
 

@@ -42,7 +42,9 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
     const lineAt = (i: number): Point => shifted(area, 7, 16 + (i + 1) * LINE);
     for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
     const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
-    const kind = fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
+    // Until kube-proxy has written a rule, nothing on the node says which mode it uses.
+    const isEmpty = lines[0]?.words === TEXT.rules.none;
+    const kind = isEmpty ? '' : fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
     const bothFit = widestOf([`${kind} ${name}`]) <= width;
     sheet.add(
       `rules/${node}`,

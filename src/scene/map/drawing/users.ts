@@ -37,7 +37,9 @@ export function addUsers(map: MapDrawing): void {
   const cause = failed && { words: causeOf(failed), colour: BAD };
   const total = lost > 0 ? { words: TEXT.users.lost(lost), colour: SOFT } : undefined;
   const control = controlOf(map, isBad);
-  const notes = [title, cause, total].flatMap((note) => note ?? []);
+  const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
+  const origin = isInside ? { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT } : undefined;
+  const notes = [title, cause, total, origin].flatMap((note) => note ?? []);
   const room = area.width - FACES_WIDTH - GAP;
   const buttonWidth = control ? Math.min(sheet.by(room, room / 2), widestOf([control.words]) + 20) : 0;
   const width = room - sheet.by(0, buttonWidth + 4);
