@@ -130,6 +130,7 @@ export const LONG: readonly string[] = [
   'src/scene/close-ups/ideas/layout.test.ts',
   'src/scene/map/stories.test.ts',
   'src/ui/features/lesson/of-run.test.ts',
+  'src/ui/features/runs/yaml-round-trip.test.ts',
   'src/worker/history.test.ts',
   'src/worker/parts.test.ts',
   // Sweeps over stories, lessons and figures.

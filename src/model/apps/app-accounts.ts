@@ -6,23 +6,18 @@ import type { Account } from '../drill/exposure.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from '../keys.ts';
 import type { ObjectStore } from '../object-store.ts';
 import { type Identity, POWERS, type Rights } from '../pictures/access.ts';
+import { createdAt, setupPeriodOf } from '../setup-period.ts';
 import { workloadsIn } from './app-map.ts';
 import { pastJobsIn } from './past-jobs.ts';
 import { accountKeyOf } from './privileges.ts';
 import { risksOf } from './risks.ts';
 
-/** A cluster gets its own bindings in its first seconds, and is handed to its user a minute or more later. */
-const SETUP_MS = 30_000;
-
-const createdAt = (object: KubernetesObject | undefined): number =>
-  Date.parse(object?.metadata.creationTimestamp ?? '');
-
 /** An app may grant roles to accounts that are in none of its namespaces, such as an admin in kube-system. */
 function boundAccounts(store: ObjectStore): string[] {
-  const setUpAt = createdAt(store.get('Namespace', '', 'kube-system')) + SETUP_MS;
+  const setup = setupPeriodOf(store.get('Namespace', '', 'kube-system'));
   const bindings = [...store.list('ClusterRoleBinding'), ...store.list('RoleBinding')] as RoleBinding[];
   return bindings
-    .filter((one) => createdAt(one) > setUpAt && !isAssumed(one))
+    .filter((one) => createdAt(one) > setup.until && !isAssumed(one))
     .flatMap(({ metadata, subjects }) =>
       (subjects ?? []).flatMap(({ kind, name, namespace: home }) =>
         kind === 'ServiceAccount' ? keyOf(kind, home || metadata.namespace, name) : [],

@@ -14,7 +14,7 @@ export interface CleanedDump {
 }
 
 /** Other objects cannot be created before these exist. */
-const FIRST_KINDS = ['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'StorageClass', 'ServiceAccount'];
+export const FIRST_KINDS = ['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'StorageClass', 'ServiceAccount'];
 
 /** Objects that were not read from a cluster stay as they are. `isInCluster` takes an object's key. */
 export function cleanDump(objects: readonly KubernetesObject[], isInCluster: (key: string) => boolean): CleanedDump {

@@ -2,8 +2,11 @@
 import type { KubernetesObject } from '../api/object.ts';
 import { isBuiltIn } from '../references.ts';
 import { type Fields, fieldsAt, isFields, listAt, remove, valueAt } from './dumped.ts';
+import { chosenNodePorts, LAST_APPLIED, lastApplied } from './written.ts';
 
 interface Stripping {
+  readonly dumped: KubernetesObject;
+  /** The copy that is being stripped, and its spec. */
   readonly object: KubernetesObject;
   readonly spec: Fields;
   /** The spec as `kubectl apply` last sent it, which tells a chosen value from an allocated one. */
@@ -12,7 +15,6 @@ interface Stripping {
   exists(kind: string, name: unknown): boolean;
 }
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const METADATA = [
   ...['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'selfLink'],
   ...['managedFields', 'ownerReferences', 'finalizers'],
@@ -21,6 +23,8 @@ const CONTROLLER_ANNOTATIONS = [
   /^(deployment|pv|volume|volume\.beta|endpoints|ingress|control-plane\.alpha|autoscaling\.alpha)\.kubernetes\.io\//,
   /^(deprecated\.daemonset\.template\.generation|batch\.kubernetes\.io\/job-tracking|cloud\.google\.com\/neg-status)$/,
 ];
+/** People write these too. */
+const SHARED_ANNOTATIONS = /^(ingress|volume\.beta)\.kubernetes\.io\//;
 const JOB_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid', 'job-name', 'batch.kubernetes.io/job-name'];
 
 const BY_KIND = new Map<string, (stripping: Stripping) => void>([
@@ -40,30 +44,28 @@ export function stripped(dumped: KubernetesObject, exists: Stripping['exists']):
   const object: KubernetesObject = JSON.parse(JSON.stringify(dumped));
   const metadata = fieldsAt(object, 'metadata');
   const annotations = fieldsAt(metadata, 'annotations');
-  const written = fieldsAt(lastApplied(annotations), 'spec');
+  const applied = lastApplied(dumped);
+  const written = fieldsAt(applied, 'spec');
   remove(fieldsAt(object), 'status');
   remove(metadata, ...METADATA);
-  if (isBuiltIn(object)) BY_KIND.get(object.kind)?.({ object, spec: fieldsAt(object, 'spec'), written, exists });
-  const ofControllers = Object.keys(annotations).filter((name) => CONTROLLER_ANNOTATIONS.some((one) => one.test(name)));
+  if (isBuiltIn(object))
+    BY_KIND.get(object.kind)?.({ dumped, object, spec: fieldsAt(object, 'spec'), written, exists });
+  const isWritten = (name: string): boolean =>
+    SHARED_ANNOTATIONS.test(name) && name in fieldsAt(applied, 'metadata', 'annotations');
+  const ofControllers = Object.keys(annotations).filter(
+    (name) => CONTROLLER_ANNOTATIONS.some((one) => one.test(name)) && !isWritten(name),
+  );
   remove(annotations, LAST_APPLIED, ...ofControllers);
   if (Object.keys(annotations).length === 0) delete metadata.annotations;
   return object;
 }
 
-function lastApplied(annotations: Fields): unknown {
-  try {
-    return JSON.parse(String(annotations[LAST_APPLIED]));
-  } catch {
-    return undefined;
-  }
-}
-
-function stripService({ spec, written }: Stripping): void {
+function stripService({ dumped, spec }: Stripping): void {
   // Even a chosen address belongs to the other cluster's range. `None` is no address: it makes the Service headless.
   if (spec.clusterIP !== 'None') remove(spec, 'clusterIP');
   remove(spec, 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort');
-  const chosen = listAt(written, 'ports').map(({ nodePort }) => nodePort);
-  for (const port of listAt(spec, 'ports')) if (!chosen.includes(port.nodePort)) remove(port, 'nodePort');
+  const chosen = chosenNodePorts(dumped);
+  for (const port of listAt(spec, 'ports')) if (!chosen.includes(Number(port.nodePort))) remove(port, 'nodePort');
 }
 
 function stripPod({ spec, written }: Stripping): void {

@@ -20,12 +20,19 @@ const SYSTEM_LABELS = [
 
 /** `dump` has all of its objects by key. */
 export function isMadeByCluster(object: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
-  if (isBuiltIn(object) && (object.kind === 'Node' || RECORDS.includes(object.kind))) return true;
-  if (valueAt(object, 'type') === 'helm.sh/release.v1' || object.metadata.deletionTimestamp) return true;
-  return isOfCluster(object) || isMadeByOwner(object, dump) || isMadeByController(object, dump);
+  return (
+    isNeverApplied(object) || isOfCluster(object) || isMadeByOwner(object, dump) || isMadeByController(object, dump)
+  );
 }
 
-function isOfCluster(object: KubernetesObject): boolean {
+/** Nodes, records of what has happened, and objects that are being deleted. */
+export function isNeverApplied(object: KubernetesObject): boolean {
+  if (isBuiltIn(object) && (object.kind === 'Node' || RECORDS.includes(object.kind))) return true;
+  return valueAt(object, 'type') === 'helm.sh/release.v1' || Boolean(object.metadata.deletionTimestamp);
+}
+
+/** Whether its namespace, name or labels say that it belongs to the cluster itself. */
+export function isOfCluster(object: KubernetesObject): boolean {
   const { kind, metadata } = object;
   const namespace = (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? '';
   if (isSystemKey(keyIn(object)) || isSystemNamespace(namespace) || PROVIDER_NAMESPACE.test(namespace)) return true;
@@ -50,7 +57,7 @@ function isMadeByOwner({ metadata }: KubernetesObject, dump: ReadonlyMap<string,
 }
 
 /** What controllers make without an owner reference. */
-function isMadeByController(object: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
+export function isMadeByController(object: KubernetesObject, dump: ReadonlyMap<string, KubernetesObject>): boolean {
   const { name, namespace } = object.metadata;
   const labels = fieldsAt(object, 'metadata', 'labels');
   switch (object.kind) {

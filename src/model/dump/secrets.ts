@@ -3,13 +3,13 @@ import type { KubernetesObject } from '../api/object.ts';
 import { decodeBase64 } from '../base64.ts';
 import { groupedBy } from '../grouped.ts';
 import { type Fields, fieldsAt } from './dumped.ts';
+import { LAST_APPLIED } from './written.ts';
 
 /** `placeholder` and `{}` in Base64. The keys of a pull secret have to hold JSON. */
 export const placeholderFor = (key: string): string => (key.startsWith('.docker') ? 'e30=' : 'cGxhY2Vob2xkZXI=');
 
 /** Shorter values, such as `true` or a port, occur in annotations by chance. */
 const SHORTEST_VALUE = 6;
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 /** Kubernetes' controllers depend on these, which hold names. */
 const OF_CONTROLLERS = /^(kubernetes\.io\/(service-account|config)\.|(pv|volume|deployment)\.kubernetes\.io\/)/;
 const TEMPLATE_PATHS = [[], ['spec', 'template'], ['spec', 'jobTemplate'], ['spec', 'jobTemplate', 'spec', 'template']];

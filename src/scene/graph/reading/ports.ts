@@ -1,6 +1,7 @@
 /** Which of a Service's ports a card names. */
 import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
 import { dataServerAt } from '../../../model/apps/known-images.ts';
+import { chosenNodePorts } from '../../../model/dump/written.ts';
 
 export const MOST_PORTS = 2;
 
@@ -29,12 +30,8 @@ const listed = (shown: readonly number[], count: number): string =>
   shown.map((port) => `:${port}`).join(' ') + (count > shown.length ? ` +${count - shown.length}` : '');
 
 /** With the numbers that the manifest names. One that the model has picked would be another in a real cluster. */
-export function nodePortText({ metadata, spec: { ports = [] } }: Service, most = MOST_PORTS): string {
-  const owned = JSON.stringify(metadata.managedFields ?? []).split('"k:');
-  const applied = metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '';
-  const isChosen = ({ port, nodePort }: ServicePort): boolean =>
-    applied.includes(`"nodePort":${nodePort}`) ||
-    owned.some((fields) => fields.includes(`:${port},`) && fields.includes('"f:nodePort"'));
-  const chosen = ports.filter(isChosen).flatMap(({ nodePort }) => nodePort ?? []);
+export function nodePortText(service: Service, most = MOST_PORTS): string {
+  const { ports = [] } = service.spec;
+  const chosen = chosenNodePorts(service);
   return chosen.length > 0 ? `NodePort ${listed(chosen.slice(0, most), ports.length)}` : 'NodePort';
 }

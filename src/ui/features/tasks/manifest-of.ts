@@ -1,26 +1,28 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { withoutDefaults } from '../../../model/dump/defaults.ts';
+import { fieldsAt, remove } from '../../../model/dump/dumped.ts';
 
 const BOOKKEEPING = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid', 'annotations'];
 const OWN_ANNOTATIONS = ['kubectl.kubernetes.io/last-applied-configuration', 'deployment.kubernetes.io/revision'];
 
-/** The API server fills these in again when they are left out. */
-const DEFAULTS: Readonly<Record<string, string>> = {
-  dnsPolicy: '"ClusterFirst"',
-  externalTrafficPolicy: '"Cluster"',
-  internalTrafficPolicy: '"Cluster"',
-  ipFamilies: '["IPv4"]',
-  ipFamilyPolicy: '"SingleStack"',
-  progressDeadlineSeconds: '600',
-  protocol: '"TCP"',
-  resources: '{}',
-  revisionHistoryLimit: '10',
-  schedulerName: '"default-scheduler"',
-  sessionAffinity: '"None"',
-  terminationGracePeriodSeconds: '30',
-  terminationMessagePath: '"/dev/termination-log"',
-  terminationMessagePolicy: '"File"',
-};
+/** Other fields stay even if they have their default value, so that a learner finds them. */
+const RARELY_EDITED = [
+  'dnsPolicy',
+  'externalTrafficPolicy',
+  'internalTrafficPolicy',
+  'ipFamilies',
+  'ipFamilyPolicy',
+  'progressDeadlineSeconds',
+  'protocol',
+  'resources',
+  'revisionHistoryLimit',
+  'schedulerName',
+  'sessionAffinity',
+  'terminationGracePeriodSeconds',
+  'terminationMessagePath',
+  'terminationMessagePolicy',
+];
 
 const without = (fields: object, names: readonly string[]): Record<string, unknown> =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));
@@ -32,9 +34,7 @@ export function manifestOf(object: KubernetesObject): string {
     ...without(object.metadata, BOOKKEEPING),
     ...(Object.keys(annotations).length > 0 && { annotations }),
   };
-  const { spec, ...rest } = without(object, ['status']);
-  const brief = JSON.stringify({ spec }, (name, value) =>
-    name === 'clusterIPs' || DEFAULTS[name] === JSON.stringify(value) ? undefined : value,
-  );
-  return goYaml({ ...rest, metadata, ...JSON.parse(brief) });
+  const brief = withoutDefaults(object, (field) => RARELY_EDITED.includes(field));
+  remove(fieldsAt(brief, 'spec'), 'clusterIPs');
+  return goYaml({ ...without(brief, ['status']), metadata });
 }

@@ -12,6 +12,7 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../../../model/api/generated/types.ts';
+import { pullPolicyOf } from '../../../../model/api/pull-policy.ts';
 import { roundUpToMilli } from '../../../../model/api/quantity.ts';
 import { fill, mapField, mapShared, put, without } from '../../share.ts';
 import { defaultPodResources } from './pod-resources.ts';
@@ -138,19 +139,6 @@ function missing(container: Container | EphemeralContainer): Partial<Container> 
     terminationMessagePath: container.terminationMessagePath ?? '/dev/termination-log',
     terminationMessagePolicy: container.terminationMessagePolicy ?? 'File',
   };
-}
-
-/** `Always` for images whose tag is latest or missing. A digest fixes the image as well as a tag. */
-const PART = '[a-z0-9]+(?:(?:\\.|__?|-+)[a-z0-9]+)*';
-const TAGGED = new RegExp(`^(?:[A-Za-z0-9.-]+(?::\\d+)?/)?${PART}(?:/${PART})*(?::([\\w.-]{1,128}))?$`);
-const MAX_IMAGE = 255;
-
-/** An image without a tag is the latest; a text that names none is not. */
-function pullPolicyOf(image: string): 'Always' | 'IfNotPresent' {
-  const [name = '', digest] = image.split('@');
-  const found = name.length > MAX_IMAGE ? null : TAGGED.exec(name);
-  const tag = found?.[1] ?? (digest === undefined ? 'latest' : '');
-  return found !== null && tag === 'latest' ? 'Always' : 'IfNotPresent';
 }
 
 /** On the host's network a port is the host's. */

@@ -1,0 +1,45 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { type Cluster, createCluster } from '../../../engine/index.ts';
+import { FIELD_MANIFESTS } from '../../../engine/testing/field-manifests.ts';
+import { watchCluster } from '../../../headless/scene.ts';
+import { fieldsAt } from '../../../model/dump/dumped.ts';
+import { ownManifestsOf } from '../../../model/dump/own-manifests.ts';
+import { anyTiers, appManifest } from '../../../scene/testing/random-apps.ts';
+import { yamlOf } from './download-yaml.ts';
+
+const APPS = ['bookshop', 'aks-store', 'broken-pods', 'online-boutique', 'podinfo', 'wordpress-mysql', 'filebeat'];
+const ADDED_BY_CLUSTER =
+  /^ *(status|uid|resourceVersion|creationTimestamp|clusterIPs|volumeName|terminationMessagePath):/m;
+
+function clusterWith(text: string, seed: number): Cluster {
+  const cluster = createCluster({ seed });
+  expect(cluster.apply(text).filter(({ verb }) => verb !== 'created')).toEqual([]);
+  cluster.advance(10_000);
+  return cluster;
+}
+
+const textOf = (cluster: Cluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
+
+/** Other kinds of specs hold allocated values, which differ between clusters. */
+const workloadSpecsOf = (cluster: Cluster): unknown[] =>
+  ['Deployment', 'StatefulSet', 'DaemonSet'].flatMap((kind) => cluster.list(kind)).map((one) => fieldsAt(one, 'spec'));
+
+function expectRoundTrip(manifest: string): void {
+  const first = clusterWith(manifest, 1);
+  const text = textOf(first);
+  expect(text).not.toMatch(ADDED_BY_CLUSTER);
+  const read = first.parse(manifest);
+  expect(text.match(/^kind: /gm)).toHaveLength('objects' in read ? read.objects.length : 0);
+  const second = clusterWith(text, 2);
+  expect(textOf(second)).toBe(text);
+  expect(workloadSpecsOf(second)).toEqual(workloadSpecsOf(first));
+}
+
+describe('applying the YAML of a cluster to a new one gives the same YAML and the same workloads', () => {
+  it('for generated apps', () => {
+    fc.assert(fc.property(anyTiers.map(appManifest), expectRoundTrip), { numRuns: 10 });
+  });
+
+  it.each(FIELD_MANIFESTS.filter(([name]) => APPS.includes(name)))('for %s', (_name, text) => expectRoundTrip(text));
+});
