@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { type Cluster, type ClusterOptions, createCluster } from '../../../engine/index.ts';
+import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../../engine/index.ts';
 import { watchCluster } from '../../../headless/scene.ts';
 import { ownManifestsOf } from '../../../model/dump/own-manifests.ts';
 import { saveFile } from '../../kit/files.ts';
@@ -13,9 +13,9 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const textOf = (cluster: Cluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
+const textOf = (cluster: SimulatedCluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
 
-function clusterAfter(...commands: string[]): Cluster {
+function clusterAfter(...commands: string[]): SimulatedCluster {
   const cluster = createCluster();
   for (const command of commands) cluster.run(`kubectl ${command}`);
   cluster.advance(10_000);
@@ -163,7 +163,7 @@ describe('the YAML of a cluster', () => {
 });
 
 describe('downloading it', () => {
-  async function download(cluster: Cluster, options: ClusterOptions = {}): Promise<string | undefined> {
+  async function download(cluster: SimulatedCluster, options: ClusterOptions = {}): Promise<string | undefined> {
     const session = createTestSession({ query: async () => ({ options }) as never });
     cluster.observe((frame) => session.mirror.apply(frame));
     cluster.publish();

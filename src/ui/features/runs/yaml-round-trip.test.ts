@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Cluster, createCluster } from '../../../engine/index.ts';
+import { createCluster, type SimulatedCluster } from '../../../engine/index.ts';
 import { FIELD_MANIFESTS } from '../../../engine/testing/field-manifests.ts';
 import { watchCluster } from '../../../headless/scene.ts';
 import { fieldsAt } from '../../../model/dump/dumped.ts';
@@ -12,17 +12,17 @@ const APPS = ['bookshop', 'aks-store', 'broken-pods', 'online-boutique', 'podinf
 const ADDED_BY_CLUSTER =
   /^ *(status|uid|resourceVersion|creationTimestamp|clusterIPs|volumeName|terminationMessagePath):/m;
 
-function clusterWith(text: string, seed: number): Cluster {
+function clusterWith(text: string, seed: number): SimulatedCluster {
   const cluster = createCluster({ seed });
   expect(cluster.apply(text).filter(({ verb }) => verb !== 'created')).toEqual([]);
   cluster.advance(10_000);
   return cluster;
 }
 
-const textOf = (cluster: Cluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
+const textOf = (cluster: SimulatedCluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
 
 /** Other kinds of specs hold allocated values, which differ between clusters. */
-const workloadSpecsOf = (cluster: Cluster): unknown[] =>
+const workloadSpecsOf = (cluster: SimulatedCluster): unknown[] =>
   ['Deployment', 'StatefulSet', 'DaemonSet'].flatMap((kind) => cluster.list(kind)).map((one) => fieldsAt(one, 'spec'));
 
 function expectRoundTrip(manifest: string): void {
