@@ -33,6 +33,6 @@ export async function galleryPage(folder: string, isSample: boolean): Promise<Re
     Array.from({ length: THREADS }, () => call('drawShare', files, taken, cache, isSample ? SAMPLE : undefined)),
   );
   const { html, css, scripts } = await call('galleryPage', files, shares.flat(), CONTENT_SECURITY_POLICY);
-  const styles = read('ui/kit/styles/tokens.css') + read('ui/pages/gallery/gallery.css') + css;
+  const styles = read('scene/kit/tokens.css') + read('ui/pages/gallery/gallery.css') + css;
   return { ...scripts, 'figures/gallery.css': styles.replace(/\/\*.*?\*\/|^ +/gms, ''), 'figures/index.html': html };
 }

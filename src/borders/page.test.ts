@@ -37,6 +37,9 @@ describe('imports of the page', () => {
     ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
     ['ui/features/health/Apps.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
+    ['export/steps.ts', "import { clockText } from '../ui/kit/time.ts';", 'export may not import the page'],
+    ['export/replay.ts', "import type { Session } from '../ui/session/session.ts';", 'export may not import the page'],
+    ['mirror/mirror.ts', "import { createImmerStore } from '../ui/kit/immer-store.ts';", 'the mirror knows only'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';", 'engine'],
@@ -104,6 +107,7 @@ const SHARED = [
   'ui',
   'scene',
   'export',
+  'mirror',
   'own-app/report',
   'single-file',
   'model',
@@ -140,6 +144,9 @@ function whyWrong(file: string, { specifier, target }: Import): string | undefin
     return 'a scene imports only the model and words';
   if (isIn(file, 'export') && /^react|\.tsx$/.test(specifier)) return 'exporting needs no React';
   if (target === undefined) return undefined;
+  if (isIn(file, 'export') && isIn(target, 'ui')) return 'the page imports export, so export may not import the page';
+  if (isIn(file, 'mirror') && !['mirror', 'model', 'worker/protocol'].some((area) => isIn(target, area)))
+    return 'the mirror knows only the model and the protocol';
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
   if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
   if (SHARED.some((area) => isIn(target, area)) || OF_WORKER.includes(target)) return undefined;

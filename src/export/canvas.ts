@@ -1,11 +1,11 @@
 /** Paints scenes on a canvas, for PNG files and for the frames of a video. */
 import { type Caption, withCaption } from '../scene/kit/caption.ts';
 import { CANVAS } from '../scene/kit/colours.ts';
+import { paintShapes } from '../scene/kit/drawing/paint-shapes.ts';
 import { sceneShapes } from '../scene/kit/drawing/scene-shapes.ts';
 import type { Size } from '../scene/kit/geometry.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import type { Palette } from '../scene/kit/svg.ts';
-import { paintShapes } from '../ui/kit/paint-shapes.ts';
 import { type Look, paletteOf } from './palette.ts';
 import { TEXT } from './text.ts';
 

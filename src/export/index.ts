@@ -1,5 +1,4 @@
 /** Makes files of scenes. It needs no React. Load it with `import()` when the reader asks for an export. */
-export { saveFile } from '../ui/kit/files.ts';
 export { type PngOptions, pngOf } from './canvas.ts';
 export { FRAME_MS, type MovieFormat, type MovieFrame, type MovieOptions, movieOf } from './movie.ts';
 export type { Look, Theme } from './palette.ts';

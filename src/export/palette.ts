@@ -1,6 +1,6 @@
 /** Works out what a scene's colours are in a theme, from the page's own tokens and without a browser. */
 import type { Palette } from '../scene/kit/svg.ts';
-import tokens from '../ui/kit/styles/tokens.css?raw';
+import tokens from '../scene/kit/tokens.css?raw';
 
 export const THEMES = ['light', 'dark', 'contrast', 'projector'] as const;
 export type Theme = (typeof THEMES)[number];

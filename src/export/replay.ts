@@ -1,4 +1,6 @@
 /** A cluster in an engine of its own, which moves only when it is told to. Exports use one, so the reader's stays as it is. */
+
+import { Mirror } from '../mirror/mirror.ts';
 import type { Act, Outcome } from '../model/act.ts';
 import { type LessonCall, type LessonCalls, LessonError } from '../model/lessons/calls.ts';
 import type { ClusterOptions } from '../model/options.ts';
@@ -10,7 +12,6 @@ import type { Focus } from '../scene/kit/focus.ts';
 import type { Size } from '../scene/kit/geometry.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { loadView } from '../scene/views.ts';
-import { Mirror } from '../ui/session/mirror.ts';
 import type { FromWorker, ToWorker } from '../worker/protocol.ts';
 import { TEXT } from './text.ts';
 

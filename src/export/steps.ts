@@ -18,10 +18,10 @@ import type { Beat, Telling } from '../model/story.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
 import type { Caption } from '../scene/kit/caption.ts';
 import type { Focus } from '../scene/kit/focus.ts';
-import { durationText } from '../ui/kit/time.ts';
-import { type Sentence, sentenceOf, whileMoving } from '../ui/stage/sentence.ts';
+import { type Sentence, sentenceOf, whileMoving } from '../scene/kit/sentence.ts';
+import { durationText } from '../words/duration.ts';
 import '../words/index.ts';
-import { TEXT as STAGE } from '../ui/stage/text.ts';
+import { TEXT as STAGE } from '../scene/kit/diagram-text.ts';
 import type { Replay } from './replay.ts';
 
 export interface Step {

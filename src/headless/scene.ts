@@ -1,5 +1,6 @@
 /** From a cluster in this thread to the scene of any view. It needs no browser, so it works in Node and in a worker. */
 import type { SimulatedCluster } from '../engine/cluster.ts';
+import { Mirror } from '../mirror/mirror.ts';
 import type { ClusterState } from '../model/cluster-state.ts';
 import {
   FIRST_VIEW,
@@ -15,7 +16,6 @@ import type { Focus } from '../scene/kit/focus.ts';
 import type { Size } from '../scene/kit/geometry.ts';
 import type { Scene, View } from '../scene/kit/scene.ts';
 import { loadView, loadViewMaker, type ViewMaker } from '../scene/views.ts';
-import { Mirror } from '../ui/session/mirror.ts';
 import { answerOf } from '../worker/answers.ts';
 
 /** A cluster, and its state as a page would know it. */

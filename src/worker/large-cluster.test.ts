@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { Mirror } from '../mirror/mirror.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Frame } from '../model/frame.ts';
 import { MOST_EVENTS } from '../model/sizes.ts';
-import { Mirror } from '../ui/session/mirror.ts';
 import { joinPieces, piecesOf } from './frame-pieces.ts';
 import { Host } from './host.ts';
 import { PageObjects } from './page-objects.ts';

@@ -1,4 +1,4 @@
-/** The colours of scenes, as names of the tokens in src/ui/kit/styles/tokens.css. */
+/** The colours of scenes, as names of the tokens in src/scene/kit/tokens.css. */
 import type { Colour } from './scene.ts';
 
 export const INK = 'var(--ink)';

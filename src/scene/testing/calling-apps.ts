@@ -1,8 +1,8 @@
 /** Apps that call each other, for layouts that need no running cluster. */
 import { createCluster } from '../../engine/index.ts';
+import { Mirror } from '../../mirror/mirror.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyIn } from '../../model/keys.ts';
-import { Mirror } from '../../ui/session/mirror.ts';
 
 /** For each entry a Deployment with its Service and its pod. It calls the apps whose numbers the entry lists. */
 export function callingApps(

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../engine/index.ts';
 import { watchCluster } from '../../headless/scene.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
-import type { Mirror } from '../../ui/session/mirror.ts';
 import type { Focus } from '../kit/focus.ts';
 
 export interface Watched {

@@ -1,3 +1,5 @@
+export { durationText } from '../../words/duration.ts';
+
 /** `T+00:06:38.412`: virtual time since the cluster was ready. */
 export function clockText(ms: number): string {
   const total = Math.max(0, Math.floor(ms));
@@ -13,17 +15,6 @@ export function minuteText(ms: number): string {
   const minutes = Math.floor(total / 60);
   const text = `${part(minutes % 60)}:${part(total % 60)}`;
   return minutes < 60 ? text : `${Math.floor(minutes / 60)}:${text}`;
-}
-
-/** `42 s`, `6 min 12 s`, `180 ms`: a length of time in at most two units. */
-export function durationText(ms: number): string {
-  if (ms > 0 && ms < 1000) return `${Math.round(ms)} ms`;
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 60) return ms < 10_000 && ms % 1000 !== 0 ? `${(ms / 1000).toFixed(1)} s` : `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return seconds % 60 === 0 ? `${minutes} min` : `${minutes} min ${seconds % 60} s`;
-  const hours = Math.floor(minutes / 60);
-  return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
 }
 
 /** `1/40×`, `10×`: virtual milliseconds per real one. */

@@ -1,4 +1,1 @@
-import english from '../../languages/en/diagram.json';
-import { catalogue } from '../../words/catalogue.ts';
-
-export const TEXT = catalogue('diagram', english);
+export * from '../../scene/kit/diagram-text.ts';

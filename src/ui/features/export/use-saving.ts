@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import { fileNameOf, saveFile } from '../../../export/index.ts';
+import { fileNameOf } from '../../../export/index.ts';
+import { saveFile } from '../../kit/files.ts';
 import { TEXT } from './text.ts';
 
 export interface Saving {

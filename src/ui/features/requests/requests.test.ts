@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
+import { withRequests } from '../../../mirror/request-spans.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
 import { destinationsOf } from '../../../model/requests.ts';
 import { percentNow } from '../../../model/tallies.ts';
-import { withRequests } from '../../session/request-spans.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';
 

@@ -1,7 +1,7 @@
-import type { Pod } from '../../model/api/generated/types.ts';
-import type { PodCount } from '../../model/cluster-state.ts';
-import { isSystemNamespace } from '../../model/keys.ts';
-import { hasCondition } from '../../model/pod-status.ts';
+import type { Pod } from '../model/api/generated/types.ts';
+import type { PodCount } from '../model/cluster-state.ts';
+import { isSystemNamespace } from '../model/keys.ts';
+import { hasCondition } from '../model/pod-status.ts';
 
 /** With more samples than this, every second one is dropped. */
 const MOST_SAMPLES = 600;

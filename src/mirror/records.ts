@@ -1,5 +1,5 @@
-import type { Caption, Frame, Mark, MessageView } from '../../model/cluster.ts';
-import type { BranchView, FramePosition, RunRecord } from '../../worker/protocol.ts';
+import type { Caption, Frame, Mark, MessageView } from '../model/cluster.ts';
+import type { BranchView, FramePosition, RunRecord } from '../worker/protocol.ts';
 import { type RequestSpan, withRequests } from './request-spans.ts';
 
 /** What is kept of the past for the panels and the timeline, for each branch; older entries are dropped. */

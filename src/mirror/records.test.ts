@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Frame, MessageView } from '../../model/cluster.ts';
-import type { Fact } from '../../words/facts.ts';
-import type { FramePosition } from '../../worker/protocol.ts';
-import { EMPTY_FRAME, requestNumbered } from '../testing/fixture.ts';
+import type { Frame, MessageView } from '../model/cluster.ts';
+import { EMPTY_FRAME, requestNumbered } from '../ui/testing/fixture.ts';
+import type { Fact } from '../words/facts.ts';
+import type { FramePosition } from '../worker/protocol.ts';
 import { Mirror } from './mirror.ts';
 
 const did = (id: number): Fact => ({ say: 'command', command: `did ${id}` });

@@ -1,0 +1,66 @@
+/** What is being told: the current step of the story, or a lesson's own sentence. */
+import { componentOf } from '../../model/address.ts';
+import type { Beat } from '../../model/story.ts';
+import { beatText } from '../../words/first-words.ts';
+import { componentName } from './components.ts';
+import { TEXT } from './diagram-text.ts';
+
+export interface Sentence {
+  /** Absent when a lesson speaks, which then also leads on by itself. */
+  readonly beat?: Beat;
+  readonly lines: readonly Line[];
+  /** The components that the lines are about, in the order of their numbers. */
+  readonly numbered: readonly string[];
+}
+
+export interface Line {
+  readonly text: string;
+  /** The component that it is about, unless the line before is about the same one. */
+  readonly component?: string;
+}
+
+/** The parts that can carry a number in the picture. */
+const NUMBERED =
+  'kubectl etcd scheduler controller-manager cloud-controller-manager kubelet containerd kube-proxy apiserver';
+
+const sentences = new WeakMap<Beat, Sentence>();
+
+export function sentenceOf(beat: Beat): Sentence {
+  const sentence = sentences.get(beat) ?? newSentence(beat);
+  sentences.set(beat, sentence);
+  return sentence;
+}
+
+/** A line is about the first of the step's components that it names. The first line is otherwise about whoever acts. */
+function newSentence(beat: Beat): Sentence {
+  const { lead, rest } = beatText(beat.fact);
+  const drawn = (addresses: readonly string[]): string[] =>
+    addresses.map(componentOf).filter((component) => NUMBERED.split(' ').includes(component));
+  const [actors, all] = [drawn(beat.actors), drawn([...beat.actors, ...beat.parts])];
+  const namedIn = (text: string): string | undefined =>
+    all
+      .map((component) => ({ component, at: text.toLowerCase().indexOf(componentName(component).toLowerCase()) }))
+      .filter(({ at }) => at >= 0)
+      .sort((one, other) => one.at - other.at)[0]?.component;
+  const first = actors.find((actor) => actor === namedIn(lead)) ?? actors[0];
+  const second = first === undefined || namedIn(rest) === first ? undefined : namedIn(rest);
+  const lines = [
+    { text: lead, component: first },
+    { text: rest, component: second },
+  ].filter(({ text }) => text !== '');
+  return { beat, lines, numbered: lines.flatMap(({ component }) => component ?? []) };
+}
+
+/**
+ * A step's sentence states its result, so it waits until the picture shows that. Until then the band says where to look,
+ * or what the reader has just done. It names no program of a node in a view that draws none.
+ */
+export function whileMoving(sentence: Sentence, view = 'machines'): Sentence {
+  const [{ text = '', component } = {}] = sentence.lines;
+  if (component === 'kubectl' || /^(broken|zone-lost)$/.test(sentence.beat?.fact.say ?? ''))
+    return { ...sentence, lines: [{ text, component }] };
+  const isHidden = /^(kubelet|containerd|kube-proxy)$/.test(component ?? '') && /^(app|control-plane)/.test(view);
+  const part = isHidden ? undefined : component?.replaceAll('-', '_');
+  const subject = sentence.beat?.isOfRequests ? 'requests' : (part ?? 'other');
+  return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };
+}
