@@ -1,4 +1,5 @@
 import { defineConfig, devices } from '@playwright/test';
+import { RETURNING } from './e2e/returning.ts';
 import { launchOptions } from './scripts/browser.mjs';
 import { browserFilter, browserTests, resultsOf } from './scripts/suites.ts';
 
@@ -22,8 +23,7 @@ export default defineConfig({
     baseURL: `${origin}/`,
     actionTimeout: 30_000,
     launchOptions: launchOptions(),
-    // Each test is a returning visitor, except in first-visit.spec.ts.
-    storageState: { cookies: [], origins: [{ origin, localStorage: [{ name: 'orrery.welcomed', value: 'yes' }] }] },
+    storageState: { cookies: [], origins: [{ origin, localStorage: RETURNING }] },
     // Each has a new profile, for which all files would be fetched for offline use.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',

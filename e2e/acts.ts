@@ -11,10 +11,10 @@ export const pause = (page: Page): Promise<void> => button(page, pattern`^${say(
 
 export const play = (page: Page): Promise<void> => button(page, pattern`^${say('app.play')}`).click();
 
-/** Deploys the guide's web app, and leaves the cluster paused at the end of that story. */
+/** Deploys the suggested web app, and leaves the cluster paused at the end of that story. */
 export async function deployAndPause(page: Page): Promise<void> {
-  const skip = button(page, say('guide.hurry'));
-  await button(page, say('guide.deploy')).click();
+  const skip = button(page, say('free-play.hurry'));
+  await button(page, say('free-play.deploy')).click();
   await expect(skip).toBeVisible();
   await pause(page);
   await skip.click();
@@ -48,4 +48,22 @@ export const cutPower = (page: Page, name: string): Promise<void> =>
 export async function chooseInMainMenu(page: Page, item: string): Promise<void> {
   await button(page, pattern`^${say('app.product')}`).click();
   await page.getByRole('menuitem', { name: item }).click();
+}
+
+export async function chooseInShareMenu(page: Page, item: string): Promise<void> {
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: say('app.share'), exact: true })
+    .click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+export async function add(page: Page, item: string): Promise<void> {
+  await page.getByRole('button', { name: say('free-play.add.title'), exact: true }).click();
+  await page.getByRole('menuitem', { name: pattern`^${item}` }).click();
+}
+
+export async function goToStep(page: Page, title: string): Promise<void> {
+  await button(page, say('free-play.told')).press('Enter');
+  await page.getByRole('menuitemradio', { name: title }).press('Enter');
 }

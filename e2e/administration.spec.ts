@@ -22,7 +22,7 @@ test(
   async ({ page }, info) => {
     await page.goto('index.html?seed=1&workers=2&paused');
     await chooseForNode(page, 'kind-worker', say('commands.add-machine'));
-    await expect(button(page, say('guide.hurry'))).toBeVisible();
+    await expect(button(page, say('free-play.hurry'))).toBeVisible();
     await advance(page, 60);
     await expect(node(page, 'kind-worker3')).toBeVisible();
     await chooseForNode(page, 'kind-worker2', say('commands.remove-machine'));

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { applyAndAdvance, chooseInMainMenu, play } from './acts.ts';
+import { applyAndAdvance, chooseInMainMenu, chooseInShareMenu, play } from './acts.ts';
 import { button, object } from './locators.ts';
 import { say } from './words.ts';
 
@@ -27,7 +27,7 @@ test('the Apps view shows why an app does not start, and keeps the selection whe
   await page.goto('index.html?seed=1&paused');
   await button(page, say('app.tabs.yaml')).first().click();
   await applyAndAdvance(page, BLOG, 30);
-  await page.getByRole('button', { name: say('app.views.apps'), exact: true }).click();
+  await chooseInMainMenu(page, say('commands.switch-view'));
 
   const diagram = page.getByRole('application', { name: say('app.diagram') });
   const pod = object(diagram, 'Pod', 'blog-', 'CreateContainerConfigError');
@@ -83,7 +83,7 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
   await button(page, say('edit-calls.done')).click();
   await expect(diagram.locator('.react-flow__edge title', { hasText: 'kube-orrery/calls: cache' })).toBeAttached();
 
-  await chooseInMainMenu(page, say('commands.export'));
+  await chooseInShareMenu(page, say('commands.export'));
   await button(page, say('export.openDiagram')).click();
   await expect(arrows).toHaveCount(2);
   const preview = page.getByRole('img', { name: say('export.preview') });

@@ -8,7 +8,7 @@ import {
   node,
   statefulSet,
 } from '../src/own-app/import/cluster/test-dumps.ts';
-import { chooseForNode, chooseInMainMenu, cutPower } from './acts.ts';
+import { chooseForNode, chooseInShareMenu, cutPower } from './acts.ts';
 import { kept } from './free-play.ts';
 import { node as nodeOnMap } from './locators.ts';
 import { skipAhead } from './time.ts';
@@ -35,7 +35,7 @@ async function declineToShare(page: Page, item: string): Promise<void> {
     await dialog.dismiss();
     return dialog.message();
   });
-  await chooseInMainMenu(page, item);
+  await chooseInShareMenu(page, item);
   expect(await warning).toBe(say('runs.shareCopy'));
 }
 

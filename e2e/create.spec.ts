@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { add } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
@@ -8,14 +9,13 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('a Deployment and its Service are created without typing a manifest', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  const create = button(page, say('diagram.create'));
   const dialog = page.getByRole('dialog', { name: say('create.title') });
   const apply = async (): Promise<void> => {
     await button(dialog, say('create.apply')).click();
-    await expect(button(page, say('guide.hurry'))).toBeVisible();
+    await expect(button(page, say('free-play.hurry'))).toBeVisible();
     await advance(page, 30);
   };
-  await create.click();
+  await add(page, say('free-play.add.image'));
   await dialog.getByLabel(say('create.name')).fill('My Shop');
   await expect(dialog).toContainText(like('create.badName'));
   await expect(button(dialog, say('create.apply'))).toBeDisabled();
@@ -30,7 +30,7 @@ test('a Deployment and its Service are created without typing a manifest', { tag
     object(page, 'Deployment', 'shop,', say('scene.summary.ready', { actual: 3, desired: 3 })),
   ).toBeVisible();
 
-  await create.click();
+  await add(page, say('free-play.add.image'));
   await dialog.getByRole('tab', { name: say('create.choices.service') }).click();
   await apply();
   const rules = like('map.rules.label', { node: 'kind-worker3', service: 'shop', lines: /([^,]*10\.244[\d.]+,?){3}$/ });

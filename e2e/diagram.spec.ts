@@ -60,8 +60,8 @@ test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
 });
 
 test('Tab still comes to the diagram when the part that it came to is gone', { tag: '@long' }, async ({ page }) => {
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
   const web = service(page, 'web');
   await web.focus();
   await expect(web).toHaveAttribute('tabindex', '0');
@@ -95,7 +95,7 @@ test('a control plane of three goes on without one of its machines', { tag: '@lo
   await advance(page, 60);
   await expect(button(page, say('scene.balancer.label', { up: 2, all: 3 }))).toBeVisible();
   // Two of three members are a majority: the app comes up all the same.
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
   await expect(service(page, 'web', 3)).toBeVisible();
 });

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { chooseInMainMenu } from './acts.ts';
 import { findings } from './findings.ts';
 import { deployWeb } from './free-play.ts';
 import { button } from './locators.ts';
@@ -8,7 +9,7 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
   page,
 }) => {
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
-  const open = () => page.getByRole('button', { name: say('app.views.drill'), exact: true }).click();
+  const open = () => chooseInMainMenu(page, say('commands.drill'));
   // The worker never gets the last of the eight failures, so the drill cannot end before it is cancelled.
   await page.addInitScript(`
     const post = Worker.prototype.postMessage;
@@ -58,7 +59,7 @@ test('a drill runs on three small nodes in one click, and a finding is marked on
   const drill = page.getByRole('dialog', { name: say('drill-page.title') });
   await page.goto('index.html');
   await deployWeb(page);
-  await page.getByRole('button', { name: say('app.views.drill'), exact: true }).click();
+  await chooseInMainMenu(page, say('commands.drill'));
   const size = say('drill.fit.size', { cpus: 2, gibs: 4 });
   await button(drill, say('drill-page.resize', { nodes: 3, size })).click({ timeout: 60_000 });
   await expect(drill.getByText(say('drill-page.nodes', { nodes: 3, size, isInCloud: 'false' }))).toBeVisible({

@@ -5,6 +5,7 @@ import { EXAMPLE, lessonOf } from '../src/lessons/test-example.ts';
 import type { Stop } from '../src/model/lessons/lesson.ts';
 import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { fromPayload, toPayload } from '../src/worker/payload.ts';
+import { chooseInShareMenu } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, service } from './locators.ts';
 import { type SomeHost, someHost } from './some-host.ts';
@@ -130,8 +131,7 @@ test('Copy embed cuts a run, and its snippet shows that part', { tag: '@long' },
   const link = readFileSync('src/worker/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);
   await expect(page.getByText(like('app.loaded'))).toBeVisible();
-  await page.getByRole('button', { name: say('app.product'), exact: true }).click();
-  await page.getByRole('menuitem', { name: say('commands.copy-embed') }).click();
+  await chooseInShareMenu(page, say('commands.copy-embed'));
   await page.getByLabel(say('embed.from')).selectOption({ index: 1 });
   const snippet = page.getByLabel(say('embed.into', { file: 'index.html' }));
   await expect(snippet).toHaveValue(/from=.*picture=/);

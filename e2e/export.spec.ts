@@ -2,21 +2,21 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { BufferSource, Input, MP4, WEBM } from 'mediabunny';
 import { lessonAt } from '../scripts/lesson-files.ts';
+import { chooseInShareMenu } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, node, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
 async function deploy(page: Page): Promise<void> {
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: say('guide.deploy') }).click();
-  await button(page, say('guide.hurry')).click();
+  await page.getByRole('button', { name: say('free-play.deploy') }).click();
+  await button(page, say('free-play.hurry')).click();
   await expect(service(page, 'web', 3)).toBeVisible();
   await page.getByRole('button', { name: pattern`^${say('app.pause')}` }).click();
 }
 
 async function openExport(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: say('app.product') }).click();
-  await page.getByRole('menuitem', { name: say('commands.export') }).click();
+  await chooseInShareMenu(page, say('commands.export'));
   await expect(page.getByRole('img', { name: say('export.preview') })).toBeVisible();
   return page.getByRole('dialog', { name: say('export.title') });
 }

@@ -124,8 +124,8 @@ test("an embed's player and engine are asked for again, and a diagram that throw
 const NO_PAGE = 'Orrery could not be loaded';
 
 for (const { address, files, says, shows } of [
-  { address: 'index.html', files: /assets\/shell-/, says: NO_PAGE, shows: say('guide.deploy') },
-  { address: 'index.html', files: /engine\.worker/, says: say('app.missing'), shows: say('guide.deploy') },
+  { address: 'index.html', files: /assets\/shell-/, says: NO_PAGE, shows: say('free-play.deploy') },
+  { address: 'index.html', files: /engine\.worker/, says: say('app.missing'), shows: say('free-play.deploy') },
   {
     address: 'learn/no-pods.html#1',
     files: /assets\/Playing-/,

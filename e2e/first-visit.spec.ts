@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { findings } from './findings.ts';
 import { kept } from './free-play.ts';
 import { hold } from './hold.ts';
-import { apiServer, button, node, object, service } from './locators.ts';
+import { button, node, object, service } from './locators.ts';
 import { skipAhead } from './time.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -74,19 +74,14 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await button(page, /^etcd/).press('Enter');
   await expect(page.getByText(say('visit.jobs.etcd'))).toBeVisible();
   await button(page, say('visit.explore')).press('Enter');
-  await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'idea/cluster');
+  await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'map');
   await expect(page.getByText(GREETING)).toBeVisible();
-  const trace = button(page, pattern`^${say('app.tabs.trace')}$`);
-  await expect(trace).toBeHidden();
-  await button(page, say('ideas/suggestions.levels.all')).press('Enter');
-  await expect(trace).toBeVisible();
-  await expect(button(page, say('ideas/suggestions.levels.all'))).toHaveAttribute('aria-pressed', 'true');
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await expect(service(page, 'shop')).toBeVisible();
   // The tab saves its run a moment after each change, and opens it again in the view that it has saved.
-  await kept(page, '"view":"machines"');
+  await kept(page, '"view":"map"');
   await page.goto('index.html');
-  await expect(apiServer(page)).toBeVisible();
+  await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 });
 
 test('a plug can be pulled before the engine is there, and nothing of the full page is loaded', {
@@ -126,12 +121,10 @@ test('Back from Learn leads to the unfinished tour, also if the tour had not arr
   await goToLearnAndBack();
 });
 
-test('an address with an option goes to the full page, and its guide leads to the tour', { tag: '@long' }, async ({
-  page,
-}) => {
+test('an address with an option goes to the full page, which leads to the tour', { tag: '@long' }, async ({ page }) => {
   await page.route(/recorded-visit/, (route) => route.abort());
   await page.goto('index.html?seed=1&workers=2');
-  await page.getByRole('link', { name: pattern`^${say('ways.tour')}` }).click();
+  await button(page, say('commands.lessons.tour')).click();
   await expect(plug(page, 'kind-worker3')).toBeVisible();
   await button(page, say('visit.wholeCluster')).click();
   await expect(service(page, 'shop')).toBeVisible();

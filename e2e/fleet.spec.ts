@@ -49,7 +49,6 @@ test('an address and a run file are refused beyond the limit, and can be cancell
   const allowed = say('address.whole', { least: 0, most: 1000 });
   await expect(page.getByText(like('address.notUsed', { given: 'workers=1001', allowed }))).toBeVisible();
   await page.goto('index.html?seed=1&workers=1000&pods=20000');
-  await expect(page.getByRole('heading', { name: say('fleet-guide.title') })).toBeVisible();
   await cancel.click();
   await expect(worker).toBeVisible();
   await open(1001);

@@ -1,15 +1,16 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { untilDrawn } from './drawn.ts';
 import { button, commandLine, service } from './locators.ts';
+import { RETURNING } from './returning.ts';
 import { say } from './words.ts';
 
-/** The Service of the guide's web app, with all of its pods ready. */
+/** The Service of the suggested web app, with all of its pods ready. */
 export const webService = (page: Page): Locator => service(page, 'web', 3);
 
 /** Deploys that app, and waits until the tab has kept the run. */
 export async function deployWeb(page: Page): Promise<void> {
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
   await webService(page).press('Enter');
   // Some tests take the scripts away next, so those of the details must have arrived.
   await expect(
@@ -21,7 +22,9 @@ export async function deployWeb(page: Page): Promise<void> {
 
 /** For a server of a test's own: its plain address then leads to the full page. */
 export const asReturning = (page: Page): Promise<unknown> =>
-  page.addInitScript(() => localStorage.setItem('orrery.welcomed', 'yes'));
+  page.addInitScript((keys) => {
+    for (const { name, value } of keys) localStorage[name] ??= value;
+  }, RETURNING);
 
 /** Waits until the tab's storage has that text. */
 export const kept = (page: Page, text: string): Promise<void> =>

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/worker/payload.ts';
-import { chooseInMainMenu, cutPower, deployAndPause } from './acts.ts';
+import { chooseInMainMenu, chooseInShareMenu, cutPower, deployAndPause, goToStep } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, node, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
@@ -112,9 +112,9 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   await open(page);
   await loseWorker(page);
   const download = page.waitForEvent('download');
-  await chooseInMainMenu(page, say('commands.save-run'));
+  await chooseInShareMenu(page, say('commands.save-run'));
   const file = await (await download).path();
-  await chooseInMainMenu(page, say('commands.copy-link'));
+  await chooseInShareMenu(page, say('commands.copy-link'));
   await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain('#run=');
@@ -125,12 +125,9 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
   await expect(node(other, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
   // What was shown when a link was copied is what it opens.
-  const steps = page.getByRole('list', { name: say('guide.told') });
-  for (const earlier of await button(page, pattern`^${like('guide.earlier', { count: /\d+/ })}$`).all())
-    await earlier.click();
-  await button(steps, say('cluster/steps.pods-placed.title', { pods: 3 })).click();
+  await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
   await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
-  await chooseInMainMenu(page, say('commands.copy-link'));
+  await chooseInShareMenu(page, say('commands.copy-link'));
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(other.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
@@ -163,11 +160,11 @@ const linkTo = async (name: string): Promise<string> => {
   return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
 };
 
-test('an old run that ends the same opens without a notice and without the guide of free play', async ({ page }) => {
+test('an old run that ends the same opens without a notice, and has its steps', async ({ page }) => {
   await page.goto(await linkTo('deploy-and-node-death'));
   await expect(page.getByRole('status').filter({ hasText: pattern`^${like('app.loaded')}$` })).toBeAttached();
-  await expect(page.getByRole('list', { name: say('guide.told') })).toBeVisible();
-  await expect(page.getByText(say('guide.deploy'))).toHaveCount(0);
+  await expect(button(page, say('free-play.told'))).toBeVisible();
+  await expect(page.getByText(say('free-play.deploy'))).toHaveCount(0);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 

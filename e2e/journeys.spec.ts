@@ -1,18 +1,17 @@
 import { expect, type Page, test } from '@playwright/test';
-import { manifestEditor } from './acts.ts';
+import { goToStep, manifestEditor } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, node, openCluster, service } from './locators.ts';
 import { pattern, say } from './words.ts';
 
-const skip = (page: Page) => button(page, say('guide.hurry'));
+const skip = (page: Page) => button(page, say('free-play.hurry'));
 
 test('free play, by keyboard alone: a web app, and back to one of its steps', async ({ page }) => {
   await openCluster(page, 'seed=1');
-  await button(page, say('guide.deploy')).press('Enter');
+  await button(page, say('free-play.deploy')).press('Enter');
   await skip(page).press('Enter');
   await expect(service(page, 'web', 3)).toBeVisible();
-  const steps = page.getByRole('list', { name: say('guide.told') });
-  await button(steps, say('cluster/steps.pods-placed.title', { pods: 3 })).press('Enter');
+  await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
   await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
 });
 
@@ -26,7 +25,7 @@ test('without a worker the engine runs in the page, and the page says so', async
   });
   await openCluster(page, 'seed=1');
   await expect(page.getByRole('status').filter({ hasText: 'workers are not allowed here' })).toBeVisible();
-  await button(page, say('guide.deploy')).click();
+  await button(page, say('free-play.deploy')).click();
   await skip(page).click();
   await expect(service(page, 'web', 3)).toBeVisible();
 });
@@ -57,7 +56,7 @@ for (const [colorScheme, width, height] of [
 
 test('axe finds nothing in the dialogs', { tag: '@long' }, async ({ page }) => {
   await openCluster(page);
-  for (const key of ['n', 'b', '?']) {
+  for (const key of ['n', 'b', '?', '/']) {
     await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toBeVisible();
     expect(await findings(page), key).toEqual([]);

@@ -79,7 +79,7 @@ test('a solved challenge is saved with its moves', { tag: '@long' }, async ({ pa
   await expect(moves(page, 0)).toBeVisible();
   await button(page, pattern`^${say('app.tabs.terminal')}`).click();
   await solve(page);
-  await button(page, pattern`^${say('app.product')}$`).click();
+  await button(page, pattern`^${say('app.share')}$`).click();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('menuitem', { name: say('commands.save-run') }).click(),

@@ -126,8 +126,8 @@ test('a run becomes a lesson, which is completed, checked, played and handed on'
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: say('guide.deploy') }).click();
-  await button(page, say('guide.hurry')).click();
+  await page.getByRole('button', { name: say('free-play.deploy') }).click();
+  await button(page, say('free-play.hurry')).click();
   await expect(webService(page)).toBeVisible();
   await page.getByRole('button', { name: say('app.product') }).click();
   await page.getByRole('menuitem', { name: say('commands.lessons.make') }).click();

@@ -37,7 +37,7 @@ test('a story opens the layers that it needs, and a long map scrolls under its n
 }) => {
   await page.goto('index.html?view=map&paused');
   await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
-  await button(page, say('guide.deploy')).click();
+  await button(page, say('free-play.deploy')).click();
   await expect(apiServer(page)).toBeVisible();
 
   await page.setViewportSize({ width: 1280, height: 500 });

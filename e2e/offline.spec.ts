@@ -24,8 +24,8 @@ test('with its server gone the page opens again, and a reload brings cluster and
   const host = await someHost('/sub/');
   await asReturning(page);
   await page.goto(host.url);
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
   await webService(page).press('Enter');
   await kept(page, '"selection"');
   await untilInstalled(page);

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { dump } from 'js-yaml';
+import { add } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { kept } from './free-play.ts';
 import { advance } from './time.ts';
@@ -113,7 +114,7 @@ test('a repository is imported with the overlay that is chosen, and says why it 
   }
   await page.goto('index.html?seed=1');
   const choosing = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: pattern`^${say('ways.repository')}` }).click();
+  await add(page, say('free-play.add.repository'));
   await (await choosing).setFiles(folder);
   const dialog = page.getByRole('dialog', { name: say('import.title', { name: 'repository' }) });
   await expect(dialog).toContainText('kubectl apply -k prod');
@@ -137,7 +138,7 @@ test('a second repository takes the place of the first', { tag: '@long' }, async
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/all.json`, list(appOf(name, [])));
     const chooser = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: pattern`^${say('ways.repository')}` }).click();
+    await add(page, say('free-play.add.repository'));
     await (await chooser).setFiles(folder);
     if (name === 'second')
       await expect(dialog.getByRole('checkbox', { name: say('import.replacesImport') })).toBeChecked();

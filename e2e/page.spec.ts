@@ -78,8 +78,8 @@ test('one controller tells about itself, and leads to all of them', { tag: '@lon
 
 test('what a button does can be read as a command', { tag: '@long' }, async ({ page }) => {
   await openCluster(page);
-  await button(page, say('guide.deploy')).click();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
   await expect(service(page, 'web', 3)).toBeVisible();
   await page.keyboard.press('o');
   await button(page, 'Deployment (3)').click();

@@ -86,8 +86,8 @@ test('a label is dragged by pointer and by keyboard, and the command is one clic
 
 test('a selected object offers its pictures as questions, and Escape goes back', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?view=apps');
-  await page.getByRole('button', { name: say('app.views.ideas') }).click();
-  await page.getByRole('button', { name: say('ideas/questions.titles.reach') }).click();
+  await page.getByRole('button', { name: say('commands.search') }).click();
+  await page.getByRole('option', { name: say('ideas/questions.titles.reach') }).click();
   await stage(page)
     .getByRole('button', { name: say('ideas/kit.showExample') })
     .click();
@@ -127,7 +127,7 @@ test('on a low screen a panel opens beside the picture, which stays whole', { ta
   expect(picture.x).toBeGreaterThanOrEqual(details.x + details.width);
   await expect(page.locator('main, #dock-panel').first()).toHaveId('dock-panel');
   await page
-    .getByRole('button', { name: say('app.views.map'), exact: true })
+    .getByRole('button', { name: say('diagram.views.map'), exact: true })
     .first()
     .click();
   await expect(page.locator('.react-flow__node[data-id="workers"]')).toBeInViewport({ ratio: 1 });

@@ -24,7 +24,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
 }) => {
   await page.goto('index.html?seed=1');
   await expect(apiServer(page)).toBeVisible();
-  await page.getByRole('button', { name: say('guide.deploy') }).click();
+  await page.getByRole('button', { name: say('free-play.deploy') }).click();
   await expect(page.getByText(pattern`^${like('diagram.step', { place: /\d/, count: 9 })}$`)).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
@@ -103,8 +103,8 @@ test.describe('from the back row', () => {
     tag: '@long',
   }, async ({ page }) => {
     await page.goto('index.html?seed=1');
-    await button(page, say('guide.deploy')).click();
-    await button(page, say('guide.hurry')).click();
+    await button(page, say('free-play.deploy')).click();
+    await button(page, say('free-play.hurry')).click();
     await expect(page.locator('[data-part^="Pod/default/web"]').first()).toBeVisible();
     await expect.poll(async () => (await textBelow(page, 20)).join()).toMatch(/1\d\.\d px: kind-worker/);
     await page.keyboard.press('p');

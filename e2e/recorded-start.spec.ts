@@ -22,7 +22,7 @@ test('the HTML says what Orrery is before any script has arrived', { tag: '@long
   await expect(heading).toBeVisible();
   await expect(page.getByRole('link', { name: say('app.learn') })).toBeVisible();
   release();
-  await expect(button(page, say('guide.deploy'))).toBeEnabled();
+  await expect(button(page, say('free-play.deploy'))).toBeEnabled();
   await expect(heading).toHaveCount(0);
 });
 
@@ -33,7 +33,7 @@ test('the page is shown while the diagram is on its way, and offers its first st
   page.on('request', (request) => requested.push(request.url()));
   const { release } = await hold(page, /react-flow/);
   await page.goto('index.html', { waitUntil: 'commit' });
-  const deploy = button(page, say('guide.deploy'));
+  const deploy = button(page, say('free-play.deploy'));
   await expect(deploy).toBeDisabled();
   expect(requested.filter((url) => /woff2|engine\.worker/.test(url))).toEqual([]);
   release();
@@ -54,9 +54,9 @@ test('the cluster is shown before the engine is there, and commands wait for it'
   await page.goto('index.html');
   await expect(apiServer(page)).toBeVisible();
   await asked;
-  await button(page, say('guide.deploy')).click();
+  await button(page, say('free-play.deploy')).click();
   release();
-  await button(page, say('guide.hurry')).click();
+  await button(page, say('free-play.hurry')).click();
   await expect(webService(page)).toBeVisible();
 });
 
@@ -75,8 +75,8 @@ test('the picture does not change when the engine takes over from the recording'
 
 test('"Skip to the result" stays under the pointer while steps are listed', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html');
-  await button(page, say('guide.deploy')).click();
-  const skip = button(page, say('guide.hurry'));
+  await button(page, say('free-play.deploy')).click();
+  const skip = button(page, say('free-play.hurry'));
   const place = await skip.boundingBox();
   await advance(page, 0);
   for (let steps = 0; steps < 3; steps++) await page.keyboard.press('PageDown');

@@ -85,10 +85,10 @@ test('a built figure plays to its end beside its released film', async ({ page }
 test.describe('the small keys', () => {
   const visitor = keptBy('visitor');
 
-  test('a newcomer gets few controls, in the chosen language', async ({ page, baseURL }) => {
+  test('a newcomer gets the shop, in the chosen language', async ({ page, baseURL }) => {
     await restoreStorage(page, baseURL!, visitor);
     await page.goto('index.html');
-    await expect(page.locator('html')).toHaveAttribute('data-few-controls');
+    await expect(page.locator('[data-part="Service/default/shop"]')).toBeVisible();
     await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   });
 

@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { LANGUAGES } from '../src/words/languages.ts';
+import { chooseInShareMenu } from './acts.ts';
 import { asReturning, kept, typeLine } from './free-play.ts';
 import { apiServer, button, readyPod } from './locators.ts';
 import { advance } from './time.ts';
@@ -40,7 +41,7 @@ test('the full page works from a file: the terminal, a reload, a link and anothe
   await expect(pod).toBeVisible();
   expect(page.workers()).toHaveLength(1);
 
-  await choose(page, say('commands.copy-link'));
+  await chooseInShareMenu(page, say('commands.copy-link'));
   await expect(page.getByText(say('runs.linkCopied'))).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain(`${alone()}#run=`);
@@ -110,7 +111,7 @@ test('a teacher saves a file that opens with their lesson, and prints its handou
   await choose(page, say('commands.lessons.open'));
   await (await chooser).setFiles({ name: 'mine.yaml', mimeType: 'text/yaml', buffer: Buffer.from(LESSON) });
   await expect(page.getByText('We start one pod.').first()).toBeVisible();
-  await choose(page, say('commands.export'));
+  await chooseInShareMenu(page, say('commands.export'));
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: say('export.html') }).click();
   const path = test.info().outputPath((await download).suggestedFilename());

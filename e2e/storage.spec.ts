@@ -80,7 +80,7 @@ test('without any storage, a lesson and the editor work, and say what will be lo
   await expect(warning(page, 'progress')).toHaveCount(1);
   await writeManifest(page, 'unsaved');
   await expect(warning(page, 'manifest')).toHaveCount(1);
-  await button(page, say('guide.deploy')).click();
+  await button(page, say('free-play.deploy')).click();
   await button(warning(page, 'run'), say('failures.close')).click();
   await expect(warning(page, 'run')).toBeHidden();
 });

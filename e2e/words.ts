@@ -1,6 +1,6 @@
 /**
  * The page's words for browser tests, from the catalogues in src/languages, so that rewording a sentence breaks no test.
- * A key is the path of a catalogue and the names that lead to a message: `guide.deploy`, or `ideas/owners.title`.
+ * A key is the path of a catalogue and the names that lead to a message: `free-play.deploy`, or `ideas/owners.title`.
  */
 import { readFileSync } from 'node:fs';
 import compile from 'icu-minify/compile';

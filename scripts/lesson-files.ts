@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
+import { COURSE } from '../src/lessons/course.ts';
 import { readLesson } from '../src/lessons/read.ts';
 import type { Lesson } from '../src/model/lessons/lesson.ts';
 
@@ -30,13 +31,25 @@ export const lessonPaths = (): string[] =>
     .map((name) => `src/lessons/${name.replaceAll('\\', '/')}`)
     .sort();
 
-/** `import lesson from './x.yaml?lesson'`: read and checked by the build, so that a page needs no reader for it. */
+const titles = (): object[] =>
+  Object.entries(COURSE).flatMap(([shelf, ids]) =>
+    ids.map((id) => {
+      const { title, tagline } = lessonAt(`src/lessons/${shelf}/${id}.yaml`);
+      return { id, title, tagline };
+    }),
+  );
+
+/**
+ * `import lesson from './x.yaml?lesson'`: read and checked by the build, so that a page needs no reader for it.
+ * `import titles from './course.ts?titles'` lists the lessons of Learn.
+ */
 export function lessonFiles(): Plugin {
   return {
     name: 'lesson-files',
     load: {
-      filter: { id: /\.yaml\?lesson$/ },
+      filter: { id: /\.yaml\?lesson$|course\.ts\?titles$/ },
       handler(id) {
+        if (id.endsWith('?titles')) return `export default ${JSON.stringify(titles())};`;
         const path = id.replace(/\?lesson$/, '');
         this.addWatchFile(path);
         return `export default ${JSON.stringify(lessonAt(path))};`;

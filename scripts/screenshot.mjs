@@ -3,7 +3,7 @@
 //     [--press <button>]... [--see <button>] [--wait ms] [--pause]
 // It presses the buttons one after the other, waits until another one is there (both are regular expressions for what
 // a button is called; the parts of the diagram are buttons too), waits so many milliseconds, and lets time stand still.
-// Without any of them it shows the deployment of the guide's web app, when its first requests are answered.
+// Without any of them it shows the deployment of the suggested web app, when its first requests are answered.
 // Writes <out>-light.png and <out>-dark.png.
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';

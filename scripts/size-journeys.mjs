@@ -44,10 +44,10 @@ async function lesson({ page, reached }) {
 }
 
 async function freePlay({ page, reached }) {
-  const guide = words('guide');
+  const freePlay = words('free-play');
   await page.goto('index.html?seed=1');
-  await button(page, guide.deploy).click();
-  await button(page, guide.hurry).click();
+  await button(page, freePlay.deploy).click();
+  await button(page, freePlay.hurry).click();
   await page.getByRole('button', { name: /^Service web, .*3 of 3/ }).waitFor();
   await button(page, words('app').tabs.terminal).click();
   await type(page, 'kubectl get deployments -o name');

@@ -101,6 +101,7 @@ export const CI: readonly string[] = [
   'src/server/commands/progress.test.ts',
   'src/server/figures/plugins.test.ts',
   'src/ui/features/faults/faults.test.ts',
+  'src/ui/features/free-play/free-play.test.ts',
   'src/ui/features/hand-in/work.test.ts',
   'src/ui/features/health/apps/apps.test.ts',
   'src/worker/compare.test.ts',

@@ -1,5 +1,5 @@
 import { translated } from './lessons/overlay.ts';
-import { NEWCOMER } from './ui/features/pictures/newcomer.ts';
+import { NEWCOMER } from './ui/features/free-play/newcomer.ts';
 import { FREE_PLAY } from './ui/features/runs/kept.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';
 import { keepForOffline } from './ui/kit/offline.ts';

@@ -1,7 +1,7 @@
-import { isIdea } from './model/view-addresses.ts';
-import { followLessonOfAddress } from './ui/features/actions/lesson-actions.ts';
+import { FIRST_VIEW, isMap } from './model/view-addresses.ts';
+import { followLessonOfAddress, hasLesson } from './ui/features/actions/lesson-actions.ts';
 import { loadPictureActions } from './ui/features/diagram/perform.ts';
-import { NEWCOMER } from './ui/features/pictures/newcomer.ts';
+import { NEWCOMER } from './ui/features/free-play/newcomer.ts';
 import { workToResume } from './ui/features/runs/kept.ts';
 import { keepForReload } from './ui/features/runs/reload.ts';
 import { loadRunOfAddress } from './ui/features/runs/runs.ts';
@@ -15,7 +15,8 @@ import { stored } from './ui/kit/stored.ts';
 import { App } from './ui/pages/full/App.tsx';
 import { SessionContext } from './ui/session/context.ts';
 import { createSession } from './ui/session/create-session.ts';
-import { keepPreferences, preferences } from './ui/session/preferences.ts';
+import { keepPreferences } from './ui/session/preferences.ts';
+import { stepOutOnBack } from './ui/session/step-out.ts';
 import { setChoice } from './ui/session/view.ts';
 import { loadPicture } from './ui/stage/Diagram.tsx';
 import { createWorkerSource } from './worker/client.ts';
@@ -48,22 +49,20 @@ const session = createSession(
     ? (await import('./ui/testing/play-fixture.ts')).playFixture(location.hash)
     : createWorkerSource({ ...start, startsAfter: pictureLoaded, after }),
 );
-session.view.setState({ address: start.view });
+session.view.setState({ address: start.view, map: isMap(start.view) ? start.view : FIRST_VIEW });
 setChoice(session, 'layers', start.layers);
-// Where the guide is no column, a reader who has never closed it would not find it.
-if (!preferences.getState().visited && !location.hash.startsWith('#run=') && !isIdea(start.view))
-  session.view.setState({ sheet: 'guide' });
 if (!isFixture) {
   session.source.create(start.options, { playing: start.playing, speed: start.speed, pods: start.pods });
   if (offerOf('bridge')) void import('./ui/features/bridge/link.ts').then(({ startBridge }) => startBridge(session));
   resumeClass(session);
   const before = workToResume();
   if (before === undefined) void loadRunOfAddress(session);
-  if (before === undefined && start.hasShop) void loadPictureActions().then(({ openShop }) => openShop(session, start));
+  if (before === undefined && start.hasShop)
+    void import('./ui/features/free-play/shop.ts').then(({ openShop }) => openShop(session, start));
   if (before === undefined && new URLSearchParams(location.search).has('operator'))
     void loadPictureActions().then(({ openTemplate }) => openTemplate(session));
-  const restored = keepForReload(session, before);
-  if (before && isNewcomer) void loadPictureActions().then(({ returnToShop }) => returnToShop(session, restored));
+  void keepForReload(session, before);
+  stepOutOnBack(session, () => !hasLesson(session));
   keepForOffline();
   followLessonOfAddress(session, before === undefined);
   // Also when another run's link is put into the address of this page.

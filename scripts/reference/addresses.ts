@@ -19,7 +19,7 @@ const OF_FULL: Readonly<Record<string, string>> = {
   etcd: 'The number of members of etcd. With `profile=ha` the default is 3.',
   proxy: "kube-proxy's mode.",
   paused: 'Time stands still at first. The name alone is enough.',
-  shop: 'It begins with a shop and its customers, in the large picture. The name alone is enough.',
+  shop: 'It begins with a shop and its customers, on the map. The name alone is enough.',
   speed: SPEED,
   lang: 'The language.',
   view: 'The view to begin in.',

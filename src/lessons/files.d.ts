@@ -3,3 +3,9 @@ declare module '*.yaml?lesson' {
   const lesson: import('../model/lessons/lesson.ts').Lesson;
   export default lesson;
 }
+
+/** The lessons of Learn, in English. */
+declare module '*course.ts?titles' {
+  const titles: readonly { readonly id: string; readonly title: string; readonly tagline?: string }[];
+  export default titles;
+}

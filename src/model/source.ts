@@ -29,8 +29,13 @@ export interface ClusterSource {
   inspect?(nodes: readonly string[]): void;
   /** Replaces the cluster with the replay of a run. */
   load(run: Run): void;
-  /** Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. */
-  input(act: Act): Promise<Outcome>;
+  /**
+   * Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. An act that `joins`
+   * the one before it is undone together with that.
+   */
+  input(act: Act, joins?: boolean): Promise<Outcome>;
+  /** Goes back to just before the last thing that the user did. What followed is kept in the former branch. */
+  undo?(): void;
   query<Q extends Query>(query: Q): Promise<QueryAnswers[Q['ask']]>;
   play(): void;
   pause(): void;

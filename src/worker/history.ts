@@ -11,6 +11,7 @@ import { isLarge } from '../model/sizes.ts';
 import { titleOf } from './act-title.ts';
 import { type Branch, type Kept, nameOf, upTo } from './branch.ts';
 import { Checkpoints } from './checkpoints.ts';
+import { startOfLastAction } from './last-action.ts';
 import { isBefore, Playhead, type RecordedInput, type Script } from './playhead.ts';
 import type { BranchView, HistoryView, Input } from './protocol.ts';
 import { FULL, MAX_INPUT_CHARS, sizeOf, sizeUpTo } from './runs/room.ts';
@@ -105,7 +106,7 @@ export class History {
   }
 
   /** Does what the user asks for, in a new branch when this is the past; says whether it began one. Undefined: it was refused, and nothing has happened. */
-  input(input: Input, reply: (outcome: Outcome) => void): boolean | undefined {
+  input(input: Input, reply: (outcome: Outcome) => void, joins?: boolean): boolean | undefined {
     const position = this.cluster.position;
     const take = this.hasRoomFor(input) ? perform(this.cluster, input) : FULL;
     if (typeof take !== 'function') {
@@ -114,7 +115,7 @@ export class History {
     }
     const isNew = this.isPast;
     if (isNew) this.fork(position, titleOf(input));
-    const entered: RecordedInput = { ...position, input, reply };
+    const entered: RecordedInput = { ...position, input, reply, ...(joins && { joins }) };
     this.current.inputs.push(entered);
     this.current.end = position;
     this.head.entered++;
@@ -261,10 +262,19 @@ export class History {
   // --- branches --------------------------------------------------------------------------------------------------
 
   /** Shows the end of a new branch, which is this one up to there and with only so many inputs. */
-  cut(entered: number, { at, after }: Position): void {
-    this.fork({ at, after }, 'class', entered);
+  cut(entered: number, { at, after }: Position, title = 'class'): void {
+    this.fork({ at, after }, title, entered);
     this.head = this.at(this.current, at);
     this.current.lastChoice = this.cluster.kernel.choices.last;
+  }
+
+  /** Shows a new branch that ends just before the last thing that was done. False if nothing was. */
+  undoLast(): boolean {
+    const done = this.current.inputs.slice(0, this.head.entered);
+    const place = startOfLastAction(done);
+    const first = done[place];
+    if (first !== undefined) this.cut(place, first, `before ${titleOf(first.input)}`);
+    return first !== undefined;
   }
 
   /** The last input has removed a cluster: a branch that is not shown ends just before it. */

@@ -115,6 +115,9 @@ export class Host {
       case 'input':
         this.input(message);
         break;
+      case 'undo':
+        this.undo();
+        break;
       case 'play':
         player.play();
         break;
@@ -199,19 +202,27 @@ export class Host {
     return this.shown.wholly(() => serveLesson(query, history, this.player));
   }
 
-  private input({ id, input, still }: Extract<ToWorker, { type: 'input' }>): void {
+  private input({ id, input, still, joins }: Extract<ToWorker, { type: 'input' }>): void {
     const { history } = this.shown;
     const reply = (outcome: Outcome): void => this.post({ type: 'inputDone', id, ...outcome });
     if (history === undefined) {
       reply({ error: { message: 'there is no cluster' } });
       return;
     }
-    const isNew = history.input(input, reply);
+    const isNew = history.input(input, reply, joins);
     if (isNew === undefined) return;
     this.player.begin(history, still);
     this.bridgeClients.wake();
     if (isNew) this.shown.tellHistory(history.branch);
     history.cluster.publish();
+  }
+
+  private undo(): void {
+    const { history } = this.shown;
+    if (!history?.undoLast()) return;
+    this.player.story.leave(undefined);
+    this.shown.show();
+    this.shown.tellHistory(history.branch);
   }
 
   // --- which run is shown ----------------------------------------------------------------------------------------

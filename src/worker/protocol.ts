@@ -28,7 +28,15 @@ export type ToWorker =
   /** The nodes of a large cluster whose agents are reported in frames. */
   | { readonly type: 'inspect'; readonly nodes: readonly string[] }
   /** With `still` the first beat of what follows is told at once: without its motion, or with it. */
-  | { readonly type: 'input'; readonly id: number; readonly input: Input; readonly still?: boolean }
+  | {
+      readonly type: 'input';
+      readonly id: number;
+      readonly input: Input;
+      readonly still?: boolean;
+      readonly joins?: boolean;
+    }
+  /** Goes back to just before the last thing that the user did, in a new branch. */
+  | { readonly type: 'undo' }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }

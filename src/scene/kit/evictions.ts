@@ -30,11 +30,17 @@ export class Evictions {
     return this.#zones?.[`${region}:${zone}`];
   }
 
-  /** The time until the next eviction from one of these nodes, as `4:50`. */
-  countdown(nodes: Nodes): string | undefined {
+  /** When the next pod is evicted from one of these nodes. */
+  nextAt(nodes: Nodes): number | undefined {
     if (this.#dueAt.size === 0) return undefined;
     const at = nodes.reduce((first, { name }) => Math.min(first, this.#dueAt.get(name) ?? first), Infinity);
-    if (at === Infinity) return undefined;
+    return at === Infinity ? undefined : at;
+  }
+
+  /** The time until then, as `4:50`. */
+  countdown(nodes: Nodes): string | undefined {
+    const at = this.nextAt(nodes);
+    if (at === undefined) return undefined;
     const seconds = Math.max(0, Math.ceil((at - this.#state.now) / 1_000));
     return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
   }

@@ -126,6 +126,10 @@ export interface Box extends Rect {
   readonly isPinned?: boolean;
   /** On the map: the keys of the pods that it shows or counts. */
   readonly pods?: readonly string[];
+  /** A drag from it connects the users, or the workload with this key, to the workload at which it ends. */
+  readonly connectsFrom?: string;
+  /** Such a drag may end anywhere on it. */
+  readonly connectsTo?: string;
   /** Nodes that are too many to be boxes. They lie on its marks, and the stage paints them on a canvas. */
   readonly tiles?: Tiles;
 }
@@ -156,6 +160,8 @@ export type Action =
   | { readonly do: 'power'; readonly machine: string; readonly isOn: boolean }
   | { readonly do: 'cut-zone'; readonly zone: string }
   | { readonly do: 'scale'; readonly key: string; readonly replicas: number; readonly by: 1 | -1 }
+  /** Makes the users or a workload call another workload. Without `to`, the reader chooses that next. */
+  | { readonly do: 'connect'; readonly from: string; readonly to?: string }
   | { readonly do: 'send-requests'; readonly service: string }
   | { readonly do: 'follow'; readonly users: string; readonly isBad: boolean; readonly endpoint?: string }
   | { readonly do: 'follow-calls'; readonly isOn: boolean; readonly off?: Readonly<Record<string, false>> }

@@ -7,6 +7,7 @@ import { addBeads } from './drawing/beads.ts';
 import { addCalls } from './drawing/calls.ts';
 import { addCapacity } from './drawing/capacity.ts';
 import { addShelf } from './drawing/chips.ts';
+import { addConnectors } from './drawing/connectors.ts';
 import { addControlPlane } from './drawing/control-plane.ts';
 import { addEmptyRow, addHeading, addRowGround } from './drawing/headings.ts';
 import { addHistory } from './drawing/history.ts';
@@ -36,6 +37,7 @@ export function drawMap(map: MapDrawing): ReadonlyMap<string, PodPlace> {
   if (layers.has('traffic')) {
     if (contents.hasUsers) addUsers(map);
     addCalls(map);
+    addConnectors(map);
     addBeads(map, pods, rules);
   }
   return pods;

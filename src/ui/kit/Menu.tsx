@@ -10,6 +10,8 @@ export interface MenuItem {
   readonly group?: string;
   /** Set: one of a group, of which one is chosen. */
   readonly checked?: boolean;
+  /** It is checked and unchecked by itself. */
+  readonly isToggle?: boolean;
   readonly hint?: string;
   /** The key that does the same, as acts spell it. */
   readonly keyHint?: string;
@@ -83,12 +85,14 @@ export function MenuList({
 }
 
 function Item({ item, onDone }: { readonly item: MenuItem; onDone(): void }) {
-  const { label, checked, hint, keyHint, isShort, danger, disabled, run } = item;
+  const { label, checked, isToggle, hint, keyHint, isShort, danger, disabled, run } = item;
   const look = [styles.item, danger && styles.danger, isShort && styles.short].filter(Boolean).join(' ');
   return (
     <button
       type="button"
-      {...(checked === undefined ? { role: 'menuitem' } : { role: 'menuitemradio', 'aria-checked': checked })}
+      {...(checked === undefined
+        ? { role: 'menuitem' }
+        : { role: isToggle ? 'menuitemcheckbox' : 'menuitemradio', 'aria-checked': checked })}
       disabled={disabled}
       tabIndex={-1}
       className={look}

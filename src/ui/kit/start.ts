@@ -15,7 +15,7 @@ export interface StartOptions {
   readonly inPage: boolean;
   readonly view: string;
   readonly layers?: string;
-  /** It begins with a shop and its customers, in the large picture. */
+  /** It begins with a shop and its customers, on the map. */
   readonly hasShop: boolean;
   /** What of the address was not understood, in sentences. */
   readonly problems: readonly string[];
@@ -142,7 +142,7 @@ export function startOptions(search: string): StartOptions {
     playing,
     speed,
     inPage,
-    view: hasShop && !own.has('view') ? 'idea/cluster' : view,
+    view: hasShop && !own.has('view') ? 'map' : view,
     layers: asked.layers,
     hasShop,
     problems,

@@ -11,7 +11,6 @@ export type { InputResult };
 export function createCluster(session: Session, options: ClusterOptions, start: Start): void {
   const { source, playback, mirror } = session;
   markOwnFrom(session, mirror.run + 1);
-  session.view.setState({ isGivenRun: false });
   playback.setState({ making: source.isConnected(), progress: undefined });
   source.create(options, start);
 }
@@ -21,6 +20,17 @@ export async function attempt({ source, view }: Session, input: Input): Promise<
   view.setState({ refusal: null });
   const { error } = await source.input(input);
   if (error !== undefined) view.setState({ refusal: { act: input.act, message: error.message } });
+}
+
+/**
+ * Sends acts as one thing to undo, and gives the reason why the first of them was refused, if any was. They go at once,
+ * because a story holds each answer back until the reader has come to its step.
+ */
+export async function attemptAll({ source }: Session, acts: readonly Input[]): Promise<string | undefined> {
+  const outcomes = await Promise.all(acts.map((act, i) => source.input(act, i > 0)));
+  return outcomes
+    .map(({ error, results = [] }) => error?.message ?? results.find(({ verb }) => verb === 'failed')?.status?.message)
+    .find(Boolean);
 }
 
 /** The run that stopped the engine, to copy. */

@@ -34,7 +34,13 @@ function candidateFor(selection: Selection | null): string | undefined {
 }
 
 /** The addresses from the outermost view to the one that is shown. A pod lies inside its node, if it has one. */
-export function pathToView({ view, mirror }: Session): string[] {
+export function pathToView(session: Session): string[] {
+  const { map } = session.view.getState();
+  const path = pathFromOuter(session);
+  return map === undefined || isMap(path[0] ?? '') ? path : [map, ...path];
+}
+
+function pathFromOuter({ view, mirror }: Session): string[] {
   const { address, outer } = view.getState();
   if (address === 'fleet' && isMap(outer)) return [outer, address];
   if (!isInside(address)) return [address];

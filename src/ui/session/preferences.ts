@@ -25,8 +25,8 @@ export interface Preferences {
   /** Heartbeats and other periodic traffic on the diagram. */
   readonly showPeriodic: boolean;
   readonly showMinimap: boolean;
-  /** The guide of free play was closed. */
-  readonly visited: boolean;
+  /** Whatever is selected shows its details at once. */
+  readonly detailsOpen: boolean;
 }
 
 const DEFAULTS: Preferences = {
@@ -40,7 +40,7 @@ const DEFAULTS: Preferences = {
   lanesOpen: false,
   showPeriodic: false,
   showMinimap: true,
-  visited: false,
+  detailsOpen: false,
 };
 
 /** Those that are one of a few words. */

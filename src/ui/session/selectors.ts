@@ -2,8 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ActiveFault, Caption, ComponentView, HealthLine, MachineView } from '../../model/cluster.ts';
-import { isSystemKey } from '../../model/keys.ts';
-import { viewFor } from '../../model/view-addresses.ts';
+import { isMap, viewFor } from '../../model/view-addresses.ts';
 import { type Comparison, comparisonStore } from './comparison.ts';
 import { useSession } from './context.ts';
 import type { Past } from './past.ts';
@@ -94,11 +93,10 @@ export const useIsPast = (): boolean => useStore(useSession().playback, isPast);
 export const useView = <T>(read: (state: View) => T): T => useStore(useSession().view, read);
 export const usePreferences = <T>(read: (state: Preferences) => T): T => useStore(preferences, read);
 
-/** Even without an import, several workloads beside the cluster's own are most likely an app that the reader has brought. */
-export function useHasOwnApp(): boolean {
-  const keys = [...useKeysOfKind('Deployment'), ...useKeysOfKind('StatefulSet')];
-  const imported = useView((state) => state.imported);
-  return keys.some((key) => imported?.includes(key)) || keys.filter((key) => !isSystemKey(key)).length > 3;
+/** Until a run has been replayed or an example set up, the cluster in the mirror is not the one that the reader asked for. */
+export function useIsOpening(): boolean {
+  const isLoading = usePast(({ loading }) => loading !== undefined);
+  return useView(({ choices, address }) => isMap(address) && choices.preparing !== undefined) || isLoading;
 }
 
 /** The address of the view that is drawn, which for a large cluster may not be the one that was asked for. */

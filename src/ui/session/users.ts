@@ -32,8 +32,8 @@ export function letUsersIn(
 ): void {
   const { from = senderFor(session.mirror, service), ...rest } = how;
   void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
-  // Nobody can be answered while time stands still.
-  session.source.play();
+  // A lesson keeps the clock still between its steps. Elsewhere only the reader pauses it.
+  if (session.view.getState().guided) session.source.play();
 }
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });

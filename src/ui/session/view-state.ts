@@ -23,7 +23,6 @@ export type Dialog =
   | 'keys'
   | 'report'
   | 'search'
-  | 'ideas'
   | 'drill'
   | 'history'
   | 'export'
@@ -58,10 +57,16 @@ export interface View {
   readonly address: string;
   /** The view to which the way out of a node, a pod or the control plane leads. */
   readonly outer: string;
+  /** On the full page: the address of the map, to which every other view leads back. */
+  readonly map?: string;
+  /** No other view has been shown yet. */
+  readonly isFirstView: boolean;
   /** What the reader has folded, unfolded or paged to in that view. */
   readonly choices: Readonly<Record<string, string>>;
-  /** The run came from a link or a file, so the guide of free play is not about it. */
-  readonly isGivenRun: boolean;
+  /** The users or the workload for which the reader is choosing a workload to call. */
+  readonly connecting: string | null;
+  /** Counts how often the reader has asked why the selection is as it is. */
+  readonly whyAsked: number;
   /** Objects of the editor's text that are drawn although they are not applied. */
   readonly preview?: readonly KubernetesObject[];
   /** The keys of the imported workloads. */
@@ -71,6 +76,8 @@ export interface View {
   readonly dialog: Dialog | null;
   /** What the dialog `break` is about; null for anything. */
   readonly toBreak: Selection | Link | null;
+  /** The kind of fault that it begins with. */
+  readonly faultKind?: string;
   readonly contextMenu: ContextMenu | null;
   readonly presenting: boolean;
   /** The last act, when it was not done, and what was said to it. */
@@ -91,7 +98,9 @@ export const INITIAL_VIEW: View = {
   address: 'machines',
   outer: 'machines',
   choices: {},
-  isGivenRun: false,
+  isFirstView: true,
+  connecting: null,
+  whyAsked: 0,
   dockTab: 'yaml',
   sheet: null,
   dialog: null,

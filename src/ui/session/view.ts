@@ -1,6 +1,7 @@
 import { splitKey } from '../../model/keys.ts';
 import type { Link, Selection } from '../../model/selection.ts';
-import { isInside } from '../../model/view-addresses.ts';
+import { isInside, isMap } from '../../model/view-addresses.ts';
+import { PHONE } from '../kit/use-media.ts';
 import { preferences } from './preferences.ts';
 import type { Session } from './session.ts';
 import type { DockTab, View } from './view-state.ts';
@@ -9,7 +10,7 @@ export type * from './view-state.ts';
 
 export function select(session: Session, selection: Selection | null): void {
   // On a phone what is tapped shows itself, in the place of what was open.
-  session.view.setState({ selection, contextMenu: null, ...(selection !== null && { sheet: null }) });
+  session.view.setState({ selection, contextMenu: null, whyAsked: 0, ...(selection !== null && { sheet: null }) });
 }
 
 export const selectObject = (session: Session, key: string): void => select(session, { type: 'object', key });
@@ -17,9 +18,16 @@ export const selectComponent = (session: Session, address: string): void =>
   select(session, { type: 'component', address });
 export const selectMessage = (session: Session, id: number): void => select(session, { type: 'message', id });
 
+/** Opens the details of the selection, at its causes if the reader asks why. On a wide screen they stay open for later ones. */
+export function showDetails({ view }: Session, asksWhy = false): void {
+  if (matchMedia(PHONE).matches) view.setState({ sheet: 'inspector' });
+  else preferences.setState({ detailsOpen: true });
+  if (asksWhy) view.setState(({ whyAsked }) => ({ whyAsked: whyAsked + 1 }));
+}
+
 /** Opens the dialog in which any fault can be made; about one thing, or anything. */
-export function openBreak(session: Session, toBreak: Selection | Link | null): void {
-  session.view.setState({ dialog: 'break', toBreak, contextMenu: null });
+export function openBreak(session: Session, toBreak: Selection | Link | null, faultKind?: string): void {
+  session.view.setState({ dialog: 'break', toBreak, faultKind, contextMenu: null });
 }
 
 export function openEditorWith(session: Session, text: string, title?: string): void {
@@ -64,12 +72,16 @@ export function openView(session: Session, address: string, choices: View['choic
   const {
     address: before,
     outer,
+    map,
     choices: { layers },
   } = session.view.getState();
   if (before === address) return;
   session.view.setState({
     address,
     outer: isInside(before) ? outer : before,
+    map: map !== undefined && isMap(address) ? address : map,
+    isFirstView: false,
+    connecting: null,
     choices: layers === undefined ? choices : { layers, ...choices },
     contextMenu: null,
   });

@@ -15,7 +15,7 @@ const NAMES: Readonly<Partial<Record<string, string>>> = TEXT.views;
 /** `kind-worker`, `web-0`, or `shop/web-0` outside the default namespace. */
 const nameOf = (address: string): string => NAMES[address] ?? address.replace(/^(node|pod\/default|pod)\//, '');
 
-/** Where the reader is, and the way out. In the top bar, the switch of views before it stands for the outermost one. */
+/** Where the reader is, and the way out. */
 export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }): ReactNode {
   const session = useSession();
   const address = useView((state) => state.address);
@@ -23,10 +23,10 @@ export function Breadcrumb({ isInBar = false }: { readonly isInBar?: boolean }):
   const path = useMirror('frame', () => pathToView(session).join(' ')).split(' ');
   if (path.length < 2) return null;
   return (
-    <nav data-advanced aria-label={TEXT.breadcrumb} className={isInBar ? styles.inBar : styles.onStage}>
+    <nav aria-label={TEXT.breadcrumb} className={isInBar ? styles.inBar : styles.onStage}>
       <Button look="word" icon="arrowLeft" label={TEXT.goOut} onClick={() => leaveView(session)} />
       <ol className={styles.crumbs}>
-        {path.slice(isInBar ? 1 : 0).map((one, i) => (
+        {path.map((one, i) => (
           <li key={one}>
             {i > 0 && <Icon name="chevronRight" size={12} />}
             <button

@@ -2,7 +2,6 @@
 import '@xyflow/react/dist/base.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { isMap } from '../../model/view-addresses.ts';
 import type { FollowedRequest } from '../../model/views/users.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
@@ -10,9 +9,9 @@ import { useSize } from '../kit/use-size.ts';
 import { useSession } from '../session/context.ts';
 import { useFollowed } from '../session/followed-request.ts';
 import { leaveView } from '../session/inside.ts';
-import { useDrawnView, useIsReady, useView } from '../session/selectors.ts';
+import { useIsReady, useView } from '../session/selectors.ts';
 import { Breadcrumb } from './Breadcrumb.tsx';
-import { Band } from './band/Band.tsx';
+import { Band, type BandProps } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
@@ -25,7 +24,9 @@ export { sentenceOf, whileMoving } from './sentence.ts';
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
-export { Band, Breadcrumb };
+export { Band, Breadcrumb, LayerSwitches };
+export const VIEW_TITLES = TEXT.views;
+export type { AtRestProps } from './band/Band.tsx';
 
 let LoadedFlow: ((props: FlowProps) => ReactNode) | undefined;
 
@@ -51,6 +52,9 @@ export interface DiagramProps {
   readonly hasBreadcrumb?: boolean;
   /** What the band says while no story is told. */
   readonly caption?: ReactNode;
+  /** It stands between the picture and the band. */
+  readonly bar?: ReactNode;
+  readonly AtRest?: BandProps['AtRest'];
 }
 
 /** Below this width the guide covers the picture, so it gives way when the story begins. */
@@ -62,6 +66,8 @@ export function Diagram({
   hasWords = true,
   hasBreadcrumb = true,
   caption,
+  bar,
+  AtRest,
   perform,
   renderFollowed,
   renderOver,
@@ -73,8 +79,6 @@ export function Diagram({
   const Flow = useFlow();
   const request = useFollowed();
   const address = useView((state) => state.address);
-  const showsMap = isMap(useDrawnView());
-  const isGuided = useView((state) => state.guided !== undefined);
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
@@ -93,15 +97,15 @@ export function Diagram({
   return (
     <div className={styles.stage} data-stage="">
       {hasBreadcrumb && <Breadcrumb />}
-      {showsMap && !isEmbedded && !isGuided && <LayerSwitches />}
       <div ref={element} className={styles.room} inert={request !== null}>
         <Boundary fallback={starting} resetKey={address}>
           {Flow && size && <Flow size={size} isEmbedded={isEmbedded} perform={perform} renderOver={renderOver} />}
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
+      {bar}
       {hasWords && (
-        <Band isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
+        <Band AtRest={AtRest} isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
           {caption}
         </Band>
       )}

@@ -8,7 +8,7 @@ import { Boundary } from '../kit/failures/Boundary.tsx';
 import { BeadLayer } from '../session/BeadLayer.tsx';
 import { useSession } from '../session/context.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
-import { useMirror, usePreferences, useView } from '../session/selectors.ts';
+import { useIsOpening, useMirror, usePreferences, useView } from '../session/selectors.ts';
 import { select } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
 import { useSituation } from './band/use-situation.ts';
@@ -30,6 +30,7 @@ const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ de
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
 const Tools = lazy(() => import('./Tools.tsx'));
+const Connecting = lazy(() => import('./Connecting.tsx'));
 const PictureLayer = lazy(() => import('./pictures/PictureLayer.tsx'));
 const TileLayer = lazy(() => import('./tiles/TileLayer.tsx').then(({ TileLayer }) => ({ default: TileLayer })));
 const RequestLayer = lazy(() =>
@@ -68,6 +69,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   const showsMap = usePreferences((state) => state.showMinimap) && session.source.isConnected() && !isPresenting;
   const hasUsers = useMirror('users', () => session.mirror.users.length > 0);
   const isDrawing = useIsDrawing();
+  const isOpening = useIsOpening();
   const [isTouched, setTouched] = useState(false);
   const hasTrail = useStore(session.trail, ({ hops }) => hops.length > 0);
   const isPointedAt = useView(({ selection }) => selection !== null) || hasTrail;
@@ -90,7 +92,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
       aria-label={TEXT.diagram}
       className={styles.flow}
       data-view={address}
-      data-waiting={!position.ready || undefined}
+      data-waiting={!position.ready || isOpening || undefined}
       data-map={scene.table && true}
       data-tiles={hasTiles || undefined}
       onPointerMoveCapture={() => setTouched(true)}
@@ -134,6 +136,11 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
           <Boundary isFloating>
             {(isTouched || isPointedAt) && <Tools scene={scene} hasControls={hasControls} isDrawing={isDrawing} />}
           </Boundary>
+          <Boundary isFloating>
+            {scene.boxes.some(({ connectsTo }) => connectsTo) && !isDrawing && (
+              <Connecting scene={scene} perform={perform} />
+            )}
+          </Boundary>
           <Boundary isFloating>{isDrawing && <Sides scene={scene} />}</Boundary>
           <Boundary isFloating>{outlined && <Outlines scene={scene} names={outlined} />}</Boundary>
           {scene.beads && <BeadLayer beads={scene.beads} stopsWithClock />}
@@ -148,7 +155,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   return (
     <>
       {diagram}
-      {scene.table && <SpokenTable table={scene.table} />}
+      {scene.table && !isOpening && <SpokenTable table={scene.table} />}
     </>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../../model/map-layers.ts';
 import { Icon } from '../kit/icons.tsx';
+import { MenuButton, type MenuItem } from '../kit/Menu.tsx';
 import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
 import { setChoice } from '../session/view.ts';
@@ -9,7 +10,7 @@ import styles from './LayerSwitches.module.css';
 import { TEXT } from './text.ts';
 
 /** Switches the map's layers on and off. Once the reader has used it, stories no longer choose them. */
-export function LayerSwitches(): ReactNode {
+export function LayerSwitches({ isMenu }: { readonly isMenu: boolean }): ReactNode {
   const session = useSession();
   const chosen = useView(({ choices }) => choices.layers);
   const view = useView(({ address }) => address);
@@ -18,24 +19,29 @@ export function LayerSwitches(): ReactNode {
   const shown = shownLayers({ chosen, only, view, story });
   const toggle = (layer: MapLayer): void =>
     setChoice(session, 'layers', MAP_LAYERS.filter((one) => shown.includes(one) !== (one === layer)).join());
+  const items = MAP_LAYERS.map(
+    (id): MenuItem => ({
+      id,
+      label: TEXT.layers[id],
+      checked: shown.includes(id),
+      isToggle: true,
+      run: () => toggle(id),
+    }),
+  );
+  if (isMenu)
+    return (
+      <MenuButton label={TEXT.showLayers} className={styles.menu} items={() => items}>
+        {TEXT.showLayers}
+        <Icon name="chevronDown" size={12} />
+      </MenuButton>
+    );
   return (
-    <div className={styles.bar}>
-      <button
-        type="button"
-        className={styles.create}
-        aria-label={TEXT.create}
-        onClick={() => session.view.setState({ dialog: 'create' })}
-      >
-        <Icon name="plus" size={14} />
-        <span>{TEXT.create}</span>
-      </button>
-      <fieldset aria-label={TEXT.showLayers}>
-        {MAP_LAYERS.map((layer) => (
-          <button key={layer} type="button" aria-pressed={shown.includes(layer)} onClick={() => toggle(layer)}>
-            {TEXT.layers[layer]}
-          </button>
-        ))}
-      </fieldset>
-    </div>
+    <fieldset className={styles.switches} aria-label={TEXT.showLayers}>
+      {items.map(({ id, label, checked, run }) => (
+        <button key={id} type="button" aria-pressed={checked} onClick={run}>
+          {label}
+        </button>
+      ))}
+    </fieldset>
   );
 }

@@ -118,6 +118,7 @@ export class FlowElements {
         ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
+        ...(box.connectsFrom !== undefined && { className: 'nopan' }),
         data: { box, way, arrivesAt },
       };
       return [`box ${id}`, { weight: marks.length + (old ? 1 : 3), apply: () => this.#nodes.set(id, element) }];

@@ -1,15 +1,15 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
 import { componentOf, programAt } from '../../../model/address.ts';
-import type { Lease, Service } from '../../../model/api/generated/types.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import type { Service } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { shortHost } from '../../../model/short-host.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
-import { virtualTime } from '../../kit/api-time.ts';
 import { controllerTitle } from '../../kit/controllers.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
+import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../kit/heartbeats.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { foremost, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -174,14 +174,6 @@ export function componentPart(sheet: Sheet, component: Component, nodes: readonl
       selects: { type: 'component', address: process.address },
     },
   };
-}
-
-/** A kubelet renews its Lease every ten seconds. */
-export const OVERDUE_SECONDS = 12;
-
-export function secondsSinceHeartbeat(state: ClusterState, node: string): number | undefined {
-  const renewedAt = virtualTime(state.object<Lease>(`Lease/kube-node-lease/${node}`)?.spec?.renewTime);
-  return renewedAt === undefined ? undefined : Math.max(0, Math.floor((state.now - renewedAt) / 1000));
 }
 
 /** The controller that acts in this step, or else how long one has been waiting for a node that it still takes for Ready. */

@@ -39,7 +39,12 @@ export function addCalls({ sheet, contents, layout }: MapDrawing): void {
         id: `${from.id} ${to.id}`,
         from: from.heading.hasTab || from.heading.onBar ? `ground/${from.id}` : from.id,
         to: to.id,
-        points: [point(from.area.x, startOf(from)), point(x, startOf(from)), point(x, y), point(to.area.x, y)],
+        points: [
+          point(from.area.x, startOfCalls(from)),
+          point(x, startOfCalls(from)),
+          point(x, y),
+          point(to.area.x, y),
+        ],
         colour: isFailing ? BAD : mix(from.colour, 45, INK),
         width: 2.5,
         isDashed: isFailing,
@@ -50,13 +55,13 @@ export function addCalls({ sheet, contents, layout }: MapDrawing): void {
     }
 }
 
-const startOf = ({ heading, cells }: PlacedRow): number =>
+export const startOfCalls = ({ heading, cells }: PlacedRow): number =>
   heading.onBar ? cells.y + 16 : heading.area.y + (heading.hasTab ? 20 : 16);
 
 /** The arrows of one caller share a lane, and so do callers whose arrows pass different rows. */
 function lanesOf(arrows: readonly Arrow[]): Arrow[][] {
   const trunks = [...groupBy(arrows, ({ from }) => from)].map(([from, own]) => {
-    const heights = [startOf(from), ...own.map(({ to }) => centre(to.area).y)];
+    const heights = [startOfCalls(from), ...own.map(({ to }) => centre(to.area).y)];
     return { own, top: Math.min(...heights), end: Math.max(...heights) };
   });
   const lanes: (typeof trunks)[] = [];

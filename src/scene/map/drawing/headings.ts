@@ -19,13 +19,18 @@ import { GAP, LINE } from '../measures.ts';
 import { PLAIN } from '../plain/text.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addChip } from './chips.ts';
+import { connectable } from './connectors.ts';
 import { addButton, fitting, type MapDrawing, noteText, selecting } from './shared.ts';
 
-export function addRowGround({ sheet, contents }: MapDrawing, row: PlacedRow): void {
+export function addRowGround(map: MapDrawing, row: PlacedRow): void {
+  const { sheet, contents } = map;
   if (!row.hasHeading) return;
   const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
   const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
-  sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), { glides: true });
+  sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), {
+    glides: true,
+    connectsTo: connectable(map, row),
+  });
 }
 
 export function addHeading(map: MapDrawing, row: PlacedRow): void {
@@ -51,7 +56,8 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
 
 export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, ...shifted(outer, inner.x, inner.y) });
 
-function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
+function addTitle(map: MapDrawing, row: PlacedRow): void {
+  const { sheet, contents } = map;
   const { area, isOneLine, notes, chips, waiting, scaling } = row.heading;
   const [kind, name] = titleOf(row);
   const status = (contents.isPlain && wishOf(sheet, row)) || statusOf(sheet.state, row);
@@ -77,10 +83,11 @@ function addTitle({ sheet, contents }: MapDrawing, row: PlacedRow): void {
     notes.map((note, i) => noteText(shifted(second, 0, (i + 1) * LINE), note, width)),
   ];
   const height = (waiting ?? chips[0]?.area ?? scaling)?.y ?? area.height;
-  sheet.add(row.id, drawing, { ...titleOptions(row, status), area: { ...area, height } });
+  sheet.add(row.id, drawing, { ...titleOptions(map, row, status), area: { ...area, height } });
 }
 
-function addTitleOnBar({ sheet }: MapDrawing, row: PlacedRow, { width, kind }: NonNullable<Heading['onBar']>): void {
+function addTitleOnBar(map: MapDrawing, row: PlacedRow, { width, kind }: NonNullable<Heading['onBar']>): void {
+  const { sheet } = map;
   const bar = row.bars[0]?.area ?? row.area;
   const area = { ...bar, x: right(bar) - width, width };
   const { y } = centre(area);
@@ -91,7 +98,7 @@ function addTitleOnBar({ sheet }: MapDrawing, row: PlacedRow, { width, kind }: N
     text(point(area.x + HEADING_INDENT, y), kind, { width: room, align: 'start', colour: SOFT }),
     noteText(point(right(area) - HEADING_INDENT, y), { ...status, words: status.short }, room + 1, 'end'),
   ];
-  sheet.add(row.id, drawing, { ...titleOptions(row, status), area });
+  sheet.add(row.id, drawing, { ...titleOptions(map, row, status), area });
   const { area: below, notes } = row.heading;
   const lines = notes.map((note, i) =>
     noteText(shifted(below, HEADING_INDENT, 12 + i * LINE), note, below.width - 2 * HEADING_INDENT),
@@ -99,7 +106,7 @@ function addTitleOnBar({ sheet }: MapDrawing, row: PlacedRow, { width, kind }: N
   sheet.add(`notes/${row.id}`, lines, { glides: true });
 }
 
-function titleOptions(row: PlacedRow, status: Note): BoxOptions {
+function titleOptions(map: MapDrawing, row: PlacedRow, status: Note): BoxOptions {
   const { notes, chips } = row.heading;
   const hidden = row.chips.length - chips.length;
   const spoken = [SHARED.named(...titleOf(row), row.namespace).trim(), status.words, ...notes.map((one) => one.words)];
@@ -110,6 +117,8 @@ function titleOptions(row: PlacedRow, status: Note): BoxOptions {
     tooltip: spoken.join('\n'),
     selects: selecting(keyIn(row.object)),
     opens: closeUpOf(row),
+    // On a phone a heading spans the map, which a finger on it has to scroll.
+    connectsFrom: map.layout.hasGutter || row.heading.onBar ? connectable(map, row) : undefined,
     aliases: ['lists/workloads'],
     isActive: row.isNamed,
   };

@@ -17,6 +17,7 @@ import {
 import { street } from '../../kit/sheet/street.ts';
 import { BODY, HUGE, SMALL, type TextOptions, TITLE } from '../../kit/sheet/type.ts';
 import { PLAIN } from '../plain/text.ts';
+import { canConnect, USERS } from './connectors.ts';
 import type { MapDrawing } from './shared.ts';
 
 /** From these heights on, the shop has its window, and the verdict a line of its own above it. */
@@ -33,7 +34,8 @@ interface Arrangement {
   readonly hasScenery?: boolean;
 }
 
-export function addStreet({ sheet, layout }: MapDrawing, area: Rect): void {
+export function addStreet(map: MapDrawing, area: Rect): void {
+  const { sheet, layout } = map;
   // The control plane needs the room of the page.
   const isCorner = layout.plane !== undefined;
   const front = shopfrontOf(sheet);
@@ -51,6 +53,7 @@ export function addStreet({ sheet, layout }: MapDrawing, area: Rect): void {
     area,
     label: verdictText(front),
     selects: guided ? undefined : { type: 'ghost', component: 'users' },
+    connectsFrom: canConnect(map) ? USERS : undefined,
   });
   if (guided?.isBesideTask && hasScenery && area.width >= LEAST_WIDE)
     addVoice(sheet, shifted(people, 0, -36 * scale), front);

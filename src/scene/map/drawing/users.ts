@@ -17,6 +17,7 @@ import type { Note } from '../contents/notes.ts';
 import { GAP, LINE, MARGIN } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { entranceArea, entranceId } from './bars.ts';
+import { canConnect, USERS } from './connectors.ts';
 import { addButton, type MapDrawing, noteText } from './shared.ts';
 
 const FACES_WIDTH = 116;
@@ -74,6 +75,7 @@ export function addUsers(map: MapDrawing): void {
     isPinned: !layout.street,
     glides: true,
     selects: { type: 'ghost', component: 'users' },
+    connectsFrom: canConnect(map) ? USERS : undefined,
   });
   if (control) {
     const place = sheet.by(

@@ -1,20 +1,19 @@
 import type { Selection } from '../../../model/selection.ts';
+import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { chooseFiles } from '../../kit/files.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
-import { PHONE } from '../../kit/use-media.ts';
-import { insideOf, leaveView } from '../../session/inside.ts';
-import { drawingStore, endDrawing } from '../../session/partition-drawing.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
+import { stepOut } from '../../session/step-out.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { openBreak, openView, showTab } from '../../session/view.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { type Action, connected } from './action.ts';
 import { LABELS } from './labels.ts';
-import { LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
+import { hasLesson, LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
 import { FAULT_ACTIONS, OBJECT_ACTIONS } from './target-actions.ts';
 
 export type { Action } from './action.ts';
@@ -60,6 +59,14 @@ const TIME: readonly Action[] = [
       session.source.pause();
       stepBack(session);
     },
+  },
+  {
+    id: 'undo',
+    label: LABELS.undo,
+    keys: ['Ctrl+z'],
+    group: 'time',
+    enabled: (session) => connected(session) && !hasLesson(session) && session.mirror.marks.length > 0,
+    run: (session) => session.source.undo?.(),
   },
   {
     id: 'to-newest',
@@ -120,19 +127,7 @@ const VIEW: readonly Action[] = [
     keys: ['Escape'],
     group: 'view',
     enabled: always,
-    run: (session) => {
-      const { contextMenu, dialog, sheet, selection, address } = session.view.getState();
-      if (contextMenu !== null) session.view.setState({ contextMenu: null });
-      else if (dialog !== null) session.view.setState({ dialog: null });
-      else if (drawingStore(session).getState().form !== undefined) endDrawing(session);
-      else {
-        session.view.setState({ sheet: null, selection: null });
-        // Going into a box selects it, so that selection does not take an Escape of its own.
-        const closedSheet = sheet !== null && matchMedia(PHONE).matches;
-        if (!closedSheet && (selection === null || insideOf(selection) === address.replace(/^pod/, 'idea/pod/Pod')))
-          leaveView(session);
-      }
-    },
+    run: stepOut,
   },
   {
     id: 'switch-view',
@@ -140,19 +135,15 @@ const VIEW: readonly Action[] = [
     keys: ['v'],
     group: 'view',
     enabled: always,
-    run: (session) => openView(session, session.view.getState().address === 'apps' ? 'machines' : 'apps'),
-  },
-  {
-    id: 'ideas',
-    label: LABELS.ideas,
-    group: 'view',
-    enabled: always,
-    run: (session) => session.view.setState({ dialog: 'ideas' }),
+    run: (session) => {
+      const { address, map = FIRST_VIEW } = session.view.getState();
+      openView(session, address === 'apps' ? map : 'apps');
+    },
   },
   {
     id: 'search',
     label: LABELS.search,
-    keys: ['/'],
+    keys: ['Ctrl+k', '/'],
     group: 'view',
     enabled: always,
     run: (session) => session.view.setState({ dialog: 'search' }),
@@ -162,7 +153,7 @@ const VIEW: readonly Action[] = [
     label: LABELS['toggle-guide'],
     keys: ['g'],
     group: 'view',
-    enabled: always,
+    enabled: hasLesson,
     run: toggleGuide,
   },
   {
@@ -285,6 +276,13 @@ const VIEW: readonly Action[] = [
     group: 'cluster',
     enabled: (session) => session.source.isConnected(),
     run: (session) => void saveRun(session),
+  },
+  {
+    id: 'download-yaml',
+    label: LABELS['download-yaml'],
+    group: 'cluster',
+    enabled: (session) => session.source.isConnected(),
+    run: (session) => void import('../runs/download-yaml.ts').then(({ downloadYaml }) => downloadYaml(session)),
   },
   {
     id: 'import',

@@ -1,12 +1,25 @@
+import { TOUR } from '../../kit/first-visit.ts';
 import type { Session } from '../../session/session.ts';
 import { namesLesson } from '../lesson/recognise.ts';
-import { lessonStore, stopOf } from '../lesson/store.ts';
+import { type LessonState, lessonStore, stopOf } from '../lesson/store.ts';
 import type { Action } from './action.ts';
 import { LABELS } from './labels.ts';
 
 const lessons = () => import('../editor/lessons.ts');
 
+/** Also one that could not be read, whose problems stand in the guide. */
+export const isOpened = ({ lesson, problems }: LessonState): boolean => lesson !== undefined || problems.length > 0;
+
+export const hasLesson = (session: Session): boolean => isOpened(lessonStore(session).getState());
+
 export const LESSON_ACTIONS: readonly Action[] = [
+  {
+    id: 'tour',
+    label: LABELS.lessons.tour,
+    group: 'cluster',
+    enabled: () => true,
+    run: () => location.assign(`index.html?${TOUR}`),
+  },
   {
     id: 'learn',
     label: LABELS.lessons.learn,

@@ -1,5 +1,6 @@
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { Fault } from '../../../model/cluster.ts';
+import { FIRST_VIEW, isMap } from '../../../model/view-addresses.ts';
 import { say } from '../../../words/index.ts';
 import type { Difference } from '../../../worker/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -10,7 +11,7 @@ import { endComparison } from '../../session/comparison.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { useComparison, usePast } from '../../session/selectors.ts';
-import { selectObject } from '../../session/view.ts';
+import { openView, selectObject, setChoice, type View } from '../../session/view.ts';
 import { ClusterDiagram, StoryBand } from '../diagram/ClusterDiagram.tsx';
 import styles from './Compare.module.css';
 import { Score } from './Score.tsx';
@@ -32,6 +33,16 @@ export function Compare() {
   const name = usePast(({ view }) => view?.branches.find(({ id }) => id === view.current)?.name ?? 'main');
   const css = useMemo(() => markStyle(list.flatMap(partsOf)), [list]);
   useStyleSheet(css);
+  // The page has one set of layers for both maps.
+  useEffect(() => {
+    if (other === undefined) return;
+    const follow = ({ map = FIRST_VIEW, choices: { layers } }: View): void => {
+      if (isMap(other.view.getState().address)) openView(other, map);
+      setChoice(other, 'layers', layers);
+    };
+    follow(session.view.getState());
+    return session.view.subscribe(follow);
+  }, [session, other]);
   const isPhone = useMedia(PHONE);
   const [side, setSide] = useState<Side>('here');
   const stop = (): void => {

@@ -152,7 +152,6 @@ export default function CreateDialog(): ReactNode {
 
 /** What the API server refuses opens in the editor, with the reason beside its line. */
 async function apply(session: Session, text: string, title: string): Promise<void> {
-  session.source.play();
   const outcome = await session.source.input({ act: 'apply', text, title });
   if (outcome.error === undefined && !outcome.results?.some(({ verb }) => verb === 'failed')) return;
   openText(session, text, title);

@@ -35,13 +35,19 @@ export function errorsIn({ name, image, replicas, port }: CreateForm): Partial<R
   };
 }
 
-const documents = (...objects: readonly object[]): string =>
+export const documents = (...objects: readonly object[]): string =>
   objects.map((object) => goYaml(object, { sortKeys: false })).join('---\n');
 
-function workload(kind: string, name: string, replicas: number, container: object, more: object = {}): object {
+export function workload(
+  kind: string,
+  name: string,
+  replicas: number | undefined,
+  container: object,
+  more: object = {},
+): object {
   const labels = { app: name };
   const template = { metadata: { labels }, spec: { containers: [container] } };
-  const spec = { replicas, selector: { matchLabels: labels }, template, ...more };
+  const spec = { ...(replicas !== undefined && { replicas }), selector: { matchLabels: labels }, template, ...more };
   return { apiVersion: 'apps/v1', kind, metadata: { name }, spec };
 }
 
@@ -54,7 +60,7 @@ function deployment({ name, image, replicas, port }: CreateForm, more: object = 
   });
 }
 
-function service({ name, namespace, selector, targetPort }: Backend, port: number, more: object): object {
+export function service({ name, namespace, selector, targetPort }: Backend, port: number, more: object): object {
   const metadata = { name, ...(namespace !== 'default' && { namespace }) };
   const ports = [{ port, targetPort: targetPort ?? port }];
   return { apiVersion: 'v1', kind: 'Service', metadata, spec: { ...more, selector, ports } };
@@ -72,27 +78,37 @@ export const deploymentManifest = (form: CreateForm): string => documents(deploy
 export const serviceManifest = ({ port, type }: CreateForm, backend: Backend): string =>
   documents(service(backend, Number(port), { type }));
 
-export function databaseManifest(form: CreateForm): string {
-  const name = `${form.name}-db`;
-  const password = (variable: string): object => ({
-    name: variable,
-    valueFrom: { secretKeyRef: { name, key: 'password' } },
-  });
+const password = (variable: string, name: string): object => ({
+  name: variable,
+  valueFrom: { secretKeyRef: { name, key: 'password' } },
+});
+
+/** PostgreSQL with its disk, its password and its headless Service. */
+export function database(name: string): object[] {
   const postgres = {
-    ...{ name: 'postgres', image: 'postgres:16', ports: [{ containerPort: 5432 }] },
+    name: 'postgres',
+    image: 'postgres:16',
+    ports: [{ containerPort: 5432 }],
     // A new cloud disk is not empty, and initdb needs a directory that is.
-    env: [password('POSTGRES_PASSWORD'), { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' }],
+    env: [password('POSTGRES_PASSWORD', name), { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' }],
     volumeMounts: [{ name: 'data', mountPath: '/var/lib/postgresql/data' }],
   };
   const claim = {
     metadata: { name: 'data' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   };
-  return documents(
+  return [
     { apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData: { password: 'change-me' } },
     service(backendCalled(name, 5432), 5432, { clusterIP: 'None' }),
     workload('StatefulSet', name, 1, postgres, { serviceName: name, volumeClaimTemplates: [claim] }),
-    deployment(form, { env: [{ name: 'DB_HOST', value: `${name}:5432` }, password('DB_PASSWORD')] }),
+  ];
+}
+
+export function databaseManifest(form: CreateForm): string {
+  const name = `${form.name}-db`;
+  return documents(
+    ...database(name),
+    deployment(form, { env: [{ name: 'DB_HOST', value: `${name}:5432` }, password('DB_PASSWORD', name)] }),
     service(backendCalled(form.name, Number(form.port)), 80, { type: 'NodePort' }),
   );
 }

@@ -15,7 +15,7 @@ const renderFollowed: DiagramProps['renderFollowed'] = (request) => (
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
 export function ClusterDiagram(
-  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver'>,
+  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'bar' | 'AtRest'>,
 ): ReactNode {
   const session = useSession();
   return (

@@ -30,6 +30,10 @@ export function perform(session: Session, action: Action): void {
     case 'cut-zone':
       void attempt(session, { act: 'inject', fault: { kind: 'zone-outage', target: action.zone } });
       break;
+    case 'connect':
+      if (action.to === undefined) view.setState({ connecting: action.from });
+      else void import('../free-play/connect.ts').then(({ connect }) => connect(session, action.from, action.to ?? ''));
+      break;
     case 'send-requests':
       if (!action.service.startsWith('Service/')) void sendThrough(session, action.service);
       else letUsersIn(session, action.service);

@@ -52,7 +52,10 @@ const keyOf = (what: Selection | Link | null): string =>
 
 function Form({ toBreak, kinds }: { readonly toBreak: Selection | Link | null; readonly kinds: FaultKinds }) {
   const session = useSession();
-  const [form, setForm] = useState(() => formFor(toBreak, kinds));
+  const [form, setForm] = useState(() => {
+    const usual = formFor(toBreak, kinds);
+    return { ...usual, kind: session.view.getState().faultKind ?? usual.kind };
+  });
   const [error, setError] = useState('');
   const kind = kinds[form.kind];
   const choices = useChoices(kind?.on ?? 'cluster');

@@ -44,7 +44,7 @@ export function OpenLesson() {
     [TEXT.panel.close, () => leaveLesson(session)],
   ] as const;
   return (
-    <>
+    <div className={styles.guide}>
       <Head
         title={lesson?.title ?? TEXT.panel.none}
         closeLabel={TEXT.panel.done}
@@ -74,7 +74,7 @@ export function OpenLesson() {
           </button>
         ))}
       </div>
-    </>
+    </div>
   );
 }
 

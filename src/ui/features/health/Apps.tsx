@@ -52,7 +52,7 @@ export function AppsHealth() {
   );
 }
 
-function useApps(): Apps {
+export function useApps(): Apps {
   const { mirror } = useSession();
   // Every change of an object is a revision; what a kube-proxy hears changes without one.
   const revision = useSlowMirror('revision', () => mirror.etcdRevision);

@@ -5,6 +5,8 @@ import { TEXT } from './text.ts';
 export interface Summary {
   readonly state: HealthLine['state'];
   readonly text: string;
+  /** The worst line, unless everything works. */
+  readonly line?: HealthLine;
 }
 
 /** What matters most to people comes first: that nothing can be changed says more than why. */
@@ -15,10 +17,11 @@ export function summaryOf(lines: readonly HealthLine[]): Summary {
   for (const state of ['stopped', 'degraded'] as const) {
     const bad = lines.filter((line) => line.state === state).map(({ id }) => id);
     const worst = WEIGHT.find((id) => bad.includes(id)) ?? bad[0];
-    const { fact } = lines.find(({ id }) => id === worst) ?? {};
+    const line = lines.find(({ id }) => id === worst);
+    const { fact } = line ?? {};
     if (fact?.say === 'nodes-report' && fact.nodes > fact.reporting && state === 'degraded')
-      return { state, text: TEXT.silentNodes(fact.nodes - fact.reporting) };
-    if (worst !== undefined) return { state, text: healthTrouble(worst, state) };
+      return { state, text: TEXT.silentNodes(fact.nodes - fact.reporting), line };
+    if (worst !== undefined) return { state, text: healthTrouble(worst, state), line };
   }
   return { state: 'works', text: TEXT.allWorks };
 }

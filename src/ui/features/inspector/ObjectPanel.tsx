@@ -1,8 +1,9 @@
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/keys.ts';
 import type { Selection } from '../../../model/selection.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
-import { useMachine, useObject, useOwnedBy } from '../../session/selectors.ts';
+import { useMachine, useObject, useOwnedBy, useView } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
 import { kindPage } from '../kinds/index.ts';
@@ -39,7 +40,9 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
           {Body !== undefined && <Body of={objectKey} />}
           <Offers objectKey={objectKey} />
           <RelatedObjects objectKey={objectKey} />
-          <Why target={ref} version={object.metadata.resourceVersion} />
+          <ShownWhenAsked>
+            <Why target={ref} version={object.metadata.resourceVersion} />
+          </ShownWhenAsked>
           <Effects target={ref} version={object.metadata.resourceVersion} />
           <BreakIt target={target} />
           <ObjectEvents of={ref} />
@@ -50,6 +53,16 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
       )}
     </>
   );
+}
+
+/** Scrolls to the causes when the reader has asked why. */
+function ShownWhenAsked({ children }: { readonly children: ReactNode }) {
+  const element = useRef<HTMLDivElement>(null);
+  const asked = useView(({ whyAsked }) => whyAsked);
+  useEffect(() => {
+    if (asked > 0) element.current?.scrollIntoView({ block: 'center' });
+  }, [asked]);
+  return <div ref={element}>{children}</div>;
 }
 
 /** A machine can be there although its Node is not. */

@@ -34,7 +34,7 @@ export function untilRunning({ mirror }: Session): Promise<void> {
 }
 
 async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<void> {
-  await loadRunText(session, moment, TEXT.beforeReload, isOwn);
+  await loadRunText(session, moment, TEXT.beforeReload);
   const { error, missed, failing, isCancelled } = session.past.getState().loaded ?? {};
   if (isOwn) markOwnFrom(session, session.mirror.run);
   if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;

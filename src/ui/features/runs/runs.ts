@@ -66,8 +66,8 @@ async function textOf(file: File): Promise<string> {
 export const isRunText = (text: string): boolean => /^\s*\{/.test(text) && /"format"\s*:\s*"orrery-run"/.test(text);
 
 /** Replays a saved run; what is wrong with it is said by the notice. */
-export async function loadRunText(session: Session, text: string, name: string, isOwn = false): Promise<void> {
-  await load(session, name, async () => text, !isOwn);
+export async function loadRunText(session: Session, text: string, name: string): Promise<void> {
+  await load(session, name, async () => text);
 }
 
 /** Replays the run of the address, if it has one. */
@@ -79,15 +79,11 @@ export async function loadRunOfAddress(session: Session): Promise<void> {
   );
 }
 
-async function load(session: Session, name: string, read: () => Promise<string>, isGivenRun = true): Promise<void> {
-  const { isGivenRun: before } = session.view.getState();
+async function load(session: Session, name: string, read: () => Promise<string>): Promise<void> {
   expectRun(session);
-  session.view.setState({ isGivenRun });
   try {
     await (await moments()).openMoment(session, await read());
-    if (session.past.getState().loaded?.isCancelled) session.view.setState({ isGivenRun: before });
   } catch (error) {
-    session.view.setState({ isGivenRun: before });
     session.past.setState({ loading: undefined, loaded: { type: 'loaded', name, error: (error as Error).message } });
   }
 }

@@ -12,7 +12,7 @@ const PastNotice = lazy(() => import('./PastNotice.tsx').then(({ PastNotice }) =
 const Lanes = lazy(() => import('./Lanes.tsx').then(({ Lanes }) => ({ default: Lanes })));
 
 /** The run on one line; once something has happened, more of it for those who ask. */
-export function Timeline({ children }: { readonly children?: ReactNode }) {
+export function Timeline({ start, children }: { readonly start?: ReactNode; readonly children?: ReactNode }) {
   const session = useSession();
   // Until then its scripts would delay the diagram's.
   const isReady = useIsReady();
@@ -24,6 +24,7 @@ export function Timeline({ children }: { readonly children?: ReactNode }) {
     <>
       <Suspense>{lanesOpen && <Lanes />}</Suspense>
       <section aria-label={TEXT.timeline} className={styles.line}>
+        {start}
         <Suspense>{hasHappened && <PastNotice />}</Suspense>
         {hasHappened && !isComparing ? (
           <button

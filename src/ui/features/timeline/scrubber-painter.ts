@@ -135,9 +135,8 @@ export class ScrubberPainter extends Strip {
   }
 
   #readColours(): Colours & { readonly font: string } {
-    const { fontFamily } = getComputedStyle(document.body);
-    const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
-    return { ...resolveColours(this.canvas, COLOURS), font: `${0.75 * rem}px ${fontFamily}` };
+    const { fontFamily, fontSize } = getComputedStyle(this.canvas);
+    return { ...resolveColours(this.canvas, COLOURS), font: `${fontSize} ${fontFamily}` };
   }
 }
 

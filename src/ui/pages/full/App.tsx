@@ -1,9 +1,11 @@
 import { lazy, type ReactNode, useEffect, useRef } from 'react';
 import { isIdea, isMap } from '../../../model/view-addresses.ts';
+import { ActionButton } from '../../features/actions/ActionButton.tsx';
+import { isOpened } from '../../features/actions/lesson-actions.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
-import { Guide } from '../../features/guide/Guide.tsx';
+import { ActionBar } from '../../features/free-play/ActionBar.tsx';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Timeline } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
@@ -25,19 +27,23 @@ import {
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, useDrawnView, useHasOwnApp, usePreferences, useView } from '../../session/selectors.ts';
-import type { Session } from '../../session/session.ts';
+import { useComparison, useDrawnView, useMirror, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
+import { closeDetails, useShowsDetails } from './details.ts';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
 import { EndsDifferently, Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
+import { TimeControls } from './TimeControls.tsx';
 import { TopBar, WITH_BREADCRUMB } from './TopBar.tsx';
-import { OtherView } from './ViewSwitch.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
 );
+const Guide = lazy(() =>
+  import('../../features/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
+);
+const AtRest = lazy(() => import('../../features/health/AtRest.tsx'));
 const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
 const DrawingBar = lazy(() =>
   import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
@@ -53,6 +59,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const theme = usePreferences((state) => state.theme);
   const isPhone = useMedia(PHONE);
   const showsGuide = useShowsGuide();
+  const hasLesson = useLesson(isOpened);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
   useEffect(() => listenToKeys(session, document), [session]);
   const stage = (
@@ -78,9 +85,9 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
     );
   }
   return (
-    <div className={showsGuide === 'column' ? `${styles.page} ${styles.withGuide}` : styles.page}>
+    <div className={styles.page}>
       <Boundary>
-        <TopBar showsGuide={showsGuide !== undefined} />
+        <TopBar guide={hasLesson ? (showsGuide ? 'shown' : 'hidden') : undefined} />
       </Boundary>
       {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
       <Dialogs />
@@ -95,7 +102,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   );
 }
 
-/** Where the guide is: beside the diagram, over it on a small screen, or nowhere. */
+/** Where a lesson's guide is: beside the diagram, over it on a small screen, or nowhere. */
 function useShowsGuide(): 'column' | 'over' | undefined {
   const isMedium = useMedia(MEDIUM);
   const isOpen = usePreferences((state) => state.leftOpen);
@@ -103,6 +110,7 @@ function useShowsGuide(): 'column' | 'over' | undefined {
   // Two diagrams need the room.
   const isComparing = useComparison((state) => state.what !== null);
   const isDockBeside = useIsDockBeside();
+  if (!useLesson(isOpened)) return undefined;
   if (isMedium && !isComparing && !isDockBeside) return isOpen ? 'column' : undefined;
   return sheet === 'guide' ? 'over' : undefined;
 }
@@ -128,8 +136,8 @@ interface ArrangementProps {
 
 function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide: 'column' | 'over' | undefined }) {
   const isDockBeside = useIsDockBeside();
-  // In a narrower room, the cards of a large app would change places.
-  const keepsLayout = [useHasOwnApp(), useView(({ address }) => address === 'apps')].every(Boolean);
+  // In a narrower room, the cards of the graph would change places.
+  const keepsLayout = useView(({ address }) => address === 'apps');
   const hasRoom = useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) && !isDockBeside && !keepsLayout;
   // A map can be moved out from under the details, so beside one the lists and the editor keep their full height.
   const isStacked = useView(({ address, dockTab }) => isIdea(address) || dockTab === 'terminal') && isDockBeside;
@@ -181,7 +189,7 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
 function DockedTimeline() {
   const isOpen = usePreferences((state) => state.dockOpen);
   return (
-    <Timeline>
+    <Timeline start={<TimeControls />}>
       <PanelButtons isOpen={isOpen} />
     </Timeline>
   );
@@ -193,7 +201,7 @@ const MOST_WIDTH = 720;
 /** What is selected; it comes and goes with that. */
 function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly isStacked?: boolean }) {
   const session = useSession();
-  const isShown = useView(({ selection, sheet }) => selection !== null || sheet === 'inspector');
+  const isShown = useShowsDetails();
   const width = usePreferences((state) => state.inspectorWidth);
   const scrolled = useRef<HTMLDivElement>(null);
   useEffect(
@@ -233,12 +241,14 @@ function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly is
   );
 }
 
-const closeDetails = (session: Session): void => session.view.setState({ sheet: null, selection: null });
-
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
   const hasBreadcrumb = !useMedia(WITH_BREADCRUMB);
+  const isFreePlay = !useLesson(isOpened);
+  // The recorded first frame has neither apps nor the words for their health.
+  const { mirror } = useSession();
+  const isRunning = useMirror('place', () => mirror.run > 0);
   return (
     <Late resetKey={isComparing}>
       {isComparing ? (
@@ -246,6 +256,8 @@ function Stage() {
       ) : (
         <ClusterDiagram
           hasBreadcrumb={hasBreadcrumb}
+          bar={isFreePlay && <ActionBar />}
+          AtRest={isFreePlay && isRunning ? AtRest : undefined}
           renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}
         />
       )}
@@ -262,9 +274,10 @@ function Below() {
 function OnPhone({ stage }: ArrangementProps) {
   const session = useSession();
   const sheet = useView((state) => state.sheet);
-  const hasSelection = useView((state) => state.selection !== null);
-  // What is tapped on the diagram shows itself.
-  const shown = sheet ?? (hasSelection ? 'inspector' : null);
+  const hasLesson = useLesson(isOpened);
+  const showsDetails = useShowsDetails();
+  const closeDrawer = (): void => session.view.setState({ sheet: null, selection: null });
+  const shown = sheet ?? (showsDetails ? 'inspector' : null);
   return (
     <div className={styles.phone}>
       <main className={styles.middle}>
@@ -272,8 +285,8 @@ function OnPhone({ stage }: ArrangementProps) {
         <div className={styles.middle}>
           <EndsDifferently />
           {stage}
-          {shown === 'guide' && (
-            <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
+          {shown === 'guide' && hasLesson && (
+            <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDrawer}>
               <Boundary>
                 <AfterPaint>
                   <Guide />
@@ -289,7 +302,7 @@ function OnPhone({ stage }: ArrangementProps) {
         </div>
         <Below />
         {shown === 'dock' && (
-          <Drawer title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={() => closeDetails(session)}>
+          <Drawer title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={closeDrawer}>
             <Boundary>
               <Timeline />
             </Boundary>
@@ -298,31 +311,27 @@ function OnPhone({ stage }: ArrangementProps) {
         )}
       </main>
       <nav className={styles.tabBar} aria-label={TEXT.besideDiagram}>
-        <OtherView className={styles.phoneTab} />
-        {PHONE_TABS.map(({ sheet: tab, icon, label }) => (
+        <TimeControls />
+        {PHONE_TABS.filter(({ sheet: tab }) => hasLesson || tab !== 'guide').map(({ sheet: tab, label }) => (
           <Button
             key={tab}
             look="plain"
-            icon={icon}
             aria-expanded={tab === shown}
             className={styles.phoneTab}
-            onClick={() => (tab === shown ? closeDetails(session) : session.view.setState({ sheet: tab }))}
+            onClick={() => (tab === shown ? closeDrawer() : session.view.setState({ sheet: tab }))}
           >
             {label}
           </Button>
         ))}
-        <a className={styles.phoneLink} href="learn/index.html">
-          {TEXT.learn}
-        </a>
+        <ActionButton id="search" look="plain" icon="search" iconOnly className={styles.phoneTab} />
       </nav>
     </div>
   );
 }
 
 const PHONE_TABS = [
-  { sheet: 'guide', icon: 'guide', label: TEXT.guide },
-  { sheet: 'dock', icon: 'panel', label: TEXT.panels },
-  { sheet: 'inspector', icon: 'info', label: TEXT.inspector },
+  { sheet: 'guide', label: TEXT.guide },
+  { sheet: 'dock', label: TEXT.panels },
 ] as const;
 
 function LateContextMenu() {

@@ -11,7 +11,7 @@ import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { type ContextMenu as Menu, openBreak, select, selectionId } from '../../session/view.ts';
+import { type ContextMenu as Menu, openBreak, select, selectionId, showDetails } from '../../session/view.ts';
 import styles from './ContextMenu.module.css';
 import { TEXT } from './parts/text.ts';
 
@@ -50,7 +50,14 @@ export function ContextMenu() {
 const NOWHERE: Link = { from: [], to: [] };
 
 function itemsOf(session: Session, target: Selection, { onlyFaults = false, lines = [], x, y }: Menu): MenuItem[] {
-  const show = { id: 'select', label: TEXT.showDetails, run: () => select(session, target) };
+  const show = {
+    id: 'select',
+    label: TEXT.showDetails,
+    run: () => {
+      select(session, target);
+      showDetails(session);
+    },
+  };
   const actions = actionsFor(session, target, onlyFaults ? 'fault' : undefined).map((action) => ({
     id: action.id,
     label: action.label,

@@ -16,7 +16,7 @@ export function TellMenu({ className }: { readonly className?: string }) {
   const telling = usePreferences((state) => state.telling);
   const label = speed === 'story' ? TEXT.tells[telling] : TEXT.runsAt(rateText(speed));
   return (
-    <MenuButton label={label} className={className} items={() => items(session)}>
+    <MenuButton label={label} className={className} up items={() => items(session)}>
       {label}
       <Icon name="chevronDown" size={12} />
     </MenuButton>

@@ -1,34 +1,43 @@
 import { lazy } from 'react';
+import { isMap } from '../../../model/view-addresses.ts';
 import { brokenText } from '../../../words/first-words.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
 import { actionById, runAction } from '../../features/actions/actions.ts';
+import { addItems } from '../../features/free-play/add-items.ts';
+import { TEXT as FREE_PLAY } from '../../features/free-play/text.ts';
 import { Health } from '../../features/health/Health.tsx';
 import { ClassButton } from '../../features/teach/ClassButton.tsx';
 import { TEXT as FAULTS } from '../../kit/active-fault-text.ts';
+import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Logo } from '../../kit/Logo.tsx';
 import { chooseLanguage } from '../../kit/language.ts';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { offerOf } from '../../kit/offer.ts';
-import { clockText } from '../../kit/time.ts';
 import { timeLeft, wholeSeconds } from '../../kit/time-left.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
-import { useFaults, useMirror, useNow, usePlannedFaults, usePlayback } from '../../session/selectors.ts';
+import {
+  useDrawnView,
+  useFaults,
+  useIsOpening,
+  useMirror,
+  useNow,
+  usePlannedFaults,
+  useView,
+} from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { openBreak } from '../../session/view.ts';
-import { Breadcrumb } from '../../stage/Diagram.tsx';
+import { openBreak, openView } from '../../session/view.ts';
+import { Breadcrumb, LayerSwitches, VIEW_TITLES } from '../../stage/Diagram.tsx';
 import { TEXT } from './parts/text.ts';
-import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
-import { ViewSwitch } from './ViewSwitch.tsx';
 
-/** In a narrower window the breadcrumb stands on the stage. */
-export const WITH_BREADCRUMB = '(min-width: 1560px)';
+/** In a narrower window the breadcrumb stands on the stage, and the layers are in a menu. */
+export const WITH_BREADCRUMB = '(min-width: 1200px)';
 
 const Connected = lazy(() =>
   import('../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
@@ -38,13 +47,13 @@ const AppsHealth = lazy(() =>
   import('../../features/health/Apps.tsx').then(({ AppsHealth }) => ({ default: AppsHealth })),
 );
 
-/** What one needs for the story; all else is in the menu behind the name. */
-export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
+/** Its controls keep their places whatever the cluster does. All else is in the menu behind the name. */
+export function TopBar({ guide }: { readonly guide: 'shown' | 'hidden' | undefined }) {
   const session = useSession();
   const isPhone = useMedia(PHONE);
-  const hasBreadcrumb = useMedia(WITH_BREADCRUMB);
   // The recorded first frame has no apps.
   const isRunning = useMirror('place', () => session.mirror.run > 0);
+  const isOpening = useIsOpening();
   return (
     <header className={styles.bar}>
       <div className={styles.home}>
@@ -60,31 +69,35 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
             {TEXT.learn}
           </a>
         )}
-        {!isPhone && (
-          <button
-            type="button"
-            className={styles.word}
-            aria-pressed={showsGuide}
-            title={TEXT.guideHint}
-            onClick={() => runAction(session, 'toggle-guide')}
-          >
-            {TEXT.guide}
-          </button>
-        )}
+        <MenuButton label={FREE_PLAY.add.title} className={styles.add} items={() => addItems(session)}>
+          <Icon name="plus" size={14} />
+          <span className={styles.addWord}>{FREE_PLAY.add.title}</span>
+        </MenuButton>
+        <ActionButton id="break" className={styles.outlined} />
+      </div>
+      <LayersOrWayOut />
+      <div className={styles.end}>
         <Boundary isFloating>{!isPhone && offerOf('bridge') && <Connected />}</Boundary>
         {!isPhone && <ClassButton />}
-      </div>
-      <TimeControls />
-      {!isPhone && <ViewSwitch />}
-      {hasBreadcrumb && <Breadcrumb isInBar />}
-      <div className={styles.end}>
-        <Health />
-        <Boundary isFloating>{isRunning && <AppsHealth />}</Boundary>
-        <Faults />
+        {!isOpening && (
+          <>
+            <Health />
+            <Boundary isFloating>{isRunning && <AppsHealth />}</Boundary>
+            <Faults />
+          </>
+        )}
         {!isPhone && (
           <>
-            <ActionButton id="break" look="word" />
-            <ActionButton id="present" look="word" data-advanced />
+            {guide !== undefined && (
+              <ActionButton id="toggle-guide" look="word" aria-pressed={guide === 'shown'}>
+                {TEXT.guide}
+              </ActionButton>
+            )}
+            <ActionButton id="search" look="word" icon="search" iconOnly />
+            <MenuButton label={TEXT.share} className={styles.word} align="end" items={() => itemsOf(session, SHARING)}>
+              {TEXT.share}
+            </MenuButton>
+            <ActionButton id="present" look="word" />
           </>
         )}
       </div>
@@ -92,33 +105,18 @@ export function TopBar({ showsGuide }: { readonly showsGuide: boolean }) {
   );
 }
 
-function TimeControls() {
-  const isPlaying = usePlayback((state) => state.playing);
+/** The map has its layers here, and a close-up the way back to it. */
+function LayersOrWayOut() {
+  const session = useSession();
+  const isWide = useMedia(WITH_BREADCRUMB);
+  const showsMap = isMap(useDrawnView());
+  const isFleetInstead = useView(({ address }) => isMap(address)) && !showsMap;
+  if (showsMap) return <LayerSwitches isMenu={!isWide} />;
+  if (!isFleetInstead) return isWide && <Breadcrumb isInBar />;
   return (
-    <fieldset className={styles.time}>
-      <legend className="visually-hidden">{TEXT.time}</legend>
-      <ActionButton
-        id="play-pause"
-        look="word"
-        icon={isPlaying ? 'pause' : 'play'}
-        iconOnly
-        aria-label={isPlaying ? TEXT.pause : TEXT.play}
-        title={`${isPlaying ? TEXT.pause : TEXT.play} (Space)`}
-      />
-      <Clock />
-      <TellMenu className={styles.word} />
-    </fieldset>
-  );
-}
-
-function Clock() {
-  const isPhone = useMedia(PHONE);
-  const now = useNow(1000);
-  const text = clockText(now).slice(0, -4);
-  return (
-    <span className={styles.clock} title={TEXT.clock}>
-      {isPhone ? text.replace(/^T\+(00:)?/, '') : text}
-    </span>
+    <Button className={styles.outlined} onClick={() => openView(session, 'map')}>
+      {VIEW_TITLES.map}
+    </Button>
   );
 }
 
@@ -152,45 +150,34 @@ function Faults() {
       ]}
     >
       <Icon name="bolt" size={14} />
-      {label}
+      {faults.length || planned.length}
     </MenuButton>
   );
 }
 
+const SHARING = ['copy-link', 'download-yaml', 'copy-embed', 'export', 'save-run', 'class'];
+
 /** On a phone, also what else stands in the bar. */
 const menuOf = (isPhone: boolean): readonly (readonly [group: string, acts: readonly string[]])[] => [
-  [
-    TEXT.menu.cluster,
-    [
-      'new-cluster',
-      'import',
-      'large-cluster',
-      'objects',
-      'ideas',
-      'drill',
-      'search',
-      'bridge',
-      ...(isPhone ? ['break'] : []),
-    ],
-  ],
-  [TEXT.menu.run, ['copy-link', 'copy-embed', 'export', 'save-run', 'open-run', 'history']],
-  [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'teach', 'make-lesson', 'open-lesson', 'figures']],
-  [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'class', 'toggle-periodic', 'keys', 'manual', 'report']],
+  [TEXT.menu.cluster, ['new-cluster', 'large-cluster', 'import', 'objects', 'switch-view', 'drill', 'bridge']],
+  [TEXT.menu.run, [...(isPhone ? SHARING : []), 'open-run', 'history']],
+  [TEXT.menu.lessons, [...(isPhone ? ['learn'] : []), 'tour', 'teach', 'make-lesson', 'open-lesson', 'figures']],
+  [TEXT.menu.page, [...(isPhone ? ['present'] : []), 'toggle-periodic', 'keys', 'manual', 'report']],
 ];
 
-/** Whatever is not the story. */
+const itemsOf = (session: Session, ids: readonly string[], group?: string): MenuItem[] =>
+  ids.map(actionById).map(({ id, label, keys, enabled, run }) => ({
+    id,
+    group,
+    label,
+    keyHint: keys?.[0],
+    disabled: !enabled(session, null),
+    run: () => run(session, null),
+  }));
+
 function orreryItems(session: Session): readonly MenuItem[] {
   const { theme } = preferences.getState();
-  const acts = menuOf(matchMedia(PHONE).matches).flatMap(([group, ids]) =>
-    ids.map(actionById).map(({ id, label, keys, enabled, run }) => ({
-      id,
-      group,
-      label,
-      keyHint: keys?.[0],
-      disabled: !enabled(session, null),
-      run: () => run(session, null),
-    })),
-  );
+  const acts = menuOf(matchMedia(PHONE).matches).flatMap(([group, ids]) => itemsOf(session, ids, group));
   const themes = THEMES.map((option) => ({
     id: option,
     group: TEXT.theme,

@@ -1,20 +1,27 @@
 import type { ReactNode } from 'react';
-import { playWithShop } from '../../features/pictures/perform.ts';
+import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { hasLesson } from '../../features/actions/lesson-actions.ts';
 import { keepForReload } from '../../features/runs/reload.ts';
 import { loadRunOfAddress } from '../../features/runs/runs.ts';
 import { keepForOffline } from '../../kit/offline.ts';
 import type { Session } from '../../session/session.ts';
+import { stepOutOnBack } from '../../session/step-out.ts';
 import { tellSince } from '../../session/story.ts';
 import { App } from './App.tsx';
 
-/** The full page for the run of the first visit. What the reader has seen there is not told again. */
+/**
+ * The full page for the run of the first visit. What the reader has seen there is not told again. The map begins with
+ * the shop's traffic alone, unless they have asked for the whole architecture.
+ */
 export function continueRun(session: Session, isWhole: boolean): ReactNode {
+  const map = isWhole ? FIRST_VIEW : 'map';
   tellSince(session, session.mirror.now);
   session.source.speed('story');
-  if (!isWhole) playWithShop(session);
+  session.view.setState({ address: map, outer: map, map, choices: {}, isFirstView: false });
   session.source.play();
   void keepForReload(session, undefined);
   keepForOffline();
+  stepOutOnBack(session, () => !hasLesson(session));
   addEventListener('hashchange', () => void loadRunOfAddress(session));
   return <App addressProblems={[]} />;
 }

@@ -1,16 +1,17 @@
-import type { ReactNode } from 'react';
+import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/story.ts';
 import { isMap } from '../../../model/view-addresses.ts';
 import { hueOf } from '../../../scene/kit/colours.ts';
+import type { Situation } from '../../../scene/kit/scene.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { durationText } from '../../kit/time.ts';
-import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
+import { useDrawnView, useIsOpening, usePlayback, useView } from '../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { type Sentence, whileMoving } from '../sentence.ts';
 import { TEXT } from '../text.ts';
@@ -18,48 +19,81 @@ import { useSentence } from '../use-sentence.ts';
 import styles from './Band.module.css';
 import { situationStore } from './situation.ts';
 
-interface BandProps {
+export interface AtRestProps {
+  /** The last step of the story, while it is still true. */
+  readonly lastStep: ReactNode;
+  render(situation: Situation): ReactNode;
+}
+
+export interface BandProps {
   /** An embed has buttons of its own that lead through the story. */
   readonly isEmbedded?: boolean;
   readonly isInert?: boolean;
   readonly controls?: ReactNode;
+  /** Says how the cluster is now, once no story is being told. */
+  readonly AtRest?: ComponentType<AtRestProps>;
   /** What it says while no story is told. */
   readonly children?: ReactNode;
 }
 
 /** The one place of the story's sentence. It is there even when it is empty, so nothing moves for it. */
-export function Band({ isEmbedded = false, isInert, controls, children }: BandProps): ReactNode {
+export function Band({ isEmbedded = false, isInert, controls, AtRest, children }: BandProps): ReactNode {
   const session = useSession();
   const sentence = useSentence();
   const view = useView(({ address }) => address);
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
-  const { lead, rest } = useStore(situationStore(session));
+  const { lead, rest = '' } = useStore(situationStore(session));
   const outdated = useStore(session.story, ({ told, story }) => told?.isOutdated && story?.beats[told.beat]);
+  const hasEnded = useHasEnded();
+  const isOpening = useIsOpening();
   const isSilent = !sentence && !isTelling;
+  const told = sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />;
+  const isAtRest = AtRest !== undefined && (sentence ? sentence.beat && hasEnded : isSilent || outdated || hasEnded);
+
+  function words(): ReactNode {
+    if (lead !== undefined && (isSilent || isAtRest)) return stated({ lead, rest });
+    if (isAtRest) return <AtRest lastStep={told} render={stated} />;
+    if (told) return told;
+    if (outdated) return stated({ lead: TEXT.earlier(beatText(outdated.fact).title), rest: TEXT.movedOn });
+    return isSilent && !isEmbedded && stated({ lead: TEXT.idleLead, rest: TEXT.idleRest });
+  }
+
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band} data-embedded={isEmbedded}>
         {!isEmbedded && <div className={styles.keys}>{(sentence ? sentence.beat : outdated) && <Keys />}</div>}
         <div className={styles.words}>
-          {sentence?.beat && !isMoving && <Later beat={sentence.beat} />}
-          {sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />}
-          {!sentence && outdated && (
-            <p className={styles.idle}>
-              <b>{TEXT.earlier(beatText(outdated.fact).title)}</b> <span>{TEXT.movedOn}</span>
-            </p>
-          )}
-          {!(isSilent && lead) && children}
-          {isSilent && (lead || !isEmbedded) && (
-            <p className={styles.idle}>
-              <b>{lead ?? TEXT.idleLead}</b> <span>{rest ?? TEXT.idleRest}</span>
-            </p>
-          )}
+          {sentence?.beat && !isMoving && !isAtRest && <Later beat={sentence.beat} />}
+          <Boundary isFloating>{!isOpening && words()}</Boundary>
+          {!(isSilent && lead) && !isOpening && children}
         </div>
         <div className={styles.controls}>{controls}</div>
       </div>
     </div>
   );
+}
+
+const stated = ({ lead, rest }: Situation): ReactNode => (
+  <p className={styles.idle}>
+    <b>{lead}</b> <span>{rest}</span>
+  </p>
+);
+
+/** Whether the story's last step has stood long enough to be read. While the clock is paused, it keeps standing. */
+function useHasEnded(): boolean {
+  const { story } = useSession();
+  const last = useStore(story, (state) => (state.told?.isShown && !hasNextBeat(state) ? state.told : undefined));
+  const standsMs = useStore(story, (state) => state.standsMs);
+  const isPlaying = usePlayback(({ playing }) => playing);
+  const step = last && `${last.story} ${last.beat}`;
+  const [read, setRead] = useState<string>();
+  useEffect(() => {
+    if (step === undefined || !isPlaying) return setRead((before) => (before === step ? before : undefined));
+    const timer = setTimeout(() => setRead(step), standsMs);
+    return () => clearTimeout(timer);
+  }, [step, isPlaying, standsMs]);
+  return step !== undefined && (read === step || standsMs === 0);
 }
 
 /** Longer sentences than this are set in smaller type. */
@@ -104,9 +138,6 @@ function Keys(): ReactNode {
   const session = useSession();
   const state = useStore(session.story);
   const { story, told } = state;
-  // On a phone the guide has made way for the story. When that is over, the large button brings it back.
-  const isGuided = usePreferences(({ visited }) => !visited);
-  const leadsToGuide = useMedia(PHONE) && isGuided && told?.isShown === true && !hasNextBeat(state);
   return (
     <>
       <Button
@@ -120,8 +151,8 @@ function Keys(): ReactNode {
         icon="arrowRight"
         label={STORY_TEXT.next}
         data-label={STORY_TEXT.next}
-        disabled={!hasNextBeat(state) && !leadsToGuide}
-        onClick={() => (leadsToGuide ? session.view.setState({ sheet: 'guide' }) : nextBeat(session))}
+        disabled={!hasNextBeat(state)}
+        onClick={() => nextBeat(session)}
       />
       <span>{TEXT.step((told?.beat ?? 0) + 1, story?.isWhole ? story.beats.length : undefined)}</span>
     </>

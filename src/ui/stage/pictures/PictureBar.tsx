@@ -1,15 +1,19 @@
 import { type ReactNode, useState } from 'react';
+import type { Speed } from '../../../model/playback.ts';
 import type { Action, Example } from '../../../scene/kit/scene.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { rateText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { useView } from '../../session/selectors.ts';
+import { usePlayback, useView } from '../../session/selectors.ts';
 import styles from './pictures.module.css';
 
 interface PictureBarProps {
   readonly width: number;
+  /** The speed at which its idea can be watched. */
+  readonly speed: Speed;
   readonly examples: readonly Example[];
   /** The address of the view that shows the network and the processes of the picture's pod. */
   readonly details?: string;
@@ -17,11 +21,12 @@ interface PictureBarProps {
 }
 
 /** Above a picture: its examples, and the command that does what the reader did last. */
-export function PictureBar({ width, examples, details, perform }: PictureBarProps): ReactNode {
+export function PictureBar({ width, speed, examples, details, perform }: PictureBarProps): ReactNode {
   const command = useView(({ choices }) => choices.command);
   const isPreparing = useView(({ choices }) => choices.preparing !== undefined);
   const [isOpen, setOpen] = useState(false);
-  const { view } = useSession();
+  const { view, source } = useSession();
+  const hasOtherSpeed = usePlayback((state) => state.speed !== speed);
   const items = () =>
     examples.map((example) => ({
       id: example.name,
@@ -34,6 +39,16 @@ export function PictureBar({ width, examples, details, perform }: PictureBarProp
       style={{ width }}
       data-examples={isPreparing ? 'preparing' : 'ready'}
     >
+      {hasOtherSpeed && speed !== 'story' && !isPreparing && (
+        <Button
+          look="plain"
+          icon="clock"
+          label={STAGE_TEXT.watchAt(rateText(speed))}
+          onClick={() => source.speed(speed)}
+        >
+          {width > 700 ? STAGE_TEXT.watchAt(rateText(speed)) : rateText(speed)}
+        </Button>
+      )}
       {command && (
         <Button
           look="plain"
@@ -58,7 +73,6 @@ export function PictureBar({ width, examples, details, perform }: PictureBarProp
       <Button
         look="plain"
         icon="copy"
-        data-advanced
         label={STAGE_TEXT.asFigure}
         disabled={isPreparing}
         onClick={() => view.setState({ dialog: 'figure' })}

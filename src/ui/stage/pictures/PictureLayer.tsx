@@ -59,7 +59,13 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
         return action?.do === 'type' && <TextField key={box.id} box={box} action={action} perform={perform} />;
       })}
       {canAct && !isGuided && (
-        <PictureBar width={scene.width} examples={live.examples} details={details} perform={perform} />
+        <PictureBar
+          width={scene.width}
+          speed={live.speed}
+          examples={live.examples}
+          details={details}
+          perform={perform}
+        />
       )}
     </>
   );

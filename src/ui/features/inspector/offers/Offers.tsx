@@ -4,6 +4,7 @@ import { splitKey } from '../../../../model/keys.ts';
 import { traitsOf } from '../../../../model/kinds.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { attemptAll } from '../../../session/cluster.ts';
 import { useSession } from '../../../session/context.ts';
 import { useObject } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
@@ -46,17 +47,11 @@ export function Offers({ objectKey }: { readonly objectKey: string }) {
   );
 }
 
-/** One after the other; the first that is refused says why, and ends it. */
 async function perform(session: Session, acts: readonly Input[]): Promise<void> {
   if (!session.source.isConnected()) return;
   session.view.setState({ refusal: null });
-  for (const input of acts) {
-    const { error } = await session.source.input(input);
-    if (error !== undefined) {
-      session.view.setState({ refusal: { act: input.act, message: error.message } });
-      return;
-    }
-  }
+  const message = await attemptAll(session, acts);
+  if (message !== undefined) session.view.setState({ refusal: { act: acts[0]?.act ?? 'apply', message } });
 }
 
 function Row({ line, children }: { readonly line: string; readonly children: ReactNode }) {

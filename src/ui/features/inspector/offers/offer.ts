@@ -10,6 +10,5 @@ export interface Offer {
   /** The command that does the same. */
   readonly line: string;
   readonly isDanger?: boolean;
-  /** Entered one after the other; the first that is refused ends it. */
   readonly acts: readonly Input[];
 }

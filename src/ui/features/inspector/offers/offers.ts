@@ -1,6 +1,7 @@
-import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
+import type { ControllerRevision, Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
+import { objectsOf } from '../../../../model/cluster-state.ts';
 import { splitKey } from '../../../../model/keys.ts';
 import { traitsOf } from '../../../../model/kinds.ts';
 import { apiTime } from '../../../../scene/kit/api-time.ts';
@@ -29,7 +30,7 @@ export function offersFor(key: string, mirror: Mirror): readonly Offer[] {
       return [...askForLess(object as Pod, mirror), remove(ref, isMade(object) ? T.nextPod : T.noNextPod)];
   }
   const { pods, isScaled, hasRollouts } = traitsOf(object.kind);
-  if (hasRollouts) return [restart(ref, mirror.now), remove(ref, T.deletesPods)];
+  if (hasRollouts) return [restart(ref, mirror.now), ...undoRevision(ref, object, mirror), remove(ref, T.deletesPods)];
   if (isScaled || pods === 'to-completion') return [...own, remove(ref, T.deletesPods)];
   return [...own, remove(ref, isMade(object) ? T.madeAgain : undefined)];
 }
@@ -78,6 +79,18 @@ function undo(ref: ObjectRef, deployment: Deployment, mirror: Mirror): readonly 
   const patch = [{ op: 'replace', path: '/spec/template', value }];
   const images = template.spec?.containers.map(({ image }) => image).join(', ') ?? '';
   const acts: Input[] = [{ act: 'patch', ref, type: 'json', patch, line }];
+  return [{ id: 'undo', label: T.undo, effect: T.goesBackTo(images), line, acts }];
+}
+
+/** A StatefulSet and a DaemonSet keep each of their templates as a patch in a ControllerRevision. */
+function undoRevision(ref: ObjectRef, { metadata }: KubernetesObject, mirror: Mirror): readonly Offer[] {
+  const keys = mirror.ownedBy(metadata.uid ?? '').filter((key) => splitKey(key).kind === 'ControllerRevision');
+  const [, before] = objectsOf<ControllerRevision>(mirror, keys).sort((a, b) => b.revision - a.revision);
+  const patch = before?.data as Deployment | undefined;
+  if (patch === undefined) return [];
+  const line = `kubectl rollout undo ${named(ref)}${inNamespace(ref)}`;
+  const images = patch.spec.template.spec?.containers.map(({ image }) => image).join(', ') ?? '';
+  const acts: Input[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
   return [{ id: 'undo', label: T.undo, effect: T.goesBackTo(images), line, acts }];
 }
 

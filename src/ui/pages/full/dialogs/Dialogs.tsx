@@ -11,7 +11,6 @@ const ClassDialog = lazy(() => import('../../../features/teach/ClassDialog.tsx')
 const LessonsDialog = lazy(() => import('../presenter/LessonsDialog.tsx'));
 const LessonEditor = lazy(() => import('../../../features/lesson-editor/LessonEditor.tsx'));
 const SearchDialog = lazy(() => import('./SearchDialog.tsx'));
-const IdeasDialog = lazy(() => import('../../../features/pictures/IdeasDialog.tsx'));
 const ImportDialog = lazy(() => import('../../../features/import/ImportDialog.tsx'));
 const CallsDialog = lazy(() => import('../../../features/calls/CallsDialog.tsx'));
 const KeysDialog = lazy(() => import('./KeysDialog.tsx'));
@@ -46,7 +45,6 @@ export function Dialogs() {
       {dialog === 'homework' && <SetDialog />}
       {dialog === 'marking' && <MarkDialog />}
       {dialog === 'search' && <SearchDialog />}
-      {dialog === 'ideas' && <IdeasDialog />}
       {dialog === 'drill' && <DrillPage />}
       {dialog === 'import' && <ImportDialog />}
       {dialog === 'edit-calls' && <CallsDialog />}

@@ -7,7 +7,6 @@ import parts from '../../../kit/Form.module.css';
 import { createCluster } from '../../../session/cluster.ts';
 import { lastForm, type NewClusterForm } from '../../../session/cluster-form.ts';
 import { useSession } from '../../../session/context.ts';
-import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 import { type FormErrors, readForm, SIZES } from './new-cluster-form.ts';
@@ -49,8 +48,6 @@ export default function NewClusterDialog({ isLarge = false }: { readonly isLarge
       speed: speedFor(options, speed),
       pods,
     });
-    // The guide of free play begins with an empty cluster. A large one has a guide of its own.
-    if (pods !== undefined && !isLargeCluster(options)) preferences.setState({ leftOpen: false });
     if (pods !== undefined && options.zones !== undefined)
       openView(session, isLargeCluster(options) ? 'machines' : 'fleet');
     close(session);

@@ -1,70 +1,80 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import english from '../../../../languages/en/search.json';
-import { splitKey } from '../../../../model/keys.ts';
-import { search } from '../../../../model/search.ts';
-import { catalogue } from '../../../../words/catalogue.ts';
-import { Button } from '../../../kit/Button.tsx';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { groupBy } from '../../../../scene/kit/group-by.ts';
+import { useFaultKinds } from '../../../features/faults/kinds.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';
-import { Field } from '../../../kit/Field.tsx';
-import parts from '../../../kit/Form.module.css';
+import form from '../../../kit/Form.module.css';
 import { useSession } from '../../../session/context.ts';
-import { selectObject } from '../../../session/view.ts';
+import styles from './search.module.css';
+import { type Entry, find, TEXT } from './search-entries.ts';
 
-const TEXT = catalogue('search', english);
-const MOST = 12;
-
-/** Finds objects by name or label. The one that is chosen is selected, and the diagram brings it into sight. */
+/** One box that finds objects, actions, faults, close-ups and lessons. */
 export default function SearchDialog(): ReactNode {
   const session = useSession();
-  const form = useRef<HTMLFormElement>(null);
+  const input = useRef<HTMLInputElement>(null);
+  const list = useId();
   const [query, setQuery] = useState('');
-  useEffect(() => form.current?.querySelector('input')?.focus(), []);
-  const result = search(session.mirror, query);
-  const keys = 'keys' in result ? result.keys : [];
+  const [place, setPlace] = useState(0);
+  const { entries, error } = find(session, query, Object.keys(useFaultKinds() ?? {}));
+  useEffect(() => input.current?.focus(), []);
+  useEffect(() => document.getElementById(`${list}-${place}`)?.scrollIntoView({ block: 'nearest' }), [list, place]);
   const close = (): void => session.view.setState({ dialog: null });
-  const choose = (key: string | undefined): void => {
-    if (key === undefined) return;
+  const choose = (entry: Entry | undefined): void => {
+    if (entry === undefined) return;
     close();
-    // What the reader has folded or panned away may hide it.
-    session.view.setState({ choices: {} });
-    session.camera.setState({}, true);
-    selectObject(session, key);
+    entry.run();
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.key === 'Enter') choose(entries[place]);
+    else if (by !== undefined) setPlace((place + by + entries.length) % (entries.length || 1));
+    else return;
+    event.preventDefault();
   };
   return (
-    <Dialog title={TEXT.title} closeLabel={TEXT.close} onClose={close}>
-      <form
-        ref={form}
-        className={parts.form}
-        onSubmit={(event) => {
-          event.preventDefault();
-          choose(keys[0]);
+    <Dialog title={TEXT.title} closeLabel={TEXT.close} className={styles.dialog} onClose={close}>
+      <input
+        ref={input}
+        role="combobox"
+        className={`${form.input} ${styles.input}`}
+        aria-label={TEXT.label}
+        aria-expanded={entries.length > 0}
+        aria-controls={list}
+        aria-activedescendant={entries[place] && `${list}-${place}`}
+        placeholder={TEXT.hint}
+        spellCheck={false}
+        value={query}
+        onChange={({ target }) => {
+          setQuery(target.value);
+          setPlace(0);
         }}
-      >
-        <Field
-          name="query"
-          label={TEXT.label}
-          hint={TEXT.hint}
-          error={'error' in result ? result.error : undefined}
-          value={query}
-          onValue={setQuery}
-        />
-        <p role="status" className={parts.note}>
-          {query.trim() !== '' && 'keys' in result && TEXT.found(keys.length, keys.length > MOST ? MOST : 'all')}
-        </p>
-      </form>
-      <ul className={parts.list}>
-        {keys.slice(0, MOST).map((key) => {
-          const { kind, namespace, name } = splitKey(key);
-          return (
-            <li key={key} className={parts.row}>
-              <Button look="plain" small onClick={() => choose(key)}>
-                {kind} {name}
-              </Button>
-              <span className={parts.note}>{namespace}</span>
-            </li>
-          );
-        })}
-      </ul>
+        onKeyDown={onKeyDown}
+      />
+      <p role="status" className={error === undefined ? form.note : form.error}>
+        {error ?? (entries.length === 0 && TEXT.nothing)}
+      </p>
+      <div id={list} role="listbox" aria-label={TEXT.title} className={styles.list} tabIndex={-1}>
+        {[...groupBy(entries, ({ group }) => group)].map(([group, members]) => (
+          // biome-ignore lint/a11y/useSemanticElements: a fieldset has no place in a list box.
+          <div key={group} role="group" aria-label={TEXT.groups[group]}>
+            <p className={styles.heading} aria-hidden="true">
+              {TEXT.groups[group]}
+            </p>
+            {members.map((entry) => (
+              <button
+                key={entry.id}
+                id={`${list}-${entries.indexOf(entry)}`}
+                type="button"
+                role="option"
+                aria-selected={entry === entries[place]}
+                tabIndex={-1}
+                onClick={() => choose(entry)}
+              >
+                {entry.label} <span>{entry.hint}</span>
+              </button>
+            ))}
+          </div>
+        ))}
+      </div>
     </Dialog>
   );
 }

@@ -24,8 +24,6 @@ const PANELS = {
   trace: lazy(() => import('../../../features/trace/Trace.tsx').then(({ Trace }) => ({ default: Trace }))),
 } satisfies Record<DockTab, unknown>;
 
-const Suggestions = lazy(() => import('../../../features/pictures/Suggestions.tsx'));
-
 const TABS = Object.keys(PANELS) as readonly DockTab[];
 const PANEL_ID = 'dock-panel';
 
@@ -34,7 +32,6 @@ export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
   const isOpen = usePreferences((state) => state.dockOpen);
   const height = usePreferences((state) => state.dockHeight);
   const tab = useView((state) => state.dockTab);
-  const hasGuide = usePreferences((state) => state.leftOpen);
   if (!isOpen) return null;
   return (
     <section
@@ -52,7 +49,6 @@ export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
           onResize={(dockHeight) => preferences.setState({ dockHeight })}
         />
       )}
-      <Boundary isFloating>{isBeside && hasGuide && tab !== 'yaml' && <Suggestions isBrief />}</Boundary>
       <Panel tab={tab} />
     </section>
   );
@@ -86,14 +82,13 @@ export function PanelButtons({ isOpen }: { readonly isOpen: boolean }) {
   const shown = useView((state) => state.dockTab);
   return (
     <nav className={styles.buttons} aria-label={TEXT.panels}>
-      {TABS.map((tab, i) => {
+      {TABS.map((tab) => {
         const isShown = isOpen && tab === shown;
         return (
           <button
             key={tab}
             type="button"
             className={styles.button}
-            data-advanced={(i > 2 && !isShown) || undefined}
             aria-expanded={isShown}
             aria-controls={isShown ? PANEL_ID : undefined}
             onClick={() => (isShown ? preferences.setState({ dockOpen: false }) : showTab(session, tab))}

@@ -1,0 +1,20 @@
+/** What the items of the Add menu do. */
+
+import { keyIn } from '../../../model/keys.ts';
+import type { Session } from '../../session/session.ts';
+import { connect, USERS } from './connect.ts';
+import { carryOut } from './last-act.ts';
+import { adding, type Thing } from './things.ts';
+import { ownWorkloads } from './workloads.ts';
+
+export const addThing = (session: Session, thing: Thing): void => void carryOut(session, adding(session.mirror, thing));
+
+export const addNode = (session: Session): void =>
+  void carryOut(session, { line: '', acts: [{ act: 'machine', command: { do: 'add' } }] });
+
+/** With several workloads, the reader chooses the one that they call. */
+export function addUsers(session: Session): void {
+  const [first, second] = ownWorkloads(session.mirror);
+  if (first !== undefined && second === undefined) connect(session, USERS, keyIn(first));
+  else session.view.setState({ connecting: USERS });
+}

@@ -1,0 +1,142 @@
+/** The changes that one click makes to a workload or a Service. Each is an ordinary act with its command. */
+import type { Act } from '../../../model/act.ts';
+import type { Container, HorizontalPodAutoscaler, Service } from '../../../model/api/generated/types.ts';
+import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { traitsOf } from '../../../model/kinds.ts';
+import metricsServer from '../../../model/metrics-server.yaml?raw';
+import { commandOf, patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
+import { documents } from '../create/manifests.ts';
+import type { Offer } from '../inspector/offers/offer.ts';
+import { exposing } from './connect.ts';
+import { TEXT } from './text.ts';
+import { VERSIONS } from './things.ts';
+import { mainContainer, portOf, servicesOf, type Workload } from './workloads.ts';
+
+const WORDS = TEXT.changes;
+const BROKEN_TAG = 'no-such-tag';
+const CPU_REQUESTS = ['100m', '1000m', '3000m'];
+const MOST_AUTOSCALED = 10;
+
+const offerOf = (id: string, label: string, act: Act, effect = ''): Offer => ({
+  id,
+  label,
+  effect,
+  line: commandOf(act) ?? '',
+  acts: [act],
+});
+
+/** `set` is what follows `kubectl set`, with `%` in the place of the workload. */
+function changing(workload: Workload, fields: object, set?: string): Act {
+  const key = keyIn(workload);
+  const containers = [{ name: mainContainer(workload)?.name, ...fields }];
+  const line = set && `kubectl set ${set.replace('%', targetOf(refOf(key)))}`;
+  return patch(key, { spec: { template: { spec: { containers } } } }, 'strategic', line);
+}
+
+export const isBroken = (workload: Workload): boolean =>
+  mainContainer(workload)?.image?.endsWith(`:${BROKEN_TAG}`) === true;
+
+/** A good and a broken release. After a broken one there is neither, because the image to go on from is that of a rollback. */
+export function releases(workload: Workload): Offer[] {
+  const container = mainContainer(workload);
+  if (container === undefined || !traitsOf(workload.kind).hasRollouts || isBroken(workload)) return [];
+  const image = `${container.image?.replace(/@.*/, '').replace(/:[^:/]*$/, '')}:${BROKEN_TAG}`;
+  return [
+    offerOf('release', WORDS.release, goodRelease(workload, container), WORDS.releases),
+    offerOf('broken', WORDS.broken, changing(workload, { image }, `image % ${container.name}=${image}`), WORDS.breaks),
+  ];
+}
+
+/** Nobody knows which other tags an unknown image has, so its new version differs in a variable. */
+function goodRelease(workload: Workload, { name, image = '', env = [] }: Container): Act {
+  const versions = VERSIONS.find((all) => all.includes(image));
+  const next = versions?.[versions.indexOf(image) + 1];
+  if (next !== undefined) return changing(workload, { image: next }, `image % ${name}=${next}`);
+  const value = String((Number(env.find((one) => one.name === 'RELEASE_NUMBER')?.value) || 1) + 1);
+  return changing(workload, { env: [{ name: 'RELEASE_NUMBER', value }] }, `env % -c ${name} RELEASE_NUMBER=${value}`);
+}
+
+export function exposure(state: ClusterState, workload: Workload): Offer[] {
+  const change = servicesOf(state, workload).length === 0 && exposing(state, workload, 'ClusterIP');
+  if (!change) return [];
+  const { line, acts } = change;
+  return [{ id: 'expose', label: WORDS.expose, effect: WORDS.exposes(String(portOf(workload))), line, acts }];
+}
+
+const requesting = (workload: Workload, cpu: string): Act =>
+  changing(
+    workload,
+    { resources: { requests: { cpu } } },
+    `resources % -c ${mainContainer(workload)?.name} --requests=cpu=${cpu}`,
+  );
+
+/** Requests, probes and an autoscaler. */
+export function settings(state: ClusterState, workload: Workload): Offer[] {
+  const container = mainContainer(workload);
+  if (container === undefined) return [];
+  const probes = (['readiness', 'liveness'] as const).map((kind) => {
+    const field = `${kind}Probe` as const;
+    const probe = container[field] ? null : { tcpSocket: { port: portOf(workload) }, periodSeconds: 5 };
+    return offerOf(
+      field,
+      probe ? WORDS.addProbe(kind) : WORDS.removeProbe(kind),
+      changing(workload, { [field]: probe }),
+    );
+  });
+  return [
+    ...CPU_REQUESTS.map((cpu) => offerOf(`request-${cpu}`, WORDS.request(cpu), requesting(workload, cpu))),
+    ...probes,
+    ...autoscaling(state, workload, container),
+  ];
+}
+
+/** An autoscaler needs metrics-server and a CPU request, so it brings whichever of them is missing. */
+function autoscaling(state: ClusterState, workload: Workload, { resources }: Container): Offer[] {
+  const { apiVersion, kind, metadata, spec } = workload;
+  const { name, namespace } = metadata;
+  const hasOne = objectsOf<HorizontalPodAutoscaler>(state, state.keysOfKind('HorizontalPodAutoscaler')).some(
+    (one) => one.metadata.namespace === namespace && [one.metadata.name, one.spec.scaleTargetRef.name].includes(name),
+  );
+  if (hasOne || !traitsOf(kind).isScaled) return [];
+  const minReplicas = Math.max(1, spec.replicas ?? 1);
+  const maxReplicas = Math.max(MOST_AUTOSCALED, 2 * minReplicas);
+  const target = { type: 'Utilization', averageUtilization: 50 };
+  const autoscaler = {
+    apiVersion: 'autoscaling/v2',
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name, namespace },
+    spec: {
+      scaleTargetRef: { apiVersion, kind, name },
+      minReplicas,
+      maxReplicas,
+      metrics: [{ type: 'Resource', resource: { name: 'cpu', target } }],
+    },
+  };
+  const acts: Act[] = [];
+  const lines: string[] = [];
+  if (!state.object('APIService//v1beta1.metrics.k8s.io')) {
+    acts.push({ act: 'apply', text: metricsServer, title: 'metrics-server.yaml' });
+    lines.push('kubectl apply -f metrics-server.yaml');
+  }
+  if (!resources?.requests?.cpu && !resources?.limits?.cpu) {
+    const request = requesting(workload, '100m');
+    acts.push(request);
+    lines.push(commandOf(request) ?? '');
+  }
+  acts.push({ act: 'apply', text: documents(autoscaler), title: `${name}-autoscaler.yaml` });
+  lines.push(
+    `kubectl autoscale ${targetOf(refOf(keyIn(workload)))} --min=${minReplicas} --max=${maxReplicas} --cpu=50%`,
+  );
+  return [
+    { id: 'autoscale', label: WORDS.autoscale, effect: WORDS.autoscales(maxReplicas), line: lines.join(' && '), acts },
+  ];
+}
+
+/** A headless Service and an ExternalName have no address that could be published. */
+export function serviceTypes(service: Service): Offer[] {
+  if (!/\d/.test(service.spec.clusterIP ?? '')) return [];
+  return (['ClusterIP', 'NodePort', 'LoadBalancer'] as const)
+    .filter((type) => type !== service.spec.type)
+    .map((type) => offerOf(type, WORDS.types[type], patch(keyIn(service), { spec: { type } }), type));
+}

@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest';
+import { createCluster } from '../../../engine/index.ts';
+import { perform } from '../../../engine/inputs/acts/acts.ts';
+import type { Act } from '../../../model/act.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { objectsOf } from '../../../model/cluster-state.ts';
+import { podState } from '../../../model/pod-status.ts';
+import { Mirror } from '../../session/mirror.ts';
+import { appsOf } from '../health/apps/apps.ts';
+import { calmOf, troubleOf } from '../health/at-rest.ts';
+import { offersFor } from '../inspector/offers/offers.ts';
+import { releases, settings } from './changes.ts';
+import { type Change, connecting, USERS } from './connect.ts';
+import { adding, type Thing } from './things.ts';
+import type { Workload } from './workloads.ts';
+
+function built(...things: Thing[]) {
+  const cluster = createCluster({ seed: 1 });
+  const state = new Mirror();
+  cluster.observe((frame) => state.apply(frame));
+  const doing = ({ acts }: { acts: readonly Act[] }, ms = 40_000) => {
+    for (const act of acts) perform(cluster, act);
+    cluster.advance(ms);
+    cluster.publish();
+  };
+  for (const thing of things) doing(adding(state, thing));
+  const pods = () =>
+    objectsOf<Pod>(state, state.keysOfKind('Pod')).filter(({ metadata }) => metadata.namespace === 'default');
+  const offer = (key: string, id: string) => {
+    const workload = state.object<Workload>(key)!;
+    return [...releases(workload), ...settings(state, workload), ...offersFor(key, state)].find(
+      (one) => one.id === id,
+    )!;
+  };
+  const trouble = () => troubleOf(state.health, appsOf(state));
+  return { cluster, state, doing, pods, offer, trouble };
+}
+
+const WEB = 'Deployment/default/web';
+
+it('everything that Add offers runs, also twice', () => {
+  const { state, pods, trouble } = built('web', 'api', 'db', 'report', 'agent', 'db');
+  expect(pods().filter((pod) => !['running', 'succeeded'].includes(podState(pod).look))).toEqual([]);
+  expect(pods()).toHaveLength(3 + 2 + 1 + 1 + 3 + 1);
+  expect(trouble()).toBeUndefined();
+  expect(calmOf(appsOf(state)).lead).toBe('All 6 of your workloads are in the desired state.');
+});
+
+describe('connecting', () => {
+  it('makes the users’ requests depend on the last tier', () => {
+    const { cluster, state, doing, trouble } = built('web', 'api', 'db');
+    doing(connecting(state, USERS, WEB) as Change, 5_000);
+    doing(connecting(state, WEB, 'Deployment/default/api') as Change);
+    doing(connecting(state, 'Deployment/default/api', 'StatefulSet/default/db') as Change);
+    expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 10 });
+    expect(connecting(state, WEB, 'Deployment/default/api')).toBe('web already calls api.');
+    cluster.run('kubectl scale statefulset db --replicas=0');
+    doing({ acts: [] }, 15_000);
+    expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 0 });
+    expect(trouble()?.lead).toMatch(/web answers 0/);
+  });
+
+  it('reaches into another namespace, and its command does what its acts do', () => {
+    const { cluster, state, doing, pods } = built('web');
+    cluster.run('kubectl create namespace team');
+    cluster.run('kubectl create deployment 2048.game -n team --image=nginx');
+    doing({ acts: [] });
+    const change = connecting(state, WEB, 'Deployment/team/2048.game') as Change;
+    cluster.run(change.line);
+    doing({ acts: [] });
+    expect(state.object('Service/team/svc-2048-game')).toBeDefined();
+    expect(pods()[0]?.spec.containers[0]?.env).toEqual([
+      { name: 'SVC_2048_GAME_URL', value: 'http://svc-2048-game.team:80' },
+    ]);
+    expect(connecting(state, WEB, 'Deployment/team/2048.game')).toBe('web already calls 2048.game.');
+  });
+});
+
+it.each([
+  ['web', WEB],
+  ['agent', 'DaemonSet/default/agent'],
+] as const)('%s gets a good version, a broken one, and a rollback', (thing, key) => {
+  const { doing, pods, offer, trouble } = built(thing);
+  const before = pods().map(({ metadata }) => metadata.name);
+  doing(offer(key, 'release'), 90_000);
+  expect(pods().filter(({ metadata }) => before.includes(metadata.name))).toEqual([]);
+  expect(trouble()).toBeUndefined();
+  doing(offer(key, 'broken'));
+  expect(trouble()?.rest).toContain('no-such-tag');
+  doing(offer(key, 'undo'), 60_000);
+  expect(trouble()).toBeUndefined();
+});
+
+it('an autoscaler brings its metrics, and a probe can be added and removed', () => {
+  const { state, doing, offer, pods } = built('web');
+  doing(offer(WEB, 'livenessProbe'));
+  doing(offer(WEB, 'readinessProbe'));
+  expect(pods()[0]?.spec.containers[0]).toHaveProperty('livenessProbe.tcpSocket.port', 80);
+  expect(pods()[0]?.spec.containers[0]).not.toHaveProperty('readinessProbe');
+  doing(offer(WEB, 'autoscale'), 150_000);
+  expect(state.object('HorizontalPodAutoscaler/default/web')).toHaveProperty(
+    'status.currentMetrics.0.resource.name',
+    'cpu',
+  );
+  expect(offer(WEB, 'autoscale')).toBeUndefined();
+});

@@ -1,0 +1,99 @@
+/** What is worth trying in the cluster as it is now. */
+import type { Deployment } from '../../../model/api/generated/types.ts';
+import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
+import { keyIn } from '../../../model/keys.ts';
+import { storeOf } from '../../../model/object-store.ts';
+import { shortHost } from '../../../model/short-host.ts';
+import { Apps } from '../../../scene/kit/apps.ts';
+import type { Session } from '../../session/session.ts';
+import { openView } from '../../session/view.ts';
+import { runAction } from '../actions/actions.ts';
+import { offersFor } from '../inspector/offers/offers.ts';
+import { isBroken, releases } from './changes.ts';
+import { type Choice, choiceOf } from './choice.ts';
+import { connect, USERS } from './connect.ts';
+import { TEXT } from './text.ts';
+import { longWait } from './waits.ts';
+import { ownWorkloads, type Workload } from './workloads.ts';
+
+const MOST = 4;
+/** From so many workloads on, an app is worth looking at as a whole. */
+const MANY_WORKLOADS = 4;
+
+export function suggestionsFor(session: Session): Choice[] {
+  const workloads = ownWorkloads(session.mirror);
+  const all = [
+    longWait(session),
+    repair(session),
+    ...workloads.filter(isStuck).map((one) => offered(session, one, 'undo', TEXT.suggest.rollBack)),
+    ...building(session, workloads),
+    ...breaking(session, workloads),
+  ];
+  return all.filter((one) => one !== undefined).slice(0, MOST);
+}
+
+/** The workload that a route or a published Service leads to, or else the oldest that nothing calls. */
+function frontOf({ mirror }: Session, workloads: readonly Workload[]): Workload | undefined {
+  const store = storeOf(mirror);
+  const known = knownOf(store, workloads);
+  const [entered] = entrancesIn(store, known).flatMap(({ service }) => known.behind.get(service) ?? []);
+  const called = new Set(known.calls.flatMap(({ service }) => known.behind.get(service) ?? []));
+  return (entered as Workload | undefined) ?? workloads.find((one) => !called.has(one)) ?? workloads[0];
+}
+
+const isStuck = (workload: Deployment): boolean =>
+  isBroken(workload) ||
+  workload.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded') === true;
+
+function offered(
+  session: Session,
+  workload: Workload,
+  id: string,
+  labelOf: (name: string) => string,
+): Choice | undefined {
+  const offer = [...releases(workload), ...offersFor(keyIn(workload), session.mirror)].find((one) => one.id === id);
+  return (
+    offer && { ...choiceOf(session, offer), id: `${id} ${keyIn(workload)}`, label: labelOf(workload.metadata.name) }
+  );
+}
+
+function repair(session: Session): Choice | undefined {
+  if (session.mirror.faults.length === 0) return undefined;
+  return { id: 'heal', label: TEXT.suggest.heal, run: () => runAction(session, 'heal-all') };
+}
+
+function* building(session: Session, workloads: readonly Workload[]): Generator<Choice> {
+  const { mirror, view } = session;
+  const front = frontOf(session, workloads);
+  if (front === undefined) return;
+  const { name } = front.metadata;
+  if (!mirror.users.some(({ isAsking }) => isAsking))
+    yield { id: 'users', label: TEXT.traffic.sendTo(name), run: () => connect(session, USERS, keyIn(front)) };
+  if (workloads.length > 1 && knownOf(storeOf(mirror), workloads).calls.length === 0)
+    yield { id: 'connect', label: TEXT.suggest.connect(name), run: () => view.setState({ connecting: keyIn(front) }) };
+  if (workloads.length < MANY_WORKLOADS) return;
+  if (view.getState().address !== 'apps')
+    yield { id: 'graph', label: TEXT.suggest.graph, run: () => openView(session, 'apps') };
+  yield { id: 'drill', label: TEXT.suggest.drill, run: () => runAction(session, 'drill') };
+}
+
+function* breaking(session: Session, workloads: readonly Workload[]): Generator<Choice | undefined> {
+  const { mirror } = session;
+  const front = frontOf(session, workloads);
+  if (front === undefined) return;
+  const sample = new Apps(mirror).of(keyIn(front))?.sample ?? [];
+  const [pod] = sample.filter(
+    ({ metadata, spec }) => !metadata.deletionTimestamp && mirror.machine(spec.nodeName ?? '')?.powered,
+  );
+  const name = pod?.spec.nodeName ?? '';
+  if (mirror.faults.length === 0 && mirror.machine(name)?.role === 'worker')
+    yield {
+      id: 'power-off',
+      label: TEXT.suggest.powerOff(shortHost(name)),
+      run: () => runAction(session, 'power-off', { type: 'machine', name }),
+    };
+  const removal = pod && offersFor(keyIn(pod), mirror).find(({ id }) => id === 'delete');
+  if (removal)
+    yield { ...choiceOf(session, removal), isDanger: false, label: TEXT.suggest.deletePod(front.metadata.name) };
+  yield offered(session, front, 'release', TEXT.suggest.release);
+}

@@ -1,0 +1,36 @@
+/** At a fixed speed, Kubernetes can wait for minutes. A story skips such a wait by itself. */
+import { shortHost } from '../../../model/short-host.ts';
+import { Evictions } from '../../../scene/kit/evictions.ts';
+import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
+import { nodeStatus } from '../../../scene/kit/status.ts';
+import type { Session } from '../../session/session.ts';
+import { call } from '../lesson/store.ts';
+import type { Choice } from './choice.ts';
+import { TEXT } from './text.ts';
+
+/** The default of --node-monitor-grace-period, and of the interval at which the controller looks. */
+const NOTICED_AFTER_SECONDS = 50 + 5;
+
+export function longWait(session: Session): Choice | undefined {
+  const { mirror, playback } = session;
+  const isWatched = mirror.health.every(({ id, state }) => id !== 'controllers' || state === 'works');
+  if (playback.getState().speed === 'story' || !isWatched) return undefined;
+  const skipping = (label: string, to: number): Choice => ({
+    id: 'wait',
+    label,
+    run: () => void call(session, 'pass', to),
+  });
+  const evictions = new Evictions(mirror);
+  for (const name of mirror.machineNames()) {
+    const silent = secondsSinceHeartbeat(mirror, name) ?? 0;
+    const left = NOTICED_AFTER_SECONDS - silent;
+    // A large cluster leaves the heartbeats of healthy nodes out of its frames.
+    const mayBeSilent = !mirror.machine(name)?.running.includes('kubelet') || !mirror.isCrowded;
+    if (mayBeSilent && silent > OVERDUE_SECONDS && left > 0 && nodeStatus(mirror, name).isReady)
+      return skipping(TEXT.waits.silent(shortHost(name), left), mirror.now + left * 1_000);
+    const at = evictions.nextAt([{ name }]);
+    if (at !== undefined && at > mirror.now)
+      return skipping(TEXT.waits.eviction(shortHost(name), evictions.countdown([{ name }]) ?? ''), at);
+  }
+  return undefined;
+}

@@ -1,0 +1,12 @@
+import type { ReactNode } from 'react';
+import { useHealth } from '../../session/selectors.ts';
+import type { AtRestProps } from '../../stage/Diagram.tsx';
+import { useApps } from './Apps.tsx';
+import { calmOf, troubleOf } from './at-rest.ts';
+
+/** The band's sentence once a story has ended. Its last step stays while nothing is wrong. */
+export default function AtRest({ lastStep, render }: AtRestProps): ReactNode {
+  const apps = useApps();
+  const trouble = troubleOf(useHealth(), apps);
+  return trouble ? render(trouble) : lastStep || render(calmOf(apps));
+}

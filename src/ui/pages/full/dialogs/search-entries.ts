@@ -1,0 +1,111 @@
+/** Everything that the search box finds. */
+import english from '../../../../languages/en/search.json';
+import lessons from '../../../../lessons/course.ts?titles';
+import { splitKey } from '../../../../model/keys.ts';
+import { search } from '../../../../model/search.ts';
+import { IDEAS } from '../../../../model/view-addresses.ts';
+import { catalogue } from '../../../../words/catalogue.ts';
+import { faultWords } from '../../../../words/index.ts';
+import { ACTIONS } from '../../../features/actions/actions.ts';
+import { addItems } from '../../../features/free-play/add-items.ts';
+import { choicesFor } from '../../../features/free-play/choices.ts';
+import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
+import { openPicture } from '../../../features/pictures/open.ts';
+import { QUESTIONS } from '../../../kit/picture-text.ts';
+import type { Session } from '../../../session/session.ts';
+import { openBreak, openView, selectObject } from '../../../session/view.ts';
+import { VIEW_TITLES } from '../../../stage/Diagram.tsx';
+
+export const TEXT = catalogue('search', english);
+
+export interface Entry {
+  readonly id: string;
+  readonly group: keyof typeof TEXT.groups;
+  readonly label: string;
+  readonly hint?: string;
+  run(): void;
+}
+
+/** So many of each group are listed, so that one group cannot push the others out of sight. */
+const MOST_IN_GROUP = 8;
+
+/** Without a query it lists the close-ups. A query with `=` is a label selector, and finds only objects. */
+export function find(
+  session: Session,
+  query: string,
+  faultKinds: readonly string[],
+): { entries: Entry[]; error?: string } {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  if (words.length === 0) return { entries: closeUps(session) };
+  const found = search(session.mirror, query);
+  if ('error' in found) return { entries: [], error: found.error };
+  const matches = ({ id, label, hint }: Entry): boolean =>
+    words.every((word) => `${id} ${label} ${hint ?? ''}`.toLowerCase().includes(word));
+  const others = [actions(session), faults(session, faultKinds), closeUps(session), courses()].map((all) =>
+    all.filter(matches),
+  );
+  const groups = [found.keys.slice(0, MOST_IN_GROUP).map((key) => objectEntry(session, key)), ...others];
+  const isNamed = (all: readonly Entry[]): number =>
+    Number(all.some(({ label, group }) => group !== 'lessons' && ` ${label.toLowerCase()}`.includes(` ${words[0]}`)));
+  return {
+    entries: groups.sort((one, other) => isNamed(other) - isNamed(one)).flatMap((all) => all.slice(0, MOST_IN_GROUP)),
+  };
+}
+
+function objectEntry(session: Session, key: string): Entry {
+  const { kind, namespace, name } = splitKey(key);
+  const run = (): void => {
+    // What the reader has folded or panned away may hide it.
+    session.view.setState(({ choices: { layers } }) => ({ choices: layers === undefined ? {} : { layers } }));
+    session.camera.setState({}, true);
+    selectObject(session, key);
+  };
+  return { id: key, group: 'objects', label: `${kind} ${name}`, hint: namespace, run };
+}
+
+function actions(session: Session): Entry[] {
+  const { selection } = session.view.getState();
+  const general = ACTIONS.filter((one) => one.id !== 'search' && !one.needsTarget && one.enabled(session, selection));
+  return [
+    ...(selection === null ? [] : choicesFor(session, selection)).map(({ id, label, line, run }) => ({
+      id: `selection ${id}`,
+      label,
+      hint: line,
+      run,
+    })),
+    ...addItems(session)
+      .filter(({ disabled }) => !disabled)
+      .map(({ id, label, hint, run }) => ({ id: `add ${id}`, label: FREE_PLAY.add.named(label), hint, run })),
+    ...general.map(({ id, label, keys, run }) => ({ id, label, hint: keys?.[0], run: () => run(session, selection) })),
+  ].map((entry) => ({ ...entry, group: 'actions' }));
+}
+
+const faults = (session: Session, kinds: readonly string[]): Entry[] =>
+  kinds.map((id) => ({ id, group: 'faults', label: faultWords(id).title, run: () => openBreak(session, null, id) }));
+
+function closeUps(session: Session): Entry[] {
+  const views = Object.entries(VIEW_TITLES).filter(([id]) => id !== 'machines');
+  return [
+    ...views.map(([id, label]) => ({ id, label, run: () => openView(session, id) })),
+    ...IDEAS.map((idea) => ({
+      id: `idea/${idea}`,
+      label: QUESTIONS.titles[idea],
+      hint: QUESTIONS.questions[idea],
+      run: () => openPicture(session, `idea/${idea}`),
+    })),
+    {
+      id: 'operator',
+      label: QUESTIONS.operator,
+      run: () => void import('../../../features/pictures/own-operator.ts').then((own) => own.openOperator(session)),
+    },
+  ].map((entry) => ({ ...entry, group: 'closeUps' }));
+}
+
+const courses = (): Entry[] =>
+  lessons.map(({ id, title, tagline }) => ({
+    id: `learn/${id}`,
+    group: 'lessons',
+    label: title,
+    hint: tagline,
+    run: () => location.assign(`learn/${id}.html`),
+  }));
