@@ -41,6 +41,23 @@ it('takes the cluster from beat to beat, each in a time that can be followed', (
   expect(host.frame.frame.settled).toBe(true);
 });
 
+it('stands still in the middle of a beat while it is paused, and goes on from there', () => {
+  const host = new TestHost();
+  host.input(apply);
+  host.pass();
+  host.send({ type: 'beat', to: 4, still: true });
+  host.pass();
+  host.send({ type: 'beat', to: 'next' });
+  host.pass(200);
+  host.send({ type: 'pause' });
+  const { now } = host;
+  host.pass();
+  expect([host.now, host.told]).toMatchObject([now, { beat: 5, isShown: false }]);
+  host.send({ type: 'beat', to: 5 });
+  expect(host.pass()).toBeGreaterThan(400);
+  expect([host.now, host.told]).toMatchObject([host.beats[5]?.to, { beat: 5, isShown: true }]);
+});
+
 it('goes back to the moment of a beat, and on from there', () => {
   const host = new TestHost();
   host.input(apply);

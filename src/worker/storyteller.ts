@@ -173,14 +173,16 @@ export class Storyteller {
     this.wanted += beats;
     this.isStill = still;
     this.isHeld = false;
-    // What still moves is done at once.
-    this.motion?.finish();
+    // What still moves is done at once, unless it is only to go on after a pause.
+    if (beats > 0 || still) this.motion?.finish();
   }
 
   /** Where time has to go back to for a beat that was told: its place, and its moment. */
   earlier(to: 'previous' | number): { readonly place: number; readonly at: number } | undefined {
     const place = to === 'previous' ? this.place - 1 : to;
     const beat = this.line?.beats[place];
+    // A beat that was paused on its way has not been told yet.
+    if (place === this.place && this.isHeld && this.isMoving) return undefined;
     return beat === undefined || place > this.place ? undefined : { place, at: beat.to };
   }
 

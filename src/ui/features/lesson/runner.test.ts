@@ -7,7 +7,7 @@ import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
 import { movesOf } from './moves.ts';
-import { answer, closeLesson, goTo, next, openLesson, previous, skip } from './runner.ts';
+import { answer, closeLesson, goTo, next, openLesson, previous, setAuto, skip } from './runner.ts';
 import { call, isAtEnd, lessonStore, sentenceOf, stopDataOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
@@ -49,6 +49,24 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
   await openLesson(session, EXAMPLE);
   await goTo(session, 1, 'reached');
   expect((await run(session)).digest).toBe(digest);
+});
+
+it('pausing stops a stop in the middle of its motion, and playing lets it go on', async () => {
+  const now = (): number => session.playback.getState().frameNow;
+  const rest = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  await openLesson(session, EXAMPLE);
+  await next(session);
+  await until(() => session.story.getState().told?.isShown === false);
+  setAuto(session, 'nothing');
+  await rest(100);
+  const pausedAt = now();
+  await rest(1_000);
+  expect([now(), session.story.getState().told?.isShown]).toEqual([pausedAt, false]);
+  setAuto(session, 'beats');
+  await until(() => session.story.getState().told?.isShown === true);
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  closeLesson(session);
 });
 
 it('a stop opens the view that it names, and going back restores the earlier one', async () => {

@@ -34,6 +34,8 @@ export class Telling {
   private request: 'next' | 'all' | 'leave' | 'back' | undefined;
   /** Of the beat that is told; -1 before the first. */
   private place = -1;
+  /** The reader has paused. A lesson that was never to go on by itself still plays each step that is asked for. */
+  private isPaused = false;
   private wake = (): void => {};
 
   /** Beats of parts that are not `shown` are passed over. */
@@ -48,20 +50,34 @@ export class Telling {
   /** The reader wants the next beat now, or all that is left, or no more of it. */
   hurry(request: 'next' | 'all' | 'leave'): void {
     if (this.request !== 'all' || request === 'leave') this.request = request;
+    this.isPaused = false;
     this.wake();
   }
 
   /** Begins with the next beat, or goes back to an `earlier` one. */
   async run(earlier?: number): Promise<void> {
     if (earlier !== undefined) [this.request, this.place] = ['back', earlier];
-    const ends = [this.session.story, this.session.playback, lessonStore(this.session)].map((store) =>
-      store.subscribe(() => this.wake()),
-    );
+    const ends = [
+      lessonStore(this.session).subscribe(({ auto }, before) => {
+        if (auto !== before.auto) this.setPaused(auto === 'nothing');
+        this.wake();
+      }),
+      ...[this.session.story, this.session.playback].map((store) => store.subscribe(() => this.wake())),
+    ];
     const isWatched = playsWithoutBeats(lessonStore(this.session).getState());
     if (this.session.playback.getState().speed !== 'story') await this.runAtSpeed();
     else if (!isWatched) await this.tellBeats();
-    for (const end of ends) end();
     await this.glide(isWatched || (this.isPutToRoom && this.place < 0));
+    for (const end of ends) end();
+  }
+
+  /** Stops the cluster in the middle of a beat, or lets that beat go on. */
+  private setPaused(isPaused: boolean): void {
+    const wasPaused = this.isPaused;
+    const { told } = this.session.story.getState();
+    this.isPaused = isPaused;
+    if (isPaused) this.session.source.pause();
+    else if (wasPaused && told?.isShown === false) goToBeat(this.session, told.beat);
   }
 
   private get isOver(): boolean {
@@ -129,6 +145,7 @@ export class Telling {
         LOOK_AHEAD_MS,
         (isLate) => (isLate && this.areMainStepsKnown) || this.isOver || wanted() !== undefined,
       );
+      await this.when(() => !this.isPaused);
       const place = wanted() ?? -1;
       if (this.isOver || place < 0) return;
       const isBack = this.request === 'back';
@@ -188,8 +205,14 @@ export class Telling {
     const isSeen = !prefersReducedMotion() && this.end - from > (isWatched ? 300 : 1_000);
     const mostMs = WATCHED_MS[this.session.view.getState().presenting ? 'inRoom' : 'alone'];
     const wholeMs = Math.max(GLIDE.ms, isWatched ? Math.min(this.end - from, mostMs) : 0);
-    const began = performance.now();
+    let began = performance.now();
     while (isSeen && this.request === undefined) {
+      if (this.isPaused) {
+        const pausedAt = performance.now();
+        await this.when(() => !this.isPaused);
+        began += performance.now() - pausedAt;
+        continue;
+      }
       // A slow machine shows fewer steps, and takes no longer.
       const share = (performance.now() - began + GLIDE.stepMs) / wholeMs;
       if (share >= 1) break;

@@ -83,11 +83,11 @@ function Waiting() {
 function Status() {
   const session = useSession();
   const now = useNow();
-  const isPlaying = usePlayback((state) => state.playing);
+  const isPlaying = usePlayback(({ playing, rate }) => playing || rate > 0);
   const { lesson, index, auto } = useStore(lessonStore(session));
   const isAiming = useStore(wallStore(session), ({ tool, spot }) => tool === 'spotlight' && spot === undefined);
   const isAtStart = lesson !== undefined && index === 0;
-  const isPaused = lesson === undefined ? !isPlaying : auto === 'nothing';
+  const isPaused = !isPlaying && (lesson === undefined || auto === 'nothing');
   const stop = useStore(lessonStore(session), isAsking) ? TEXT.countHands : lesson?.stops[index]?.name;
   return (
     <p className={styles.status}>

@@ -173,6 +173,9 @@ export function watchSkipping(session: Session): () => void {
 /** Within a stop it is the lesson that lets the beats go on. */
 export function playOrPause(session: Session): void {
   const { phase, auto } = lessonStore(session).getState();
-  if (phase === 'playing' || auto === 'nothing') setAuto(session, auto === 'nothing' ? 'beats' : 'nothing');
+  const { playing } = session.playback.getState();
+  // What the teacher does beside the lesson starts the clock, also while the lesson is paused.
+  if (playing && auto === 'nothing') session.source.pause();
+  else if (phase === 'playing' || auto === 'nothing') setAuto(session, auto === 'nothing' ? 'beats' : 'nothing');
   else runAction(session, 'play-pause');
 }
