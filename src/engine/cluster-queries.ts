@@ -231,7 +231,7 @@ export class ClusterQueries {
 
   /** The users' counts and their requests in flight, including requests that have ended since `since`. */
   users(since = this.now): UsersView[] {
-    return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, since);
+    return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, this.faults, since);
   }
 
   /** What has become of the requests of all users together, or of those with these names. */

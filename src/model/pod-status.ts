@@ -28,18 +28,24 @@ export interface PodState extends PodSummary {
   readonly look: PodLook;
 }
 
-/** Reasons of a waiting container that say that it was tried and went wrong. */
-const FAILING = new Set([
-  'CrashLoopBackOff',
-  'ImagePullBackOff',
+/** Reasons of a waiting container whose image cannot be had. */
+export const IMAGE_FAILURES: ReadonlySet<string> = new Set([
   'ErrImagePull',
+  'ImagePullBackOff',
   'InvalidImageName',
   'ErrImageNeverPull',
+]);
+
+/** Reasons of a waiting container that could not be created or started. */
+export const START_FAILURES: ReadonlySet<string> = new Set([
   'CreateContainerConfigError',
   'CreateContainerError',
   'RunContainerError',
   'StartError',
 ]);
+
+/** Reasons of a waiting container that say that it was tried and went wrong. */
+const FAILING = new Set(['CrashLoopBackOff', ...IMAGE_FAILURES, ...START_FAILURES]);
 
 const states = new WeakMap<Pod, PodState>();
 

@@ -127,6 +127,7 @@ export interface AppFacts extends WorkloadAppFacts {
   /** `message`: what the kubelet says of a volume. */
   'claim-missing': { claim: string; isEnding: boolean };
   'claim-unbound': { claim: string; message: string };
+  'pod-gated': { pod: string };
   'room-awaited': { pod: string; node: string };
   'volume-missing': { message: string };
   'pod-fits-nowhere': { pod: string; refusals: readonly NodeRefusal[] };
@@ -140,6 +141,9 @@ export interface AppFacts extends WorkloadAppFacts {
   'port-meets-none': { port: string };
   /** Where the requests that get no answer are sent, and who has that address. */
   'requests-lost': { address?: string; node?: string };
+  'requests-get-error': { status: number };
+  /** The pods that get the requests call this Service in vain. */
+  'call-fails': { service: string };
   'rules-unheard': { nodes: readonly string[] };
 }
 

@@ -141,10 +141,21 @@ export interface CallTally {
   readonly failure?: Failure;
 }
 
+/** How users fare now. Every view and sentence takes its share from here. */
+export interface Served {
+  /** Of the requests since the present trouble began, or 100 when there is none. */
+  readonly percent: number;
+  /** The key of the Service that the pod of the newest bad request has called in vain. */
+  readonly failingCall?: string;
+  /** The status of that request, if it got an error page such as 404, which the tallies count as an answer. */
+  readonly errorStatus?: number;
+}
+
 /** Users and what they have seen. */
 export interface UsersView {
   readonly name: string;
   readonly spec: UsersSpec;
+  /** False also while the pod that should send their requests is gone. */
   readonly isAsking: boolean;
   /** The programs in the pod of that name: no act starts or stops them. */
   readonly isScript?: true;
@@ -159,6 +170,8 @@ export interface UsersView {
   readonly entry?: string;
   /** Each request counts once, with the result of its last try. The endpoints count every try. */
   readonly total: Tally;
+  /** Absent before any request has ended, and while their pod is gone. */
+  readonly served?: Served;
   readonly retries?: number;
   /** Of the last minute, oldest first; seconds without a request are not in it. */
   readonly seconds: readonly SecondTally[];

@@ -5,7 +5,6 @@ import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered, watchCluster } from '../../headless/scene.ts';
-import { percentNow } from '../../model/tallies.ts';
 import {
   type AppPlan,
   anyStory,
@@ -118,7 +117,7 @@ describe('a story ends with', () => {
     const cluster = begin(story);
     cluster.advance(69_000);
     expect(cluster.users()).toMatchObject([{ entry: 'kind-worker3' }]);
-    expect(percentNow(cluster.users()[0]?.seconds ?? [])).toBe(100);
+    expect(cluster.users()[0]?.served?.percent).toBe(100);
   });
 
   it('the cause of the requests that a rollout has lost', () => {

@@ -1,11 +1,4 @@
-import type { PersistentVolume, Pod, Volume } from '../../model/api/generated/types.ts';
-import { keyOf } from '../../model/keys.ts';
-
-/** The key of the claim behind a volume of a pod. */
-export function claimKeyIn({ metadata }: Pod, { name, ephemeral, persistentVolumeClaim }: Volume): string | undefined {
-  const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
-  return claim && keyOf('PersistentVolumeClaim', metadata.namespace, claim);
-}
+import type { PersistentVolume } from '../../model/api/generated/types.ts';
 
 /** The nodes or zones that a volume is tied to, if it is. */
 export function placeOf({ spec }: PersistentVolume): string | undefined {

@@ -1,3 +1,5 @@
+import type { ActiveFault } from '../../../model/cluster.ts';
+import { splitKey } from '../../../model/keys.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
 import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
@@ -7,6 +9,7 @@ import { sumOf } from './counting.ts';
 import { newestLike } from './following.ts';
 import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
+import { servedNow } from './served.ts';
 import type { Count, Request, Users, UsersState } from './state.ts';
 import { stopsOf } from './times.ts';
 
@@ -14,13 +17,26 @@ import { stopsOf } from './times.ts';
 const LATELY_MS = 10_000;
 /** Of each users so many requests are shown at most. */
 const MAX_FLIGHTS = 40;
+/** A pod that is applied together with its users exists after so long. */
+const SENDER_DUE_MS = 1_000;
 
 /** All users as the page sees them; `since` is when it was told last. */
-export function viewUsers(usersState: UsersState, site: Site, since: number): UsersView[] {
-  return usersState.users.map((users) => viewOf(users, usersState, site, since));
+export function viewUsers(
+  usersState: UsersState,
+  site: Site,
+  faults: readonly ActiveFault[],
+  since: number,
+): UsersView[] {
+  return usersState.users.map((users) => viewOf(users, usersState, site, faults, since));
 }
 
-function viewOf(of: Users, usersState: UsersState, site: Site, since: number): UsersView {
+function viewOf(
+  of: Users,
+  usersState: UsersState,
+  site: Site,
+  faults: readonly ActiveFault[],
+  since: number,
+): UsersView {
   const { underWay, over } = usersState;
   const { id, name, spec, script, total, seconds } = of;
   const { kernel } = site;
@@ -36,10 +52,12 @@ function viewOf(of: Users, usersState: UsersState, site: Site, since: number): U
   const isFailing = seconds.some(({ at, all }) => at > kernel.now - LATELY_MS && unansweredOf(all) > 0);
   const bad = isFailing ? newestLike(usersState, { users: name, isBad: true }) : undefined;
   const failure = bad?.inner?.failure ?? bad?.failure;
+  const hasSender = !hasLostSender(of, site);
+  const served = hasSender ? servedNow(of, usersState, site, faults) : undefined;
   return {
     name,
     spec,
-    isAsking: isAskingAt(of, kernel.now),
+    isAsking: hasSender && isAskingAt(of, kernel.now),
     ...(script && { isScript: true }),
     since: of.since,
     address: addressOfUsers(spec, site),
@@ -47,6 +65,7 @@ function viewOf(of: Users, usersState: UsersState, site: Site, since: number): U
     ...(of.route !== undefined && { route: of.route }),
     ...(entry && { entry }),
     total: { ...total },
+    ...(served && { served }),
     ...(of.retries && { retries: of.retries }),
     seconds: seconds.map(({ at, all, tookMs, retries }) => ({
       at,
@@ -65,6 +84,13 @@ function viewOf(of: Users, usersState: UsersState, site: Site, since: number): U
       .map(flightOf),
     ended: ended.slice(-MAX_FLIGHTS).map(flightOf),
   };
+}
+
+/** Requests that no pod sends say nothing about the app that they are meant for. */
+function hasLostSender({ spec: { from = '' }, script, since }: Users, site: Site): boolean {
+  if (script !== undefined || !from.startsWith('Pod/') || site.kernel.now < since + SENDER_DUE_MS) return false;
+  const { namespace, name } = splitKey(from);
+  return site.get('Pod', namespace, name) === undefined;
 }
 
 function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[] {

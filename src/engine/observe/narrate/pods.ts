@@ -1,6 +1,7 @@
 import type { ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
+import { IMAGE_FAILURES } from '../../../model/pod-status.ts';
 import type { Fact, Speaker, UnreadyPod } from '../../../words/facts.ts';
-import { condition, IMAGE_FAILURES, startsDeletion, statusesOf } from './statuses.ts';
+import { condition, startsDeletion, statusesOf } from './statuses.ts';
 import { type Meaning, QUIET, type Write } from './write.ts';
 
 /** The account of the controllers that act when a node does not answer. */

@@ -1,5 +1,6 @@
 import type { PastRequest, RequestFilter } from '../../../model/pictures/past.ts';
 import { TERMINAL } from '../../inputs/users/request.ts';
+import { serviceOnWay } from '../../inputs/users/served.ts';
 import type { Request } from '../../inputs/users/state.ts';
 import type { Inspected } from './inspected.ts';
 
@@ -45,13 +46,10 @@ function latestCalls(requests: readonly Request[]): Request[] {
 function summaryOf(request: Request, users: string): PastRequest {
   const { id, sentAt, target, way, packet, isKept = false, lookUp, end, status, body, inner } = request;
   const { endpoint } = inner ?? request;
-  const [service] = way.hops.flatMap(({ matches }) =>
-    matches.flatMap(({ rule: { fact } }) => ('service' in fact && fact.service ? String(fact.service) : [])),
-  );
   return {
     ...{ id, users, sender: target.sender, sentAt, host: target.host, port: target.portThen ?? target.port },
     ...{ path: target.path, places: way.hops.map(({ place }) => place), isKept, lookUp },
-    service: service && `Service/${service.split(':')[0]}`,
+    service: serviceOnWay(request),
     ...{ names: target.question?.names, address: packet.destination, lastPort: way.hops.at(-1)?.goes.port },
     isTls: (target.sent ?? request.script?.sent)?.tls !== undefined,
     endpoint: endpoint?.address,

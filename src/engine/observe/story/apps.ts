@@ -18,6 +18,10 @@ function countsOf(app: App, scene: StoryContext): { ready: number; wanted: numbe
 export const areReady = (apps: readonly App[], scene: StoryContext): boolean =>
   apps.every((app) => isBatch(app) || countsOf(app, scene).isReady);
 
+/** The apps that an earlier act has left on their way. What is stuck has been told already. */
+export const unfinishedIn = (scene: StoryContext): readonly App[] =>
+  scene.allApps.filter((app) => app.wanted !== undefined && !areReady([app], scene) && !obstacleOf(app, scene));
+
 /** How far several apps are, taken together. */
 export function readinessOf(apps: readonly App[], scene: StoryContext): BeatFact {
   const counts = apps.filter((app) => !isBatch(app)).map((app) => countsOf(app, scene));

@@ -9,6 +9,7 @@ import type {
   Service,
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { refusalsIn } from '../../../model/node-refusals.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
@@ -48,7 +49,7 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   made: ({ list }, scene) => podsMade(list, scene),
   placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
   unplaced: ({ list }) => {
-    const short = /Insufficient ([\w/-]+)/.exec(list.at(-1)?.detail ?? '')?.[1];
+    const { short } = refusalsIn(list.at(-1)?.detail ?? '');
     return { say: 'pods-unplaced', pods: distinct(list, ({ key }) => key).length, short };
   },
   containers: ({ list }, scene) => {

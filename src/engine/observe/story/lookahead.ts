@@ -3,6 +3,7 @@ import type { Beat, Telling } from '../../../model/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';
+import { unfinishedIn } from './apps.ts';
 import { isFlight } from './flights.ts';
 import { Grouper } from './group.ts';
 import type { Happening } from './happening.ts';
@@ -81,9 +82,11 @@ export class Lookahead {
     const revision = copy.store()?.revision ?? 0;
     this.witness = new Witness(copy.kernel, revision);
     this.scene = new StoryContext(copy, copy.kernel, revision);
-    this.outline = telling === 'gist' ? new Outline(this.scene) : undefined;
+    const unfinished = unfinishedIn(this.scene);
+    const hasEarlierFault = copy.faults.some(({ since }) => since < copy.now);
+    this.outline = telling === 'gist' ? new Outline(this.scene, unfinished, hasEarlierFault) : undefined;
     this.requests = new RequestWatch(copy);
-    this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline);
+    this.teller = new Teller(copy.kernel, this.scene, this.requests, this.outline, unfinished);
     this.periodicWork = new PeriodicWork(this.scene);
     for (const act of this.witness.acts()) this.take(act);
   }

@@ -1,11 +1,12 @@
-import type { ContainerStatus, Deployment, Event, Pod } from '../../../model/api/generated/types.ts';
+import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
+import { whyPodWaits } from '../../../model/why-pod-waits.ts';
 import type { Obstacle } from '../../../words/beat-facts.ts';
-import { condition, IMAGE_FAILURES, statusesOf } from '../narrate/statuses.ts';
+import { condition } from '../narrate/statuses.ts';
 import type { App, StoryContext } from './scene.ts';
 
 /** Why an app lacks ready pods, as its pods' statuses and events say; undefined when they give no reason. */
 export function obstacleOf(app: App, scene: StoryContext): Obstacle | undefined {
-  const unready = scene.podsOf(app).filter((pod) => !isReady(pod) && pod.status?.phase !== 'Succeeded');
+  const unready = scene.podsOf(app).filter((pod) => !isReady(pod));
   for (const pod of unready) {
     const obstacle = obstacleOfPod(pod, scene);
     if (obstacle !== undefined) return obstacle;
@@ -19,49 +20,40 @@ export function obstacleOf(app: App, scene: StoryContext): Obstacle | undefined 
 
 export const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status === 'True';
 
+/** The diagnosis of a pod, as a step words it. */
 export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefined {
-  const scheduled = condition(pod, 'PodScheduled');
-  if (scheduled?.reason === 'Unschedulable') return whyUnschedulable(scheduled.message ?? '');
-  // A Job's failed pods are the Job's to tell.
-  if (pod.status?.phase === 'Failed') return undefined;
-  const statuses = statusesOf(pod);
-  for (const status of statuses) {
-    const obstacle = obstacleOfContainer(status);
-    if (obstacle !== undefined) return obstacle;
+  const wait = whyPodWaits(pod, scene.surroundings);
+  switch (wait?.because) {
+    case 'claim-missing':
+      return wait.isEnding
+        ? { because: 'unbound' }
+        : { because: 'missing', kind: 'PersistentVolumeClaim', name: wait.claim };
+    case 'claim-unbound':
+      return { because: 'unbound' };
+    case 'unschedulable':
+      return wait.short ? { because: 'resource', name: wait.short } : { because: 'no-node', message: wait.message };
+    case 'mount':
+      return missingIn(wait.message) ?? { because: 'mount', message: wait.message };
+    case 'image':
+      return { because: 'image', name: wait.image };
+    case 'cannot-start':
+      return missingIn(wait.message) ?? { because: 'cannot-start', name: wait.container, message: wait.message };
+    case 'exits':
+      return wait.reason === 'OOMKilled'
+        ? { because: 'memory', name: wait.container }
+        : { because: 'exit', name: wait.container, exitCode: wait.exitCode };
+    case 'init':
+      return { because: 'init', name: wait.container };
+    case 'unready':
+      return { because: 'probe', name: wait.container };
+    // These have steps of their own.
+    case 'no-scheduler':
+    case 'gated':
+    case 'preempting':
+    case 'node-not-ready':
+    case undefined:
+      return undefined;
   }
-  if (statuses.every(({ state }) => state?.waiting !== undefined)) return failedMountOf(pod, scene);
-  const init = pod.status?.initContainerStatuses?.find(({ state, ready }) => state?.running && !ready);
-  if (init !== undefined) return { because: 'init', name: init.name };
-  const probed = statuses.find(({ state, ready }) => state?.running && !ready);
-  return probed && { because: 'probe', name: probed.name };
-}
-
-function whyUnschedulable(message: string): Obstacle {
-  const resource = /Insufficient ([\w/-]+(?:\.[\w/-]+)*)/.exec(message)?.[1];
-  if (resource !== undefined) return { because: 'resource', name: resource };
-  if (/unbound immediate|available persistent volumes/.test(message)) return { because: 'unbound' };
-  return missingIn(message) ?? { because: 'no-node', message };
-}
-
-function obstacleOfContainer(status: ContainerStatus): Obstacle | undefined {
-  const { name, image, ready, state, lastState, restartCount } = status;
-  const { reason = '', message = '' } = state?.waiting ?? {};
-  if (IMAGE_FAILURES.has(reason)) return { because: 'image', name: image };
-  if (reason.endsWith('Error')) return missingIn(message) ?? { because: 'cannot-start', name, message };
-  const ended = state?.terminated ?? lastState?.terminated;
-  if (ready || ended === undefined || (restartCount === 0 && reason !== 'CrashLoopBackOff')) return undefined;
-  return ended.reason === 'OOMKilled'
-    ? { because: 'memory', name }
-    : { because: 'exit', name, exitCode: ended.exitCode };
-}
-
-/** A volume that cannot be mounted leaves no trace in the pod's status, only an event. */
-function failedMountOf({ metadata }: Pod, scene: StoryContext): Obstacle | undefined {
-  const { message } =
-    (scene.all('Event', metadata.namespace) as readonly Event[]).find(
-      ({ reason, involvedObject }) => reason === 'FailedMount' && involvedObject.uid === metadata.uid,
-    ) ?? {};
-  return message === undefined ? undefined : (missingIn(message) ?? { because: 'mount', message });
 }
 
 const KINDS: Readonly<Record<string, string>> = {

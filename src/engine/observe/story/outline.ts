@@ -3,7 +3,7 @@ import { hostOf } from '../../kernel/types.ts';
 import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
 import { FOLLOWS_MS, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
-import { distinct } from './lists.ts';
+import { appsOf, distinct } from './lists.ts';
 import { type App, isWorkload, keyOf, type StoryContext } from './scene.ts';
 import type { Thread } from './threads/thread.ts';
 import type { Topic } from './topic.ts';
@@ -61,6 +61,9 @@ interface Plan {
  */
 export class Outline {
   private readonly scene: StoryContext;
+  private readonly unfinished: readonly App[];
+  /** Whether the consequences of an earlier act are told too. */
+  private readonly hasOverlap: boolean;
   /** What a person has written in one go. */
   private writes: Happening[] = [];
   private plan: Plan | undefined;
@@ -69,8 +72,11 @@ export class Outline {
   private readyAt: number | undefined;
   private hasBegun = false;
 
-  constructor(scene: StoryContext) {
+  /** `unfinished` are the apps that an earlier act has left on their way. */
+  constructor(scene: StoryContext, unfinished: readonly App[], hasEarlierFault: boolean) {
     this.scene = scene;
+    this.unfinished = unfinished;
+    this.hasOverlap = hasEarlierFault || unfinished.length > 0;
   }
 
   /** The apps that the story follows; undefined when it is told without an outline. */
@@ -128,6 +134,7 @@ export class Outline {
       this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
     const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;
     if (isOver && !this.plan?.isOutage) this.plan = undefined;
+    if (this.hasOverlap) this.makeRoomFor(fact, group, steps);
     const { plan } = this;
     if (plan === undefined) return fact;
     if (TROUBLES.has(fact.say)) this.readyAt = undefined;
@@ -142,6 +149,22 @@ export class Outline {
     if (!this.admits(said.say, plan, steps)) return undefined;
     this.told.add(said.say);
     return said;
+  }
+
+  /** Where acts overlap, each node that is lost or given up gets its steps, whatever has been told of others. */
+  private makeRoomFor(fact: BeatFact, { list }: Group<Topic>, steps: number): void {
+    const { plan, scene, told } = this;
+    if (plan === undefined || told.has('evictions-begin')) return;
+    if (fact.say !== 'nodes-silent' && fact.say !== 'pods-given-up') return;
+    const ofNodes = fact.say === 'nodes-silent' ? fact.nodes.flatMap((node) => scene.podsOn(node)) : [];
+    const hit = fact.say === 'nodes-silent' ? ofNodes.map((pod) => scene.appOf(keyOf(pod), pod)) : appsOf(list, scene);
+    const apps = joined(
+      plan.apps,
+      hit.filter(({ wanted }) => wanted !== undefined),
+    );
+    told.clear();
+    this.readyAt = undefined;
+    this.plan = { limit: steps + MOST_STEPS.app, reserved: [fact.say], apps, isOutage: true };
   }
 
   private admits(say: Say, plan: Plan, steps: number): boolean {
@@ -195,7 +218,7 @@ export class Outline {
     return {
       limit: isSmall && closing.length === 0 ? MOST_STEPS.deployment : MOST_STEPS.app,
       reserved,
-      apps,
+      apps: joined(apps, this.unfinished),
       isOutage: false,
     };
   }
@@ -219,9 +242,13 @@ export class Outline {
     if (fault.forMs !== undefined) reserved.push('outside-told', isGone ? 'nodes-initialized' : 'nodes-back');
     if (fault.forMs !== undefined && isGone) reserved.push('routes-made');
     if (scene.hasUsers) reserved.push('requests-fail', 'requests-healed');
-    return { limit: MOST_STEPS.app, reserved, apps, isOutage: true };
+    return { limit: MOST_STEPS.app, reserved, apps: joined(apps, this.unfinished), isOutage: true };
   }
 }
+
+const joined = (apps: readonly App[], others: readonly App[]): App[] => [
+  ...new Map([...apps, ...others].map((app) => [app.key, app])).values(),
+];
 
 const APPLIED: Thread = {
   takes: () => false,

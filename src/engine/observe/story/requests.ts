@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { causeOfFailure } from '../../../model/failure-cause.ts';
-import { percentNow } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import type { EndpointTally, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
 
@@ -9,7 +9,7 @@ export interface Asked {
   readonly now: number;
   readonly isAsked: boolean;
   users(): readonly UsersView[];
-  usersTotal(): Tally;
+  usersTotal(names?: readonly string[]): Tally;
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
   follow(which: { readonly isBad: boolean }): FollowedRequest | undefined;
 }
@@ -46,6 +46,8 @@ export function lostShareOf(users: readonly UsersView[]): number | undefined {
 export class RequestWatch {
   private readonly cluster: Asked;
   private readonly samples: Sample[];
+  /** The users whose pod was gone before the story began: that their requests fail is no news. */
+  private readonly withoutSender: readonly string[];
   private state: 'new' | 'well' | 'failing';
   /** Just before what is being watched began, and just after the last failure. */
   private since: Sample | undefined;
@@ -61,8 +63,12 @@ export class RequestWatch {
 
   constructor(cluster: Asked) {
     this.cluster = cluster;
+    const users = cluster.users();
+    this.withoutSender = users.flatMap(({ name, isAsking, failure }) =>
+      !isAsking && failure?.because === 'no-sender' ? name : [],
+    );
     const first = this.sample();
-    const lately = cluster.users().flatMap(({ seconds, isAsking }) => (isAsking ? seconds.slice(-3) : []));
+    const lately = users.flatMap(({ seconds, isAsking }) => (isAsking ? seconds.slice(-3) : []));
     const fails = lately.some(({ lost, refused, failed }) => lost + refused + failed > 0);
     this.samples = [first];
     this.failed = first;
@@ -124,9 +130,11 @@ export class RequestWatch {
   }
 
   private sample(): Sample {
-    const { answered, lost, refused, failed } = this.cluster.usersTotal();
-    const unanswered = lost + refused + failed;
-    return { at: this.cluster.now, requests: answered + unanswered, unanswered };
+    const { cluster, withoutSender } = this;
+    const total = cluster.usersTotal();
+    const unsent = withoutSender.length > 0 ? unansweredOf(cluster.usersTotal(withoutSender)) : 0;
+    const unanswered = unansweredOf(total) - unsent;
+    return { at: cluster.now, requests: total.answered + unanswered, unanswered };
   }
 
   private changed(since: Sample, now: Sample): BeatFact | undefined {
@@ -154,8 +162,7 @@ export class RequestWatch {
     if (between(this.failed, now).requests * rate < MISSED_FAILURES || now.at - this.failed.at < WATCH.leastMs)
       return undefined;
     // The figure beside the users has to say the same.
-    const isAllAnswered = ({ isAsking, seconds }: UsersView): boolean =>
-      !isAsking || (percentNow(seconds) ?? 100) === 100;
+    const isAllAnswered = ({ isAsking, served }: UsersView): boolean => !isAsking || (served?.percent ?? 100) === 100;
     if (now.requests === this.checked) return undefined;
     this.checked = now.requests;
     if (!this.cluster.users().every(isAllAnswered)) return undefined;

@@ -17,6 +17,7 @@ import type { ObjectStore } from '../../../model/object-store.ts';
 import { routeFlaws } from '../../../model/routes.ts';
 import { isIdle } from '../../../model/service-workloads.ts';
 import type { UsersView } from '../../../model/views/users.ts';
+import { type PodSurroundings, podSurroundings } from '../../../model/why-pod-waits.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
@@ -78,7 +79,12 @@ export class StoryContext {
   private committedAt: number[] = [];
   private past: ReadonlyMap<string, PastObjects> = new Map();
   /** The end of the step that is being told: pods and endpoints are counted as they are then. */
-  private moment: { readonly at: number; pods?: readonly Pod[]; byApp?: Map<string, Pod[]> };
+  private moment: {
+    readonly at: number;
+    pods?: readonly Pod[];
+    byApp?: Map<string, Pod[]>;
+    surroundings?: PodSurroundings;
+  };
 
   constructor(store: Store, kernel: Kernel, revision: number) {
     this.moment = { at: kernel.now };
@@ -138,6 +144,12 @@ export class StoryContext {
   get pods(): readonly Pod[] {
     this.moment.pods ??= (this.past.get('Pod')?.at(this.moment.at) ?? []) as readonly Pod[];
     return this.moment.pods;
+  }
+
+  get surroundings(): PodSurroundings {
+    // A story tells of a missing scheduler when it ends, and not with each pod that waits for it.
+    this.moment.surroundings ??= podSurroundings(this.objects, true);
+    return this.moment.surroundings;
   }
 
   /** Pods of an app that are not being deleted. */
@@ -225,7 +237,10 @@ export class StoryContext {
         : one.kind === 'Job'
           ? endOf(one as Job)?.type !== 'Complete'
           : (one as PersistentVolumeClaim).status?.phase !== 'Bound';
+    // The API goes on calling such a pod ready until its node is missed.
+    const hasNoPower = (pod: Pod): boolean => this.kernel.machines.get(pod.spec.nodeName ?? '')?.powered === false;
     return (
+      this.pods.some((pod) => hasNoPower(pod) && condition(pod, 'Ready')?.status === 'True') ||
       refusedObjects(this.kernel).length + this.brokenCalls().length + routeFlaws(this.objects).length > 0 ||
       ['Service', 'Job', 'PersistentVolumeClaim'].some((kind) => this.all(kind).some(isOff))
     );

@@ -53,8 +53,8 @@ export class Teller {
   private again: Group<Topic>[] = [];
   /** News that the outline has left out since the last step. */
   private untold: Group<Topic>[] = [];
-  /** Apps for which pods were created or could not be. */
-  private readonly started = new Map<string, App>();
+  /** Apps for which pods were created or could not be, also by an earlier act that is not finished. */
+  private readonly started: Map<string, App>;
   private readonly refusedEvictions: Group<Topic>[] = [];
 
   private readonly kernel: Kernel;
@@ -63,7 +63,13 @@ export class Teller {
   private readonly isInFull: boolean;
 
   /** Without an outline every part is told, and answers are shown too. */
-  constructor(kernel: Kernel, scene: StoryContext, requests: RequestWatch, outline: Outline | undefined) {
+  constructor(
+    kernel: Kernel,
+    scene: StoryContext,
+    requests: RequestWatch,
+    outline: Outline | undefined,
+    unfinished: readonly App[],
+  ) {
     this.requests = requests;
     this.kernel = kernel;
     this.outline = outline;
@@ -71,6 +77,7 @@ export class Teller {
     this.scene = scene;
     this.flights = new Flights(kernel);
     this.until = kernel.now;
+    this.started = new Map(unfinished.map((app) => [app.key, app]));
   }
 
   /** When the last thing happened that no step tells. */

@@ -2,7 +2,6 @@
 import type { Node, Pod, PodDisruptionBudget, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { percentNow } from '../../../model/tallies.ts';
 import type { AppBeatFacts, RequestFacts, WishFacts } from '../../../words/beat-facts.ts';
 import { type Checks, type Claim, claimsNothing, isReady, type Observer } from './observer.ts';
 
@@ -137,7 +136,7 @@ export const REQUESTS: Checks<RequestFacts> = {
   ],
   'requests-healed': ({ unanswered }, seen) => [
     [true, unanswered <= failedSoFar(seen)],
-    ...seen.cluster.users().map(({ seconds, isAsking }): Claim => [100, isAsking ? (percentNow(seconds) ?? 100) : 100]),
+    ...seen.cluster.users().map(({ served, isAsking }): Claim => [100, isAsking ? (served?.percent ?? 100) : 100]),
   ],
   'requests-counted': ({ unanswered, because, status }, seen) => [
     [true, unanswered <= failedSoFar(seen)],

@@ -1,7 +1,6 @@
 /** A node's interfaces and routes, and the other nodes to which they lead. */
 
 import { entryOf, rateOf } from '../../../model/requests.ts';
-import { percentNow } from '../../../model/tallies.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
 import { BAD, hueOf, INK, LINE, SOFT, SURFACE } from '../../kit/colours.ts';
@@ -75,7 +74,7 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
 export function usersOf({ state, users, node }: NodeContext): Items {
   if (users?.isAsking !== true) return [];
   const [entry, rate] = [entryOf(state, users), Math.round(rateOf(users))];
-  const failing = 100 - (percentNow(users.seconds) ?? 100);
+  const failing = 100 - (users.served?.percent ?? 100);
   return [
     optional(1, icon('users', SOFT)),
     optional(2, note(entry === node ? TEXT.network.usersHere(rate) : TEXT.network.users(rate, entry), INK)),

@@ -10,7 +10,6 @@ import type { UsersView } from '../../../model/cluster.ts';
 import { isHttpRoute, isTrue, routeConditions } from '../../../model/gateways.ts';
 import { keyIn, splitKey } from '../../../model/keys.ts';
 import { endpointsOf } from '../../../model/requests.ts';
-import { percentNow } from '../../../model/tallies.ts';
 import type { CallTally } from '../../../model/views/users.ts';
 import type { App } from '../../kit/apps.ts';
 import { customResourcesIn, isUnattended } from '../../kit/custom-resources.ts';
@@ -147,7 +146,7 @@ export function isSilent({ state, previewed }: AppsContext, service: Service, ap
 }
 
 export const isFailing = (users: UsersView | undefined): boolean =>
-  users?.isAsking === true && (percentNow(users.seconds) ?? 100) < 100;
+  users?.isAsking === true && (users.served?.percent ?? 100) < 100;
 
 export function sourceText({ source: { text, configMap, secret } }: Pick<InferredCall, 'source'>): string {
   if (secret !== undefined) return WORDS.call.inSecret(text, secret);

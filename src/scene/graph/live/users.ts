@@ -1,7 +1,7 @@
 /** The users on the stage: how they fare, and the button that sends or follows their requests. */
 import type { UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { percentNow, unansweredOf } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import { controlOf, saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, SOFT } from '../../kit/colours.ts';
 import { CARD } from '../../kit/drawing/boxes.ts';
@@ -30,7 +30,7 @@ import { buttonBlock, emphasisOf, spokenName } from './chips.ts';
 const MOST_LISTED = 5;
 const FACES: Size = { width: 88, height: 36 };
 
-const shareOf = ({ seconds }: UsersView): number => percentNow(seconds) ?? 100;
+const shareOf = ({ served }: UsersView): number => served?.percent ?? 100;
 
 const targetOf = ({ service, spec }: UsersView): string =>
   service === undefined ? (spec.host ?? spec.to) : splitKey(service).name;
@@ -45,7 +45,7 @@ export function usersCard(context: CardContext): Card {
   const users = listed[0] ?? context.users;
   const offered =
     context.entrance ?? context.services.find((key) => key === selected && !isSystemKey(key)) ?? context.service;
-  const percent = users && percentNow(users.seconds);
+  const percent = users?.served?.percent;
   const isBad = percent !== undefined && percent < 100;
   const { caption, action } = controlOf({ ...context, users, service: users?.service }, offered, isBad);
   // A drill has users at every entrance, and its report and captions count them all.

@@ -4,7 +4,7 @@ import type { Service } from '../../../model/api/generated/types.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/keys.ts';
 import { entryOf, rateOf } from '../../../model/requests.ts';
-import { percentNow, unansweredOf } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
 import { BAD, GOOD, INK, mix, TRACK } from '../colours.ts';
 import { acting, button, CARD, ground } from '../drawing/boxes.ts';
@@ -24,7 +24,7 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
   const says = saysOf(users, offered);
   const isStrip = area.height < 60;
   const isAsked = users !== undefined && users.total.sent > 0;
-  const percent = users && percentNow(users.seconds);
+  const percent = users?.served?.percent;
   const isBad = percent !== undefined && percent < 100;
   const { caption, action } = controlOf(context, offered, isBad);
   const keyWidth = Math.min(title(caption, SMALL).width + 20, 124);

@@ -3,8 +3,7 @@ import english from '../../../languages/en/ideas/shopfront.json';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { isGood, LATEST, MOST_JUDGED, percentServed } from '../../../model/served.ts';
-import { percentNow } from '../../../model/tallies.ts';
+import { isGood, LATEST } from '../../../model/served.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../geometry.ts';
@@ -41,11 +40,9 @@ export const isWrongPage = ({ body }: PastRequest, wrongPage: string | undefined
 /** Undefined while nobody sends requests. */
 export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongPage): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
-  const counted = users?.isAsking ? percentNow(users.seconds) : undefined;
-  if (users === undefined || counted === undefined) return undefined;
-  const past = sheet.ask('requests', { users: users.name, most: MOST_JUDGED }) ?? [];
-  const percent = percentServed(sheet.state, past, counted);
-  const requests = past.slice(-LATEST);
+  if (!users?.isAsking || users.served === undefined) return undefined;
+  const { percent } = users.served;
+  const requests = sheet.ask('requests', { users: users.name, most: LATEST }) ?? [];
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   // While time is hurried, the browser would flash between red and white.
   const failed =

@@ -2,12 +2,10 @@
 
 import { componentOf } from '../../../model/address.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { isLeader } from '../../../model/views/components.ts';
+import { becauseOf } from '../../../model/node-refusals.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { groupBy } from '../../kit/group-by.ts';
-import { workersOf } from '../../kit/sheet/nodes.ts';
+import { podSurroundingsIn, whyPodWaits } from '../../../model/why-pod-waits.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';
 
@@ -34,22 +32,28 @@ export function verdictOn(decision: SchedulingDecision, { node, nodes }: Column)
   return refusalOf(judged[0]) ?? TEXT.verdicts.fits;
 }
 
-const BY_PLUGIN: Readonly<Partial<Record<string, string>>> = TEXT.plugins;
-
 function refusalOf({ filter }: NodeDecision): string | undefined {
   if (filter.ok) return undefined;
-  if (filter.reasons.includes('Insufficient cpu')) return TEXT.verdicts.cpu;
-  if (filter.reasons.includes('Insufficient memory')) return TEXT.verdicts.memory;
-  return BY_PLUGIN[filter.plugin] ?? filter.reasons[0];
+  const because = becauseOf(filter.reasons.join(', '));
+  return because === undefined ? filter.reasons[0] : TEXT.refusals[because];
 }
 
-/** Why a pod has no node: what most workers have refused it for. */
-export function whyWaiting(sheet: Sheet, pod: Pod): string {
-  const scheduled = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
-  if (scheduled?.status !== 'False')
-    return replicasOf(sheet.state, 'scheduler').some(isLeader) ? SHARED.pod.noNode : TEXT.verdicts.noScheduler;
-  const workers = new Set(workersOf(sheet));
-  const judged = decisionFor(sheet, pod)?.nodes.filter(({ node }) => workers.has(node)) ?? [];
-  const [commonest] = [...groupBy(judged, refusalOf)].sort(([, one], [, other]) => other.length - one.length);
-  return commonest?.[0] ?? scheduled.reason ?? SHARED.pod.noNode;
+/** Why a pod has no node. */
+export function whyWaiting({ state }: Sheet, pod: Pod): string {
+  const wait = whyPodWaits(pod, podSurroundingsIn(state));
+  switch (wait?.because) {
+    case 'no-scheduler':
+      return TEXT.verdicts.noScheduler;
+    case 'gated':
+      return 'SchedulingGated';
+    case 'claim-missing':
+    case 'claim-unbound':
+      return TEXT.refusals.volume;
+    case 'unschedulable': {
+      const { because = 'other', other = 'Unschedulable' } = wait.refusals[0] ?? {};
+      return because === 'other' ? other : TEXT.refusals[because];
+    }
+    default:
+      return SHARED.pod.noNode;
+  }
 }

@@ -1,7 +1,7 @@
 /** The users' corner: how they fare, and the pipe by which they reach their Service. */
 
 import { isGood } from '../../../model/served.ts';
-import { percentNow, unansweredOf } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/tallies.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';
@@ -27,8 +27,7 @@ export function addUsers(map: MapDrawing): void {
   const { users } = contents;
   const area = layout.users;
   const front = shopfrontOf(sheet);
-  // The page's health goes by the tallies, so the corner never reports more than they do.
-  const percent = Math.min(front?.percent ?? 100, (front && percentNow(users?.seconds ?? [])) ?? 100);
+  const percent = front?.percent ?? 100;
   const isBad = percent < 100;
   const failed = isBad ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const lost = users ? unansweredOf(users.total) : 0;

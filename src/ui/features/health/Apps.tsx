@@ -1,14 +1,8 @@
 import { lazy, useMemo } from 'react';
-import type { PastRequest } from '../../../model/pictures/past.ts';
-import { mainUsers } from '../../../model/requests.ts';
-import { MOST_JUDGED } from '../../../model/served.ts';
-import { percentNow } from '../../../model/tallies.ts';
-import { isIdea } from '../../../model/view-addresses.ts';
 import { say } from '../../../words/index.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { useView } from '../../session/selectors.ts';
-import { useAnswer } from '../../session/use-answer.ts';
+import { useMirror } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { type Apps, appsOf } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';
@@ -60,24 +54,10 @@ export function useApps(): Apps {
   const health = useSlowMirror('health', () => mirror.health);
   const refused = useSlowMirror('health', () => mirror.refused);
   const listeners = useSlowMirror('health', () => mirror.listeners);
-  const answers = useSlowMirror('users', () => mirror.users.map(({ seconds }) => percentNow(seconds)).join());
-  const past = usePicturedRequests();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => appsOf(mirror, past), [mirror, past, revision, epoch, health, refused, listeners, answers]);
-}
-
-/** The requests by which the open picture judges an outage, so that the bar above it gives the same number. */
-function usePicturedRequests(): readonly PastRequest[] | undefined {
-  const { mirror } = useSession();
-  const showsIdea = useView(({ address }) => isIdea(address));
-  const now = useSlowMirror('users', () => {
-    const users = mainUsers(mirror.users);
-    return showsIdea && users && (percentNow(users.seconds) ?? 100) < 100 ? mirror.now : undefined;
-  });
-  const users = now === undefined ? undefined : mainUsers(mirror.users)?.name;
-  const past = useAnswer(
-    users === undefined ? null : { ask: 'picture', name: 'requests', about: { users, most: MOST_JUDGED } },
-    now,
+  // The map shows the same share, so this one is not held back.
+  const answers = useMirror('users', () =>
+    JSON.stringify(mirror.users.map(({ isAsking, served }) => isAsking && served)),
   );
-  return past as readonly PastRequest[] | undefined;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
+  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, listeners, answers]);
 }

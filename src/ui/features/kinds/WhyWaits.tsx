@@ -1,7 +1,9 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
+import { becauseOf } from '../../../model/node-refusals.ts';
 import { requestedOn, requestsOf } from '../../../model/resource-requests.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { podSurroundingsIn } from '../../../model/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
@@ -9,8 +11,6 @@ import type { Mirror } from '../../session/mirror.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { isReady } from '../health/apps/conditions.ts';
-import { becauseOf } from '../health/apps/refusals.ts';
-import { surroundingsIn } from '../health/apps/surroundings.ts';
 import { whyPod } from '../health/apps/why-pod.ts';
 import { Decision } from '../panel/Decision.tsx';
 import { Facts, Folded, Lead, Note, Section } from '../panel/parts.tsx';
@@ -20,10 +20,10 @@ import { TEXT } from '../panel/text.ts';
 export function WhyWaits({ pod }: { readonly pod: Pod }) {
   const { mirror } = useSession();
   const { metadata, spec, status } = pod;
-  const around = surroundingsIn(mirror);
-  if (spec?.nodeName === undefined && !around.troubleOfClaims(pod)) return <NoPlace pod={pod} />;
   const isOver = status?.phase === 'Succeeded' || metadata.deletionTimestamp !== undefined;
-  const why = isOver || isReady(pod) ? undefined : whyPod(pod, around);
+  const why = isOver || isReady(pod) ? undefined : whyPod(pod, podSurroundingsIn(mirror));
+  if (spec.nodeName === undefined && (why === undefined || why.say === 'pod-fits-nowhere'))
+    return <NoPlace pod={pod} />;
   if (why === undefined) return null;
   return (
     <Section title={status?.phase === 'Pending' ? TEXT.whyWaits : TEXT.whyNotReady}>

@@ -1,8 +1,8 @@
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
+import { podSurroundingsIn, whyUnbound } from '../../../model/why-pod-waits.ts';
 import { useSession } from '../../session/context.ts';
 import type { Mirror } from '../../session/mirror.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
-import { complaintAbout } from '../health/apps/why-claims.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Lead, Section } from '../panel/parts.tsx';
 import { TEXT as COMMON } from '../panel/text.ts';
@@ -40,7 +40,7 @@ function Body({ of }: { readonly of: string }) {
 
 function whyOf(mirror: Mirror, claim: PersistentVolumeClaim): string | undefined {
   if (claim.metadata.deletionTimestamp) return TEXT.protected;
-  const complaint = complaintAbout(claim, mirror);
+  const complaint = whyUnbound(claim, podSurroundingsIn(mirror));
   if (complaint || claim.spec.volumeName) return complaint;
   const node = claim.metadata.annotations?.['volume.kubernetes.io/selected-node'];
   if (node) return TEXT.beingMade(node);

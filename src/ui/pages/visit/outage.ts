@@ -4,7 +4,6 @@ import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
 import { SHOP_PODS } from '../../../model/first-visit.ts';
 import { podState } from '../../../model/pod-status.ts';
 import { mainUsers } from '../../../model/requests.ts';
-import { percentNow } from '../../../model/tallies.ts';
 
 export interface Outage {
   /** The workers without power. */
@@ -31,7 +30,7 @@ export function outageOf(state: ClusterState): Outage {
     unnoticed: off.filter((name) => isReady(name) && pods.some(({ spec }) => spec.nodeName === name)),
     isDark: off.length > 0 && off.length === workers.length,
     running: pods.filter(({ spec }) => !off.includes(spec.nodeName ?? '')).length,
-    areAllServed: percentNow(mainUsers(state.users)?.seconds ?? []) === 100,
+    areAllServed: mainUsers(state.users)?.served?.percent === 100,
   };
 }
 

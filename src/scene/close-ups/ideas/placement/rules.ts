@@ -1,4 +1,5 @@
 import type { Node, PodSpec, Taint } from '../../../../model/api/generated/types.ts';
+import { becauseOf, lackingResourceIn } from '../../../../model/node-refusals.ts';
 import type { NodeDecision } from '../../../../model/views/scheduler.ts';
 import { type App, templateOf } from '../../../kit/apps.ts';
 import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf } from '../../../kit/sheet/scheduling.ts';
@@ -121,7 +122,7 @@ export function verdictOn(placement: Placement, { metadata: { name, labels } }: 
   if (hasGotLabel) return { is: 'allowed', words: TEXT.labelledLate };
   // The scheduler stops at the taint, but a toleration alone would not open this node.
   const isBoth = lacksLabel && filter.plugin === 'TaintToleration';
-  const words = isBoth ? TEXT.refusals.taintAndLabel : refusalWords(filter.plugin, reasons, rule.key === HOSTNAME);
+  const words = isBoth ? TEXT.refusals.taintAndLabel : refusalWords(reasons, rule.key === HOSTNAME);
   return { is: 'refused', words, reasons };
 }
 
@@ -164,23 +165,26 @@ export function contestOf({ decision }: Scheduling): Contest | undefined {
 const isOnlyDemand = ({ spec }: Placement): boolean =>
   Object.keys(spec?.nodeSelector ?? {}).length === 1 && spec?.affinity?.nodeAffinity === undefined;
 
-function refusalWords(plugin: string, reasons: string, isByNode: boolean): string {
+function refusalWords(reasons: string, isByNode: boolean): string {
   const { refusals } = TEXT;
-  if (plugin.includes('Volume')) return refusals.volume;
-  switch (plugin) {
-    case 'NodeAffinity':
+  if (lackingResourceIn(reasons) !== undefined) return refusals.full;
+  switch (becauseOf(reasons)) {
+    case 'volume':
+    case 'claim':
+      return refusals.volume;
+    case 'affinity':
       return refusals.label;
-    case 'TaintToleration':
+    case 'taint':
       return refusals.taint;
-    case 'NodeUnschedulable':
+    case 'cordoned':
       return refusals.cordoned;
-    case 'NodeResourcesFit':
+    case 'pods':
       return refusals.full;
-    case 'NodePorts':
+    case 'ports':
       return refusals.port;
-    case 'InterPodAffinity':
+    case 'apart':
       return reasons.includes('anti-affinity') ? refusals.apart : refusals.together;
-    case 'PodTopologySpread':
+    case 'spread':
       return reasons.includes('missing') ? refusals.label : isByNode ? refusals.crowded : refusals.crowdedZone;
     default:
       return refusals.other;

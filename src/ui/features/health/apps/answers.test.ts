@@ -1,24 +1,64 @@
 import { expect, it } from 'vitest';
-import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { mainUsers } from '../../../../model/requests.ts';
-import { MOST_JUDGED } from '../../../../model/served.ts';
+import { createCluster } from '../../../../engine/index.ts';
 import { Reader } from '../../../../scene/close-ups/ideas/testing/reader.ts';
-import { answerOf } from '../../../../worker/answers.ts';
+import { type Watched, watch } from '../../../../scene/testing/clusters.ts';
+import { appManifest } from '../../../../scene/testing/random-apps.ts';
+import { say } from '../../../../words/index.ts';
 import { unanswered } from './answers.ts';
 
 it('reports an outage for exactly as long as the picture shows it', async () => {
   const reader = (await Reader.of('cluster')).example('nodes').wait(10_000);
   reader.act({ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } });
-  const { cluster, state } = reader.watched;
   reader.wait(40_000);
-  const seen = new Set<string>();
+  const seen = new Set<boolean>();
   for (let second = 40; second < 60; second++) {
     const isServed = /All customers.are served/.test(reader.wait(1_000).words);
-    const about = { users: mainUsers(state.users)?.name ?? '', most: MOST_JUDGED };
-    const query = { ask: 'picture', name: 'requests', about } as const;
-    const past = answerOf(query, cluster, () => expect.unreachable()) as readonly PastRequest[];
-    expect(unanswered(state, past).length === 0, `after ${second} s`).toBe(isServed);
-    seen.add(isServed ? (unanswered(state).length > 0 ? 'the tallies lag' : 'served') : 'outage');
+    expect(unanswered(reader.watched.state).length === 0, `after ${second} s`).toBe(isServed);
+    seen.add(isServed);
   }
-  expect([...seen].sort()).toEqual(['outage', 'served', 'the tallies lag']);
+  expect(seen.size).toBe(2);
+});
+
+/** One pod of web calls one pod of db, which runs on another node. */
+function twoTiers(): Watched {
+  const watched = watch(createCluster({ seed: 1 }));
+  watched.cluster.apply(appManifest(['web', 'db'].map((name) => ({ name, replicas: 1, service: 'NodePort' }))));
+  watched.cluster.advance(20_000);
+  return watched;
+}
+
+const podOf = ({ state }: Watched, app: string): string =>
+  state.keysOfKind('Pod').find((key) => key.startsWith(`Pod/default/${app}-`)) ?? '';
+const nodeOf = (watched: Watched, app: string): string =>
+  watched.state.machineNames().find((node) => watched.state.podsOnNode(node).includes(podOf(watched, app))) ?? '';
+
+function saidAfter({ cluster, state }: Watched, ms: number): string[] {
+  cluster.advance(ms);
+  return unanswered(state).flatMap(({ brief, why }) => [say(brief), say(why)]);
+}
+
+it('does not wait for the timeout of requests that hang on a lost call', () => {
+  const watched = twoTiers();
+  watched.cluster.ask({ to: 'Service/default/web', via: nodeOf(watched, 'web'), perSecond: 10, followsCalls: true });
+  expect(saidAfter(watched, 3_000)).toEqual([]);
+  watched.cluster.inject({ kind: 'node-power-off', target: nodeOf(watched, 'db') });
+  expect(saidAfter(watched, 2_000)).toEqual([expect.stringMatching(/^web answers \d?\d %/), 'Its calls to db fail.']);
+});
+
+it('says that nobody is served as soon as the last pod is gone', () => {
+  const watched = twoTiers();
+  watched.cluster.ask({ to: 'Service/default/web', perSecond: 10 });
+  expect(saidAfter(watched, 3_000)).toEqual([]);
+  watched.cluster.run('kubectl scale deployment web --replicas=0');
+  while (saidAfter(watched, 100).length === 0);
+  expect(saidAfter(watched, 0)[0]).toBe('web answers 0 % of requests');
+});
+
+it('does not blame an app when the pod that called it is gone', () => {
+  const watched = twoTiers();
+  watched.cluster.ask({ to: 'Service/default/db', from: podOf(watched, 'web'), perSecond: 5 });
+  expect(saidAfter(watched, 3_000)).toEqual([]);
+  watched.cluster.run('kubectl rollout restart deployment web');
+  expect(saidAfter(watched, 30_000)).toEqual([]);
+  expect(watched.state.users).toMatchObject([{ isAsking: false }]);
 });

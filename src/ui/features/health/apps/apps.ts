@@ -9,8 +9,7 @@ import { releaseOf } from '../../../../model/helm-release.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../../model/keys.ts';
 import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
 import { storeOf } from '../../../../model/object-store.ts';
-import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
+import { countOf, podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
 import { routeFlaws } from '../../../../model/routes.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
@@ -33,10 +32,12 @@ export interface Apps {
 const LONG_RUNNING = kindsWhere(({ pods }) => pods === 'replicas' || pods === 'per-node');
 const FINISHING = kindsWhere(({ pods }) => pods === 'to-completion');
 
-function countsOf(kind: string, { spec, status }: Counted): readonly [wanted: number, ready: number] {
-  return traitsOf(kind).pods === 'per-node'
-    ? [status?.desiredNumberScheduled ?? 0, status?.numberReady ?? 0]
-    : [spec?.replicas ?? 1, status?.readyReplicas ?? 0];
+/** The pods are counted, as on the map: a workload's status lags behind them, and stands still without its controller. */
+function countsOf(workload: KubernetesObject & Counted, mirror: Mirror): readonly [wanted: number, ready: number] {
+  const { kind, metadata, spec, status } = workload;
+  const owners = kind === 'Deployment' ? objectsOf(mirror, mirror.ownedBy(metadata.uid ?? '')) : [workload];
+  const ready = owners.reduce((sum, owner) => sum + countOf(podsOwnedBy(mirror, owner), 'running'), 0);
+  return [traitsOf(kind).pods === 'per-node' ? (status?.desiredNumberScheduled ?? 0) : (spec?.replicas ?? 1), ready];
 }
 
 interface Counted {
@@ -44,9 +45,7 @@ interface Counted {
   readonly status?: {
     readonly replicas?: number;
     readonly updatedReplicas?: number;
-    readonly readyReplicas?: number;
     readonly desiredNumberScheduled?: number;
-    readonly numberReady?: number;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
   };
 }
@@ -55,7 +54,7 @@ interface Counted {
 const MOST_ASKED = 50;
 
 /** How the user's apps are, from the API objects and what listens. Only what is not as asked for is looked at closely. */
-export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
+export function appsOf(mirror: Mirror): Apps {
   const around = surroundingsIn(mirror);
   // What keeps an operator from its work is the cause of what its children lack, so it comes first.
   const lines: AppLine[] = operatorLines(mirror);
@@ -65,7 +64,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
       const object = mirror.object(key) as KubernetesObject & Counted;
       if (isSystemKey(key) || isMade(object)) continue;
       count += 1;
-      const [wanted, ready] = countsOf(kind, object);
+      const [wanted, ready] = countsOf(object, mirror);
       if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
       else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
       else lines.push(...restartsOf(key, podsOf(object, mirror), mirror.now));
@@ -123,7 +122,7 @@ export function appsOf(mirror: Mirror, past?: readonly PastRequest[]): Apps {
     const brief: AppFact = { say: 'objects-refused', count: mirror.refused?.length ?? 0 };
     lines.push({ of: 'refused', to: '', state: 'waits', brief, why: { say: 'object-refused', message } });
   }
-  if (count > 0) lines.push(...unanswered(mirror, past), ...oldRules(mirror));
+  if (count > 0) lines.push(...unanswered(mirror), ...oldRules(mirror));
   const order = { fails: 0, waits: 1, starts: 2, blocked: 3 };
   return { count, lines: lines.sort((a, b) => order[a.state] - order[b.state]) };
 }
@@ -182,7 +181,7 @@ function lineOf(
     const why = refusalOf(refused.message ?? '');
     return { of: key, to: key, state: 'waits', brief: { say: 'app-short', ...count }, why };
   }
-  const isLeft = staying.length === 0 && around.isStopped('controllers');
+  const isLeft = !around.hasControllers && staying.every(([, pod]) => isReady(pod));
   const why: AppFact = isLeft
     ? { say: 'pods-left', by: 'controllers' }
     : { say: staying.length === 0 ? 'pods-unmade' : 'pods-start' };

@@ -1,55 +1,42 @@
-import type { ContainerStatus, Pod } from '../../../../model/api/generated/types.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { type PodSurroundings, whyPodWaits } from '../../../../model/why-pod-waits.ts';
 import { virtualTime } from '../../../../scene/kit/api-time.ts';
-import { conditionOf } from './conditions.ts';
 import type { AppFact } from './line.ts';
-import { refusalsIn } from './refusals.ts';
-import type { Surroundings } from './surroundings.ts';
 
-const NO_IMAGE = new Set(['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']);
-const UNMADE = new Set(['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError', 'StartError']);
-
-/** What holds up a pod that is not ready; undefined while it is just on its way. */
-export function whyPod(
-  pod: Pod,
-  { isHeard, isStopped, complaintAbout, troubleOfClaims }: Surroundings,
-): AppFact | undefined {
-  const { spec, status, metadata } = pod;
-  const node = spec?.nodeName;
-  if (node === undefined) {
-    const trouble = troubleOfClaims(pod);
-    if (trouble) return trouble;
-    const placed = conditionOf(status?.conditions, 'PodScheduled');
-    if (placed?.status !== 'False') return isStopped('scheduling') ? { say: 'pods-left', by: 'scheduling' } : undefined;
-    // A pod is also nominated while its volume is made; its last refusal then ends with what preemption could not do.
-    const nominated = status?.nominatedNodeName;
-    if (nominated)
-      return /not found$|preemption: 0/.test(placed.message ?? '')
-        ? undefined
-        : { say: 'room-awaited', pod: metadata.name, node: nominated };
-    return { say: 'pod-fits-nowhere', pod: metadata.name ?? '', refusals: refusalsIn(placed.message ?? '') };
+/** What holds up a pod that is not ready, as a sentence; undefined while it is just on its way. */
+export function whyPod(pod: Pod, around: PodSurroundings): AppFact | undefined {
+  const wait = whyPodWaits(pod, around);
+  const { name } = pod.metadata;
+  switch (wait?.because) {
+    case 'claim-missing':
+      return { say: 'claim-missing', claim: wait.claim, isEnding: wait.isEnding };
+    case 'claim-unbound':
+      return { say: 'claim-unbound', claim: wait.claim, message: wait.message };
+    case 'no-scheduler':
+      return { say: 'pods-left', by: 'scheduling' };
+    case 'gated':
+      return { say: 'pod-gated', pod: name };
+    case 'preempting':
+      return { say: 'room-awaited', pod: name, node: wait.node };
+    case 'unschedulable':
+      return { say: 'pod-fits-nowhere', pod: name, refusals: wait.refusals };
+    case 'node-not-ready':
+      return { say: 'node-unheard', node: wait.node };
+    case 'mount':
+      return { say: 'volume-missing', message: wait.message };
+    case 'image':
+      return { say: 'image-missing', image: wait.image };
+    case 'cannot-start':
+      return { say: 'container-unmade', container: wait.container, message: wait.message };
+    case 'exits':
+      return { say: 'container-ends', container: wait.container, exitCode: wait.exitCode, reason: wait.reason };
+    case 'unready':
+      return { say: 'container-unready', container: wait.container, hasProbe: wait.hasProbe };
+    // An init container that runs is part of starting.
+    case 'init':
+    case undefined:
+      return undefined;
   }
-  if (!isHeard(node)) return { say: 'node-unheard', node };
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  for (const container of containers) {
-    const why = whyContainer(container);
-    if (why !== undefined) return why;
-  }
-  const mount = complaintAbout(pod);
-  if (mount !== undefined) return { say: 'volume-missing', message: mount };
-  const unready = status?.containerStatuses?.find(({ ready, state }) => !ready && state?.running !== undefined);
-  if (unready === undefined) return undefined;
-  const hasProbe = spec?.containers.find(({ name }) => name === unready.name)?.readinessProbe !== undefined;
-  return { say: 'container-unready', container: unready.name, hasProbe };
-}
-
-function whyContainer({ name, image, state, lastState, restartCount }: ContainerStatus): AppFact | undefined {
-  const { reason = '', message = '' } = state?.waiting ?? {};
-  if (NO_IMAGE.has(reason)) return { say: 'image-missing', image };
-  if (UNMADE.has(reason)) return { say: 'container-unmade', container: name, message };
-  const ended = state?.terminated ?? lastState?.terminated;
-  const hasFailed = reason === 'CrashLoopBackOff' || (restartCount > 0 && ended !== undefined && ended.exitCode !== 0);
-  if (!hasFailed || state?.running !== undefined) return undefined;
-  return { say: 'container-ends', container: name, exitCode: ended?.exitCode, reason: ended?.reason };
 }
 
 const SLACK_MS = 5_000;

@@ -1,5 +1,6 @@
 import type { HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
 import { endOf } from '../../../../model/api/workload-status.ts';
+import { isNodeReady } from '../../../../model/why-pod-waits.ts';
 import { blindnessOf } from '../../../../words/blindness.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact, AppLine } from './line.ts';
@@ -7,9 +8,12 @@ import type { Surroundings } from './surroundings.ts';
 import { whyPod } from './why-pod.ts';
 
 /** Why a StatefulSet's pod that is to go is not replaced. */
-export function whyHeld({ metadata, spec: { nodeName: node } }: Pod, { isHeard }: Surroundings): AppFact | undefined {
+export function whyHeld({ metadata, spec: { nodeName: node } }: Pod, around: Surroundings): AppFact | undefined {
   const isHeld =
-    metadata.deletionTimestamp && metadata.ownerReferences?.[0]?.kind === 'StatefulSet' && node && !isHeard(node);
+    metadata.deletionTimestamp &&
+    metadata.ownerReferences?.[0]?.kind === 'StatefulSet' &&
+    node &&
+    !isNodeReady(node, around);
   return isHeld ? { say: 'member-held', pod: metadata.name, node } : undefined;
 }
 

@@ -8,11 +8,12 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/keys.ts';
+import { claimKeyIn } from '../../../../model/why-pod-waits.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import type { Mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
-import { claimKeyIn, placeOf } from '../../../session/volumes.ts';
+import { placeOf } from '../../../session/volumes.ts';
 import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../panel/parts.tsx';
 import { TEXT } from './text.ts';
 

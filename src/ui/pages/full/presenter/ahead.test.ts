@@ -12,8 +12,8 @@ it('a step that comes five minutes later is not told while those minutes are ski
 it('failing requests are not told while all customers are drawn as served', () => {
   const beat = { fact: { say: 'requests-fail' }, to: 7_000 } as Beat;
   const isAhead = (now: number, lost: number): boolean => {
-    const seconds = [{ answered: 2, lost, refused: 0, failed: 0 }];
-    return isAheadOfUsers(beat, { now, users: [{ isAsking: true, spec: {}, seconds } as unknown as UsersView] });
+    const served = { percent: lost > 0 ? 67 : 100 };
+    return isAheadOfUsers(beat, { now, users: [{ isAsking: true, spec: {}, served } as unknown as UsersView] });
   };
   expect([isAhead(1_000, 0), isAhead(2_000, 1), isAhead(7_000, 0)]).toEqual([true, false, false]);
 });

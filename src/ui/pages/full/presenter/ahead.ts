@@ -1,7 +1,6 @@
 import type { ClusterState } from '../../../../model/cluster-state.ts';
 import { mainUsers } from '../../../../model/requests.ts';
 import type { Beat } from '../../../../model/story.ts';
-import { percentNow } from '../../../../model/tallies.ts';
 
 /** So shortly before a step, the stopwatch already shows its time. */
 const NEAR_MS = 1_000;
@@ -15,7 +14,7 @@ export function isAheadOfUsers(
   beat: Pick<Beat, 'fact' | 'to'> | undefined,
   { now, users }: Pick<ClusterState, 'now' | 'users'>,
 ): boolean {
-  return beat?.fact.say === 'requests-fail' && now < beat.to && percentNow(mainUsers(users)?.seconds ?? []) === 100;
+  return beat?.fact.say === 'requests-fail' && now < beat.to && mainUsers(users)?.served?.percent === 100;
 }
 
 const RESULT = /-(ready|unready|run|done|gone|silent|joined|healed)$/;

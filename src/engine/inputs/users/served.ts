@@ -1,0 +1,75 @@
+/** Gathers what `servedOf` needs, so that a frame carries one share of served requests for all who show it. */
+import type { EndpointSlice, Pod } from '../../../model/api/generated/types.ts';
+import type { ActiveFault } from '../../../model/cluster.ts';
+import { splitKey } from '../../../model/keys.ts';
+import { type Backends, type JudgedRequest, MOST_JUDGED, servedOf } from '../../../model/served.ts';
+import type { Served } from '../../../model/views/users.ts';
+import type { Site } from '../../packets/site.ts';
+import type { Request, Users, UsersState } from './state.ts';
+
+export function servedNow(
+  users: Users,
+  { over, underWay }: UsersState,
+  site: Site,
+  faults: readonly ActiveFault[],
+): Served | undefined {
+  const isOwn = (request: Request): boolean =>
+    request.users === users.id && request.outer === undefined && request.call === undefined;
+  const open = [...underWay.values()];
+  const lostCalls = new Map(
+    open.flatMap(({ call, isLost }) => (call && isLost ? [[call.root, call.to] as const] : [])),
+  );
+  // These are counted only when their senders give up, but they get no answer from now on.
+  const hanging = open.filter((request) => isOwn(request) && !request.isLost && lostCalls.has(request.id));
+  const lost = open.filter((request) => isOwn(request) && request.isLost);
+  const latest = [...[...over.values()].filter(isOwn), ...lost, ...hanging]
+    .sort((one, other) => one.id - other.id)
+    .slice(-MOST_JUDGED)
+    .map((request) => judged(request, lostCalls.get(request.id)));
+  const seconds = users.seconds.map(({ at, all }) => ({
+    ...all,
+    at,
+    lost: all.lost + hanging.filter(({ sentAt }) => sentAt >= at && sentAt < at + 1_000).length,
+  }));
+  return servedOf(seconds, latest, backendsIn(site, faults));
+}
+
+/** The key of the Service whose rules chose a request's endpoint, or turned it away. */
+export function serviceOnWay({ way }: Request): string | undefined {
+  const [service] = way.hops.flatMap(({ matches }) =>
+    matches.flatMap(({ rule: { fact } }) => ('service' in fact && fact.service ? String(fact.service) : [])),
+  );
+  return service && `Service/${service.split(':')[0]}`;
+}
+
+function judged(request: Request, lostCall: string | undefined): JudgedRequest {
+  const { sentAt, end, status, inner } = request;
+  const { endpoint } = inner ?? request;
+  return {
+    sentAt,
+    service: serviceOnWay(request),
+    endpoint: endpoint?.address,
+    pod: endpoint?.pod || undefined,
+    end: end ?? 'lost',
+    status: status ?? undefined,
+    failure: lostCall ? { because: 'call-failed', service: lostCall } : (inner?.failure ?? request.failure),
+  };
+}
+
+function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
+  return {
+    pod(key) {
+      const { namespace, name } = splitKey(key);
+      return site.get('Pod', namespace, name) as Pod | undefined;
+    },
+    readyPodsOf(service) {
+      const { namespace, name } = splitKey(service);
+      return (site.list('EndpointSlice', namespace) as readonly EndpointSlice[])
+        .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
+        .flatMap(({ endpoints }) => endpoints ?? [])
+        .filter(({ conditions }) => conditions?.ready !== false)
+        .map(({ targetRef }) => targetRef && `Pod/${namespace}/${targetRef.name}`);
+    },
+    rulesFrozenAt: faults.find(({ fault }) => fault.kind === 'kube-proxy-stop')?.since,
+  };
+}
