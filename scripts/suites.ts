@@ -129,6 +129,7 @@ export const LONG: readonly string[] = [
   'src/scene/graph/live/layout.test.ts',
   'src/scene/close-ups/node/layout.test.ts',
   'src/scene/close-ups/ideas/layout.test.ts',
+  'src/scene/map/agreement.test.ts',
   'src/scene/map/stories.test.ts',
   'src/ui/features/lesson/of-run.test.ts',
   'src/ui/features/runs/yaml-round-trip.test.ts',

@@ -119,30 +119,36 @@ const ownKeys = (keys: readonly string[]): string[] => keys.filter((key) => !isS
 export function* momentsOf({ options, manifest, incidents }: RandomSituation): Generator<Watched> {
   const watched = watch(createCluster({ seed: 1, ...options }));
   const { cluster, state } = watched;
-  const own = (kind: string): string[] => ownKeys(state.keysOfKind(kind));
   perform(cluster, { act: 'apply', text: manifest });
   cluster.advance(2_500);
   yield watched;
   cluster.advance(60_000);
-  const services = objectsOf<Service>(state, own('Service')).filter(({ spec }) => /\d/.test(spec.clusterIP ?? ''));
+  const services = objectsOf<Service>(state, ownKeys(state.keysOfKind('Service'))).filter(({ spec }) =>
+    /\d/.test(spec.clusterIP ?? ''),
+  );
   const published = services.find(({ spec }) => spec.type !== 'ClusterIP');
   const asked = published ?? services[0];
   if (asked)
     cluster.ask({ to: keyIn(asked), from: published ? 'outside' : ANY_NODE, perSecond: 5, followsCalls: true });
   cluster.advance(4_000);
   yield watched;
-  for (const { name, pick, thenMs } of incidents) {
-    const oneOf = (all: readonly string[]): string => all[pick % all.length] ?? '';
-    const withRole = (role: string): string[] =>
-      state.machineNames().filter((one) => state.machine(one)?.role === role);
-    const acts = INCIDENTS[name]({
-      state,
-      node: oneOf(withRole('worker')) || oneOf(withRole('control-plane')),
-      deployment: state.object<Deployment>(oneOf(own('Deployment'))),
-      pod: state.object<Pod>(oneOf(own('Pod'))),
-    });
-    for (const act of [acts ?? []].flat()) perform(cluster, act);
-    cluster.advance(thenMs);
+  for (const incident of incidents) {
+    bringAbout(incident, watched);
+    cluster.advance(incident.thenMs);
     yield watched;
   }
+}
+
+/** Performs the acts of an incident. No time passes. */
+export function bringAbout({ name, pick }: Incident, { cluster, state }: Watched): void {
+  const oneOf = (all: readonly string[]): string => all[pick % all.length] ?? '';
+  const own = (kind: string): string[] => ownKeys(state.keysOfKind(kind));
+  const withRole = (role: string): string[] => state.machineNames().filter((one) => state.machine(one)?.role === role);
+  const acts = INCIDENTS[name]({
+    state,
+    node: oneOf(withRole('worker')) || oneOf(withRole('control-plane')),
+    deployment: state.object<Deployment>(oneOf(own('Deployment'))),
+    pod: state.object<Pod>(oneOf(own('Pod'))),
+  });
+  for (const act of [acts ?? []].flat()) perform(cluster, act);
 }

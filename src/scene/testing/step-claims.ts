@@ -27,6 +27,7 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
       .find((node) => isIn(pod, node))
       ?.id.split('/')
       .at(-1);
+  const hasTray = (node: string): boolean => nodes.some(({ id }) => id.endsWith(`/${node}`));
   const claims: Claim[] = [];
   const claim = (what: string, said: unknown, found: unknown): void =>
     void claims.push([`${what} in ${view}: ${said}`, `${what} in ${view}: ${found}`]);
@@ -35,7 +36,8 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
   for (const pod of drawn) {
     const object = objectAt(pod.id);
     claim(`${pod.id} exists`, true, object !== undefined);
-    if (view !== 'apps') claim(`the node of ${pod.id}`, object?.spec.nodeName, nodeUnder(pod));
+    const isFolded = view === 'map' && object?.spec.nodeName !== undefined && !hasTray(object.spec.nodeName);
+    if (view !== 'apps' && !isFolded) claim(`the node of ${pod.id}`, object?.spec.nodeName, nodeUnder(pod));
   }
 
   // It draws what the step is about.
@@ -52,7 +54,7 @@ export function claimsOnScene(beat: Beat, cluster: SimulatedCluster, view: strin
   if (fact.say === 'pods-gone') claim('pods that are gone', 0, own.length);
   if (words.includes('only an object in etcd')) claim('pods on nodes', 0, own.filter(nodeUnder).length);
   if (fact.say === 'pods-placed' && view !== 'apps')
-    for (const { node, pods } of fact.nodes)
+    for (const { node, pods } of fact.nodes.filter((one) => view !== 'map' || hasTray(one.node)))
       claim(`pods on ${node}`, pods, own.filter((pod) => nodeUnder(pod) === node).length);
   if (view !== 'machines') return claims;
   const withoutNode = own.filter((pod) => nodeUnder(pod) === undefined).length;

@@ -1,0 +1,138 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { Lookahead } from '../../engine/cluster.ts';
+import { SEED } from '../../engine/testing/effort.ts';
+import { wordsOf } from '../../engine/testing/stories.ts';
+import { type Claim, disagreements } from '../../engine/testing/story-agreement.ts';
+import { answered } from '../../headless/scene.ts';
+import type { Node } from '../../model/api/generated/types.ts';
+import type { Beat } from '../../model/story.ts';
+import type { Scene } from '../kit/scene.ts';
+import type { Watched } from '../testing/clusters.ts';
+import { claimsOfHealth, percentOnMap } from '../testing/health-claims.ts';
+import { appManifest, THREE_TIERS } from '../testing/random-apps.ts';
+import { anySituation, bringAbout, type Incident, momentsOf, type RandomSituation } from '../testing/situations.ts';
+import { claimsOnScene } from '../testing/step-claims.ts';
+import { loadView } from '../views.ts';
+
+const MAP = await loadView('map');
+/** The last story of a situation is followed until the pods of a dead node have been replaced. */
+const LAST_STORY_MS = 420_000;
+/** A step is known a little after its end. */
+const LOOK_FURTHER_MS = 3_000;
+/** The health is also compared with the map at these times after an act, when they fall before the first step. */
+const FRAMES_MS = [20, 700, 2_000];
+
+interface Played {
+  /** The steps of the last story. */
+  readonly beats: readonly Beat[];
+  readonly wrong: readonly string[];
+}
+
+/** Each act interrupts the story of the one before it, as on the page. */
+function play(situation: RandomSituation): Played {
+  const watched = [...momentsOf({ ...situation, incidents: [] })].at(-1) as Watched;
+  const { cluster } = watched;
+  const wrong: string[] = [];
+  let beats: readonly Beat[] = [];
+  for (const [i, incident] of situation.incidents.entries()) {
+    const isLast = i === situation.incidents.length - 1;
+    const silentBefore = silentNodes(watched);
+    bringAbout(incident, watched);
+    const since = cluster.now;
+    const until = since + (isLast ? LAST_STORY_MS : incident.thenMs);
+    const look = new Lookahead(cluster.fork(), 'gist');
+    look.goOn(() => look.now > until + LOOK_FURTHER_MS);
+    beats = look.beats.filter(({ to }) => to <= until);
+    const lookAt = (at: number): void => {
+      cluster.advanceTo(at);
+      const claims = claimsOfHealth(watched.state, mapOf(watched));
+      wrong.push(
+        ...claims.flatMap(([said, found]) =>
+          said === found ? [] : `The health says ${said}, but the map has ${found}`,
+        ),
+      );
+    };
+    const frames = FRAMES_MS.map((ms) => since + ms).filter((at) => at < until);
+    for (const beat of beats) {
+      while ((frames[0] ?? until) < beat.to) lookAt(frames.shift() as number);
+      wrong.push(...disagreements(cluster, [beat], 0, (step) => claimsAt(step, watched)));
+    }
+    for (const at of frames) lookAt(at);
+    lookAt(isLast ? Math.max(cluster.now, since + 60_000) : until);
+    if (!isLast) continue;
+    const named = beats.flatMap(({ fact }) => (fact.say === 'nodes-silent' ? fact.nodes : []));
+    for (const node of silentNodes(watched))
+      if (!silentBefore.includes(node) && !named.includes(node))
+        wrong.push(`No step says that ${node} is unreachable.`);
+  }
+  return { beats, wrong: [...new Set(wrong)] };
+}
+
+function mapOf(watched: Watched, step?: Beat): Scene {
+  watched.cluster.publish();
+  return answered(MAP, watched, { step }, { width: 1600, height: 900 });
+}
+
+function claimsAt(step: Beat, watched: Watched): Claim[] {
+  const scene = mapOf(watched, step);
+  const { say } = step.fact;
+  const areServed = `all are served: ${percentOnMap(scene) === 100}`;
+  const ofUsers: Claim[] =
+    say === 'requests-healed' || say === 'requests-fail'
+      ? [[`all are served: ${say === 'requests-healed'}`, areServed]]
+      : [];
+  return [...ofUsers, ...claimsOnScene(step, watched.cluster, 'map', scene), ...claimsOfHealth(watched.state, scene)];
+}
+
+const silentNodes = ({ cluster }: Watched): string[] =>
+  (cluster.list('Node') as Node[])
+    .filter(({ status }) => status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'Unknown'))
+    .map(({ metadata }) => metadata.name);
+
+/** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more. */
+const situations = fc.sample(anySituation, {
+  seed: Number(process.env.SCENE_SEED ?? SEED),
+  numRuns: Number(process.env.SCENE_CLUSTERS ?? 5),
+});
+
+it.each(situations.map((one, i) => [i, one.incidents.map(({ name }) => name), one] as const))(
+  'the steps, the health and the map agree in situation %i: %j',
+  { timeout: 120_000 },
+  (_i, _incidents, situation) => {
+    const { beats, wrong } = play(situation);
+    expect(wrong.slice(0, 4), beats.map(wordsOf).join('\n')).toEqual([]);
+  },
+);
+
+/** The words of the story that follows the second incident, all of which have been checked. */
+function toldAfter(first: Incident, second: Omit<Incident, 'thenMs'>): string {
+  const { beats, wrong } = play({
+    options: { workers: 3 },
+    manifest: appManifest(THREE_TIERS.slice(0, 2)),
+    incidents: [first, { ...second, thenMs: 0 }],
+  });
+  const words = beats.map(wordsOf).join('\n');
+  expect(wrong.slice(0, 4), words).toEqual([]);
+  return words;
+}
+
+it('tells both outages when a second node loses power 25 seconds after the first', { timeout: 120_000 }, () => {
+  const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 25_000 }, { name: 'powerOff', pick: 2 });
+  expect(words).toMatch(/kind-worker has not come back.*kind-worker3 has not come back.*All 5 pods/s);
+});
+
+it('tells the rest of a rollout and the whole outage when a node dies during it', { timeout: 120_000 }, () => {
+  const words = toldAfter({ name: 'goodRelease', pick: 1, thenMs: 700 }, { name: 'powerOff', pick: 0 });
+  expect(words).toMatch(/ReplicaSet tickets-.*no heartbeat.*has not come back.*pods.* are ready/s);
+});
+
+it('tells the rest of an outage when an app is scaled during it', { timeout: 120_000 }, () => {
+  const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 20_000 }, { name: 'scaleUp', pick: 1 });
+  expect(words).toMatch(/You scale.*no heartbeat.*has not come back.*pods.* are ready/s);
+});
+
+it('tells the rest of an outage when another app is applied during it', { timeout: 120_000 }, () => {
+  const words = toldAfter({ name: 'powerOff', pick: 0, thenMs: 20_000 }, { name: 'secondApp', pick: 0 });
+  expect(words).toMatch(/no heartbeat.*has not come back.*pods.* are ready/s);
+});
