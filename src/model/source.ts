@@ -30,8 +30,8 @@ export interface ClusterSource {
   /** Replaces the cluster with the replay of a run. */
   load(run: Run): void;
   /**
-   * Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. An act that `joins`
-   * the one before it is undone together with that.
+   * Resolves when the act has an outcome; never rejects for what Kubernetes or the user got wrong. The acts of a click say
+   * whether each `joins` the one before it. They are undone together, and do not wait for the steps of a story.
    */
   input(act: Act, joins?: boolean): Promise<Outcome>;
   /** Goes back to just before the last thing that the user did. What followed is kept in the former branch. */

@@ -204,14 +204,19 @@ export class Host {
 
   private input({ id, input, still, joins }: Extract<ToWorker, { type: 'input' }>): void {
     const { history } = this.shown;
-    const reply = (outcome: Outcome): void => this.post({ type: 'inputDone', id, ...outcome });
+    let isAnswered = false;
+    const reply = (outcome: Outcome): void => {
+      isAnswered = true;
+      this.post({ type: 'inputDone', id, ...outcome });
+    };
     if (history === undefined) {
       reply({ error: { message: 'there is no cluster' } });
       return;
     }
     const isNew = history.input(input, reply, joins);
     if (isNew === undefined) return;
-    this.player.begin(history, still);
+    if (joins === false && this.player.isInStory) this.player.interrupt(history, () => isAnswered);
+    else this.player.begin(history, still);
     this.bridgeClients.wake();
     if (isNew) this.shown.tellHistory(history.branch);
     history.cluster.publish();
@@ -220,9 +225,9 @@ export class Host {
   private undo(): void {
     const { history } = this.shown;
     if (!history?.undoLast()) return;
-    this.player.story.leave(undefined);
-    this.shown.show();
+    // The page has to know the branch before its first frame, to give it its parent's past.
     this.shown.tellHistory(history.branch);
+    this.show();
   }
 
   // --- which run is shown ----------------------------------------------------------------------------------------

@@ -17,6 +17,9 @@ const STEP_LIMIT_MS = 600_000;
 /** A command waits so long for the look ahead, and then goes on beside it: a loop has no end to look at. */
 const COMMAND_WAITS_MS = 300;
 
+/** An act that takes longer than this, in virtual time, is waiting for something that its story should tell. */
+const INTERRUPTION_MS = 250;
+
 /** How virtual time goes on: beat by beat, at a speed, or in steps. */
 export class Player {
   playing = false;
@@ -89,6 +92,21 @@ export class Player {
     }
     this.story.begin(history);
     if (still !== undefined && !this.isVisited()) this.story.goOn(1, still);
+  }
+
+  get isInStory(): boolean {
+    return this.speed === 'story' && !this.story.isTold && !this.isVisited();
+  }
+
+  /**
+   * A click in the middle of a story takes effect at once. Its request needs a few milliseconds, and the steps that fall
+   * into them would otherwise keep the reader waiting. The story goes on with what follows from both.
+   */
+  interrupt(history: History, isAnswered: () => boolean): void {
+    this.story.begin(history);
+    const latest = history.cluster.now + INTERRUPTION_MS;
+    while (!isAnswered() && history.cluster.now < latest) history.advanceTo(history.cluster.now + 1);
+    this.story.find(history);
   }
 
   /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */

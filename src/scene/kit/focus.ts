@@ -11,8 +11,9 @@ export interface Focus {
   readonly step?: Step;
   /** All of its steps, for which the map opens its layers. */
   readonly story?: readonly Step[];
-  /** `Scene.order` of the scene before. */
+  /** `Scene.order` and `Scene.arrivals` of the scene before. */
   readonly order?: readonly string[];
+  readonly arrivals?: readonly string[];
   /** The components that the lines of its sentence are about; the first has the number 1. */
   readonly numbered?: readonly string[];
   readonly selection?: Selection | null;

@@ -41,7 +41,13 @@ export const mapAt =
     );
     sheet.height = sheet.boxes.reduce((height, box) => Math.max(height, bottom(box) + 4), sheet.height);
     const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, size, 0, scale);
-    return { ...scene, beads: live?.beads, order: contents.order, table: tableOf(sheet, contents, layout) };
+    return {
+      ...scene,
+      beads: live?.beads,
+      order: contents.order,
+      arrivals: contents.arrivals,
+      table: tableOf(sheet, contents, layout),
+    };
   };
 
 function draw(map: MapDrawing): void {

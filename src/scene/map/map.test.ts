@@ -135,6 +135,13 @@ describe('traffic', () => {
     expect(first({ order: ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'] })).toBe('Deployment/team-0/app-1');
   });
 
+  it('workloads that are added within one second stand in the order of their arrival', () => {
+    const both = objectsAlone(callingApps([[], []]));
+    const ids = ['Deployment/team-0/app-1', 'Deployment/team-0/app-0'];
+    expect(mapAt('map')(both, { arrivals: ids.slice(0, 1) }, SIZE).arrivals?.slice(0, 2)).toEqual(ids);
+    expect(mapAt('map')(both, { arrivals: ids }, SIZE).table?.rows[1]?.id).toBe(ids[0]);
+  });
+
   it('says that a workload calls a Service which does not exist', () => {
     const watched = running();
     watched.cluster.run('kubectl set env deployment/web LEDGER_URL=http://ledger.default.svc:8080');

@@ -22,7 +22,6 @@ it('opens no dock that an earlier version had opened by itself', () => {
     dockHeight: 240,
     showPeriodic: false,
     showMinimap: true,
-    detailsOpen: false,
   });
   const kepts: string[] = [];
   const storage = { getItem: () => kept, setItem: (_: string, text: string) => kepts.push(text) };

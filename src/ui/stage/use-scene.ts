@@ -28,7 +28,7 @@ export interface Drawn {
 }
 
 /** The order of the map's rows in each run. */
-const ordersOf = perSession(() => new Map<number, readonly string[]>());
+const ordersOf = perSession(() => new Map<number, Pick<Focus, 'order' | 'arrivals'>>());
 
 /** The default cluster has about 60 with an app on it. */
 const MANY_BOXES = 90;
@@ -58,10 +58,13 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
     const position = mirror.store.getState();
     if (!(isMounted.current && mirror.ready)) return { scene: { ...size, boxes: [], wires: [] }, position };
     const orders = ordersOf(session);
-    const order = orders.get(mirror.run);
     const isNarrowed = narrow !== undefined;
-    const scene = view(narrow?.(mirror) ?? mirror, { ...readerFocus, ...focus, order, isNarrowed }, size);
-    if (scene.order !== undefined) orders.set(mirror.run, scene.order);
+    const scene = view(
+      narrow?.(mirror) ?? mirror,
+      { ...readerFocus, ...focus, ...orders.get(mirror.run), isNarrowed },
+      size,
+    );
+    if (scene.order !== undefined) orders.set(mirror.run, { order: scene.order, arrivals: scene.arrivals });
     return { scene, position };
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the rest is drawn later.

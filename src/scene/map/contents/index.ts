@@ -23,7 +23,7 @@ import { nodesOf } from './columns.ts';
 import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf, stillAnswering } from './failures.ts';
 import { missingCallNotes, type Note, notesOf } from './notes.ts';
-import { type Call, callsAmong, inOrder, settledOrder } from './order.ts';
+import { byArrival, type Call, callsAmong, inOrder, settledOrder } from './order.ts';
 import { type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
@@ -36,6 +36,7 @@ export interface Contents {
   readonly roles: Roles;
   readonly rows: readonly ShownRow[];
   readonly order: readonly string[];
+  readonly arrivals?: readonly string[];
   readonly nodes: readonly string[];
   /** The nodes that should not be folded, the most important first. */
   readonly important: readonly string[];
@@ -85,7 +86,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const { state, focus } = sheet;
   const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
-  const unordered = rowsOf(sheet);
+  const unordered = byArrival(rowsOf(sheet), focus.arrivals);
   const allCalls = callsAmong(sheet, unordered);
   const calls = allCalls.filter(({ service }) => state.object(service));
   const unanswerable = layers.has('traffic') ? allCalls.filter(({ service }) => !state.object(service)) : [];
@@ -154,6 +155,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
     roles: new Roles(focus),
     rows: shownRows,
     order: settledOrder(all, state.now),
+    arrivals: unordered.map(({ id }) => id),
     nodes,
     important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
     plane: hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined,

@@ -48,6 +48,14 @@ export function inOrder(rows: readonly Row[], calls: readonly Call[], seen: read
   return order;
 }
 
+/** Rows that have been seen come first, in that order, and Services without a workload last. */
+export function byArrival(rows: readonly Row[], arrivals: readonly string[] = []): Row[] {
+  const places = new Map(arrivals.map((id, place) => [id, place]));
+  const placeOf = ({ id, type }: Row): number =>
+    type === 'service' ? places.size + 1 : (places.get(id) ?? places.size);
+  return rows.toSorted((one, other) => placeOf(one) - placeOf(other));
+}
+
 function callersFirst(rows: readonly Row[], calls: readonly Call[]): Row[] {
   const callsTo = groupBy(calls, ({ service }) => service);
   const visited = new Set<Row>();

@@ -30,7 +30,7 @@ export function addConnectors(map: MapDrawing): void {
   const { contents, layout } = map;
   const rows = layout.rows.filter((row) => connectable(map, row));
   if (rows.length > 0 && contents.hasUsers && !layout.street && layout.hasGutter)
-    addConnector(map, USERS, point(layout.users.x + 4, layout.users.y + 66), TEXT.connect.users, { isPinned: true });
+    addConnector(map, USERS, point(layout.users.x + 4, layout.users.y + 90), TEXT.connect.users, { isPinned: true });
   // Thin rows have no room, and are dragged by their headings.
   if (rows.length < 2 || layout.isThin) return;
   for (const row of rows) addConnector(map, row.id, placeOf(row), TEXT.connect.workload(titleOf(row)[1]));

@@ -65,7 +65,7 @@ const TIME: readonly Action[] = [
     label: LABELS.undo,
     keys: ['Ctrl+z'],
     group: 'time',
-    enabled: (session) => connected(session) && !hasLesson(session) && session.mirror.marks.length > 0,
+    enabled: (session) => connected(session) && !hasLesson(session) && session.mirror.now > 0,
     run: (session) => session.source.undo?.(),
   },
   {

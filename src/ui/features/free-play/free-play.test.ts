@@ -57,7 +57,7 @@ describe('connecting', () => {
     cluster.run('kubectl scale statefulset db --replicas=0');
     doing({ acts: [] }, 15_000);
     expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 0 });
-    expect(trouble()?.lead).toMatch(/web answers 0/);
+    expect(trouble()?.lead).toBe('api cannot reach db.');
   });
 
   it('reaches into another namespace, and its command does what its acts do', () => {

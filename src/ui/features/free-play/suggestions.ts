@@ -1,6 +1,8 @@
 /** What is worth trying in the cluster as it is now. */
+
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
+import { roleOf } from '../../../model/apps/app-roles.ts';
 import { keyIn } from '../../../model/keys.ts';
 import { storeOf } from '../../../model/object-store.ts';
 import { shortHost } from '../../../model/short-host.ts';
@@ -32,13 +34,16 @@ export function suggestionsFor(session: Session): Choice[] {
   return all.filter((one) => one !== undefined).slice(0, MOST);
 }
 
-/** The workload that a route or a published Service leads to, or else the oldest that nothing calls. */
+/** The workload that a route or a published Service leads to, or else one that nothing calls: a web server, or the oldest. */
 function frontOf({ mirror }: Session, workloads: readonly Workload[]): Workload | undefined {
   const store = storeOf(mirror);
   const known = knownOf(store, workloads);
   const [entered] = entrancesIn(store, known).flatMap(({ service }) => known.behind.get(service) ?? []);
   const called = new Set(known.calls.flatMap(({ service }) => known.behind.get(service) ?? []));
-  return (entered as Workload | undefined) ?? workloads.find((one) => !called.has(one)) ?? workloads[0];
+  const uncalled = workloads.filter((one) => !called.has(one));
+  return (
+    (entered as Workload | undefined) ?? uncalled.find((one) => roleOf(one) === 'front') ?? uncalled[0] ?? workloads[0]
+  );
 }
 
 const isStuck = (workload: Deployment): boolean =>

@@ -36,7 +36,7 @@ function job(name: string): object {
 const OBJECTS: Readonly<Record<Thing, (name: string) => readonly object[]>> = {
   web: (name) => [workload('Deployment', name, 3, server(name, 'nginx:1.27'))],
   api: (name) => [workload('Deployment', name, 2, server(name, 'traefik/whoami:v1.10'))],
-  // The StatefulSet comes first, so that the first step of the story already shows its row.
+  // The StatefulSet comes first, so that the first step of its story already shows its row.
   db: (name) => database(name).toReversed(),
   report: (name) => [job(name)],
   agent: (name) => [

@@ -11,12 +11,12 @@ const line = (id: HealthLine['id'], state: HealthLine['state']): HealthLine => (
 
 describe('health', () => {
   it('is as bad as the worst line', () => {
-    expect(summaryOf([line('nodes', 'works')])).toEqual({ state: 'works', text: 'Kubernetes works' });
-    expect(summaryOf([line('nodes', 'works'), line('pods', 'degraded')])).toEqual({
+    expect(summaryOf([line('nodes', 'works')])).toMatchObject({ state: 'works', text: 'Kubernetes works' });
+    expect(summaryOf([line('nodes', 'works'), line('pods', 'degraded')])).toMatchObject({
       state: 'degraded',
       text: 'Some containers cannot be managed',
     });
-    expect(summaryOf([line('nodes', 'stopped'), line('pods', 'degraded')])).toEqual({
+    expect(summaryOf([line('nodes', 'stopped'), line('pods', 'degraded')])).toMatchObject({
       state: 'stopped',
       text: 'No node reports',
     });

@@ -16,7 +16,9 @@ export default function SearchDialog(): ReactNode {
   const [place, setPlace] = useState(0);
   const { entries, error } = find(session, query, Object.keys(useFaultKinds() ?? {}));
   useEffect(() => input.current?.focus(), []);
-  useEffect(() => document.getElementById(`${list}-${place}`)?.scrollIntoView({ block: 'nearest' }), [list, place]);
+  useEffect(() => {
+    document.getElementById(`${list}-${place}`)?.scrollIntoView({ block: 'nearest' });
+  }, [list, place]);
   const close = (): void => session.view.setState({ dialog: null });
   const choose = (entry: Entry | undefined): void => {
     if (entry === undefined) return;
