@@ -1,9 +1,10 @@
 import { componentOf, isNodeAgent } from '../../../model/address.ts';
-import { BAD, FAINT, hueOf } from '../../kit/colours.ts';
+import { BAD, hueOf, OUTLINE } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { arrow, type Drawing, line, marksOf, shifted } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
+import { SMALL, text, widestOf } from '../../kit/sheet/type.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
@@ -14,6 +15,11 @@ import { GAP } from '../measures.ts';
 import type { PlaneLayout } from '../plane-layout.ts';
 import type { Trail } from './cards.ts';
 import type { Cast } from './cast.ts';
+import { PLAIN } from './text.ts';
+
+/** A wire that carries nothing is paler than the boxes and the arrows. */
+const IDLE_WIRE = { colour: OUTLINE, width: 2.5 };
+const SEES: Readonly<Partial<Record<string, string>>> = PLAIN.watches;
 
 /** Between two boxes. A node's agents are named by their addresses. */
 export interface Way {
@@ -46,15 +52,11 @@ export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail
         `wrote/${entry?.what ?? 'report'}/${from}`,
         card.isBad ? dotted(points, BAD) : arrow(points, hueOf(writer), 4),
       );
-    for (const { from, points } of reads)
-      sheet.add(`saw/${entry?.what}/${from}`, dotted(points.toReversed(), hueOf(componentOf(from))), {
-        layer: 'card',
-        aliases: [`reason/${reader}`],
-      });
-    return [...writes, ...reads];
+    const hasRoom = map.layout.isPlaneBeside && card === plane.cards.at(-1) && plane.cards.length < trail.slots;
+    return [...writes, ...reads.map((way, n) => addWatch(map, card, way, hasRoom, n === 0))];
   });
   // An arrow stands for its part's wire, unless that is broken.
-  const wires = controlWires(map, plane);
+  const wires = controlWires(map, plane).map((wire) => (wire.isDashed ? wire : { ...wire, ...IDLE_WIRE }));
   const hasArrow = (id: string): boolean => arrows.some(({ from }) => from === id);
   const hasNodeArrow = sheet.focus.guided !== undefined && arrows.some(({ from }) => isNodeAgent(from));
   // Beside an arrow to one node, the wires of the others would seem to be part of it. In free play they can be cut.
@@ -71,6 +73,40 @@ export function addArrows(map: MapDrawing, plane: PlaneLayout, cast: Cast, trail
   return [...arrows.toReversed(), ...wires];
 }
 
+/**
+ * The dotted arrow from a card to a part that watches it. While the place below the card is free, the arrow runs through
+ * it and says what the part sees. Returns the way for the part's messages, which stays clear of those words.
+ */
+function addWatch({ sheet }: MapDrawing, card: Placed<Card>, way: Way, hasRoom: boolean, isFirst: boolean): Way {
+  const { area, reader = '', entry } = card;
+  const colour = hueOf(reader);
+  const words = SEES[reader] ?? '';
+  const y = bottom(area) + 4 + area.height / 2;
+  const [start = centre(area)] = way.points;
+  const isSpoke = way.from === reader;
+  const isLevel = isSpoke ? Math.abs(start.y - y) < area.height / 2 : start.y > y;
+  const isLabelled =
+    hasRoom && isLevel && words !== '' && card.words !== '' && area.height >= 60 && widestOf([words]) < area.width - 36;
+  const options = { layer: 'card', aliases: [`reason/${reader}`] } as const;
+  const id = `saw/${entry?.what}/${way.from}`;
+  if (!isLabelled) {
+    sheet.add(id, dotted(way.points.toReversed(), colour), options);
+    return way;
+  }
+  const outside = isSpoke
+    ? [point(start.x, y), point(right(area), y)]
+    : [...way.points.slice(0, -2), point(way.points.at(-2)?.x ?? area.x, y), point(area.x, y)];
+  const x = isSpoke ? area.x + 16 : right(area) - 16;
+  const points = [point(x, bottom(area)), point(x, y), ...outside.slice(0, -1).toReversed()];
+  const at = point(centre(area).x + (isSpoke ? 10 : -10), y - 18);
+  sheet.add(
+    id,
+    [dotted(points, colour), isFirst && text(at, words, { width: area.width - 32, size: SMALL, colour })],
+    options,
+  );
+  return { ...way, points: outside };
+}
+
 /** kube-proxy has a connection of its own, which passes the agents below it and joins its node's wire. */
 function addProxyWires({ sheet, layout }: MapDrawing): void {
   for (const { node, area } of layout.agentLines.length > 1 ? layout.columns : []) {
@@ -79,7 +115,7 @@ function addProxyWires({ sheet, layout }: MapDrawing): void {
     const start = point(right(proxy), centre(proxy).y);
     const corner = point(right(area) + 3, bottom(area) + GAP);
     const way = [start, point(corner.x, start.y), corner, point(centre(area).x, corner.y)];
-    sheet.lines(`wire/${proxy.id}`, line(way, { stroke: FAINT, strokeWidth: 3, radius: 6 }));
+    sheet.lines(`wire/${proxy.id}`, line(way, { stroke: IDLE_WIRE.colour, strokeWidth: IDLE_WIRE.width, radius: 6 }));
   }
 }
 

@@ -3,9 +3,9 @@
 import { componentOf, hostOf, isNodeAgent, programAt } from '../../../model/address.ts';
 import { isCommand } from '../../../model/main-messages.ts';
 import { BAD, hueOf, INVERSE, SURFACE } from '../../kit/colours.ts';
-import { bottom, centre, type Point, pathOf, point, pointAt } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, type Point, pathOf, point, pointAt } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { around, disc, glyph } from '../../kit/sheet/marks.ts';
+import { around, boundsOf, disc, glyph } from '../../kit/sheet/marks.ts';
 import { pill } from '../../kit/sheet/shapes.ts';
 import type { MapDrawing } from '../drawing/shared.ts';
 import type { Way } from './arrows.ts';
@@ -46,6 +46,12 @@ export function addEnvelope({ sheet, layout }: MapDrawing, ways: readonly Way[],
   if (staysOnNode(message) && !layout.columns.some(({ node }) => node === hostOf(message.from))) return;
   const { agents } = layout;
   const style = { width: agents.width, isName: true, colour: INVERSE, paint: { fill: colour, stroke: colour } };
-  const at = point(centre(agents).x, bottom(agents) + 12);
-  sheet.add('message/words', pill(at, PLAIN.quote(wordsOf(message)), style), { layer: 'control' });
+  const quoteAt = (at: Point) => pill(at, PLAIN.quote(wordsOf(message)), style);
+  // It stands below the node that speaks and, where there is room, below the arrows to the kubelets.
+  const speaker = layout.columns.find(({ node }) => node === hostOf(message.from))?.area ?? agents;
+  const leeway = Math.max(0, agents.width - boundsOf(quoteAt(centre(agents))).width) / 2;
+  const x = clamp(centre(speaker).x, centre(agents).x - leeway, centre(agents).x + leeway);
+  sheet.add('message/words', quoteAt(point(x, bottom(agents) + (layout.isPlaneBeside ? 46 : 12))), {
+    layer: 'control',
+  });
 }

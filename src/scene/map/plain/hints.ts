@@ -1,10 +1,11 @@
 import type { Node } from '../../../model/api/generated/types.ts';
 import { traitsOf } from '../../../model/kinds.ts';
-import { BAD, SOFT } from '../../kit/colours.ts';
+import { BAD, mix, SOFT } from '../../kit/colours.ts';
 import { bottom, centre, point, right } from '../../kit/geometry.ts';
 import { doing, scale } from '../../kit/sheet/acts.ts';
+import { NOTE } from '../../kit/sheet/colours.ts';
 import { button, note } from '../../kit/sheet/controls.ts';
-import { shifted } from '../../kit/sheet/marks.ts';
+import { disc, shifted } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { fittest } from '../../kit/sheet/subjects.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
@@ -37,6 +38,7 @@ export function addHints(map: MapDrawing, cast: Cast, trail: Trail, pods: Readon
       side: 'above',
       width: 190,
     });
+  markPlugs(sheet);
   if (!cast.isGrowing) return;
   const style = { width: layout.users.width, align: 'start' } as const;
   if (!sheet.focus.guided)
@@ -55,6 +57,13 @@ export function addHints(map: MapDrawing, cast: Cast, trail: Trail, pods: Readon
         width: 130,
       },
     );
+}
+
+/** The note points at one plug, but any of them will do. */
+function markPlugs(sheet: Sheet): void {
+  if (!sheet.boxes.some(({ id }) => id === 'note/plug')) return;
+  for (const plug of sheet.boxes.filter(({ id }) => id.startsWith('plug/')))
+    sheet.add(`ring/${plug.id}`, disc(centre(plug), 21.5, { fill: mix(NOTE, 25, '#d9ae25') }), { layer: 'item' });
 }
 
 function addRunButton({ sheet, layout: { plane } }: MapDrawing, cast: Cast): void {

@@ -59,7 +59,9 @@ export const hasPipes = (sheet: Sheet, { hasUsers }: Contents): boolean => hasUs
 export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trail: Trail): Layout {
   const hasPlane = cast.has('apiserver');
   const isPlaneBeside = hasPlane && isBesideOn(sheet);
-  const planeWidth = isPlaneBeside ? 0.47 * sheet.width : sheet.width - 4;
+  // A slide with customers may pull a plug, and the node needs room for its whole name beside it.
+  const planeShare = sheet.focus.guided?.isPresented && contents.hasUsers && trail.slots === 4 ? 0.445 : 0.47;
+  const planeWidth = isPlaneBeside ? planeShare * sheet.width : sheet.width - 4;
   const planeHeight = hasPlane && !isPlaneBeside ? Math.max(340, (contents.hasUsers ? 0.48 : 0.54) * sheet.height) : 0;
   const forksAbove = contents.hasUsers && contents.rows.every(({ bars }) => bars.length === 0);
   const left = contents.hasUsers && !forksAbove ? (hasPlane || sheet.isNarrow ? 30 : 64) : 4;

@@ -37,6 +37,14 @@ it('brings in one part at a time, and keeps what each has written', () => {
   ]);
 });
 
+it('says what each part sees, until it has written its own card', () => {
+  const scenes = [...scenesOf(new Reader(picture).example('one').story(ONE_POD))];
+  const labels = scenes.map(({ boxes }) => textOf(boxes.filter(({ id }) => id.startsWith('saw/'))).trim());
+  expect([...new Set(labels)]).toEqual(['', 'sees the change', 'sees a new pod', 'sees its pod']);
+  expect(labels.at(-1)).toBe('');
+  expect(scenes.flatMap(pictureFlaws)).toEqual([]);
+});
+
 it('never shows a pod on a node before the card that put it there, also for a file of many objects', () => {
   const file = apply(service('db'), ...['db', 'a', 'b', 'c'].map((name) => workload(name)));
   const scenes = [...scenesOf(new Reader(picture).start({ workers: 3 }).story(file))];
