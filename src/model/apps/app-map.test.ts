@@ -85,6 +85,13 @@ describe('calls', () => {
     ['ADMIN_ADDRESS', 'me@example.com', []],
   ])('%s=%s', (name, value, wanted) => expect(targetsOf({ env: { [name]: value } })).toEqual(wanted));
 
+  it.each(['cart', 'image', 'origin', 'listener', 'backend', 'server'])('do not depend on the name %s', (name) => {
+    const isCall = (variable: string, value: string): boolean =>
+      targetsOf({ env: { [name.toUpperCase() + variable]: value } }, app(name)).includes(name);
+    expect([isCall('_URL', `http://${name}`), isCall('_HOST', name), isCall('', name)]).toEqual([true, true, true]);
+    expect([isCall('_MODE', name), isCall('_ORIGIN', `http://${name}`)]).toEqual([false, false]);
+  });
+
   it('are found in a Secret, of which only the name of an existing Service is repeated', () => {
     const values = { A: 'postgres://u:hunter2@db/d', B: 'redis://hunter2:6379', C: 'https://hunter2.example.com' };
     const data = Object.fromEntries(Object.entries(values).map(([key, value]) => [key, btoa(value)]));

@@ -38,13 +38,24 @@ const CREDENTIALS = /^(?:[^\s/@,"']*|[\w.-]+:(?!\d+\/|\$)[^\s,"']*)@/;
 const CONTEXT = 120;
 const NAMES_A_HOST = /(?:^|[_.-])(?:host|hosts|host_?name|addr|address)$/i;
 const MAY_NAME_A_HOST =
-  /host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
+  /^$|host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
 const NAMES_NO_PEER =
   /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name|virtual.?host|[_.-]vhost)$/i;
 
+/**
+ * What the name of a variable or a flag says about its value, apart from repeating it. `IMAGE_URL=http://image` and
+ * `CART_URL=http://cart` both leave `_URL`, so that no call depends on what a Service is called. `CART=cart` leaves nothing.
+ */
+function purposeOf(name: string, host: string): string {
+  const repeated = host.toLowerCase().split(/[._-]/);
+  const purpose = name.replace(/[a-z\d]+(?=[_.-])/gi, (word) => (repeated.includes(word.toLowerCase()) ? '' : word));
+  return name.toLowerCase().replaceAll('_', '-') === host ? '' : purpose;
+}
+
 /** `--upstream=api` and `--brokers one,two`, but not `--publish-service=proxy`. */
-function isHostFlag(before: string): boolean {
-  const [, flag = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
+function isHostFlag(before: string, host: string): boolean {
+  const [, name = ''] = /(?:^|\s)--?([\w.-]+)[= ]["']?(?:[\w.:-]+,)*$/.exec(before) ?? [];
+  const flag = purposeOf(name, host);
   if (flag === '' || NAMES_NO_PEER.test(flag) || /^service$|name$|advertise|publish|user/i.test(flag)) return false;
   return MAY_NAME_A_HOST.test(flag);
 }
@@ -61,11 +72,13 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     .replace(GO_ADDRESS, '$1')
     .replace(/^(["'])([\w.:-]+)\1$/, '$2');
   const isVariable = where === 'env';
-  if ((isVariable && NAMES_NO_PEER.test(name)) || DASHBOARD.test(value)) return;
+  if (DASHBOARD.test(value)) return;
   const manifest = /\.(py|js)$/.test(name) && /apiVersion["']?:/.exec(value);
   for (const { 0: word, index } of value.matchAll(WORD)) {
     const before = value.slice(Math.max(0, index - CONTEXT), index);
     const [host = '', digits] = word.replace(OF_RECORD, '').split(':');
+    const purpose = isVariable ? purposeOf(name, host) : '';
+    if (NAMES_NO_PEER.test(purpose)) continue;
     if (CREDENTIALS.test(value.slice(index, index + CONTEXT))) continue;
     // A name that goes on with a variable is not known.
     if ((value[index + word.length] === '$' && !digits) || /[)}]$/.test(before)) continue;
@@ -84,9 +97,9 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isLookedUp = OF_RECORD.test(word) || /(?:dns\+|(?:dns|xds|kubernetes):\/{3})$/.test(before);
     if (before.endsWith('/') && !isInUrl && !isLookedUp) continue;
     // A file has examples, so nothing is certain there.
-    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(name)));
-    const isLikely = isWhole ? MAY_NAME_A_HOST.test(name) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
-    const isArgument = where === 'command' && isHostFlag(before);
+    const isCertain = where !== 'file' && (isSpelledOut || isInUrl || (isWhole && NAMES_A_HOST.test(purpose)));
+    const isLikely = isWhole ? MAY_NAME_A_HOST.test(purpose) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
+    const isArgument = where === 'command' && isHostFlag(before, host);
     const isSetting = !isWhole && isComplete && AFTER_SETTING.test(before);
     if (isCertain || isSpelledOut || isInUrl || isLookedUp || isSetting || isLikely || isArgument || port !== undefined)
       yield {

@@ -29,7 +29,7 @@ export function replicaLimitsOf(
       /^(?: {2}|metadata: *\{ *)name: *["']?([\w.-]+)/m,
       /^# Source: [^/]*\/(.*)/m,
     ].map((pattern) => pattern.exec(text)?.[1]);
-    return kind && name ? { key: keyOf(kind, namespace, name), word: name.match(/[a-z]+/g)?.at(-1), source } : [];
+    return kind && name ? { key: keyOf(kind, namespace, name), source } : [];
   });
   // Where other workloads take their replicas from the values, a fixed number is no oversight.
   const fixed = templates.some(({ text }) => FROM_VALUES.test(text))
@@ -40,9 +40,7 @@ export function replicaLimitsOf(
       const message = quoted.replace(/(\\[nt]|\s)+/g, ' ').trim();
       if (!OF_SECOND.test(message)) return [];
       const beside = workloads.filter(({ source }) => source === name || workloads.length === 1);
-      const words = message.toLowerCase().split(/[^a-z]+/);
-      const named = (beside.length > 0 ? beside : workloads).filter(({ word }) => word && words.includes(word));
-      return (named.length > 0 ? named : beside).map(({ key }) => [key, message] as const);
+      return beside.length === 1 ? beside.map(({ key }) => [key, message] as const) : [];
     }),
   );
   const single = workloads.filter(({ source }) => fixed.some(({ name }) => name === source));

@@ -120,15 +120,14 @@ it('gives the code in an inner folder to the program around it, and reads the ku
   expect(imported(files, code).needs).toMatchObject([{ kind: 'calls', names: ['frontend → order-api'] }]);
 });
 
-it('finds the quoted name of a service in a file that Compose mounts', () => {
+it('finds an address in a file that Compose mounts, and takes no string for a call because of its ending', () => {
   const files = {
     'k8s/all.yaml': app('edge') + app('cart-service') + app('user-service'),
     'compose.yaml': 'services: {edge: {volumes: ["./scripts:/lua"]}}',
   };
   const code = {
     Dockerfile: '',
-    'scripts/buy.lua':
-      'require "user-service"\nSOURCE = "user-service"\nknown = client.name == "user-service"\npool:get(Cart, "cart-service" .. suffix)',
+    'scripts/buy.lua': 'require "user-service"\nlookUp("user-service")\npool:get(Cart, "cart-service", 80)',
   };
   expect(imported(files, code).needs.find(({ kind }) => kind === 'calls')?.names).toEqual(['edge → cart-service']);
 });

@@ -158,19 +158,6 @@ const IN_CODE = [
 ];
 /** A client that finds its server in a registry, as in `@FeignClient(name = "cart")`. */
 const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?["']([\w-]+)["']/g;
-/** A whole string that can hardly be anything but the name of a service, as in `lookUp("cart-service")`. */
-const SERVICE_NAME = /["']((?:srv|svc)-[a-z-]+|[a-z][a-z\d-]*-(?:service|svc))["']/g;
-const BEFORE_PEER =
-  /(?:host|addr|ur[li](?![a-z])|endpoint|target|client|conn|dial|channel|stub|look_?up|resolve|discover|instances|invoke)[^\n;"']*\s*$/i;
-
-/** Code also has such names in enums, labels and comparisons. One counts if it is connected to, or begins an address. */
-function isUsedAsPeer({ 0: name, index, input }: RegExpExecArray): boolean {
-  const [before, after] = [
-    input.slice(Math.max(0, index - 80), index),
-    input.slice(index + name.length, index + name.length + 8),
-  ];
-  return !/(?:[=!]=|\bcase|equals\() *$/i.test(before) && (BEFORE_PEER.test(before) || /^ ?(?:\.\.|\+)/.test(after));
-}
 
 /** Dapr's sidecar passes such a call on to the app with that id. */
 const DAPR_INVOCATION =
@@ -236,15 +223,10 @@ function inCode({ workloads, behind, store }: Search, files: readonly SourceFile
         const isOtherPort = groups?.port !== undefined && port === undefined && !said.startsWith('://');
         return service && !isOtherPort ? { caller, service: keyIn(service), port, path } : [];
       });
-      const discovered = [
-        ...text.matchAll(CLIENT),
-        ...text.matchAll(SERVICE_VARIABLE),
-        ...[...text.replace(/^.*\b(?:import|require)\b.*/gm, '').matchAll(SERVICE_NAME)].filter(isUsedAsPeer),
-      ].flatMap(([, wanted = '']) =>
-        [...behind.keys()]
-          .filter((key) => splitKey(key).namespace === namespace && stemOf(splitKey(key).name) === stemOf(wanted))
-          .map((service) => ({ caller, service, path })),
-      );
+      const discovered = [...text.matchAll(CLIENT), ...text.matchAll(SERVICE_VARIABLE)].flatMap(([, wanted = '']) => {
+        const service = keyOf('Service', namespace, wanted.toLowerCase().replaceAll('_', '-'));
+        return behind.has(service) ? { caller, service, path } : [];
+      });
       const invoked = [...text.matchAll(DAPR_INVOCATION)].flatMap(([, id]) =>
         [...behind].flatMap(([service, [callee]]) =>
           callee && podTemplateOf(callee)?.metadata?.annotations?.['dapr.io/app-id'] === id

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { chart, deployment, imported } from '../import/test-repositories.ts';
 import { chartLimitsIn } from './chart-limits.ts';
 
-it('finds the workloads whose chart refuses a second replica', () => {
+it('finds the workloads whose chart refuses a second replica, but not by a word in the message', () => {
   const refusing = (message: string): string => `{{ if .Values.wrong }}{{ fail "${message}" }}{{ end }}\n`;
   const { cluster } = imported({
     'Chart.yaml': 'apiVersion: v2\nname: talk\nversion: 1.0.0',
@@ -16,7 +16,6 @@ it('finds the workloads whose chart refuses a second replica', () => {
   expect(Object.fromEntries(chartLimitsIn(cluster))).toEqual({
     'Deployment/default/bridge': 'replicaCount must be 1',
     'Deployment/default/focus': 'replicas: 1',
-    'Deployment/default/timer': 'The timer supports only one replica',
   });
 });
 
