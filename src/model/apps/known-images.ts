@@ -277,8 +277,5 @@ export function serverOfChart(chart: string): Software | undefined {
   return isDataRole(SOFTWARE[name]?.role) ? SOFTWARE[name] : undefined;
 }
 
-/** Helm calls the parts of a dependency `RELEASE-CHART`. This only orders the sources of a repository. */
-export const isNamedAfterChart = (service: string): boolean => service.split(/[/-]/).some(serverOfChart);
-
 /** Without its registry and its tag. */
 export const imageNameOf = (image = ''): string => image.replace(/^.*\/|[:@][^/]*$/g, '');

@@ -5,7 +5,7 @@ import type { Repository } from '../../model/import.ts';
 import { labelOf, newBuild } from './build.ts';
 import { renderWithAny } from './chart.ts';
 import { skim, textOf } from './skim.ts';
-import { ASIDE, type Candidate } from './survey.ts';
+import { type Candidate, isAside } from './survey.ts';
 
 /** The host of a URL, or the value of a setting whose name ends in `host`. */
 const HOST = /(?::\/\/(?:[^\s/@]*@)?|host(?:name)?["']?\s*(?:value)?\s*[:=]\s*["']?)([a-z][a-z0-9-]*)(?![\w.-])/gi;
@@ -25,8 +25,8 @@ export function calledSources(
   if (chosen.some(({ kind }) => kind === 'chart')) return [];
   const ownWorkloads = new Set(chosen.flatMap(({ workloadNames }) => workloadNames));
   const others = all.filter(
-    ({ path, workloads, workloadNames, isBase }) =>
-      workloads > 0 && !isBase && !ASIDE.test(path) && !workloadNames.some((name) => ownWorkloads.has(name)),
+    (one) =>
+      one.workloads > 0 && !one.isBase && !isAside(one) && !one.workloadNames.some((name) => ownWorkloads.has(name)),
   );
   if (others.length === 0 || others.filter(({ kind }) => kind === 'chart').length > MOST_CHARTS) return [];
   const textsOf = (source: Candidate): string[] => source.files.map((path) => textOf(files[path] ?? ''));

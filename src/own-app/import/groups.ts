@@ -3,7 +3,7 @@ import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import.ts';
 import { folderOf, isWithin, README_NAME } from '../../model/repository-files.ts';
 import type { Declaration, Target } from './declared.ts';
-import { ASIDE, type Candidate, NAMED, plain, type Survey } from './survey.ts';
+import { type Candidate, isAside, NAMED, plain, type Survey } from './survey.ts';
 
 export interface DeclaredCandidate {
   readonly candidate: Candidate;
@@ -53,7 +53,7 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
     first.isBase ||
     first.isDeclared ||
     (kind === 'chart' && first.workloads === 0) ||
-    ASIDE.test(path)
+    isAside(first)
   )
     return of([first]);
   const isMain = (one: Candidate): boolean =>
@@ -77,8 +77,7 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
   const group = [first];
   for (const other of all) {
     if (other === first || other.kind !== kind || other.isBase || other.isDeclared || other.workloads === 0) continue;
-    if (!(isLike(other.path) || isBeside(other.path)) || ASIDE.test(other.path) || (other.isAddOn && !first.wraps))
-      continue;
+    if (!(isLike(other.path) || isBeside(other.path)) || isAside(other) || (other.isAddOn && !first.wraps)) continue;
     if (group.some((one) => areAlternatives(one, other))) continue;
     if (group.push(other) > (first.wraps ? MOST_WRAPPERS : MOST_TOGETHER[kind])) return of([first]);
   }
@@ -146,8 +145,7 @@ export function groupsOf(declaration: Declaration, { candidates, headings, names
     }));
   // A README that shows both a chart and manifests offers two ways to do the same.
   const excludes = ({ candidate: a }: DeclaredCandidate, { candidate: b }: DeclaredCandidate): boolean =>
-    areAlternatives(a, b) ||
-    (tool === 'readme' && (a.kind !== b.kind ? a.workloads * b.workloads > 0 : ASIDE.test(b.path)));
+    areAlternatives(a, b) || (tool === 'readme' && (a.kind !== b.kind ? a.workloads * b.workloads > 0 : isAside(b)));
   return parts.map((first) => {
     const kept = [first];
     for (const other of parts) if (!kept.some((one) => one === other || excludes(one, other))) kept.push(other);

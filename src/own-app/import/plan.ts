@@ -64,7 +64,7 @@ import { standInsFor } from './remote-charts.ts';
 import { scripts } from './scripts.ts';
 import { isWorkload } from './skim.ts';
 import { type Built, stepsOf } from './steps.ts';
-import { ASIDE, type Candidate, fieldsOf, NAMED, type Survey, surveyOf } from './survey.ts';
+import { ASIDE, type Candidate, fieldsOf, isAside, NAMED, type Survey, surveyOf } from './survey.ts';
 import { afterTooling } from './tooling.ts';
 
 const { distinct } = needs;
@@ -137,7 +137,10 @@ function planApp(cluster: SimulatedCluster, repository: Repository, choice: Impo
 const unreadOf = ({ unread = [] }: Repository, chosen: readonly Candidate[]): Omission[] =>
   unread
     .filter(({ path, why }) => why !== 'unreadable' || YAML_NAME.test(path) || !NOT_DEPLOYED.test(path))
-    .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.every((one) => ASIDE.test(one.path)));
+    .filter(({ path }) => !ASIDE.test(folderOf(path)) || chosen.some((one) => isAside(one) || isBeside(path, one)));
+
+const isBeside = (path: string, { files }: Candidate): boolean =>
+  files.some((file) => folderOf(file) === folderOf(path));
 
 const sourceOf = ({
   candidate: { kind, path, workloads, values, components, files, isDeclared, workloadNames },

@@ -5,7 +5,7 @@ import { chart, deployment, type Files } from './test-repositories.ts';
 
 const several = (count: number): string => Array.from({ length: count }, (_, i) => deployment(`w${i}`)).join('---\n');
 const VARIANTS = {
-  'db/mysql.yaml': deployment('mysql'),
+  'db/mysql.yaml': deployment('orders', '', '', 'mysql:8.4'),
   'a/web.yaml': deployment('web'),
   'b/web.yaml': deployment('web'),
 };
@@ -20,6 +20,15 @@ it.each<[string, Files, string]>([
       ...chart('c/other', several(4)),
     },
     'c/all',
+  ],
+  [
+    'a chart whose subcharts share one template',
+    {
+      ...chart('all', several(1)),
+      ...Object.assign({}, ...[...'abcdef'].map((name) => chart(`all/charts/${name}`, '{{ include "deployment" . }}'))),
+      'k8s/some.yaml': several(4),
+    },
+    'all',
   ],
   [
     'the main chart without its neighbours',

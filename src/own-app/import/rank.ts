@@ -1,6 +1,9 @@
-/** Which of a repository's ways to deploy its author most likely means. */
+/**
+ * Which of a repository's ways to deploy its author most likely means. This is only a suggestion: the page asks, and a
+ * drill passes no threshold while a suggestion leaves workloads out.
+ */
 
-import { isNamedAfterChart } from '../../model/apps/known-images.ts';
+import { isDataRole, serverOfChart, softwareOfImage } from '../../model/apps/known-images.ts';
 import type { ImportPlan, Repository } from '../../model/import.ts';
 import { splitKey } from '../../model/keys.ts';
 import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
@@ -8,7 +11,7 @@ import { labelOf } from './build.ts';
 import { declarationsIn } from './declared.ts';
 import { type Group, groupOf, groupsOf, underUmbrella, wholesOf } from './groups.ts';
 import { type Heading, isWorkload, skim } from './skim.ts';
-import { ASIDE, type Candidate, DEVELOPMENT, NAMED, SPECIAL, type Survey } from './survey.ts';
+import { ASIDE, type Candidate, DEVELOPMENT, isAside, NAMED, nameIn, placeOf, SPECIAL, type Survey } from './survey.ts';
 
 export interface Ranked {
   readonly candidate: Candidate;
@@ -26,6 +29,7 @@ const DECLARED_POINTS = { readme: 7, gitops: 6, helmfile: 5, development: 5, scr
 
 const SURROUNDINGS = /^(monitoring|observability|logging|utils|tools)$/;
 const INSTALL_FILE = /(^|[/_-])(install|installation|quick-?start|getting-started)\.ya?ml$/;
+const IMAGE = /(?<=\bimage"?: *["']?)\w[^\s"',}]*/g;
 const REMOVED_API = /^apiVersion: *["']?(extensions|apps)\/v1beta/m;
 
 /** The likeliest first. */
@@ -43,25 +47,26 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
   const [, title = name] = /^# (.*)/.exec(files['README.md'] ?? '') ?? [];
   const isNamesake = (word = ''): boolean =>
     [name, title].some((one) => `-${labelOf(one)}-`.includes(`-${word.toLowerCase()}-`));
+  const isOnlyServers = ({ kind, workloadNames: [chart = ''], files: own }: Candidate): boolean =>
+    kind === 'chart'
+      ? serverOfChart(chart) !== undefined && !isNamesake(chart)
+      : own.flatMap((file) => files[file]?.match(IMAGE) ?? []).every((one) => isDataRole(softwareOfImage(one)?.role));
   const scored = [...declared, ...candidates.map((one) => groupOf(one, candidates, repository))].map((group, place) => {
     const { parts, declaration } = group;
     const [{ candidate }] = parts as [Group['parts'][number]];
-    const { kind, path, isBase, isDeclared, workloadNames } = candidate;
+    const { kind, isBase, isDeclared, workloadNames } = candidate;
+    const path = placeOf(candidate);
     const workloads = parts.reduce((sum, one) => sum + one.candidate.workloads, underUmbrella(candidate, candidates));
     const isPrerequisite =
-      declaration?.tool === 'readme' &&
-      workloads > 0 &&
-      parts
-        .flatMap((one) => one.candidate.workloadNames.map(nameIn))
-        .every((one) => (isNamedAfterChart(one) || one.endsWith('provisioner')) && !one.split('-').some(isNamesake));
-    const isAside = (isDeclared ? candidate.files : [path]).every((one) => ASIDE.test(one));
+      declaration?.tool === 'readme' && workloads > 0 && parts.every((one) => isOnlyServers(one.candidate));
+    const isBesideApp = (isDeclared ? candidate.files : [path]).every((one) => ASIDE.test(one));
     // An operator creates the workloads of such an app.
     const isOperated =
       declaration?.tool === 'readme' &&
       kind === 'kustomization' &&
       candidate.files.some((file) => survey.headings.get(file)?.some((one) => isCustom(one) && isNamesake(one.kind)));
     const points: readonly (readonly [holds: unknown, points: number])[] = [
-      [path === NAMED || named.includes(path), NAMED_POINTS],
+      [path === NAMED || named.includes(candidate.path), NAMED_POINTS],
       [true, 3 * Math.log2(1 + Math.min(workloads, 30)) - 0.3 * path.split('/').length],
       [workloads === 0 && !isOperated, -20],
       // One in a folder of its own is more likely to be about one service, or an example.
@@ -77,7 +82,7 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       [declaration?.tool === 'development' && declaration.by.includes('/'), -3],
       // It serves for the work on one service of many.
       [declaration?.tool === 'development' && candidates.some((one) => isMuchMore(one, candidate)), -4],
-      [isAside, -12],
+      [isBesideApp, -12],
       // Kubebuilder's layout, in which the variants build on the usual one.
       path === 'config/default'
         ? [true, 6]
@@ -93,10 +98,15 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
       // Less than a base loses, because that may not work without an overlay.
       [DEVELOPMENT.test(path), -2],
       // As `install-with-tracing` is of `install`.
-      [[...stemOf(path).matchAll(/[-_.](?=[^/]*$)/g)].some(({ index }) => stems.has(path.slice(0, index))), -2],
+      [
+        [...stemOf(candidate.path).matchAll(/[-_.](?=[^/]*$)/g)].some(({ index }) =>
+          stems.has(candidate.path.slice(0, index)),
+        ),
+        -2,
+      ],
       [SPECIAL.test(path), -4],
       [path.split('/').some((folder) => SURROUNDINGS.test(folder) && !isNamesake(folder)), -4],
-      [INSTALL_FILE.test(path) && candidates.every((one) => one.kind === 'manifests' || ASIDE.test(one.path)), 2],
+      [INSTALL_FILE.test(path) && candidates.every((one) => one.kind === 'manifests' || isAside(one)), 2],
       [/(^|[/_-])(ee|enterprise|pro|ha)([/_.-]|$)/.test(path), -5],
       [/(^|[/_-])(aws|eks|gcp|gke|azure|aks)([/_.-]|$)/.test(path), -1],
       [candidate.files.some((file) => needsRemovedApi(files[file] as string, kind)), -4],
@@ -146,7 +156,7 @@ const isMuchMore = (one: Candidate, other: Candidate): boolean =>
 
 const stemOf = (path: string): string => path.replace(YAML_NAME, '');
 
-/** The sources with workloads that the app, whose own have the `keys`, does not have. Examples and tests do not count. */
+/** The sources with workloads that the app, whose own have the `keys`, does not have. Examples and tests come last. */
 export function restOf(
   all: readonly Ranked[],
   chosen: readonly Candidate[],
@@ -155,20 +165,23 @@ export function restOf(
   const built = keys.map((key) => splitKey(key).name);
   const known = new Set(chosen.flatMap(({ workloadNames }) => workloadNames));
   const hasChart = chosen.some(({ kind }) => kind === 'chart');
-  const sources = all.flatMap(({ candidate }) => {
+  const isRenamed = chosen.some(({ kind }) => kind !== 'manifests');
+  const candidates = all.map(({ candidate }) => candidate).sort((a, b) => Number(isAside(a)) - Number(isAside(b)));
+  const others = candidates.flatMap((candidate) => {
     const { kind, path, workloads, workloadNames, isBase, isDeclared } = candidate;
-    if (workloads === 0 || isDeclared || ASIDE.test(path) || (kind === 'chart' && isBase)) return [];
+    if (workloads === 0 || isDeclared || (kind === 'chart' && isBase)) return [];
     // A release or an overlay puts something in front of the names.
     const isNew = (key: string): boolean =>
-      !known.has(key) && !key.includes('{{') && !built.some((name) => name.endsWith(nameIn(key)));
+      !known.has(key) &&
+      !key.includes('{{') &&
+      !built.some((name) => name === nameIn(key) || (isRenamed && name.endsWith(`-${nameIn(key)}`)));
     const lacked = [...new Set(workloadNames)].filter(isNew);
     for (const key of lacked) known.add(key);
-    return lacked.length > 0 ? { path, workloads: kind === 'chart' ? [] : lacked.map(nameIn) } : [];
+    return lacked.length > 0 ? { candidate, path, workloads: kind === 'chart' ? [] : lacked.map(nameIn) } : [];
   });
-  if (keys.length === 0 || sources.length === 0) return undefined;
-  const count = sources.flatMap(({ workloads }) => workloads).length;
+  if (keys.length === 0 || others.length === 0) return undefined;
+  const sources = others.map(({ path, workloads }) => ({ path, workloads }));
+  const count = others.flatMap(({ candidate, workloads }) => (isAside(candidate) ? [] : workloads)).length;
   const isDeclared = all.some(({ candidate, group }) => group.declaration && chosen.includes(candidate));
   return { sources, isMost: !hasChart && !isDeclared && count > Math.max(keys.length, 3) };
 }
-
-const nameIn = (key: string): string => key.replace(/^\w+\//, '');

@@ -4,13 +4,14 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
+import { valueAt } from '../../model/dump/dumped.ts';
 import { listsSecrets } from '../../model/dump/files.ts';
 import type { ImportStep, SourceLine } from '../../model/import.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { keyOf } from '../../model/keys.ts';
 import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
 import { quoted } from '../../model/shell-word.ts';
+import { ranksIn } from './apply-order.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
 import { type Candidate, fieldsOf, NAMED } from './survey.ts';
@@ -57,6 +58,7 @@ export function stepsOf(
   const isEarly = ({ object: { kind } }: Entry): boolean =>
     kind === 'CustomResourceDefinition' || (kind === 'Namespace' && (assumed.length > 0 || groups.length > 1));
   const groups = plain.flatMap((one) => groupsOf(one));
+  const ranks = groups.some(isSortedByName) ? ranksIn(app) : undefined;
   const early = all.filter(isEarly);
   const wanted = [...app.objects, ...assumed.map(({ object }) => object)].flatMap(
     ({ metadata }) => metadata.namespace ?? [],
@@ -105,7 +107,8 @@ export function stepsOf(
     ...groups.flatMap((group) => {
       const [{ path = '' } = {}] = group.entries;
       const title = group.candidate.path === NAMED && YAML_NAME.test(path) ? baseNameOf(path) : undefined;
-      const some = applies(inOrder(regardlessOfNames(group).filter((entry) => !isEarly(entry))), {
+      const entries = ranks && isSortedByName(group) ? byRank(group.entries, ranks, namespace) : group.entries;
+      const some = applies(inOrder(entries.filter((entry) => !isEarly(entry))), {
         ...(namespace !== 'default' && { namespace }),
         ...(title && { title }),
       });
@@ -152,25 +155,13 @@ function marked(given: object): KubernetesObject {
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/**
- * The order of workloads decides on which nodes they run. One file has the order that its author gave it. A folder and
- * Kustomize only sort by name, so their workloads come last, sorted by their other contents.
- */
-function regardlessOfNames({ candidate, entries }: Built): readonly Entry[] {
-  if (candidate.kind !== 'kustomization' && entries.every(({ path }) => path === entries[0]?.path)) return entries;
-  return entries
-    .map((entry) => ({ entry, shape: shapeOf(entry.object) }))
-    .sort((a, b) => Number(a.shape > b.shape) - Number(a.shape < b.shape))
-    .map(({ entry }) => entry);
-}
+const isSortedByName = ({ candidate, entries }: Built): boolean =>
+  candidate.kind === 'kustomization' || entries.some(({ path }) => path !== entries[0]?.path);
 
-function shapeOf(object: KubernetesObject): string {
-  const pod = podTemplateOf(object)?.spec;
-  if (pod === undefined && object.kind !== 'Service') return '';
-  const fields = JSON.stringify(valueAt(object, 'spec'), (field, value) =>
-    typeof value === 'string' && !/^(type|cpu|memory)$/.test(field) ? '' : value,
-  );
-  return [pod ? 'workload' : 'service', fields, ...listAt(pod, 'containers').map(({ image }) => image)].join();
+function byRank(entries: readonly Entry[], ranks: ReadonlyMap<string, number>, namespace: string): Entry[] {
+  const rankOf = ({ object: { kind, metadata } }: Entry): number =>
+    ranks.get(keyOf(kind, metadata.namespace || namespace, metadata.name)) ?? 0;
+  return entries.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 function inOrder(entries: readonly Entry[]): Entry[] {

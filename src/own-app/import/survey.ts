@@ -49,6 +49,17 @@ export const NAMED = '-';
 export const ASIDE =
   /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|fakes?(?=\/)|examples?|samples?|docs?|hack|extras?|contrib|third[_-]party|devbox|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
 
+/** A source's path without the folders and files that are named after its workloads, which say nothing about its purpose. */
+export function placeOf({ kind, path, workloadNames }: Candidate): string {
+  const own = kind === 'chart' ? [] : workloadNames.map(nameIn);
+  return path.replace(/[^/]+/g, (part) => (own.includes(part.replace(YAML_NAME, '')) ? '_' : part));
+}
+
+export const isAside = (candidate: Candidate): boolean => ASIDE.test(placeOf(candidate));
+
+/** Of one of a candidate's `workloadNames`. */
+export const nameIn = (key: string): string => key.replace(/^\w+\//, '');
+
 /** For work on the app, and not what its users run. */
 export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.-]|$)/i;
 
@@ -160,6 +171,10 @@ function chartsIn(
       const count = templates
         .flatMap((path) => (files[path] as string).split(/^---/m))
         .filter((text) => /^kind: *"?(Deployment|\w+Set|CronJob)/m.test(text));
+      // A subchart may get its workload from a shared template.
+      const subcharts = Object.keys(files).filter(
+        (path) => baseNameOf(path) === 'Chart.yaml' && isWithin(path, resolved(folder, 'charts')),
+      );
       const mayBorrow = listAt(metadata, 'dependencies').length > 0 && !/(^|-)crds?$/.test(String(metadata.name));
       const isValues = (path: string): boolean =>
         path !== resolved(folder, 'values.yaml') &&
@@ -172,7 +187,7 @@ function chartsIn(
         path: folder,
         files: templates,
         isBase: bases.includes(folder) || needed.includes(metadata.name),
-        workloads: Math.max(count.length, mayBorrow ? 1 : 0),
+        workloads: Math.max(count.length, subcharts.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
         isDeprecated: isDeprecated(metadata),
@@ -258,7 +273,7 @@ function manifestsIn(
   if (new Set(keys).size < (keys.length * 2) / 3)
     return { found: [...withoutVariants(folder, own, context), ...single, ...found] };
   const isOfApp = (inner: string): boolean =>
-    ![ASIDE, SPECIAL].some((one) => one.test(baseNameOf(inner))) &&
+    ![ASIDE, SPECIAL].some((one) => one.test(placeOf(plain(baseNameOf(inner), below.get(inner) ?? [], namesIn)))) &&
     !below.get(inner)?.every((path) => headings.get(path)?.some(({ kind }) => OF_PIPELINE.test(kind)));
   const parts = [own, ...inners.filter(({ inner }) => isOfApp(inner)).map(({ whole }) => whole)];
   const names = parts.flatMap((part) => [...new Set(namesIn(part ?? []))]);

@@ -8,25 +8,28 @@ import { folderWith, printedBy } from '../../server/commands/test-command.ts';
 import { app, GRACEFUL, redis } from './test-apps.ts';
 
 type Files = Record<string, string>;
-type Names = readonly [site: string, side: string, backEnd: string, store: string, idle: string];
+type Names = readonly [site: string, side: string, backEnd: string, twin: string, store: string, namespace: string];
 
-function appCalled([site, side, backEnd, store, idle]: Names): string[] {
-  const env = [{ name: `${store.toUpperCase()}_URL`, value: `redis://${store}` }];
+/** The back end and its twin have the same fields, and differ only in who calls them. */
+function appCalled([site, side, backEnd, twin, store]: Names): string[] {
+  const calling = (name: string, scheme = 'http'): object => ({
+    env: [{ name: `${name.toUpperCase()}_URL`, value: `${scheme}://${name}` }],
+  });
   return [
-    app(site, { replicas: 2, calls: backEnd, container: GRACEFUL, service: { type: 'LoadBalancer' } }),
-    app(side, { service: { type: 'NodePort' } }),
-    app(backEnd, { container: { env } }),
+    app(site, { replicas: 2, container: { ...GRACEFUL, ...calling(backEnd) }, service: { type: 'LoadBalancer' } }),
+    app(side, { container: calling(twin), service: { type: 'NodePort' } }),
+    app(backEnd, { container: calling(store, 'redis') }),
+    app(twin, { container: calling(store, 'redis') }),
     redis(store),
-    app(idle, { replicas: 3 }),
   ];
 }
 
 /** The results of the drill and the arrows of the diagram, sorted, with each name replaced by its position. */
 async function resultsFor(names: Names, filesOf: (names: Names) => Files): Promise<string[]> {
   const path = folderWith(filesOf(names));
-  const files = [path('k8s')];
-  const { code, out } = await printedBy(() => drill({ files, rate: 8, workers: 2, format: 'json', 'max-lost': 0 }));
-  await printedBy(() => render({ files, view: 'diagram', out: path('app.mmd') }));
+  const given = { files: [path('k8s')], namespace: names[5] };
+  const { code, out } = await printedBy(() => drill({ ...given, rate: 8, workers: 2, format: 'json', 'max-lost': 0 }));
+  await printedBy(() => render({ ...given, view: 'diagram', out: path('app.mmd') }));
   const report: Record<string, Record<string, unknown>[]> = JSON.parse(out);
   const linesOf = (list: string, ...fields: string[]): string[] =>
     (report[list] ?? []).flatMap((item) => {
@@ -42,19 +45,22 @@ async function resultsFor(names: Names, filesOf: (names: Names) => Files): Promi
     ...linesOf('failures', 'lostRequests', 'outageSeconds', 'finished', 'down', 'dataLost'),
     ...(readFileSync(path('app.mmd'), 'utf8').match(/\w+ [-=.]+> \w+/g) ?? []),
   ];
-  const name = new RegExp(`(?<=default/|workload_)(${names.join('|')})\\b`, 'g');
-  return lines.map((line) => line.replace(name, (found) => `#${names.indexOf(found)}`)).sort();
+  const name = new RegExp(`(?<=/|workload_)(${names.join('|')})\\b`, 'g');
+  return lines
+    .map((line) => line.replace(name, (found) => `#${names.indexOf(found)}`))
+    .map((line) => line.replace(/(?<="callers":\[)[^\]]*/, (callers) => callers.split(',').sort().join()))
+    .sort();
 }
 
 const inOneFile = (names: Names): Files => ({ 'k8s/app.yaml': appCalled(names).join('') });
-const inOwnFiles = (names: Names): Files =>
-  Object.fromEntries(appCalled(names).map((text, i) => [`k8s/${names[i]}.yaml`, text]));
+const inOwnFolders = (names: Names): Files =>
+  Object.fromEntries(appCalled(names).map((text, i) => [`k8s/${names[i]}/${names[i]}.yaml`, text]));
 
 it.each([
   ['one file', inOneFile],
-  ['files that are renamed too', inOwnFiles],
+  ['folders that are renamed too', inOwnFolders],
 ])('renaming an app in %s changes no verdict, number, arrow or exit code', { timeout: 240_000 }, async (_, filesOf) => {
-  const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir'], filesOf);
-  expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#3']));
-  expect(await resultsFor(['postgres', 'operator', 'jobs', 'metrics', 'frontend'], filesOf)).toEqual(plain);
+  const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir', 'wood'], filesOf);
+  expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#4']));
+  expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'monitoring'], filesOf)).toEqual(plain);
 });
