@@ -26,15 +26,20 @@ export function backendsOf(route: KubernetesObject): Backend[] {
   });
 }
 
+const runsIngressNginx = (workload: KubernetesObject): boolean =>
+  podTemplateOf(workload)?.spec?.containers.some(({ image }) => image?.includes('ingress-nginx/controller')) === true;
+
+/** Whether a workload is there to pass on the requests of Ingresses or of a Gateway. */
+export const isProxy = (workload: KubernetesObject): boolean =>
+  runsIngressNginx(workload) || gatewayServedBy(workload) !== undefined;
+
 /** The workloads that may pass on a route's requests. */
 export function proxiesOf(store: ObjectStore, route: KubernetesObject): KubernetesObject[] {
   const gateways = referencesOf(route).flatMap(({ kind, namespace, name }) =>
     kind === 'Gateway' ? `${namespace}/${name}` : [],
   );
   return [...store.list('Deployment'), ...store.list('DaemonSet')].filter((one) =>
-    route.kind === 'Ingress'
-      ? podTemplateOf(one)?.spec?.containers.some(({ image }) => image?.includes('ingress-nginx/controller'))
-      : gateways.includes(gatewayServedBy(one) ?? ''),
+    route.kind === 'Ingress' ? runsIngressNginx(one) : gateways.includes(gatewayServedBy(one) ?? ''),
   );
 }
 

@@ -9,8 +9,9 @@ import type { ObjectStore } from '../object-store.ts';
 import { podTemplateOf } from '../references.ts';
 import { remembered } from '../remembered.ts';
 import { routesIn, rulesOf } from '../route-rules.ts';
+import { isProxy } from '../routes.ts';
 import { workloadsMeantBy } from '../selected-workloads.ts';
-import { ADD_ON, roleOf } from './app-roles.ts';
+import { roleOf } from './app-roles.ts';
 import { callId, type InferredCall, inferCalls } from './calls.ts';
 import { guessesIn } from './guessed-calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
@@ -153,13 +154,13 @@ export function entrancesIn(
     }),
   );
   const direct = [...services].flatMap(([key, service]): Entrance | [] => {
-    const { annotations, namespace = '' } = service.metadata;
+    const { annotations } = service.metadata;
     const how = wayInto(service, behind.get(key) ?? []);
     const port =
       Number.parseInt(annotations?.[FOUND_ENTRANCE] ?? '', 10) || usersPortOf(service) || tcpPortsOf(service)[0]?.port;
     if (how === undefined || port === undefined || isSystemKey(key)) return [];
     // Users of the cluster's own proxy come in by its routes.
-    if ((routed.length > 0 || isAssumed(service)) && ADD_ON.test(namespace)) return [];
+    if ((routed.length > 0 || isAssumed(service)) && behind.get(key)?.some(isProxy)) return [];
     return !isPublished({ how }) && routed.some((one) => one.service === key) ? [] : { key, service: key, port, how };
   });
   const isChosen = ({ service }: Entrance): boolean => choiceAt(service) === 'true';

@@ -40,6 +40,8 @@ export interface Exposure {
   readonly externalIps: readonly string[];
   /** The workloads behind a NodePort, a LoadBalancer or an external IP. */
   readonly publishedWorkloads: readonly string[];
+  /** The workloads with a database whose published ports all belong to other containers. */
+  readonly withPrivateDatabase?: readonly string[];
   /** Those behind a route. */
   readonly routedWorkloads: readonly string[];
   /** The workloads that listen on the addresses of their nodes, by a hostPort or with hostNetwork, and their declared ports. */

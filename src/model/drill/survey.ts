@@ -216,6 +216,8 @@ export interface Survey {
   readonly undeployed?: readonly string[];
   /** What the input lacks and the import has assumed in its place, in sentences. */
   readonly madeUp?: readonly string[];
+  /** The paths of sources with further workloads, if the user has not said which sources make up the app. */
+  readonly unchosen?: readonly string[];
   readonly isCopy?: boolean;
   /** The dump has no PodDisruptionBudget, but its cluster may. */
   readonly mayLackBudgets?: boolean;

@@ -2,6 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import { accountsOf, ownWorkloadsIn } from '../../model/apps/app-accounts.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
@@ -9,6 +10,7 @@ import { hostPortsOf } from '../../model/apps/host-ports.ts';
 import { otherPoliciesIn } from '../../model/apps/other-policies.ts';
 import { outsidersOf } from '../../model/apps/outsiders.ts';
 import { privilegesOf } from '../../model/apps/privileges.ts';
+import { databaseIn } from '../../model/apps/workload-data.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/drill/exposure.ts';
 import { keyIn, splitKey } from '../../model/keys.ts';
 import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
@@ -79,6 +81,12 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     published: [...routed, ...byType],
     externalIps: byAddress.map(({ service }) => service),
     publishedWorkloads: workloadsAt([...byType, ...byAddress]),
+    withPrivateDatabase: app.flatMap((one) => {
+      const services = [...byType, ...byAddress, ...routed].flatMap(({ service }) =>
+        behind.get(service)?.includes(one) ? (objectAt<Service>(cluster, service) ?? []) : [],
+      );
+      return services.length > 0 && !hostPortsOf(one) && leadPastDatabase(services, one) ? keyIn(one) : [];
+    }),
     routedWorkloads: workloadsAt(routed),
     hostPorts: app.flatMap((one) => {
       const ports = hostPortsOf(one);
@@ -119,6 +127,15 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
     privileged: Object.keys(privileges),
     privileges,
   };
+}
+
+function leadPastDatabase(services: readonly Service[], workload: KubernetesObject): boolean {
+  const database = databaseIn(workload);
+  const others = (podTemplateOf(workload)?.spec?.containers ?? [])
+    .flatMap((one) => (one === database ? [] : (one.ports ?? [])))
+    .flatMap(({ name, containerPort }) => [name, containerPort]);
+  const ports = services.flatMap(({ spec }) => spec.ports ?? []);
+  return database !== undefined && ports.every(({ port, targetPort = port }) => others.includes(targetPort));
 }
 
 function portsOpenToAll(cluster: SimulatedCluster, pod: Pod): number[] {

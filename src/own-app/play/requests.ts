@@ -6,7 +6,7 @@ import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall, AppMap } from '../../model/apps/app-map.ts';
 import { ENTRANCE } from '../../model/apps/app-map.ts';
-import { ADD_ON, declaredRoleOf, roleOf } from '../../model/apps/app-roles.ts';
+import { declaredRoleOf, roleOf } from '../../model/apps/app-roles.ts';
 import { callId, callsByHost, HIDDEN_CALLS, hostIn, listedIn, serviceNamed } from '../../model/apps/calls.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import { hostPortsOf } from '../../model/apps/host-ports.ts';
@@ -15,6 +15,7 @@ import { isAssumed } from '../../model/assumed.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill/protocol.ts';
 import type { DrillCall, DrillEntrance } from '../../model/drill/survey.ts';
 import { keyIn, keyOf } from '../../model/keys.ts';
+import { isProxy } from '../../model/routes.ts';
 import { webhooksIn } from './blind-spots.ts';
 import type { Traffic } from './traffic.ts';
 import { objectAt, workloadsOfService } from './workloads.ts';
@@ -114,7 +115,7 @@ function reachedFrom(cluster: SimulatedCluster, first: readonly string[], calls:
   return reached;
 }
 
-/** The workloads with a Service of which neither the manifests nor the reader say who uses it. */
+/** The workloads with a Service or a port on their node, of which neither the manifests nor the reader say who uses it. */
 export function uncalledIn(cluster: SimulatedCluster, map: AppMap, { entrances, calls }: Traffic): string[] {
   const services = [...map.behind.keys()];
   const behind = (keys: readonly string[]): KubernetesObject[] => keys.flatMap((key) => map.behind.get(key) ?? []);
@@ -136,7 +137,8 @@ export function uncalledIn(cluster: SimulatedCluster, map: AppMap, { entrances, 
     explained.map(keyIn),
     calls.filter(({ off }) => off !== 'start'),
   );
-  return [...new Set(served)].map(keyIn).filter((key) => !known.has(key));
+  const onNodes = map.workloads.filter((one) => hostPortsOf(one)?.length);
+  return [...new Set([...served, ...onNodes])].map(keyIn).filter((key) => !known.has(key));
 }
 
 /** The Services that are published, but to which no request can be sent. */
@@ -145,10 +147,7 @@ export function unservedIn(cluster: SimulatedCluster, { entrances, behind }: App
   const direct = [...behind.keys()].filter((key) => {
     const service = objectAt(cluster, key) as Service;
     const isOwn =
-      !isAssumed(service) &&
-      !isClosed(service) &&
-      !ADD_ON.test(service.metadata.namespace ?? '') &&
-      !gatewayServedBy(service);
+      !isAssumed(service) && !isClosed(service) && !behind.get(key)?.some(isProxy) && !gatewayServedBy(service);
     return (
       isOwn && /NodePort|LoadBalancer/.test(service.spec.type ?? '') && !entrances.some((one) => one.service === key)
     );

@@ -26,6 +26,7 @@ import { standingsOf } from './standings.ts';
 import { CLUSTER_DNS } from './traffic.ts';
 import {
   appOf,
+  blockedJobsIn,
   nodesFor,
   objectAt,
   podsByWorkload,
@@ -83,7 +84,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     mayLackBudgets: isCopy && !settings.hasNoBudgets && cluster.list('PodDisruptionBudget').length === 0,
     failing,
     obstacle,
-    unready,
+    unready: [...unready, ...blockedJobsIn(cluster)],
     standings,
     uncalled: uncalledIn(cluster, map, wanted),
     unserved: settings.entrances ? [] : unservedIn(cluster, map),

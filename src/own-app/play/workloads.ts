@@ -6,7 +6,7 @@ import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { isAssumed } from '../../model/assumed.ts';
 import type { Unready } from '../../model/drill/survey.ts';
-import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
 import { podState } from '../../model/pod-status.ts';
 import { podTemplateOf } from '../../model/references.ts';
 import { isMeantToRun, workloadsBehind } from '../../model/service-workloads.ts';
@@ -86,6 +86,20 @@ export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly stri
     return [{ workload, ready, wanted, message: refusalOf(object) ?? lastWarning(cluster, workload) }];
   });
 }
+
+/** The Jobs with a pod that cannot start. They are not drilled, but the app may need them, as it needs a migration. */
+export function blockedJobsIn(cluster: SimulatedCluster): Unready[] {
+  const blocked = (cluster.list('Pod') as Pod[]).flatMap((pod): Unready | [] => {
+    const { kind, name = '' } = controllerOf(pod) ?? {};
+    const workload = keyOf('Job', pod.metadata.namespace, name);
+    if (kind !== 'Job' || pod.status?.phase !== 'Pending' || isBeingDeleted(pod) || isSystemKey(workload)) return [];
+    const why = whyWaiting(cluster, pod);
+    return why.unschedulable || CANNOT_START.test(why.status ?? '') ? { workload, ready: 0, wanted: 1, ...why } : [];
+  });
+  return [...new Map(blocked.map((one) => [one.workload, one])).values()];
+}
+
+const CANNOT_START = /ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer/;
 
 function whyWaiting(cluster: SimulatedCluster, pod: Pod): Pick<Unready, 'status' | 'message' | 'unschedulable'> {
   const status = podState(pod).text;

@@ -23,7 +23,7 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   const { unprotected, admitting, blocked, allowed, unconfined, otherPolicies, published } = report.exposure;
   const { reachingInternet, internetPorts, outsiders, onHostNetwork, idlePolicies, publishedWorkloads } =
     report.exposure;
-  const { hostPorts, externalIps, routedWorkloads } = report.exposure;
+  const { hostPorts, externalIps, routedWorkloads, withPrivateDatabase = [] } = report.exposure;
   const { workloads, standings, calls } = report.survey;
   const [words, all] = [TEXT.network, workloads.length];
   const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
@@ -46,9 +46,11 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   const databases = stores.filter(isOpen);
   const exposed = when(databases.length > 0 && otherPolicies.length === 0, () => words.databases(about(databases, 3)));
   const direct = [...publishedWorkloads, ...keysOf(hostPorts)];
-  const publicStores = stores.filter((key) => [...direct, ...routedWorkloads].includes(key));
+  const publicStores = stores.filter(
+    (key) => [...direct, ...routedWorkloads].includes(key) && !withPrivateDatabase.includes(key),
+  );
   const leaking = when(publicStores.length, () => words.publicStores(about(publicStores, 3)));
-  const isBad = blocked.length > 0 || databases.some((key) => direct.includes(key));
+  const isBad = blocked.length > 0 || databases.some((key) => direct.includes(key) && publicStores.includes(key));
   const isForAll = ({ callers }: (typeof allowed)[number]): boolean => callers.length === all - 1 && all > 1;
   const guarded = allowed.filter(({ workload }) => !open.includes(workload));
   const guardedStores = guarded.filter(({ workload }) => stores.includes(workload) && all > stores.length);
@@ -164,13 +166,14 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     ...unread,
     ...when(all > 1 && calls.length + open.length + blocked.length === 0, () => words.noneBlocked(0)),
   ];
+  const [leak] = isBad && blocked.length === 0 ? leaking : [];
   const answer: Answer = {
     tone: isBad ? 'bad' : open.length + warnings.length > 0 ? 'warn' : unchecked.length > 0 ? 'unknown' : 'good',
-    lead: blocked.length > 0 ? blockedLeadOf(blocked, say) : state,
+    lead: blocked.length > 0 ? blockedLeadOf(blocked, say) : (leak?.slice(0, -1) ?? state),
     essential: unchecked.length + warnings.length + (blocked.length > 0 ? 1 : outside.length + Number(isFree)),
     rest: [
       ...unchecked,
-      ...warnings,
+      ...warnings.map((one) => (one === leak ? `${state}.` : one)),
       ...(blocked.length > 0 ? [...blocks.slice(0, 2), `${state}.`] : []),
       ...outside,
       ...when(isFree, () => words.noPolicy),

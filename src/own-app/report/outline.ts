@@ -66,14 +66,12 @@ export function outlineOf(
         more: hasDetails ? rest : [],
       }));
   const questions = questionsOf(report, say, hasDetails ? Infinity : undefined);
+  const main = mainNotes.filter((note) => !survey.madeUp?.includes(note)).map(quoted);
   const blocks: Block[] = [
     { type: 'headline', text: headlineOf(report, say) },
-    {
-      type: 'paragraph',
-      text: [...mainNotes.filter((note) => !survey.madeUp?.includes(note)).map(quoted), ...settingOf(survey, say)].join(
-        ' ',
-      ),
-    },
+    { type: 'paragraph', text: [...(survey.isCopy ? [] : main), ...settingOf(survey, say)].join(' ') },
+    // There is too much to say about a dump for one paragraph.
+    listed(TEXT.input, survey.isCopy && !hasDetails ? main : []),
     few(
       TEXT.warning.title,
       warningsOf(survey, say).map((text) => ({ text })),

@@ -4,14 +4,15 @@ import type { DrillReport } from '../../model/drill/protocol.ts';
 import { type DrillRow, lostIn } from '../../model/drill/rows.ts';
 import type { DrillCall, FailureKind } from '../../model/drill/survey.ts';
 import type { Namer } from './names.ts';
-import { keysOf, TEXT } from './words.ts';
+import { code, keysOf, listOf, TEXT } from './words.ts';
 
 /** What a threshold can be set on. */
-export type Measure = 'requests' | 'downtime' | 'progress' | 'data';
+export type Measure = (typeof ALL_MEASURES)[number];
+const ALL_MEASURES = ['requests', 'downtime', 'progress', 'data'] as const;
 
 export interface Question {
   readonly id: keyof typeof TEXT.questions.ask;
-  /** The keys of the workloads or Services. */
+  /** The keys of the workloads or Services, or the paths of sources. */
   readonly about: readonly string[];
   readonly question: string;
   /** The flag or annotation that answers it. */
@@ -28,7 +29,8 @@ export function questionsOf(
   const { workloads, standings, calls, storage } = survey;
   const ask = (id: Question['id'], keys: readonly string[], affects: readonly Measure[]): Question[] => {
     if (keys.length === 0) return [];
-    const question = TEXT.questions.ask[id](say.about(keys, mostNames));
+    const paths = { names: listOf(keys.map(code), mostNames), count: keys.length };
+    const question = TEXT.questions.ask[id](id === 'sources' ? paths : say.about(keys, mostNames));
     return [{ id, about: [...new Set(keys)], question, answer: TEXT.questions.answer[id], affects }];
   };
   const hasUsers = survey.entrances.some(({ isUsed }) => isUsed);
@@ -54,6 +56,7 @@ export function questionsOf(
     (key) => !survey.unreached.includes(key) && !standings[key]?.hasPreStop && standings[key]?.hasUnknownImage,
   );
   return [
+    ...ask('sources', survey.unchosen ?? [], ALL_MEASURES),
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),
     ...ask('callers', hasUsers ? survey.uncalled : [], ['requests']),
@@ -71,7 +74,7 @@ export function questionsOf(
     ...ask('members', targetsOf('members'), ['requests']),
     ...ask('majority', outvoted, ['requests', 'downtime']),
     ...ask('rate', missed, ['requests']),
-    ...ask('held', held, ['requests', 'downtime', 'progress', 'data']),
+    ...ask('held', held, ALL_MEASURES),
     // These calls are followed, so the answer can only lower the cost.
     ...ask(
       'shared',

@@ -23,7 +23,8 @@ export function warningsOf(survey: Survey, say: Namer): string[] {
     ...[...undeployed, ...madeUp].map(quoted),
     ...unready.map(({ workload, ready, wanted, status, message }) => {
       const reason = [status, message?.trim().replace(/\.$/, '')].filter(Boolean).join(': ');
-      return WORDS.unready({ name: say.name(workload), ready, wanted, why: reason ? ` (${quoted(reason)}).` : '.' });
+      const values = { name: say.name(workload), why: reason ? ` (${quoted(reason)}).` : '.' };
+      return ready < wanted ? WORDS.unready({ ...values, ready, wanted }) : WORDS.furtherPod(values);
     }),
     ...when(standIns.length, () => WORDS.standIns(say.about(standIns))),
     ...when(operated.length, () => `${WORDS.operated(listOf(operated, 2))} ${WORDS.ignoreOperated}`),

@@ -66,7 +66,16 @@ describe('a drill of policies and permissions', () => {
     });
     const report = await drilled(app('web') + redis('store', { service: { type: 'NodePort' } }) + admin, { kinds: [] });
     expect(answerOf(report, 'permissions')).toMatch(/^bad: The service account `kube-system.admin` has/);
-    expect(answerOf(report, 'network')).toMatch(/^bad: .*`store` stores data, and is published/);
+    expect(answerOf(report, 'network')).toMatch(/^bad: `store` stores data, and is published/);
+  });
+
+  it('does not call a database published whose pod publishes only another container', async () => {
+    const containers = [
+      { name: 'web', image: 'ghcr.io/acme/web:1.0', ports: [{ containerPort: 8080 }] },
+      { name: 'cache', image: 'redis:7' },
+    ];
+    const report = await drilled(app('web', { pod: { containers }, service: { type: 'NodePort' } }), { kinds: [] });
+    expect(answerOf(report, 'network')).toMatch(/^warn: (?!.*is published)/);
   });
 
   it('gives no tick where every workload has a policy, but a database or an entrance has a problem', async () => {

@@ -67,6 +67,6 @@ it('lets no backtick in a manifest switch off the escaping of Markdown', async (
   const refused = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: '``<h1>`x' } });
   const { out } = await checked(SAFE, { format: 'markdown', details: true }, refused);
   expect(out).toContain("''\\<h1\\>'x");
-  expect(new MarkdownIt({ html: true }).render(out)).not.toContain("<h1>'x");
+  expect(new MarkdownIt({ html: true }).render(out)).not.toContain('<h1');
   expect(out).not.toMatch(/[^\\]<h1/);
 });

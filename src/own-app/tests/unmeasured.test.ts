@@ -94,3 +94,40 @@ it('neither spreads pods over one node, nor keeps two pods on one volume for lon
   expect(out).toContain('"pinned"');
   expect(out).not.toMatch(/"together"|preStop:/);
 });
+
+const SAFE = app('web', { replicas: 2, container: GRACEFUL, service });
+const ROLLOUT = { only: 'rollout', workers: 1, 'max-lost': 0 };
+
+it('does not pass an app whose Job cannot start', async () => {
+  const containers = [{ name: 'main', image: 'busybox', resources: { requests: { cpu: '64' } } }];
+  const spec = { template: { spec: { restartPolicy: 'Never', containers } } };
+  const job = JSON.stringify({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'migrate' }, spec });
+  const printed = await checked(SAFE + job, ROLLOUT);
+  expect(printed).toMatchObject(open('migrate has 0 of 1 pod ready'));
+  expect(printed.out).toContain('It does not fit');
+});
+
+it('asks about a workload that is published only by a hostPort', async () => {
+  const container = { ports: [{ containerPort: 8080, hostPort: 80 }] };
+  const [edge] = app('edge', { container, spec: { strategy: { type: 'Recreate' } } }).split('---');
+  expect(await checked(SAFE + edge, ROLLOUT)).toMatchObject(open('reach edge?'));
+});
+
+it('asks whether the workloads that the default has left out belong to the app', async () => {
+  const files = [folderWith({ 'k8s/app/web.yaml': SAFE, 'k8s/legacy/pay.yaml': app('pay', { service }) })('k8s')];
+  const flags = { files, 'no-remedies': true, ...ROLLOUT };
+  expect(await printedBy(() => run(flags))).toMatchObject(open('Is legacy part of the app?'));
+  expect(await printedBy(() => run({ ...flags, source: ['app'] }))).toMatchObject({ code: 0 });
+});
+
+it('sends requests to a published Service in a namespace that is called like an add-on', async () => {
+  const spec = { defaultBackend: { service: { name: 'web', port: { number: 80 } } } };
+  const route = JSON.stringify({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'Ingress',
+    metadata: { name: 'web' },
+    spec,
+  });
+  const text = SAFE + app('admin', { service, spec: { strategy: { type: 'Recreate' } } }) + route;
+  expect(await checked(text, { ...ROLLOUT, namespace: 'nginx-gateway' })).toMatchObject({ code: 1 });
+});

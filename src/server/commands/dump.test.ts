@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { CRASHING, deployment, listOf, node } from '../../own-app/import/cluster/test-dumps.ts';
 import { chart, deployment as manifest } from '../../own-app/import/test-repositories.ts';
@@ -75,4 +75,16 @@ it('an error names a values file as it was given', async () => {
   const { err } = await printedBy(() => render({ files: [at('web')], values: [at('values.yaml')] }));
   expect(err).toContain(at('values.yaml'));
   expect(err).not.toContain('2-values');
+});
+
+it('a file that is too large is refused with the limit in MiB', async () => {
+  const at = folderWith({ 'app.yaml': '#'.repeat(9 * 2 ** 20) });
+  expect((await printedBy(() => drill({ files: [at('app.yaml')] }))).err).toContain('larger than 8 MiB');
+});
+
+it('a Mermaid label that has the word style has no colon left for Mermaid to misread', async () => {
+  const volumes = 'volumes: [{name: files, hostPath: {path: "/a:<b>"}}]';
+  const at = folderWith({ 'app.yaml': manifest('lifestyle', 'volumeMounts: [{name: files, mountPath: /f}]', volumes) });
+  await printedBy(() => render({ files: [at('app.yaml')], view: 'diagram', out: at('a.mmd') }));
+  expect(readFileSync(at('a.mmd'), 'utf8')).toContain('/a#58;#60;b#62;');
 });
