@@ -45,10 +45,11 @@ const READERS: Readonly<Record<string, Reader>> = {
       [spec.gateways ?? 'mesh'].flat().every((name) => name === 'mesh')
         ? []
         : listAt(spec, 'http').flatMap((http) => {
-            const { prefix, exact } = fieldsAt(listAt(http, 'match')[0], 'uri');
+            const uris = listAt(http, 'match').map((match) => fieldsAt(match, 'uri'));
+            const paths = uris.length > 0 ? uris.map(({ prefix, exact }) => prefix ?? exact) : [undefined];
             return listAt(http, 'route').flatMap((one) => {
               const to = fieldsAt(one, 'destination');
-              return rule(to.host, valueAt(to, 'port', 'number'), firstOf(spec.hosts), prefix ?? exact);
+              return paths.flatMap((path) => rule(to.host, valueAt(to, 'port', 'number'), firstOf(spec.hosts), path));
             });
           }),
   ],

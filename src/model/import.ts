@@ -136,6 +136,7 @@ export interface Omission {
     | 'field'
     | 'test-hook'
     | 'duplicate'
+    | 'rendered-twice'
     | 'repeated-key'
     | 'variant'
     | 'dump'

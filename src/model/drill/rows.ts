@@ -77,6 +77,8 @@ export interface Cause {
     /** The control plane has failed with the node. */
     | 'unnoticed'
     | 'not-replaced'
+    /** Only an operator would replace it. */
+    | 'operator'
     | 'unready'
     | 'attach'
     /** Another running pod holds its ReadWriteOnce claim. */

@@ -163,6 +163,8 @@ export interface Standing {
   readonly rolloutHold?: string;
   /** An import has put it in the place of a chart that the repository does not contain. */
   readonly isStandIn: boolean;
+  /** It is a pod whose controller does not run here, such as an operator's. */
+  readonly lacksController?: boolean;
   /** The resources that the API server refuses to write while it is down, because it serves their admission webhook. */
   readonly admits: readonly string[];
   /** Those that are then written without its webhook, whose failurePolicy is Ignore. */

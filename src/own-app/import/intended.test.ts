@@ -74,3 +74,13 @@ it('keeps a folder whole that a kustomization uses in part, and reads a quoted a
     chosen: { sources: ['small'] },
   });
 });
+
+it('does not call a kustomization left out whose manifests a script applies', () => {
+  const plan = planOf({
+    ...MANIFESTS,
+    'k8s/kustomization.yaml': 'resources: [api.yaml, web.yaml]',
+    'deploy.sh': 'kubectl apply -f k8s/api.yaml -f k8s/web.yaml -f k8s/db.yaml -f k8s/canary.yaml',
+  });
+  expect(plan).toMatchObject({ declaredBy: 'deploy.sh', omissions: [] });
+  expect(plan.sources.find(({ kind }) => kind === 'kustomization')?.isIncluded).toBe(true);
+});

@@ -9,6 +9,7 @@ import { isOperated } from '../../model/apps/operated.ts';
 import { podExcessOf } from '../../model/apps/pod-excess.ts';
 import { CHART_LIMIT, type ReplicaLimit } from '../../model/apps/replica-limits.ts';
 import { isAssumed } from '../../model/assumed.ts';
+import { groupedBy } from '../../model/grouped.ts';
 import {
   type ImportChoice,
   type ImportPlan,
@@ -124,7 +125,9 @@ function planApp(cluster: SimulatedCluster, repository: Repository, choice: Impo
     .map(folderOf)
     .filter((path) => !own.chosen.sources.includes(path));
   const isIncluded = ({ kind, path, files }: Candidate): boolean =>
-    kind === 'kustomization' ? bases.includes(path) : kind === 'manifests' && files.every((file) => taken.has(file));
+    (kind === 'kustomization' && bases.includes(path)) ||
+    (kind === 'manifests' && files.every((file) => taken.has(file))) ||
+    (kind === 'kustomization' && files.length > 0 && files.every((file) => taken.has(file) && isWithin(file, path)));
   return {
     ...own,
     ...(by && { declaredBy: by }),
@@ -236,6 +239,7 @@ function planOf(
         const { objects, words, added, limits, options } = renderWithAny(build, release, spare);
         values.push(...added);
         const entries = placed(objects, served, place).map((object) => ({ object, path }));
+        omissions.push(...repeatedIn(entries));
         const { routes, workloads } = options(until);
         optionalRoutes.push(...placed(routes, served, place));
         const lastActs = [...noting(workloads, place), ...notingLimits(limits, entries)];
@@ -360,7 +364,13 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
   }
   const folders = new Set(path === NAMED || files[0] === path ? [] : files.map(folderOf));
   for (const other of Object.keys(build.repository.files))
-    if (folders.has(folderOf(other)) && folderOf(other) !== '.' && YAML_NAME.test(other) && !headings.has(other))
+    if (
+      folders.has(folderOf(other)) &&
+      folderOf(other) !== '.' &&
+      YAML_NAME.test(other) &&
+      !headings.has(other) &&
+      !KUSTOMIZATION_NAME.test(other)
+    )
       build.omissions.push({ why: 'other', path: other });
   for (const [other, detail] of candidate.variants ?? []) build.omissions.push({ why: 'variant', path: other, detail });
   const entries = withoutDumps(
@@ -371,9 +381,20 @@ function builtOf(build: Build, { headings }: Survey, candidate: Candidate, compo
   return { candidate, entries: path === NAMED ? kept : withoutDuplicates(build.omissions, afterTooling(build, kept)) };
 }
 
+/** Helm deletes a hook before it creates the next one of that name. */
+function repeatedIn(entries: readonly Entry[]): Omission[] {
+  const lasting = entries.filter(({ object }) => !object.metadata.annotations?.['helm.sh/hook'] && !isAssumed(object));
+  return [...groupedBy(lasting, idOf).values()].flatMap(([{ object, path }, ...others]) =>
+    others.some((one) => JSON.stringify(one.object) !== JSON.stringify(object))
+      ? { why: 'rendered-twice', path, detail: `${object.kind} ${object.metadata.name}` }
+      : [],
+  );
+}
+
+const idOf = ({ object }: Entry): string => `${object.apiVersion} ${keyIn(object)}`;
+
 /** Of two objects with one name the later counts, as it does after `kubectl apply`. */
 function withoutDuplicates(omissions: Omission[], entries: readonly Entry[]): Entry[] {
-  const idOf = ({ object }: Entry): string => `${object.apiVersion} ${keyIn(object)}`;
   const last = new Map(entries.map((entry) => [idOf(entry), entry]));
   return entries.filter((entry) => {
     const { object, path, line } = entry;

@@ -2,7 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
-import { isBeingDeleted } from '../../model/api/object.ts';
+import { controllerOf, isBeingDeleted } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
 import {
   type Cause,
@@ -79,6 +79,8 @@ export class Evidence {
   #downNow: readonly string[] = [];
   #countedUntil = 0;
   readonly #seen = new Map<string, Map<Why, string | undefined>>();
+  /** The workloads whose requests failed for an unnamed reason long after the failure, which no other cause explains. */
+  readonly #failingLate = new Set<string>();
   #wasUnderWay = false;
   #wasDoubled = false;
   #looks = 0;
@@ -222,6 +224,7 @@ export class Evidence {
         continue;
       }
       for (const workload of own ? [own] : behind.length > 0 ? behind : [one.service]) {
+        if (why === 'other' && cluster.now > this.#noticedAt + FORGOTTEN_MS) this.#failingLate.add(workload);
         const seen = this.#seen.get(workload) ?? new Map();
         this.#seen.set(workload, seen.set(...this.#explained(why, one)));
       }
@@ -292,6 +295,7 @@ export class Evidence {
       fate: Cause['fate'],
     ): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds' | 'report'> => {
       const [pod] = this.#before.get(workload) ?? [];
+      if (workload.startsWith('Pod/') && pod && controllerOf(pod)) return { fate: 'operator' };
       // The scheduler names only its first objection to a node, but a volume that could move would not help here.
       if (fate === 'volume' && areTakenBy(this.#before.get(workload) ?? [], remaining))
         return { fate: 'rules', field: 'podAntiAffinity' };
@@ -320,7 +324,7 @@ export class Evidence {
       for (const [why, detail] of seen)
         if (
           !this.#down.has(workload) &&
-          (why !== 'other' || seen.size === 1) &&
+          (why !== 'other' || seen.size === 1 || this.#failingLate.has(workload)) &&
           !(why === 'unnoticed' && seen.has('lingers'))
         )
           causes.push({ ...about(workload), why, ...(detail && { detail }) });

@@ -22,8 +22,8 @@ type Second = Losses['seconds'][number];
 
 export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRow {
   const { cluster } = copy;
-  const began = cluster.now;
   const users = startUsers(copy, survey);
+  const began = cluster.now;
   copy.advance(LEAD_SECONDS * 1000);
   const failedAt = cluster.now;
   const course = courseOf(cluster, failure);

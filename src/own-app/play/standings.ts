@@ -1,7 +1,7 @@
 /** What each workload is to its app, by its fields, its image and its annotations. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { KubernetesObject } from '../../model/api/object.ts';
+import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf, unknownRoleOf } from '../../model/apps/app-roles.ts';
 import { chartValuesOf } from '../../model/apps/chart-values.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
@@ -24,7 +24,6 @@ function hasRequests(workload: KubernetesObject): boolean {
 
 export function standingsOf(
   cluster: SimulatedCluster,
-
   traffic: Traffic,
   unknownImages: readonly string[],
 ): Survey['standings'] {
@@ -51,8 +50,8 @@ export function standingsOf(
     ],
     replicas: replicasOf(workload),
     singletonSigns: singletonSignsOf(cluster, workload),
-
     isStandIn: isAssumed(workload),
+    lacksController: workload.kind === 'Pod' && controllerOf(workload) !== undefined,
     admits: hookedBy(key, true),
     bypassed: hookedBy(key, false),
     chartLimit:

@@ -14,6 +14,9 @@ export const CLUSTER_DNS = keyOf('Service', 'kube-system', 'kube-dns');
 
 export type Traffic = Pick<Survey, 'entrances' | 'calls' | 'perSecond'> & Partial<Pick<Survey, 'denied'>>;
 
+/** A new policy holds on every node by then. Requests are counted by whole seconds. */
+const POLICY_MS = 1_000;
+
 /** The users of one entrance are named after its Service. */
 const nameOf = ({ service }: DrillEntrance, index: number): string =>
   index === 0 ? 'users' : `users-${index + 1}-${service.split('/')[2]}`.slice(0, 40);
@@ -28,8 +31,10 @@ export function startUsers(
     ...calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
     ...idleCallsOf(actor.cluster, knownOf(actor.cluster, workloadsIn(actor.cluster))),
   ]);
+  const closed = used.filter(({ service }) => denied?.includes(service));
+  for (const { service } of closed) actor.act(admitting(actor.cluster, service));
+  if (closed.length > 0) actor.advance(POLICY_MS);
   for (const [index, entrance] of used.entries()) {
-    if (denied?.includes(entrance.service)) actor.act(admitting(actor.cluster, entrance.service));
     const users = {
       name: nameOf(entrance, index),
       perSecond: perSecond / used.length,
@@ -41,12 +46,17 @@ export function startUsers(
   return new Map(used.map((entrance, index) => [nameOf(entrance, index), entrance.service]));
 }
 
-/** The drill's requests come from a node, in the place of the ingress controller that the app's own policies expect. */
+/**
+ * The drill's requests take the place of the ingress controller that the app's own policies expect. They arrive from
+ * outside, from a node, or from the first address of a node's pod range, so every source but a pod is admitted.
+ */
 function admitting(cluster: SimulatedCluster, service: string): Act {
   const { metadata, spec } = objectAt(cluster, service) as Service;
-  const from = (cluster.list('Node') as Node[])
-    .flatMap(({ status }) => status?.addresses ?? [])
-    .flatMap(({ type, address }) => (type === 'InternalIP' ? { ipBlock: { cidr: `${address}/32` } } : []));
+  const ranges = (cluster.list('Node') as Node[]).flatMap(({ spec }) => spec?.podCIDR ?? []);
+  const from = [
+    { ipBlock: { cidr: '0.0.0.0/0', except: ranges } },
+    ...ranges.map((range) => ({ ipBlock: { cidr: range.replace(/\/\d+$/, '/31') } })),
+  ];
   const policy = {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',

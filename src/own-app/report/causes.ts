@@ -8,7 +8,8 @@ import { code, keysOf, quoted, TEXT } from './words.ts';
 
 /** Workloads with the same cause share a sentence. What becomes of their pods comes after the causes. */
 export function reasonsOf(causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {
-  const reasons = groupsOf(causes, (one) => `${whyOf(one)} ${one.detail}`).map((same) => {
+  const played = causes.filter(({ fate }) => fate !== 'operator');
+  const reasons = groupsOf(played, (one) => `${whyOf(one)} ${one.detail}`).map((same) => {
     const about = say.about(keysOf(same).filter(Boolean));
     return TEXT.why[whyOf(same[0])]({ ...about, kind, detail: code(same[0].detail ?? '') });
   });

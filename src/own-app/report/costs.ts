@@ -50,7 +50,9 @@ export function outagesOf(
     const keys = keysOf(same).sort((a, b) => Number(standings[b]?.isEntrance) - Number(standings[a]?.isEntrance));
     const areTogether = same.length === 1 || rows.some((row) => same.every((one) => row.down.includes(one)));
     const text = (areTogether ? TEXT.cost.down : TEXT.cost.canBeDown)({ ...say.about(keys), time });
-    return keys.some((key) => standings[key]?.isStandIn) ? TEXT.partlyAssumed(text) : text;
+    return keys.some((key) => standings[key]?.isStandIn || standings[key]?.lacksController)
+      ? TEXT.partlyAssumed(text)
+      : text;
   });
 }
 

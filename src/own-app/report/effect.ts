@@ -8,13 +8,15 @@ import type { FailureKind } from '../../model/drill/survey.ts';
 import { allOf } from '../../words/lists.ts';
 import type { Trial } from './gain.ts';
 import { gainOf, unfinishedIn } from './gain.ts';
-import { kindsIn } from './names.ts';
+import { kindsIn, type Namer } from './names.ts';
 import type { Weakness } from './sightings.ts';
 import { keysOf, lengthOf, TEXT, timeOf, when } from './words.ts';
 
 export interface Effect {
   /** What was tried. */
   readonly text: string;
+  /** The sentence of `text` that names the workloads without a change, if there are any. */
+  readonly partly?: string;
   /** The loss before and after. */
   readonly measure: string;
   /** Only if that loss has fallen. `row` is the costliest run with the changes. */
@@ -30,6 +32,7 @@ export function effectOf(
   kind: FailureKind,
   weakness: Weakness,
   workloads: readonly string[],
+  say: Namer,
 ): Effect | undefined {
   const isOwn = ({ workload }: Change): boolean => workloads.includes(workload);
   const tried = remedies.filter((one) => one.kind === kind && one.changes.some(isOwn));
@@ -45,8 +48,10 @@ export function effectOf(
   const [row] = costliestFirst(trial.after);
   const gain = remedy.helps && gainOf(trial, survey);
   if (!gain || row === undefined) return { text: WORDS.useless(names), measure: '' };
-  const text = [WORDS.tried({ changes: names }), ...when(!changes.every(isOwn), () => WORDS.joint)].join(' ');
-  return { text, measure: measureOf(trial, gain), fix: { changes, row } };
+  const others = workloads.filter((key) => !changed.includes(key));
+  const partly = when(others.length, () => WORDS.partly(say.names(others, 1)));
+  const text = [WORDS.tried({ changes: names }), ...partly, ...when(!changes.every(isOwn), () => WORDS.joint)];
+  return { text: text.join(' '), partly: partly[0], measure: measureOf(trial, gain), fix: { changes, row } };
 }
 
 function measureOf({ before, after, changed }: Trial, gain: ReturnType<typeof gainOf>): string {

@@ -88,6 +88,9 @@ function findingOf(report: DrillReport, seen: Seen, say: Namer): Finding {
         say,
       )
     : [];
+  const effects = [...new Set(rows.map(({ failure }) => failure.kind))].map((one) =>
+    effectOf(report, one, weakness, workloads, say),
+  );
   return {
     weakness,
     workloads,
@@ -102,7 +105,7 @@ function findingOf(report: DrillReport, seen: Seen, say: Namer): Finding {
     rows,
     advice: adviceOf(survey, seen, say),
     inChart: valuesOf(survey, weakness, workloads),
-    effect: kind && effectOf(report, kind, weakness, workloads),
+    effect: effects.find((one) => one?.fix) ?? effects[0],
   };
 }
 

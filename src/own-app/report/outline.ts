@@ -110,9 +110,8 @@ function itemOf(
   say: Namer,
 ): Item {
   const text = `${title}.`;
-  const unpatched = workloads.filter((key) => !effect?.fix?.changes.some(({ workload }) => workload === key));
-  const partly = unpatched.length > 0 ? TEXT.effect.partly(say.names(unpatched, 1)) : '';
-  if (!hasDetails) return { text, more: [effect?.fix ? TEXT.effect.patched(`${partly} ${effect.measure}`) : cost] };
+  if (!hasDetails)
+    return { text, more: [effect?.fix ? TEXT.effect.patched(`${effect.partly ?? ''} ${effect.measure}`) : cost] };
   const all = when(workloads.length > MOST_ITEMS, () => TEXT.findings.concerns(say.names(workloads, Infinity)));
   return {
     text,

@@ -2,7 +2,7 @@
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { type DrillRow, lostIn } from '../../model/drill/rows.ts';
-import type { DrillCall, FailureKind } from '../../model/drill/survey.ts';
+import type { DrillCall, FailureKind, Survey } from '../../model/drill/survey.ts';
 import type { Namer } from './names.ts';
 import { code, keysOf, listOf, TEXT } from './words.ts';
 
@@ -50,6 +50,9 @@ export function questionsOf(
   const stranded = keysOf(storage.filter(({ place }) => /^(localVolume|hostPath)/.test(place))).filter(
     (key) => standings[key]?.role !== 'stateless',
   );
+  const doubled = played('rollout')
+    .map(({ failure }) => failure.target)
+    .filter((key) => survey.sharingVolumes.includes(key) && standings[key]?.role === 'stateful');
   // SIGTERM races with the removal of the endpoint, so without a preStop hook a run that loses nothing was only lucky.
   const wasLucky = [played('drain'), played('rollout')].some((all) => all.length > 0 && lostIn(all) === 0);
   const abrupt = workloads.filter(
@@ -74,6 +77,8 @@ export function questionsOf(
     ...ask('members', targetsOf('members'), ['requests']),
     ...ask('majority', outvoted, ['requests', 'downtime']),
     ...ask('rate', missed, ['requests']),
+    ...ask('operator', ofOperators(survey, rows), ALL_MEASURES),
+    ...ask('doubled', doubled, ['data']),
     ...ask('held', held, ALL_MEASURES),
     // These calls are followed, so the answer can only lower the cost.
     ...ask(
@@ -83,3 +88,7 @@ export function questionsOf(
     ),
   ];
 }
+
+/** The pods that went down, and stayed down only because their operator does not run here. */
+export const ofOperators = ({ standings }: Survey, rows: readonly DrillRow[]): string[] =>
+  keysOf(rows.flatMap(({ down }) => down)).filter((key) => standings[key]?.lacksController);

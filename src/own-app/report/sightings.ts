@@ -25,7 +25,7 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   const isVoting = survey.standings[workload]?.isVoting;
   if (why === 'budget') return isVoting && budgetCaseOf(survey, cause) === 'majority' ? 'majority' : 'budget';
   if (fate === 'shared') return 'sharedClaim';
-  if (survey.standings[workload] === undefined) return undefined;
+  if (survey.standings[workload] === undefined || fate === 'operator') return undefined;
   if (why === 'doubled') return survey.sharingVolumes.includes(workload) ? undefined : why;
   if (why === 'published' || why === 'overload') return why;
   if (why === 'local-policy') return 'localPolicy';

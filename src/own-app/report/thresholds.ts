@@ -5,7 +5,7 @@ import type { DrillRow } from '../../model/drill/rows.ts';
 import { outageOf } from '../../model/drill/rows.ts';
 import { Namer } from './names.ts';
 import type { Measure } from './questions.ts';
-import { questionsOf } from './questions.ts';
+import { ofOperators, questionsOf } from './questions.ts';
 import { warningsOf } from './warnings.ts';
 import { plain, TEXT, when } from './words.ts';
 
@@ -57,7 +57,8 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
   const reasons = [...exceeded, ...unmeasured].map(plain);
   // The part that is missing may be the cause of an excess.
   const isWhole = !survey.undeployed?.length && survey.unready.length === 0;
-  if (exceeded.length > 0 && isWhole) return { exitCode: 1, reasons };
+  if (isWhole && rows.some((row) => excessOf(row, thresholds, say) && ofOperators(survey, [row]).length === 0))
+    return { exitCode: 1, reasons };
   return reasons.length > 0 ? { exitCode: 2, reasons } : { exitCode: 0, reasons: ['Every threshold holds.'] };
 }
 

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
 import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
 import { deployment, listOf, node, statefulSet } from '../import/cluster/test-dumps.ts';
+import { chart, deployment as manifest } from '../import/test-repositories.ts';
 import { app, budget, CLAIM, DB, GRACEFUL, redis } from './test-apps.ts';
 
 const checked = (text: string, flags: Partial<DrillArguments>): Promise<Printed> =>
@@ -130,4 +131,38 @@ it('sends requests to a published Service in a namespace that is called like an 
   });
   const text = SAFE + app('admin', { service, spec: { strategy: { type: 'Recreate' } } }) + route;
   expect(await checked(text, { ...ROLLOUT, namespace: 'nginx-gateway' })).toMatchObject({ code: 1 });
+});
+
+it('loses no request to its own way past a policy, whichever node a pod moves to', async () => {
+  const spec = { podSelector: {}, ingress: [{ from: [{ podSelector: {} }] }] };
+  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'inside' }, spec };
+  const { out } = await checked(SAFE + JSON.stringify(policy), { only: 'rollout', workers: 2, format: 'json' });
+  expect(JSON.parse(out).failures).toMatchObject([{ entrances: [{ lostRequests: 0 }] }]);
+});
+
+it('neither judges nor advises on a pod that only an operator would replace', async () => {
+  const [pod] = WEB.filter(({ kind }) => kind === 'Pod');
+  const owner = { apiVersion: 'example.com/v1', kind: 'Domain', name: 'shop', uid: 'a1', controller: true };
+  const text = dumpOf(node(0), node(1), { ...pod, metadata: { ...pod?.metadata, ownerReferences: [owner] } });
+  const printed = await checked(text, { only: 'drain', 'max-down': 60, details: true, format: 'markdown' });
+  expect(printed).toMatchObject(open('How soon does an operator replace'));
+  expect(printed.out).not.toMatch(/no controller|in a Deployment|only one replica/);
+});
+
+it('asks about the data of a database that a rollout runs twice on one volume', async () => {
+  const shape = {
+    container: { volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+    pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+  };
+  const claim = JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...CLAIM });
+  const flags = { only: 'rollout', workers: 1, 'fail-if-data-lost': true };
+  expect(await checked(redis('store', shape) + claim, flags)).toMatchObject(open('two pods on one volume?'));
+  const recreated = redis('store', { ...shape, spec: { strategy: { type: 'Recreate' } } });
+  expect(await checked(recreated + claim, flags)).toMatchObject({ code: 0 });
+});
+
+it('does not pass a chart that renders an object twice', async () => {
+  const files = [folderWith(chart('shop', `${manifest('web')}---\n${manifest('web', '', '', 'nginx:1.26')}`))('shop')];
+  const flags = { files, only: 'rollout', workers: 1, 'fail-if-stuck': true, 'no-remedies': true };
+  expect(await printedBy(() => run(flags))).toMatchObject(open('renders Deployment web twice'));
 });

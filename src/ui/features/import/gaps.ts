@@ -5,7 +5,7 @@ import { noteOf } from './copy-text.ts';
 
 export type Gaps = Pick<Survey, 'undeployed' | 'madeUp'>;
 
-const isMadeUp = ({ why }: Omission): boolean => ['missing', 'unplaced', 'namespace'].includes(why);
+const isMadeUp = ({ why }: Omission): boolean => ['missing', 'unplaced', 'namespace', 'rendered-twice'].includes(why);
 
 /** What an import could not deploy or had to make up, so that a drill of it proves nothing. */
 export function gapsOf(
