@@ -25,14 +25,17 @@ export function podsMade(list: readonly Happening[], scene: StoryContext): BeatF
   const apps = appsOf(list, scene);
   if (apps.length > 1) return { say: 'apps-pods-made', apps: apps.length, pods: list.length };
   const app = appOf(list, scene);
-  const first = list[0]?.object as Pod;
+  // Scaling during a rollout adds pods to the old ReplicaSet too.
+  const [newest] = replicaSetsOf(app, scene);
+  const ofNewest = list.filter(({ object }) => newest !== undefined && setOf(object) === newest);
+  const first = (ofNewest[0] ?? list[0])?.object as Pod;
   const set = setOf(first) ?? app.name;
   const all = scene.podsOf(app);
   const old = all.filter((pod) => setOf(pod) !== set);
   if (old.length > 0 && isNewest(set, app, scene)) {
     const oldSet = setOf(old[0]) ?? '';
     const stay = old.filter((pod) => setOf(pod) === oldSet).length;
-    return { say: 'rollout-pods-made', app: app.name, set, pods: list.length, oldSet, old: stay };
+    return { say: 'rollout-pods-made', app: app.name, set, pods: ofNewest.length, oldSet, old: stay };
   }
   const made = new Set(list.map(({ key }) => key));
   const others = all.filter((pod) => setOf(pod) === set && !made.has(keyOf(pod)));
