@@ -8,6 +8,7 @@ import { serve } from '../bin/serve.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
 import { framesOfPictures, frameTime } from './bench-frames.mjs';
 import { framesOfMap } from './bench-map.mjs';
+import { openingOfRun } from './bench-opening.mjs';
 import { OVERLOADED_VIEWS, openOverloaded } from './bench-overload.mjs';
 import { costOfRequests } from './bench-requests.mjs';
 import { firstStep, lessonOpening, lineTo, median, memoryOfGallery, pullPlug, SLOWER } from './bench-visits.mjs';
@@ -17,6 +18,7 @@ import { launchOptions } from './browser.mjs';
 const FIGURES = {
   'page-first-act': (page) => firstStep(page, server),
   'page-lesson': (page) => lessonOpening(page, base),
+  'page-open-run': (page) => openingOfRun(page, base),
   'page-load-task': taskOfLoading,
   'gallery-memory': (page) => memoryOfGallery(page, base),
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),

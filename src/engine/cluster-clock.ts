@@ -1,5 +1,5 @@
 import { hostOf } from '../model/address.ts';
-import type { Frame, Mark, MessageView } from '../model/cluster.ts';
+import type { Frame, Mark, MessageView, UsersView } from '../model/cluster.ts';
 import type { Fact } from '../words/facts.ts';
 import { ClusterQueries } from './cluster-queries.ts';
 import { followGroupChange } from './inputs/acts/group-changes.ts';
@@ -12,6 +12,7 @@ import type { InputState } from './inputs/state.ts';
 import { isForBenchmark } from './inputs/users/request.ts';
 import { RequestRunner } from './inputs/users/request-runner.ts';
 import { newUsersState } from './inputs/users/state.ts';
+import { secondsOf } from './inputs/users/viewing.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { part, stopIfPartMissed } from './kernel/parts.ts';
@@ -32,6 +33,17 @@ declare module './os/node/administration.ts' {
   }
 }
 
+/** The part of a frame that says what has happened since the one before. */
+interface ClusterEvents extends Pick<Frame, 'happened' | 'captions' | 'marks'> {
+  readonly users: readonly Pick<UsersView, 'name' | 'seconds'>[];
+}
+
+interface Observer {
+  readonly builder: FrameBuilder;
+  readonly marks: Mark[];
+  report(builder: FrameBuilder, marks: readonly Mark[]): void;
+}
+
 /** A request that is not answered by then never will be: every client gives up before. */
 const MAX_WAIT_MS = 120_000;
 
@@ -47,7 +59,7 @@ export class ClusterClock extends ClusterQueries {
   protected recovery: CrashRecovery | undefined;
   /** True during a replay after a crash, whose messages the observers have seen already. */
   private isReplaying = false;
-  private readonly observers = new Set<{ builder: FrameBuilder; listener: (frame: Frame) => void; marks: Mark[] }>();
+  private readonly observers = new Set<Observer>();
 
   constructor(kernel: Kernel, _layout: MachineLayout, inputs: InputState) {
     super(kernel, inputs);
@@ -162,7 +174,25 @@ export class ClusterClock extends ClusterQueries {
   }
 
   observe(listener: (frame: Frame) => void, inspected?: Inspected): () => void {
-    const observer = { builder: new FrameBuilder(this.kernel, () => this.store(), inspected), listener, marks: [] };
+    const users = (since: number): Frame['users'] => (this.inputs.users === undefined ? undefined : this.users(since));
+    return this.addObserver(inspected, (builder, marks) =>
+      listener(builder.take(marks, this.inputs.faults, this.inputs.planned, users)),
+    );
+  }
+
+  /** Reports what happens, but not the state of the cluster, and so costs far less than `observe`. */
+  observeEvents(listener: (events: ClusterEvents) => void): () => void {
+    return this.addObserver(
+      () => [],
+      (builder, marks) => {
+        const users = (this.inputs.users?.users ?? []).map((one) => ({ name: one.name, seconds: secondsOf(one) }));
+        listener({ ...builder.takeEvents(), marks, users });
+      },
+    );
+  }
+
+  private addObserver(inspected: Inspected | undefined, report: Observer['report']): () => void {
+    const observer = { builder: new FrameBuilder(this.kernel, () => this.store(), inspected), report, marks: [] };
     this.observers.add(observer);
     return () => this.observers.delete(observer);
   }
@@ -170,11 +200,7 @@ export class ClusterClock extends ClusterQueries {
   /** Gives every observer a frame with what changed since its last. */
   publish(): void {
     this.calls.timePassed();
-    for (const observer of this.observers) {
-      const { faults, planned } = this.inputs;
-      const users = (since: number) => (this.inputs.users === undefined ? undefined : this.users(since));
-      observer.listener(observer.builder.take(observer.marks.splice(0), faults, planned, users));
-    }
+    for (const { builder, marks, report } of this.observers) report(builder, marks.splice(0));
   }
 
   private delivered(message: KernelMessage): void {

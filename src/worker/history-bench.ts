@@ -1,6 +1,7 @@
 import { createCluster, type Fault } from '../engine/cluster.ts';
 import { History } from './history.ts';
-import type { Input } from './protocol.ts';
+import type { Input, Run } from './protocol.ts';
+import { wholeRunOf } from './run-of.ts';
 
 const MINUTE_MS = 60_000;
 /** Multiples of it are spread evenly, and never in order. */
@@ -28,6 +29,27 @@ export function busyHour(clock: () => number): History {
   return history;
 }
 
+/** A run in which nothing has happened. */
+export const emptyRun = (): Run => wholeRunOf(new History(createCluster({ seed: 1 }), () => 0), { seed: 1 });
+
+/** Ten minutes of three apps with three pods each. After about 20 seconds, each gets five requests a second. */
+export function trafficRun(): Run {
+  const options = { seed: 1 };
+  const history = new History(createCluster(options), () => 0);
+  const act = (input: Input): void => void history.input(input, () => {});
+  const names = ['web', 'api', 'search'];
+  for (const name of names) {
+    act({ act: 'apply', text: deployment(name, 3, 'nginx:1.27') });
+    act({ act: 'apply', text: service(name) });
+  }
+  for (const [i, name] of names.entries()) {
+    history.advanceTo(20_000 + i * 1_000);
+    act({ act: 'ask', users: { name, to: `Service/default/${name}`, perSecond: 5 } });
+  }
+  history.advanceTo(10 * MINUTE_MS);
+  return wholeRunOf(history, options);
+}
+
 /** CPU ms of going to moments all over the run and making the first frame there, in order. */
 export function seekTimes(history: History, clock: () => number, count: number): number[] {
   const times: number[] = [];
@@ -47,4 +69,9 @@ function deployment(name: string, replicas: number, image: string): string {
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image }] } };
   const spec = { replicas, selector: { matchLabels: labels }, template };
   return JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+}
+
+function service(name: string): string {
+  const spec = { type: 'NodePort', selector: { app: name }, ports: [{ port: 80 }] };
+  return JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
 }

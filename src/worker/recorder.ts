@@ -17,16 +17,13 @@ export function recordOf(cluster: SimulatedCluster): Recorder {
   let captions: Caption[] = [];
   let marks: Mark[] = [];
   const seconds = new Map<string, SecondTally>();
-  const stop = cluster.observe(
-    (frame) => {
-      messages = [...messages, ...frame.happened].slice(-KEPT_MESSAGES);
-      captions = [...captions, ...frame.captions].slice(-KEPT_CAPTIONS);
-      for (const users of frame.users ?? [])
-        for (const second of users.seconds) seconds.set(`${users.name} ${second.at}`, second);
-      marks = [...marks, ...frame.marks].slice(-KEPT_MARKS);
-    },
-    () => [],
-  );
+  const stop = cluster.observeEvents((events) => {
+    messages = [...messages, ...events.happened].slice(-KEPT_MESSAGES);
+    captions = [...captions, ...events.captions].slice(-KEPT_CAPTIONS);
+    for (const users of events.users)
+      for (const second of users.seconds) seconds.set(`${users.name} ${second.at}`, second);
+    marks = [...marks, ...events.marks].slice(-KEPT_MARKS);
+  });
   return {
     take() {
       stop();

@@ -220,6 +220,13 @@ export class FrameBuilder {
     return frame;
   }
 
+  /** Only the messages and captions since the last call, for an observer that draws nothing. */
+  takeEvents(): Pick<Frame, 'happened' | 'captions'> {
+    // The number of machines decides how much is noted.
+    this.machines.update(this.kernel);
+    return { happened: this.happened.splice(0), captions: this.captions.splice(0) };
+  }
+
   private view(message: Message): MessageView {
     return viewMessage(message, (id) => this.kernel.message(id));
   }

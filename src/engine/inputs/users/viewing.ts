@@ -1,7 +1,7 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { unansweredOf } from '../../../model/tallies.ts';
-import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
+import type { EndpointTally, Failure, Flight, SecondTally, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';
 import { talliesOfCalls } from './app-calls.ts';
@@ -67,12 +67,7 @@ function viewOf(
     total: { ...total },
     ...(served && { served }),
     ...(of.retries && { retries: of.retries }),
-    seconds: seconds.map(({ at, all, tookMs, retries }) => ({
-      at,
-      ...all,
-      ...(retries && { retries }),
-      ...(tookMs > 0 && { meanMs: tookMs / (all.answered + all.failed) }),
-    })),
+    seconds: secondsOf(of),
     endpoints,
     nodes,
     ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
@@ -105,6 +100,15 @@ function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[
   // What an Ingress controller has handed on is its pod's no more.
   return tallies.filter(({ sent }) => sent > 0).sort((a, b) => (a.address < b.address ? -1 : 1));
 }
+
+/** The tallies of the last minute. */
+export const secondsOf = ({ seconds }: Users): SecondTally[] =>
+  seconds.map(({ at, all, tookMs, retries }) => ({
+    at,
+    ...all,
+    ...(retries && { retries }),
+    ...(tookMs > 0 && { meanMs: tookMs / (all.answered + all.failed) }),
+  }));
 
 /** Where and when a request comes by: there within the time until it is served, and back until its end. */
 function flightOf(request: Request): Flight {
