@@ -44,12 +44,13 @@ test('three connected tiers with users take nine clicks and drags, and Ctrl-Z un
   for (const [from, to] of [
     ['users', tiers.web],
     [tiers.api, tiers.db],
-    [tiers.web, tiers.api],
   ] as const) {
     await part(page, from).dragTo(part(page, to));
     await finish(page, 60);
   }
+  await part(page, tiers.web).dragTo(part(page, tiers.api));
   await expect(bar(page)).toContainText('kubectl expose deployment/api --port=80 && kubectl set env deployment/web');
+  await finish(page, 60);
   await expect(served(page, 100)).toBeVisible();
   await expect(service(page, 'api', 2)).toBeVisible();
   await expect(part(page, tiers.api)).toHaveAccessibleName(like('map.row.calls', { services: 'db' }));

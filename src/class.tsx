@@ -8,7 +8,7 @@ import type { Session } from './ui/session/session.ts';
 import './words/index.ts';
 import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
-import './ui/kit/styles/tokens.css';
+import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 
 const root = document.getElementById('root');

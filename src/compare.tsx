@@ -2,7 +2,7 @@ import { createRoot } from 'react-dom/client';
 import { NoComparison } from './ui/features/compare/NoComparison.tsx';
 import { Page } from './ui/kit/failures/Page.tsx';
 import './ui/kit/styles/fonts.css';
-import './ui/kit/styles/tokens.css';
+import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 
 const root = document.getElementById('root');

@@ -1,4 +1,4 @@
-import './ui/kit/styles/tokens.css';
+import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 import { openFrame } from './ui/pages/embed/frame/frame.ts';
 import { allowOnlyOwnServer } from './ui/pages/embed/frame/policy.ts';

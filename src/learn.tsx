@@ -10,7 +10,7 @@ import { keepProgress } from './ui/pages/learn/progress/progress.ts';
 import { keepStateOnTakeOver } from './ui/pages/learn/take-over.ts';
 import { preferences, readPreferences, showTheme } from './ui/session/preferences.ts';
 import './ui/kit/styles/fonts.css';
-import './ui/kit/styles/tokens.css';
+import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 import './ui/pages/learn/learn.css';
 import './ui/pages/learn/ending.css';

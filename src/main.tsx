@@ -21,7 +21,7 @@ import { setChoice } from './ui/session/view.ts';
 import { loadPicture } from './ui/stage/Diagram.tsx';
 import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
-import './ui/kit/styles/tokens.css';
+import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 import './ui/pages/full/welcome.css';
 

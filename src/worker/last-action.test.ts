@@ -15,7 +15,7 @@ it('undoes a click or a command line whole, and keeps what followed in the forme
     history.input(act, () => {}, joins);
     history.advanceTo(history.cluster.now + 1_000);
   };
-  const made = () => ['a', 'b', 'c', 'd'].filter((name) => history.cluster.get('Namespace', undefined, name)).join('');
+  const made = () => ['a', 'b', 'c', 'd'].filter((name) => history.cluster.get('Namespace', '', name)).join('');
   enter(namespace('a'));
   enter(namespace('b'));
   enter(namespace('c'), true);

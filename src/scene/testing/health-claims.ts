@@ -1,5 +1,6 @@
 /** What the health of the apps says, beside what the map draws at the same moment. */
 import type { Claim } from '../../engine/testing/story-agreement.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../model/keys.ts';
@@ -7,7 +8,6 @@ import { hasCondition } from '../../model/pod-status.ts';
 import { mainUsers } from '../../model/requests.ts';
 import { appsOf } from '../../ui/features/health/apps/apps.ts';
 import type { AppLine } from '../../ui/features/health/apps/line.ts';
-import type { Mirror } from '../../ui/session/mirror.ts';
 import type { Scene } from '../kit/scene.ts';
 import { textOf } from './flaws.ts';
 

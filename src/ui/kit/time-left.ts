@@ -1,6 +1,6 @@
 import type { ActiveFault } from '../../model/cluster.ts';
+import { durationText } from '../../words/duration.ts';
 import { TEXT } from './active-fault-text.ts';
-import { durationText } from './time.ts';
 
 /** `heals in 12 s`; of a fault without an end how long it has been. */
 export function timeLeft({ since, until }: ActiveFault, now: number): string {

@@ -1,5 +1,3 @@
-export { durationText } from '../../words/duration.ts';
-
 /** `T+00:06:38.412`: virtual time since the cluster was ready. */
 export function clockText(ms: number): string {
   const total = Math.max(0, Math.floor(ms));

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { CloudView } from '../../model/cluster.ts';
 import { viewOf } from '../../model/views/components.ts';
-import type { Mirror } from './mirror.ts';
 import { useComponent } from './selectors.ts';
 
 /** The cloud among the machines, and among the components. */

@@ -1,8 +1,8 @@
+import { Mirror } from '../../mirror/mirror.ts';
 import type { ClusterSource } from '../../model/source.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
 import { reportInspected } from './inside.ts';
-import { Mirror } from './mirror.ts';
 import { NO_PAST } from './past.ts';
 import { INITIAL_PLAYBACK } from './playback.ts';
 import { preferences } from './preferences.ts';

@@ -1,7 +1,7 @@
 import { componentOf, hostOf } from '../../model/address.ts';
 import { LAPTOP } from '../../model/links.ts';
+import { componentName } from '../../scene/kit/components.ts';
 import { TEXT } from '../kit/active-fault-text.ts';
-import { componentName } from '../kit/hues.ts';
 
 /** Machines and processes by the names that sentences give them. */
 export const spokenSide = (names: readonly string[]): readonly string[] =>

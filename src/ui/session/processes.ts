@@ -1,8 +1,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import type { Mirror } from '../../mirror/mirror.ts';
 import { componentOf } from '../../model/address.ts';
 import type { ComponentView } from '../../model/cluster.ts';
 import { useSession } from './context.ts';
-import type { Mirror } from './mirror.ts';
 import { useAddresses } from './selectors.ts';
 
 /** A view's fields, of which any may be missing. */

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../mirror/mirror.ts';
 import type { ClusterSource } from '../../model/source.ts';
 import type { ImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
-import type { Mirror } from './mirror.ts';
 import type { Past } from './past.ts';
 import type { PlaybackState } from './playback.ts';
 import type { StoryState } from './story-state.ts';

@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import type { Mirror } from '../../mirror/mirror.ts';
 import type { ComponentView } from '../../model/cluster.ts';
 import { useSession } from './context.ts';
-import type { Mirror } from './mirror.ts';
 
 /** Figures that change faster than this can only flicker. */
 const EVERY_MS = 200;

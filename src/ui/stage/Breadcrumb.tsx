@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { TEXT } from '../../scene/kit/diagram-text.ts';
 import { Button } from '../kit/Button.tsx';
 import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
@@ -8,7 +9,6 @@ import { useMirror, useView } from '../session/selectors.ts';
 import { openView } from '../session/view.ts';
 import { situationStore } from './band/situation.ts';
 import styles from './inside.module.css';
-import { TEXT } from './text.ts';
 
 const NAMES: Readonly<Partial<Record<string, string>>> = TEXT.views;
 

@@ -2,6 +2,7 @@
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import { lazy, type ReactNode, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Action, Scene } from '../../scene/kit/scene.ts';
 import { Boundary } from '../kit/failures/Boundary.tsx';
@@ -16,7 +17,6 @@ import styles from './Diagram.module.css';
 import { MotionLayer } from './motion/MotionLayer.tsx';
 import { Overview } from './Overview.tsx';
 import { SpokenTable } from './SpokenTable.tsx';
-import { TEXT } from './text.ts';
 import { useBoxEvents } from './use-box-events.ts';
 import { useCamera } from './use-camera.ts';
 import { useFlowElements } from './use-flow-elements.ts';

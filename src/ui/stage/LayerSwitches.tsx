@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../../model/map-layers.ts';
+import { TEXT } from '../../scene/kit/diagram-text.ts';
 import { Icon } from '../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../kit/Menu.tsx';
 import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
 import { setChoice } from '../session/view.ts';
 import styles from './LayerSwitches.module.css';
-import { TEXT } from './text.ts';
 
 /** Switches the map's layers on and off. Once the reader has used it, stories no longer choose them. */
 export function LayerSwitches({ isMenu }: { readonly isMenu: boolean }): ReactNode {

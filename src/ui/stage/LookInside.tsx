@@ -1,6 +1,7 @@
 import { useStore } from '@xyflow/react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { isViewAddress } from '../../model/view-addresses.ts';
+import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { Icon } from '../kit/icons.tsx';
 import { useSession } from '../session/context.ts';
@@ -9,7 +10,6 @@ import { useView } from '../session/selectors.ts';
 import { freeCorner } from './free-corner.ts';
 import styles from './inside.module.css';
 import { isShownBy } from './keyboard.ts';
-import { TEXT } from './text.ts';
 
 /** On a narrower box the button has no words, which would cover its neighbours. */
 const WITH_WORDS = 160;

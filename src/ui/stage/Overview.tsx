@@ -1,9 +1,9 @@
 import { MiniMap, useStore } from '@xyflow/react';
 import type { ReactNode } from 'react';
+import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { FlowNode } from './flow.ts';
 import styles from './Overview.module.css';
-import { TEXT } from './text.ts';
 
 const colourOf = ({ id, data: { box } }: FlowNode): string =>
   id === 'apiserver' ? 'var(--brand)' : box.layer === 'card' ? 'var(--line-strong)' : 'transparent';

@@ -7,13 +7,13 @@
 import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import type { Position } from '../../mirror/mirror.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
 import type { Answers } from '../../scene/kit/questions.ts';
 import type { Scene, View } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
-import type { Position } from '../session/mirror.ts';
 import { perSession } from '../session/per-session.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useDrawnView, usePlayback, usePreferences, useView } from '../session/selectors.ts';

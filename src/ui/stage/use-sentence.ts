@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { type Sentence, sentenceOf } from '../../scene/kit/sentence.ts';
 import { useSession } from '../session/context.ts';
-import { type Sentence, sentenceOf } from './sentence.ts';
 
 export function useSentence(): Sentence | undefined {
   const session = useSession();

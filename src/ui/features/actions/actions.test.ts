@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { ComponentView, MachineView } from '../../../model/cluster.ts';
 import type { Input, Speed } from '../../../worker/protocol.ts';
 import type { InputResult } from '../../session/cluster.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
 import { createTestSession } from '../../testing/session.ts';

@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { CloudView, Fault } from '../../../model/cluster.ts';
 import type { Selection } from '../../../model/selection.ts';
 import { viewOf } from '../../../model/views/components.ts';
@@ -5,7 +6,6 @@ import type { CloudFaultName } from '../../../words/cloud-facts.ts';
 import { faultWords } from '../../../words/first-words.ts';
 import { CLOUD } from '../../session/cloud.ts';
 import { attempt } from '../../session/cluster.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { selectedNode } from '../../session/view.ts';
 import { type Action, connected } from './action.ts';
 

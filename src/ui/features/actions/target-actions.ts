@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { MachineCommand } from '../../../model/act.ts';
 import { componentOf, hostOf } from '../../../model/address.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
@@ -8,7 +9,6 @@ import type { Selection } from '../../../model/selection.ts';
 import { hitByOutage } from '../../../model/zones.ts';
 import { attempt } from '../../session/cluster.ts';
 import { canCrash } from '../../session/crashable.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { startDrawing } from '../../session/partition-drawing.ts';
 import type { Session } from '../../session/session.ts';
 import { openBreak, selectedNode } from '../../session/view.ts';

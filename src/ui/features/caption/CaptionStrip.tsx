@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Caption } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { beatText, say } from '../../../words/first-words.ts';
 import { Hue } from '../../kit/Hue.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { useCaptions, useMirror, usePlayback } from '../../session/selectors.ts';
 import { readingMs } from '../../session/story.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { Mirror } from '../../../mirror/mirror.ts';
 import { Player } from '../../../worker/runs/test-runs.ts';
 import { TestHost } from '../../../worker/test-host.ts';
-import { Mirror } from '../../session/mirror.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { newestOf } from './current.ts';
 

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/keys.ts';
 import { attempt } from '../../session/cluster.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn } from '../../session/users.ts';
 import app from '../examples/load-balancer.yaml?raw';

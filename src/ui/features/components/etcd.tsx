@@ -1,9 +1,9 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import { componentOf, hostOf } from '../../../model/address.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { EtcdMember, EtcdView } from '../../../model/views/etcd.ts';
 import { useSession } from '../../session/context.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { isLeading, shownOf } from '../../session/processes.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { spaced } from '../panel/numbers.ts';

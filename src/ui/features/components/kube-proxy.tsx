@@ -1,6 +1,6 @@
 import type { RunningComponent } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { showTab } from '../../session/view.ts';
 import { spaced, whenText } from '../panel/numbers.ts';

@@ -1,6 +1,6 @@
 import type { RunningComponent } from '../../../model/cluster.ts';
 import type { SchedulerQueue, WaitingPod } from '../../../model/views/scheduler.ts';
-import { durationText } from '../../kit/time.ts';
+import { durationText } from '../../../words/duration.ts';
 import { Decision } from '../panel/Decision.tsx';
 import { Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';

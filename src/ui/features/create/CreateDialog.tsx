@@ -1,4 +1,5 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { isSystemKey, keyOf } from '../../../model/keys.ts';
@@ -9,7 +10,6 @@ import { Choice, Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';
 import { Tabs } from '../../kit/Tabs.tsx';
 import { useSession } from '../../session/context.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { showOutcome } from '../editor/editor-store.ts';
 import { openText } from '../editor/files.ts';

@@ -1,6 +1,6 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';

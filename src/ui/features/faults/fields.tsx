@@ -1,9 +1,9 @@
 import { type ReactNode, useId } from 'react';
 import type { FaultOption } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { faultWords } from '../../../words/index.ts';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';
-import { durationText } from '../../kit/time.ts';
 import { type BreakForm, type FaultKinds, kindsFor } from '../../session/fault-form.ts';
 import styles from './faults.module.css';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
+import { Mirror } from '../../../mirror/mirror.ts';
 import type { Act } from '../../../model/act.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { objectsOf } from '../../../model/cluster-state.ts';
 import { podState } from '../../../model/pod-status.ts';
-import { Mirror } from '../../session/mirror.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { calmOf, troubleOf } from '../health/at-rest.ts';
 import { offersFor } from '../inspector/offers/offers.ts';

@@ -1,8 +1,8 @@
 import type { HealthLine } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { healthTitle, say } from '../../../words/index.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useNow } from '../../session/selectors.ts';
 import { Questions } from '../pictures/Questions.tsx';
 import { questionOfFunction } from '../pictures/questions-about.ts';

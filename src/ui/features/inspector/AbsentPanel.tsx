@@ -1,5 +1,5 @@
+import { componentName } from '../../../scene/kit/components.ts';
 import { TEXT as CLOUD_TEXT } from '../../kit/cloud-text.ts';
-import { componentName } from '../../kit/hues.ts';
 import { useCloud } from '../../session/cloud.ts';
 import { CloudOffer } from '../cloud/CloudOffer.tsx';
 import { DESCRIPTIONS } from '../components/component-text.ts';

@@ -1,10 +1,10 @@
 import { componentOf } from '../../../model/address.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import type { MessageDetail } from '../../../worker/protocol.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { Effects } from '../panel/Effects.tsx';

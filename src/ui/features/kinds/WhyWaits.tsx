@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { becauseOf } from '../../../model/node-refusals.ts';
@@ -7,7 +8,6 @@ import { podSurroundingsIn } from '../../../model/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { isReady } from '../health/apps/conditions.ts';

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
 import { podSurroundingsIn, whyUnbound } from '../../../model/why-pod-waits.ts';
 import { useSession } from '../../session/context.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Conditions } from '../panel/Conditions.tsx';
 import { Facts, Lead, Section } from '../panel/parts.tsx';

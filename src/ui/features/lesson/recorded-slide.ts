@@ -7,8 +7,8 @@ import type { DraftedStop } from '../../../model/lessons/calls.ts';
 import type { Stop } from '../../../model/lessons/lesson.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
+import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/index.ts';
-import { durationText } from '../../kit/time.ts';
 import { ONLY_LOOKS, REFUSAL } from './command-kinds.ts';
 
 type Steps = DraftedStop['steps'];

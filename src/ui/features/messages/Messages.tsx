@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { componentOf } from '../../../model/address.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
+import { componentName } from '../../../scene/kit/components.ts';
 import { Hue } from '../../kit/Hue.tsx';
-import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';

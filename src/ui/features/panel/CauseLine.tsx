@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { splitKey } from '../../../model/keys.ts';
+import { componentName } from '../../../scene/kit/components.ts';
 import { Hue } from '../../kit/Hue.tsx';
-import { componentName } from '../../kit/hues.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { type Hop, pointsOut } from '../../session/trail.ts';

@@ -1,8 +1,8 @@
 import { Fragment, useState } from 'react';
 import type { ObjectRef } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/keys.ts';
+import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';

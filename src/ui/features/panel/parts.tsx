@@ -1,10 +1,10 @@
 import { type ReactNode, useId, useState } from 'react';
 import { componentOf, hostOf } from '../../../model/address.ts';
 import { splitKey } from '../../../model/keys.ts';
+import { componentName } from '../../../scene/kit/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
-import { componentName } from '../../kit/hues.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';

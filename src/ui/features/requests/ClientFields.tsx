@@ -1,7 +1,7 @@
 /** How the users behave as clients: how long they wait, whether they try again, and whether they keep connections. */
 import type { UsersSpec } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import form from '../../kit/Form.module.css';
-import { durationText } from '../../kit/time.ts';
 import { PANEL } from './panel-text.ts';
 import styles from './requests.module.css';
 import { TEXT } from './text.ts';

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/keys.ts';
@@ -10,7 +11,6 @@ import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
 import { stopFollowing } from '../../session/followed-request.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
 import { Why } from '../panel/Why.tsx';

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import { endpointsOf } from '../../../model/requests.ts';
 import { say } from '../../../words/index.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';
 

@@ -1,7 +1,7 @@
 import english from '../../../languages/en/requests/steps.json';
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import { catalogue } from '../../../words/catalogue.ts';
-import { durationText } from '../../kit/time.ts';
+import { durationText } from '../../../words/duration.ts';
 import type { Step } from './steps.ts';
 import { TEXT } from './text.ts';
 

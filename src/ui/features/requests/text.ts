@@ -1,8 +1,8 @@
 import english from '../../../languages/en/requests.json';
 import type { Failure } from '../../../model/cluster.ts';
 import { catalogue } from '../../../words/catalogue.ts';
+import { durationText } from '../../../words/duration.ts';
 import { allOf } from '../../../words/lists.ts';
-import { durationText } from '../../kit/time.ts';
 
 const MESSAGES = catalogue('requests', english);
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
+import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
-import { durationText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { returnToNewest } from '../../session/seek.ts';
 import { useIsPast, useNow, usePast, usePlayback, usePreferences } from '../../session/selectors.ts';

@@ -1,9 +1,10 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import type { Mark } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
-import { clockText, durationText } from '../../kit/time.ts';
+import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { seek, stepBack, stepOn } from '../../session/seek.ts';
 import { useMirror, useNow, usePast, usePlayback } from '../../session/selectors.ts';

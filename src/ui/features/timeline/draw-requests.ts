@@ -1,5 +1,5 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import { colour } from '../../kit/colours.ts';
-import type { Mirror } from '../../session/mirror.ts';
 
 /** The requests of the run along a line at that height: thin while all were answered, thick and red where some failed. */
 export function drawRequests(

@@ -1,7 +1,7 @@
+import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Mark } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
-import { durationText } from '../../kit/time.ts';
-import type { Mirror } from '../../session/mirror.ts';
 import { drawRequests } from './draw-requests.ts';
 import { LANES } from './lanes.ts';
 import { TEXT } from './text.ts';

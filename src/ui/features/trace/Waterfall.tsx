@@ -2,9 +2,9 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useSt
 import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
 import { hueOf } from '../../../scene/kit/colours.ts';
+import { componentName } from '../../../scene/kit/components.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Hue } from '../../kit/Hue.tsx';
-import { componentName } from '../../kit/hues.ts';
 import { useSession } from '../../session/context.ts';
 import { pointOut } from '../../session/trail.ts';
 import { selectMessage } from '../../session/view.ts';

@@ -1,7 +1,7 @@
 import { componentOf, hostOf } from '../../../model/address.ts';
 import type { Span, Trace } from '../../../model/cluster.ts';
+import { componentName } from '../../../scene/kit/components.ts';
 import { say } from '../../../words/index.ts';
-import { componentName } from '../../kit/hues.ts';
 import { lengthText, nameOf } from './rows.ts';
 import { TEXT } from './text.ts';
 

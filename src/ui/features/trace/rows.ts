@@ -1,7 +1,7 @@
 import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
+import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
-import { durationText } from '../../kit/time.ts';
 
 /** `0`, `3.2 ms`, `180 ms`, `4.1 s`. */
 export function lengthText(ms: number): string {

@@ -1,6 +1,6 @@
 /** The script of the manual's pages, which scripts/site/ builds. It runs in the head, so that the theme is set at once. */
 
-import '../../kit/styles/tokens.css';
+import '../../../scene/kit/tokens.css';
 import '../../kit/styles/fonts.css';
 import './manual.css';
 import './text.css';

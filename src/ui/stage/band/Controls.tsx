@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { TEXT } from '../text.ts';
 import { zoomOf } from '../zoom.ts';
 import { Legend } from './Legend.tsx';
 

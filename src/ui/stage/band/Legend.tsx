@@ -1,8 +1,8 @@
 import { lazy, useEffect, useRef, useState } from 'react';
+import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
-import { TEXT } from '../text.ts';
 
 const LegendPanel = lazy(() => import('./LegendPanel.tsx').then(({ LegendPanel }) => ({ default: LegendPanel })));
 

@@ -1,11 +1,11 @@
 import type { PodLook } from '../../../model/pod-status.ts';
 import { isMap } from '../../../model/view-addresses.ts';
+import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { PodGlyph } from '../../kit/PodGlyph.tsx';
 import { preferences } from '../../session/preferences.ts';
 import { useDrawnView, usePreferences } from '../../session/selectors.ts';
-import { TEXT } from '../text.ts';
 import styles from './Legend.module.css';
 import { PodTile } from './PodTile.tsx';
 

@@ -1,12 +1,12 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { isBetween } from '../../../model/links.ts';
+import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { type Point, svgPath } from '../../../scene/kit/geometry.ts';
 import type { Scene, Wire } from '../../../scene/kit/scene.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
-import { TEXT } from '../text.ts';
 import styles from './cutting.module.css';
 import { wireAt } from './wires.ts';
 

@@ -1,8 +1,8 @@
+import { paintShapes } from '../../../scene/kit/drawing/paint-shapes.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import type { Point } from '../../../scene/kit/geometry.ts';
 import type { Mark } from '../../../scene/kit/scene.ts';
 import { colour } from '../../kit/colours.ts';
-import { paintShapes } from '../../kit/paint-shapes.ts';
 
 /** Messages and requests have no text. */
 const PALETTE = { colour, font: '', mono: '' };

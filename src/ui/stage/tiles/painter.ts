@@ -1,7 +1,7 @@
+import { paintShapes } from '../../../scene/kit/drawing/paint-shapes.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import { cellAt, type Mark, type Tiles } from '../../../scene/kit/scene.ts';
 import { colour } from '../../kit/colours.ts';
-import { paintShapes } from '../../kit/paint-shapes.ts';
 
 /** Keeps a canvas up to date with a grid of tiles. It paints only the cells that have changed. */
 export class TilePainter {

@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { brokenCalls } from '../../../../model/apps/broken-calls.ts';
@@ -11,7 +12,6 @@ import { kindsWhere, traitsOf } from '../../../../model/kinds.ts';
 import { storeOf } from '../../../../model/object-store.ts';
 import { countOf, podsOwnedBy, sampleOf } from '../../../../model/pod-groups.ts';
 import { routeFlaws } from '../../../../model/routes.ts';
-import type { Mirror } from '../../../session/mirror.ts';
 import { unanswered } from './answers.ts';
 import { conditionOf, isReady } from './conditions.ts';
 import type { AppFact, AppLine } from './line.ts';

@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
 import { releaseOf } from '../../../../model/helm-release.ts';
 import { keyIn } from '../../../../model/keys.ts';
@@ -7,7 +8,6 @@ import { podTemplateOf } from '../../../../model/references.ts';
 import { selectsLabels } from '../../../../model/relations.ts';
 import { backendsOf } from '../../../../model/routes.ts';
 import { isIdle } from '../../../../model/service-workloads.ts';
-import type { Mirror } from '../../../session/mirror.ts';
 import type { AppFact } from './line.ts';
 
 type Labels = Readonly<Record<string, string>>;

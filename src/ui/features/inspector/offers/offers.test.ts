@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../../engine/index.ts';
 import { perform } from '../../../../engine/inputs/acts/acts.ts';
+import { Mirror } from '../../../../mirror/mirror.ts';
 import type { Deployment, Pod } from '../../../../model/api/generated/types.ts';
-import { Mirror } from '../../../session/mirror.ts';
 import web from '../../examples/web.yaml?raw';
 import { offersFor } from './offers.ts';
 

@@ -1,3 +1,4 @@
+import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { ControllerRevision, Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
@@ -6,7 +7,6 @@ import { splitKey } from '../../../../model/keys.ts';
 import { traitsOf } from '../../../../model/kinds.ts';
 import { apiTime } from '../../../../scene/kit/api-time.ts';
 import type { Input } from '../../../../worker/protocol.ts';
-import type { Mirror } from '../../../session/mirror.ts';
 import { largestFit } from './largest-fit.ts';
 import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';

@@ -1,9 +1,9 @@
+import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { endOf } from '../../../../model/api/workload-status.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import metricsServer from '../../../../model/metrics-server.yaml?raw';
-import type { Mirror } from '../../../session/mirror.ts';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
 import { whyHeld } from '../../health/apps/workloads.ts';
 import type { Offer } from './offer.ts';

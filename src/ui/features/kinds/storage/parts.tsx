@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { Mirror } from '../../../../mirror/mirror.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -11,7 +12,6 @@ import { keyIn } from '../../../../model/keys.ts';
 import { claimKeyIn } from '../../../../model/why-pod-waits.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
-import type { Mirror } from '../../../session/mirror.ts';
 import { useObject } from '../../../session/selectors.ts';
 import { placeOf } from '../../../session/volumes.ts';
 import { type Fact, Facts, ObjectLink, ObjectList, Section } from '../../panel/parts.tsx';

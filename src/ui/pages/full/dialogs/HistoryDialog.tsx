@@ -1,10 +1,11 @@
 import { useId, useState } from 'react';
 import { componentOf } from '../../../../model/address.ts';
+import { durationText } from '../../../../words/duration.ts';
 import type { CompareWith } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import parts from '../../../kit/Form.module.css';
-import { clockText, durationText } from '../../../kit/time.ts';
+import { clockText } from '../../../kit/time.ts';
 import { beginComparison } from '../../../session/comparison.ts';
 import { useSession } from '../../../session/context.ts';
 import { useAddresses, usePast, usePlayback } from '../../../session/selectors.ts';

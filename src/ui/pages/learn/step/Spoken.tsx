@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
+import { durationText } from '../../../../words/duration.ts';
 import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { asDrawn } from '../../../features/lesson/as-drawn.ts';
@@ -14,7 +15,6 @@ import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { draftsStore } from '../../../features/tasks/drafts.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
 import { latestStore } from '../../../features/tasks/use-marking.ts';
-import { durationText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
 import { adviceOn } from './advice.ts';
 import { TEXT } from './text.ts';

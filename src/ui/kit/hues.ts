@@ -1,1 +1,0 @@
-export { componentName } from '../../scene/kit/components.ts';
