@@ -12,10 +12,11 @@ test('the chosen language tells the story, and is remembered by Learn', async ({
   await page.getByRole('button', { name: say('app.product') }).click();
   await page.getByRole('menuitemradio', { name: pattern`Deutsch.*${say('app.machineTranslated')}` }).click();
   await page.getByRole('button', { name: say('free-play.deploy', {}, 'de') }).click();
-  // The story goes on by itself, but its first step stays in the guide's list.
+  // The story goes on by itself, but its first step stays in the list of steps.
   await page.getByRole('button', { name: say('free-play.hurry', {}, 'de') }).click();
   await expect(page.getByRole('button', { name: say('free-play.hurry', {}, 'de') })).toBeHidden();
-  await page.getByRole('button', { name: say('cluster/steps.copies-wanted.title', {}, 'de') }).click();
+  await page.getByRole('button', { name: say('free-play.told', {}, 'de') }).click();
+  await page.getByRole('menuitemradio', { name: say('cluster/steps.copies-wanted.title', {}, 'de') }).click();
   await expect(page.locator('[data-stage]')).toContainText(applying('de'));
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 

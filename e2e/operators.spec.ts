@@ -68,7 +68,9 @@ test('an operator is written in the page, which shows its log and its mistakes a
   await expect(page.locator('.js-keyword').first()).toBeVisible();
   await stuck(page, 'code').click();
   await expect(
-    page.getByText(pattern`^${say('cluster/facts.operator-logs', { line: 24, text: 'TypeError' })}`),
+    page
+      .getByRole('banner')
+      .getByText(pattern`^${say('cluster/facts.operator-logs', { line: 24, text: 'TypeError' })}`),
   ).toBeVisible();
   await page.keyboard.press('Escape');
 

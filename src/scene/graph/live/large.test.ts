@@ -199,7 +199,8 @@ it('four namespaces in a chain fit a small laptop', () => {
 });
 
 it('an assumed ingress controller without routes is not the entrance', () => {
-  const proxy = manifestsOf({ name: 'proxy', namespace: 'ingress-nginx', replicas: 1, service: 'LoadBalancer' });
+  const image = 'registry.k8s.io/ingress-nginx/controller:v1.12.1';
+  const proxy = manifestsOf({ name: 'proxy', namespace: 'ingress-nginx', image, replicas: 1, service: 'LoadBalancer' });
   const assumed = (proxy as KubernetesObject[]).map((one) => ({
     ...one,
     metadata: { ...one.metadata, annotations: { 'kube-orrery/assumed': 'true' } },

@@ -35,7 +35,7 @@ export function ActionBar(): ReactNode {
   return (
     <section className={styles.bar} aria-label={TEXT.bar}>
       <div key={selected} className={styles.choices}>
-        {!isOpening && isEmpty && !hasSelection && <Beginnings />}
+        {!isOpening && isEmpty && !hasSelection && !isTelling && <Beginnings />}
         <Boundary isFloating>{!isOpening && (isRunning || hasSelection) && <Choices />}</Boundary>
       </div>
       {isTelling && (

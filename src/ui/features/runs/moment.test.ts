@@ -1,7 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
 import { createTestSession } from '../../testing/session.ts';
-import { followMoment } from './moment.ts';
+import { followMoment, openMoment } from './moment.ts';
+import { sharing } from './sharing.ts';
+import { TEXT } from './text.ts';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -29,4 +31,14 @@ it('takes the moment at once after an act, so that a reload cannot lose it, and 
   await vi.advanceTimersByTimeAsync(1);
   expect(take).toHaveBeenCalledTimes(1);
   stop();
+});
+
+it('asks before it opens the copy of a real cluster in front of a class', async () => {
+  const session = createTestSession();
+  sharing(session).isLive = true;
+  vi.stubGlobal('confirm', () => false);
+  const until = { at: 0, after: 0 };
+  const run = { format: 'orrery-run', version: 2, options: { seed: 1, copy: '[]' }, inputs: [], until };
+  await expect(openMoment(session, JSON.stringify(run))).rejects.toThrow(TEXT.keptPrivate);
+  vi.unstubAllGlobals();
 });

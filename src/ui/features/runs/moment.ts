@@ -14,6 +14,8 @@ import { lessonAsSaved } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
 import { TEXT } from './later-text.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
+import { mayShare, sharing } from './sharing.ts';
+import { TEXT as RUNS } from './text.ts';
 
 /** What is shown now; of an engine that has stopped, the run that stopped it. `isQuick`: without the digest of its end. */
 export async function takeMoment(session: Session, isQuick = false): Promise<Moment> {
@@ -44,6 +46,7 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 /** Shows a saved moment, or a plain run; rejects with a sentence, and what was shown stays. */
 export async function openMoment(session: Session, text: string): Promise<void> {
   const moment = readMoment(text);
+  if (sharing(session).isLive && !mayShare(moment)) throw new Error(RUNS.keptPrivate);
   const { telling, lesson: saved } = moment.sight;
   const version = saved && saved.text === undefined ? await lessonAsSaved(saved.id ?? '', saved.place) : undefined;
   const source = saved?.text ?? version?.lesson;
