@@ -65,6 +65,7 @@ async function followEngineers(page, button) {
   await button('Skip to the result').waitFor({ state: 'hidden' });
   await button(/^Pause/).click();
   await users.click({ position: { x: 20, y: 20 } });
+  await button(/^Details$/).click();
   await take('lost-requests', page.getByText('Since they started').locator('xpath=ancestor::section[1]'), {
     margin: -4,
   });
