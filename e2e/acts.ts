@@ -67,3 +67,12 @@ export async function goToStep(page: Page, title: string): Promise<void> {
   await button(page, say('free-play.told')).press('Enter');
   await page.getByRole('menuitemradio', { name: title }).press('Enter');
 }
+
+export async function stepsSoFar(page: Page): Promise<string[]> {
+  await button(page, say('free-play.told')).press('Enter');
+  const steps = page.getByRole('menuitemradio');
+  await expect(steps.first()).toBeVisible();
+  const texts = await steps.allTextContents();
+  await page.keyboard.press('Escape');
+  return texts;
+}

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { stepsSoFar } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { wireOf } from './free-play.ts';
@@ -73,10 +74,9 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
   await page.getByRole('menuitem', { name: `${say('active-faults.callOff')}: ${broken} ${inHalfAMinute}` }).click();
   await expect(button(page, ONE_PLANNED)).toBeHidden();
   await plan();
-  // Both plans have the same sentence, so only the guide shows that the second one has been told.
-  await expect(
-    button(page, pattern`${say('cluster/steps.outside-told.title', { about: 'fault_planned' })}$`),
-  ).toHaveCount(2);
+  // Both plans have the same sentence, so only the list of steps shows that the second one has been told.
+  const title = say('cluster/steps.outside-told.title', { about: 'fault_planned' });
+  await expect.poll(async () => (await stepsSoFar(page)).filter((step) => step.includes(title)).length).toBe(2);
   await told(say('diagram.step', { place: 1, count: 2 }));
   await page.keyboard.press('.');
   await expect(button(page, ONE_FAULT)).toBeVisible();

@@ -85,9 +85,11 @@ test('an operator is written in the page, which shows its log and its mistakes a
   await apply(page, restricted.replace('port: 80', 'port: 81'));
   await stuck(page, 'permission').click(SLOW);
   await expect(
-    page.getByText(
-      like('cluster/facts.operator-denied', { account: 'my-operator', verb: 'patch', resource: 'services' }),
-    ),
+    page
+      .getByRole('banner')
+      .getByText(
+        like('cluster/facts.operator-denied', { account: 'my-operator', verb: 'patch', resource: 'services' }),
+      ),
   ).toBeVisible();
 });
 
