@@ -65,6 +65,8 @@ test(
 
     await part('users/button').click();
     await part('calls/default').click();
+    await kept(page, 'followsCalls');
+    await advance(page, 10);
     await expect(part('Deployment/default/web')).toHaveAccessibleName(like('apps-view.call.assumed'));
     await db.click();
     await page.keyboard.press('Delete');

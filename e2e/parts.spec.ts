@@ -46,7 +46,12 @@ test('the CEL rules of a custom resource work without the terminal', { tag: '@lo
       },
     },
   ]);
-  await expect(page.getByText(/undefined field 'colour'/).first()).toBeVisible();
+  await expect(
+    page
+      .getByText(/undefined field 'colour'/)
+      .filter({ visible: true })
+      .first(),
+  ).toBeVisible();
   expect(scripts).not.toContain('terminal');
 });
 
@@ -57,7 +62,12 @@ test('a Pod Security Standard is enforced without the terminal', { tag: '@long' 
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default', labels } },
     { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'root' }, spec },
   ]);
-  await expect(page.getByText(/violates PodSecurity/).first()).toBeVisible();
+  await expect(
+    page
+      .getByText(/violates PodSecurity/)
+      .filter({ visible: true })
+      .first(),
+  ).toBeVisible();
   expect(scripts).toContain('rare-requests');
   expect(scripts).not.toContain('terminal');
 });

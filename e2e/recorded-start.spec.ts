@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { stepsSoFar } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { webService } from './free-play.ts';
 import { hold } from './hold.ts';
@@ -80,6 +81,8 @@ test('"Skip to the result" stays under the pointer while steps are listed', { ta
   const place = await skip.boundingBox();
   await advance(page, 0);
   for (let steps = 0; steps < 3; steps++) await page.keyboard.press('PageDown');
-  await expect(button(page, say('cluster/steps.pods-made.title', { pods: 3 }))).toBeVisible();
+  await expect
+    .poll(() => stepsSoFar(page))
+    .toContainEqual(expect.stringContaining(say('cluster/steps.pods-made.title', { pods: 3 })));
   expect(await skip.boundingBox()).toEqual(place);
 });

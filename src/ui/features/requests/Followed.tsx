@@ -79,6 +79,7 @@ function Path({ request, startsAtCalls, follow, goBack }: PathProps) {
   const pod = podAt(session.mirror, step.goal);
   return (
     <section ref={root} tabIndex={-1} aria-label={TEXT.one} className={styles.followed} data-followed={step.what}>
+      <h2 className="visually-hidden">{TEXT.one}</h2>
       <div className={styles.grid}>
         <ol className={styles.steps}>
           {[...steps.entries()].map(([at, one]) => (
