@@ -11,7 +11,9 @@ import { answer, closeLesson, goTo, next, openLesson, previous, setAuto, skip } 
 import { call, isAtEnd, lessonStore, sentenceOf, stopDataOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
-vi.stubGlobal('matchMedia', () => ({ matches: true }));
+// The page asks once, and keeps the object that it gets.
+const reducedMotion = { matches: true };
+vi.stubGlobal('matchMedia', () => reducedMotion);
 vi.mock('../../../worker/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
@@ -54,7 +56,7 @@ it('beat by beat, back and forth, or in one jump: a lesson is the same run', asy
 it('pausing stops a stop in the middle of its motion, and playing lets it go on', async () => {
   const now = (): number => session.playback.getState().frameNow;
   const rest = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  reducedMotion.matches = false;
   await openLesson(session, EXAMPLE);
   await next(session);
   await until(() => session.story.getState().told?.isShown === false);
@@ -65,7 +67,7 @@ it('pausing stops a stop in the middle of its motion, and playing lets it go on'
   expect([now(), session.story.getState().told?.isShown]).toEqual([pausedAt, false]);
   setAuto(session, 'beats');
   await until(() => session.story.getState().told?.isShown === true);
-  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  reducedMotion.matches = true;
   closeLesson(session);
 });
 
