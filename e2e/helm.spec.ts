@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { pack } from '../src/engine/programs/helm/archive.ts';
 import { web } from '../src/engine/programs/helm/charts/own-charts.ts';
-import { utf8 } from '../src/model/utf8.ts';
+import { utf8 } from '../src/model/text/utf8.ts';
 import { typeLine } from './free-play.ts';
 import { button, object, openCluster, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';

@@ -5,7 +5,7 @@
 
 import { definitions } from '../src/engine/components.ts';
 import type { SimulatedCluster } from '../src/engine/index.ts';
-import { componentOf } from '../src/model/address.ts';
+import { componentOf } from '../src/model/machines/address.ts';
 
 const RUNS = 7;
 

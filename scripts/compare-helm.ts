@@ -9,7 +9,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseYaml } from '../src/engine/api/yaml.ts';
 import { createCluster } from '../src/engine/index.ts';
-import { fromUtf8 } from '../src/model/utf8.ts';
+import { fromUtf8 } from '../src/model/text/utf8.ts';
 
 const [folder, ...names] = process.argv.slice(2).filter((word) => word !== '--ci');
 if (folder === undefined) throw new Error('usage: compare-helm.ts FOLDER [--ci] [NAME...]');

@@ -13,7 +13,7 @@ const known = new Map<string, { readonly source: string; readonly lesson: Lesson
 export function lessonAt(path: string): Lesson {
   const names = readdirSync(EXAMPLES).filter((name) => name.endsWith('.yaml'));
   const examples = Object.fromEntries(names.map((name) => [name, readFileSync(`${EXAMPLES}/${name}`, 'utf8')]));
-  examples['metrics-server.yaml'] = readFileSync('src/model/metrics-server.yaml', 'utf8');
+  examples['metrics-server.yaml'] = readFileSync('src/model/install-files/metrics-server.yaml', 'utf8');
   const text = readFileSync(path, 'utf8');
   const source = JSON.stringify([text, examples]);
   const before = known.get(path);

@@ -51,11 +51,11 @@ describe('imports below the page', () => {
     ['engine/api/lists.ts', "import { KINDS } from './kinds';", 'no kind'],
     ['engine/api/kinds/job.ts', "import { reconcile } from '../../components/controllers/job/reconcile';", 'above'],
     ['engine/api/kinds/job.ts', "import type { Call } from '../client/messages';", 'functions on objects'],
-    ['model/frame.ts', "import type { Message } from '../engine/kernel/types.ts';", 'model'],
-    ['model/query.ts', "import type { ToWorker } from '../worker/protocol.ts';", 'model'],
-    ['model/pod-status.ts', "import { TEXT } from '../ui/stage/text.ts';", 'model'],
-    ['model/frame.ts', "import { say } from '../words/index.ts';", 'model'],
-    ['model/source.ts', "import { createStore } from 'zustand';", 'model'],
+    ['model/protocol/frame.ts', "import type { Message } from '../engine/kernel/types.ts';", 'model'],
+    ['model/protocol/query.ts', "import type { ToWorker } from '../worker/protocol.ts';", 'model'],
+    ['model/pods/pod-status.ts', "import { TEXT } from '../ui/stage/text.ts';", 'model'],
+    ['model/protocol/frame.ts', "import { say } from '../words/index.ts';", 'model'],
+    ['model/protocol/source.ts', "import { createStore } from 'zustand';", 'model'],
     ['engine/kernel/queue.ts', "import type { Pod } from '../../model/api/generated/types.ts';", 'Kubernetes'],
     ['engine/api/kinds/job.ts', "import { meaningOf } from '../../observe/message-types/index.ts';", 'above'],
     ['engine/api/lists.ts', "import { why } from '../observe/why.ts';", 'api'],
@@ -80,8 +80,8 @@ describe('imports below the page', () => {
     ['engine/components/controllers/job/reconcile.ts', "import { owned } from '../owners';"],
     ['engine/components/controllers/job/reconcile.ts', "import { KINDS } from '../../../api/kinds';"],
     ['engine/api/kinds/job.ts', "import { fill } from '../share';"],
-    ['model/frame.ts', "import type { Fact } from '../words/facts.ts';"],
-    ['engine/kernel/types.ts', "import { hostOf } from '../../model/address.ts';"],
+    ['model/protocol/frame.ts', "import type { Fact } from '../words/facts.ts';"],
+    ['engine/kernel/types.ts', "import { hostOf } from '../../model/machines/address.ts';"],
   ])('a right import in %s is let through: %s', (file, source) => {
     expect(wrongImports(whyWrong, file, source)).toEqual([]);
   });

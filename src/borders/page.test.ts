@@ -54,10 +54,10 @@ describe('imports of the page', () => {
   it.each([
     ['ui/features/terminal.tsx', "import { connect } from '../../worker/client';"],
     ['main.tsx', "import './ui/kit/styles/base.css';"],
-    ['ui/features/terminal.tsx', "import { podState } from '../../model/pod-status.ts';"],
+    ['ui/features/terminal.tsx', "import { podState } from '../../model/pods/pod-status.ts';"],
     ['ui/pages/class/StudentPage.tsx', "const page = import('../full/App.tsx');"],
     ['ui/stage/Diagram.tsx', "import { useSession } from '../session/context.ts';"],
-    ['scene/pods.ts', "import { podState } from '../model/pod-status.ts';"],
+    ['scene/pods.ts', "import { podState } from '../model/pods/pod-status.ts';"],
   ])('a right import in %s is let through: %s', (file, source) => {
     expect(wrongImports(whyWrong, file, source)).toEqual([]);
   });

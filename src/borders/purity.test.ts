@@ -24,7 +24,10 @@ describe('the engine and the model', () => {
     const found = files.flatMap((file) => impureWords(file, readSource(file)).map((word) => `${file}: ${word}`));
     // The page's interface to an engine is asynchronous. It is only a type, and the engine does not use it.
     // The CEL library holds a timestamp as a Date.
-    expect([...new Set(found)].sort()).toEqual(['engine/api/kinds/cel/values.ts: Date', 'model/source.ts: Promise']);
+    expect([...new Set(found)].sort()).toEqual([
+      'engine/api/kinds/cel/values.ts: Date',
+      'model/protocol/source.ts: Promise',
+    ]);
   });
 
   it('take shortcuts only in files that are named for them', () => {

@@ -116,7 +116,13 @@ function whyWrongInEngine(file: string, { specifier, target, isType }: Import): 
   if (!isAmong(target, 'engine', 'model')) return 'the engine imports only itself and the model';
   if (isIn(file, 'engine/kernel'))
     return isIn(target, 'engine/kernel') ||
-      ['model/address', 'model/choices', 'model/utf8', 'model/sizes', 'model/work'].includes(target)
+      [
+        'model/machines/address',
+        'model/protocol/choices',
+        'model/text/utf8',
+        'model/runs/sizes',
+        'model/work',
+      ].includes(target)
       ? undefined
       : 'the kernel knows no Kubernetes';
   return isIn(target, 'model') ? undefined : whyWrongBetweenFolders(file, target, isType);

@@ -5,7 +5,7 @@
  * `room` is the teacher's Ed25519 public key. Students accept only messages that are signed with it and are newer than
  * what they have. The size of a large message is announced first, so that a student on a slow connection waits for it.
  */
-import type { LeaderPosition } from '../model/lead.ts';
+import type { LeaderPosition } from '../model/protocol/lead.ts';
 import type { RunActs } from '../worker/protocol.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { hostOf } from '../model/address.ts';
 import type { Frame, Mark, MessageView, UsersView } from '../model/cluster.ts';
+import { hostOf } from '../model/machines/address.ts';
 import type { Fact } from '../words/facts.ts';
 import { ClusterQueries } from './cluster-queries.ts';
 import { followGroupChange } from './inputs/acts/group-changes.ts';

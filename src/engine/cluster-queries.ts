@@ -15,8 +15,8 @@ import type {
   Trace,
   UsersView,
 } from '../model/cluster.ts';
-import type { NodeDetails, PodDetails, PortTree } from '../model/node-details.ts';
 import type { PictureQuery } from '../model/pictures/queries.ts';
+import type { NodeDetails, PodDetails, PortTree } from '../model/protocol/node-details.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
 import type { ApiServerProcess } from './components/apiserver/state.ts';

@@ -1,5 +1,5 @@
-import type { SavedChoices } from '../model/choices.ts';
 import type { ClusterOptions } from '../model/cluster.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
 import { definitions } from './components.ts';
 import type { InputState, KernelAndInputs } from './inputs/state.ts';
 import type { Kernel } from './kernel/kernel.ts';

@@ -1,9 +1,7 @@
 /** The engine's interface to the worker: no DOM, no timers, no promises. Programs in Node use index.ts. */
 
-import { type MachineCommand, Refusal } from '../model/act.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { RestRequest, RestResponse } from '../model/api/rest.ts';
-import type { SavedChoices } from '../model/choices.ts';
 import type {
   ActiveFault,
   ApplyResult,
@@ -16,7 +14,9 @@ import type {
   TerminalSize,
   UsersSpec,
 } from '../model/cluster.ts';
-import { isLarge } from '../model/sizes.ts';
+import { type MachineCommand, Refusal } from '../model/protocol/act.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
+import { isLarge } from '../model/runs/sizes.ts';
 import type { Call, WatchEvent } from './api/client/messages.ts';
 import { lineOf } from './api/line-of.ts';
 import { readManifests, withRemarks } from './api/manifests.ts';
@@ -42,9 +42,9 @@ import { targetOf } from './packets/target.ts';
 import type { Outcome as Applied, RawOutcome } from './programs/api-client/state.ts';
 import { bootInSteps, switchOn, takeShortcuts } from './setup/bootstrap.ts';
 
-export type { Act, Outcome } from '../model/act.ts';
 export type { RestRequest, RestResponse } from '../model/api/rest.ts';
 export type * from '../model/cluster.ts';
+export type { Act, Outcome } from '../model/protocol/act.ts';
 export type { SchedulingDecision } from '../model/views/scheduler.ts';
 export { encodeBase64 } from './api/base64.ts';
 export type { WatchEvent } from './api/client/messages.ts';

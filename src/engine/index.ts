@@ -18,8 +18,8 @@ import type {
   UsersSpec,
   UsersView,
 } from '../model/cluster.ts';
-import { faultInDigest } from '../model/fault-in-digest.ts';
-import { type Relations, relations } from '../model/relations.ts';
+import { type Relations, relations } from '../model/objects/relations.ts';
+import { faultInDigest } from '../model/runs/fault-in-digest.ts';
 import type { WatchEvent } from './api/client/messages.ts';
 import { KINDS } from './api/kinds/index.ts';
 import { noteRead, noteWatch } from './api/shortcuts/readers.ts';
@@ -48,8 +48,8 @@ import {
 import { takeShortcuts } from './setup/bootstrap.ts';
 
 export type * from '../model/cluster.ts';
-export type { RelationType } from '../model/references.ts';
-export type { Relation, Relations } from '../model/relations.ts';
+export type { RelationType } from '../model/objects/references.ts';
+export type { Relation, Relations } from '../model/objects/relations.ts';
 // Whatever is named here is promised to programs. The worker uses more of that file.
 // The names under which these were first released.
 export {

@@ -1,11 +1,11 @@
 /** A cluster in an engine of its own, which moves only when it is told to. Exports use one, so the reader's stays as it is. */
 
 import { Mirror } from '../mirror/mirror.ts';
-import type { Act, Outcome } from '../model/act.ts';
 import { type LessonCall, type LessonCalls, LessonError } from '../model/lessons/calls.ts';
-import type { ClusterOptions } from '../model/options.ts';
-import type { Query, QueryAnswers } from '../model/query.ts';
-import type { LoadReport, Run } from '../model/run.ts';
+import type { Act, Outcome } from '../model/protocol/act.ts';
+import type { Query, QueryAnswers } from '../model/protocol/query.ts';
+import type { ClusterOptions } from '../model/runs/options.ts';
+import type { LoadReport, Run } from '../model/runs/run.ts';
 import { isFleet, nodeOfView, viewFor } from '../model/view-addresses.ts';
 import { askedScene } from '../scene/kit/answered.ts';
 import type { Focus } from '../scene/kit/focus.ts';

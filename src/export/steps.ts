@@ -13,8 +13,8 @@ import {
 import { editedIn, filesAt } from '../model/lessons/stop-files.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
 import { isWorthTelling } from '../model/lessons/worth-telling.ts';
-import type { Run } from '../model/run.ts';
-import type { Beat, Telling } from '../model/story.ts';
+import type { Beat, Telling } from '../model/protocol/story.ts';
+import type { Run } from '../model/runs/run.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
 import type { Caption } from '../scene/kit/caption.ts';
 import type { Focus } from '../scene/kit/focus.ts';

@@ -12,7 +12,7 @@ import {
 } from '../model/figures/figure.ts';
 import { type FigureLayout, isStrip } from '../model/figures/size.ts';
 import { LessonError } from '../model/lessons/calls.ts';
-import { podState } from '../model/pod-status.ts';
+import { podState } from '../model/pods/pod-status.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import type { Span, Spans } from '../scene/figure/film.ts';
 import { kindNamed } from '../scene/figure/objects.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Act } from '../model/act.ts';
-import type { Run, RunInput } from '../model/run.ts';
+import type { Act } from '../model/protocol/act.ts';
+import type { Run, RunInput } from '../model/runs/run.ts';
 import { TESTED_IDEAS } from '../scene/close-ups/ideas/testing/languages.ts';
 import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';

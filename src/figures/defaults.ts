@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../engine/cluster.ts';
 import { appNameOf, ownObjects } from '../engine/observe/plain-names.ts';
 import type { Ingress, Pod, Service } from '../model/api/generated/types.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { selectsLabels } from '../model/relations.ts';
+import { selectsLabels } from '../model/objects/relations.ts';
 import type { IdeaName } from '../model/view-addresses.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { objectsIn } from './files.ts';

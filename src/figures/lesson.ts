@@ -1,8 +1,8 @@
 /** A figure is the short form of a lesson. This is the long one. */
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Figure, FigureSwitch } from '../model/figures/figure.ts';
-import { keyOf } from '../model/keys.ts';
 import type { Files, Finding, Lesson, Step, Stop } from '../model/lessons/lesson.ts';
+import { keyOf } from '../model/objects/keys.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
 import { withUsualRun } from './defaults.ts';

@@ -1,7 +1,7 @@
 import type { Pod } from '../model/api/generated/types.ts';
-import type { ClusterState } from '../model/cluster-state.ts';
-import { podState } from '../model/pod-status.ts';
-import { endpointsOf } from '../model/requests.ts';
+import { podState } from '../model/pods/pod-status.ts';
+import type { ClusterState } from '../model/protocol/cluster-state.ts';
+import { endpointsOf } from '../model/traffic/requests.ts';
 import type { UsersView } from '../model/views/users.ts';
 import { FAILED_CALL, usersAmong } from '../scene/figure/calls.ts';
 import type { FigureSight } from '../scene/figure/context.ts';

@@ -4,7 +4,7 @@ import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import type { Lesson, Names, Step, Stop } from '../model/lessons/lesson.ts';
-import type { RunInput } from '../model/run.ts';
+import type { RunInput } from '../model/runs/run.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import { withCost } from '../model/work.ts';
 import { type LessonHost, lessonHostOf, Performer } from '../worker/lessons/performer.ts';

@@ -1,7 +1,7 @@
 /** In a view of the components, a figure tells the story of what it runs: one message at a time, as the page does. */
 import { Lookahead, type SimulatedCluster } from '../engine/cluster.ts';
-import { mainMessages } from '../model/main-messages.ts';
-import type { Beat } from '../model/story.ts';
+import { mainMessages } from '../model/protocol/main-messages.ts';
+import type { Beat } from '../model/protocol/story.ts';
 import { PATIENCE_MS } from '../worker/lessons/performer.ts';
 
 export interface StoryMoment {

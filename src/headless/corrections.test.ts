@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { annotating } from '../model/annotating.ts';
 import { declaredRoleOf, ROLE } from '../model/apps/app-roles.ts';
 import { callersIn, usersIn } from '../model/apps/edit-calls.ts';
-import { storeOf } from '../model/object-store.ts';
+import { storeOf } from '../model/objects/object-store.ts';
+import { annotating } from '../model/protocol/annotating.ts';
 import { app } from '../own-app/tests/test-apps.ts';
 import { correct } from './corrections.ts';
 import { inReplay } from './pictures.ts';

@@ -1,11 +1,11 @@
 /** The flags with which a command is told who calls whom and what a workload is, where the manifests cannot be annotated. */
 import type { Replay } from '../export/replay.ts';
-import { annotating } from '../model/annotating.ts';
 import { ENTRANCE, workloadsIn } from '../model/apps/app-map.ts';
 import { DECLARED_ROLES, ROLE, unknownRoleOf } from '../model/apps/app-roles.ts';
 import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn, withEdit } from '../model/apps/edit-calls.ts';
-import { isSystemKey, keyOf, splitKey } from '../model/keys.ts';
-import { type ObjectStore, storeOf } from '../model/object-store.ts';
+import { isSystemKey, keyOf, splitKey } from '../model/objects/keys.ts';
+import { type ObjectStore, storeOf } from '../model/objects/object-store.ts';
+import { annotating } from '../model/protocol/annotating.ts';
 import { PictureError } from './picture-error.ts';
 
 export interface Corrections {

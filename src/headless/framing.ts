@@ -1,8 +1,8 @@
 /** Chooses the view and the height of a picture. */
 import type { Replay } from '../export/replay.ts';
-import type { ClusterState } from '../model/cluster-state.ts';
-import { isSystemKey } from '../model/keys.ts';
-import { README_WIDTH } from '../model/sizes.ts';
+import { isSystemKey } from '../model/objects/keys.ts';
+import type { ClusterState } from '../model/protocol/cluster-state.ts';
+import { README_WIDTH } from '../model/runs/sizes.ts';
 import { isIdea, parseViewAddress, VIEW_LIST } from '../model/view-addresses.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import type { Scene } from '../scene/kit/scene.ts';

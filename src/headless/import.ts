@@ -11,8 +11,8 @@ import {
   isOfDump,
   type Omission,
   type Repository,
-} from '../model/import.ts';
-import type { ClusterOptions } from '../model/options.ts';
+} from '../model/import/protocol.ts';
+import type { ClusterOptions } from '../model/runs/options.ts';
 import importPart from '../own-app/import/index.ts';
 import { COPY_TEXT, differenceOf, noteOf, summaryOf } from '../ui/features/import/copy-text.ts';
 import { type Gaps, gapsOf } from '../ui/features/import/gaps.ts';

@@ -1,7 +1,7 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../model/lessons/calls.ts';
 import { filled, isNamed, type Lesson, objectsAt, shownAt, viewAt } from '../model/lessons/lesson.ts';
-import { withOnly } from '../model/only-objects.ts';
+import { withOnly } from '../model/objects/only-objects.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import type { Flaw, Observer, StopObserver } from '../worker/lessons/proof.ts';

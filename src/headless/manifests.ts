@@ -1,8 +1,8 @@
 /** The picture of a new cluster into which manifests, a kustomization or a chart were imported. */
 
 import type { Replay } from '../export/replay.ts';
-import { type ImportPlan, isUnbuilt } from '../model/import.ts';
-import type { ClusterOptions } from '../model/options.ts';
+import { type ImportPlan, isUnbuilt } from '../model/import/protocol.ts';
+import type { ClusterOptions } from '../model/runs/options.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
 import { captionOfScene } from '../scene/kit/caption.ts';
 import { drawn } from './framing.ts';

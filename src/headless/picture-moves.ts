@@ -6,7 +6,7 @@ import { filled, type Lesson, objectsAt, shownAt, type Task, viewAt } from '../m
 import { filesAt } from '../model/lessons/stop-files.ts';
 import { isForPicture, type TaskMark } from '../model/lessons/tasks.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
-import { withOnly } from '../model/only-objects.ts';
+import { withOnly } from '../model/objects/only-objects.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { commandOf, doing, scale } from '../scene/kit/sheet/acts.ts';
 import { loadView } from '../scene/views.ts';

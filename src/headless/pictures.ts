@@ -2,8 +2,8 @@
 import { Replay } from '../export/replay.ts';
 import { beginningsOf, lessonSteps, type Step, storySteps } from '../export/steps.ts';
 import type { Lesson } from '../model/lessons/lesson.ts';
-import type { Run } from '../model/run.ts';
-import type { Telling } from '../model/story.ts';
+import type { Telling } from '../model/protocol/story.ts';
+import type { Run } from '../model/runs/run.ts';
 import { FIRST_VIEW } from '../model/view-addresses.ts';
 import { type Caption, captionOfScene } from '../scene/kit/caption.ts';
 import type { Scene } from '../scene/kit/scene.ts';

@@ -1,14 +1,14 @@
 /** Records the opening of the first visit, which the page plays while the engine is on its way. */
 import { createCluster, perform, type SimulatedCluster } from '../engine/index.ts';
+import type { PastRequest } from '../model/pictures/past.ts';
+import type { Frame } from '../model/protocol/frame.ts';
 import {
   pullingPlug,
   type RecordedMoment,
   type RecordedVisit,
   VISIT_CLUSTER,
   VISIT_SETUP,
-} from '../model/first-visit.ts';
-import type { Frame } from '../model/frame.ts';
-import type { PastRequest } from '../model/pictures/past.ts';
+} from '../model/runs/first-visit.ts';
 import { answerOf } from '../worker/answers.ts';
 
 const FRAME_MS = 400;

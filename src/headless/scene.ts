@@ -1,7 +1,7 @@
 /** From a cluster in this thread to the scene of any view. It needs no browser, so it works in Node and in a worker. */
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { Mirror } from '../mirror/mirror.ts';
-import type { ClusterState } from '../model/cluster-state.ts';
+import type { ClusterState } from '../model/protocol/cluster-state.ts';
 import {
   FIRST_VIEW,
   IDEAS,

@@ -6,7 +6,7 @@ import { descriptionKey } from '../engine/os/cri/image-description.ts';
 import steps from '../languages/en/cluster/steps.json' with { type: 'json' };
 import english from '../languages/en/traffic-audit.json' with { type: 'json' };
 import type { Pod } from '../model/api/generated/types.ts';
-import { splitKey } from '../model/keys.ts';
+import { splitKey } from '../model/objects/keys.ts';
 import type { PastRequest } from '../model/pictures/past.ts';
 import type { UsersView } from '../model/views/users.ts';
 import { catalogue } from '../words/catalogue.ts';

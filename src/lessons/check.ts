@@ -1,4 +1,4 @@
-import { areOneTypoApart } from '../model/typos.ts';
+import { areOneTypoApart } from '../model/text/typos.ts';
 import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { TEXT } from './text.ts';
 

@@ -1,6 +1,5 @@
 /** Writes and reads the file that a student hands in. */
-import type { Act } from '../model/act.ts';
-import type { SavedChoices } from '../model/choices.ts';
+
 import type { Entry, StopRun } from '../model/lessons/calls.ts';
 import {
   type HandIn,
@@ -10,7 +9,9 @@ import {
   type StudentInput,
   TOUCHES,
 } from '../model/lessons/homework.ts';
-import type { Run, RunInput } from '../model/run.ts';
+import type { Act } from '../model/protocol/act.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
+import type { Run, RunInput } from '../model/runs/run.ts';
 import { TEXT } from './homework-text.ts';
 
 export const MAX_HAND_IN_BYTES = 8_000_000;

@@ -1,5 +1,5 @@
-import { isNodeAgent } from '../model/address.ts';
 import type { ComponentView, Frame, MachineView } from '../model/cluster.ts';
+import { isNodeAgent } from '../model/machines/address.ts';
 import type { Topics } from './topics.ts';
 
 /** The mirror's machines, and the processes on them. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { ComponentView, Frame, MachineView } from '../model/cluster.ts';
-import { keyOf } from '../model/keys.ts';
+import { keyOf } from '../model/objects/keys.ts';
 import { EMPTY_FRAME } from '../ui/testing/fixture.ts';
 import { Mirror } from './mirror.ts';
 import { KEPT_CAPTIONS } from './records.ts';

@@ -13,8 +13,8 @@ import type {
   MessageView,
   UsersView,
 } from '../model/cluster.ts';
-import type { ClusterState, PodCount } from '../model/cluster-state.ts';
-import { type PodGrouping, PodGroups } from '../model/pod-groups.ts';
+import { type PodGrouping, PodGroups } from '../model/pods/pod-groups.ts';
+import type { ClusterState, PodCount } from '../model/protocol/cluster-state.ts';
 import type { BranchView, FramePosition, RunRecord } from '../worker/protocol.ts';
 import { KeyIndex } from './key-index.ts';
 import { MirrorMachines } from './mirror-machines.ts';

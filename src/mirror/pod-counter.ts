@@ -1,7 +1,7 @@
 import type { Pod } from '../model/api/generated/types.ts';
-import type { PodCount } from '../model/cluster-state.ts';
-import { isSystemNamespace } from '../model/keys.ts';
-import { hasCondition } from '../model/pod-status.ts';
+import { isSystemNamespace } from '../model/objects/keys.ts';
+import { hasCondition } from '../model/pods/pod-status.ts';
+import type { PodCount } from '../model/protocol/cluster-state.ts';
 
 /** With more samples than this, every second one is dropped. */
 const MOST_SAMPLES = 600;

@@ -1,5 +1,5 @@
 import type { SecondTally } from '../model/cluster.ts';
-import { unansweredOf } from '../model/tallies.ts';
+import { unansweredOf } from '../model/traffic/tallies.ts';
 
 /** A time in which users asked, and in each second of which all were answered, or not all. */
 export interface RequestSpan {

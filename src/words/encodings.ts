@@ -6,7 +6,7 @@ const { encoding } = catalogue('files', english);
 /** What Windows-1252 has from 0x80 on, where it differs from Latin-1. */
 const WINDOWS_1252 = '€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ';
 
-/** The sentence for what src/model/decode-text.ts has refused. */
+/** The sentence for what src/model/text/decode-text.ts has refused. */
 export function whyUnreadable(
   name: string,
   why: 'binary' | 'utf-16' | 'utf-32' | { readonly byte: number; readonly line: number },

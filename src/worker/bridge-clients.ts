@@ -7,7 +7,7 @@ import {
   unanswered,
 } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
-import type { BridgeRequest, BridgeResponse } from '../model/bridge.ts';
+import type { BridgeRequest, BridgeResponse } from '../model/protocol/bridge.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { Input } from './protocol.ts';

@@ -1,5 +1,5 @@
-import type { RecordedVisit } from '../model/first-visit.ts';
-import type { ClusterSource, SourceEvent } from '../model/source.ts';
+import type { ClusterSource, SourceEvent } from '../model/protocol/source.ts';
+import type { RecordedVisit } from '../model/runs/first-visit.ts';
 import { type EngineConnection, openLine } from './engine-connection.ts';
 import { holdingInputs } from './held-inputs.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Frame } from '../model/frame.ts';
+import type { Frame } from '../model/protocol/frame.ts';
 import { withFewerFrames } from './fewer-frames.ts';
 import type { FromWorker } from './protocol.ts';
 import { TestHost } from './test-host.ts';

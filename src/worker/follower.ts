@@ -1,6 +1,6 @@
 import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
-import type { SavedChoices } from '../model/choices.ts';
-import { type LeaderPosition, SAMPLE_MS } from '../model/lead.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
+import { type LeaderPosition, SAMPLE_MS } from '../model/protocol/lead.ts';
 import type { History } from './history.ts';
 import { isBefore } from './playhead.ts';
 import type { LedRun, Playback, RunInput } from './protocol.ts';

@@ -1,5 +1,5 @@
 /** The page's thread is busy for as long as it reads a message, so a frame with many objects travels in pieces. */
-import type { Frame } from '../model/frame.ts';
+import type { Frame } from '../model/protocol/frame.ts';
 import type { FromWorker } from './protocol.ts';
 
 const OBJECTS_PER_PIECE = 60;

@@ -7,7 +7,7 @@ import {
   perform,
   type SimulatedCluster,
 } from '../engine/cluster.ts';
-import { isLarge } from '../model/sizes.ts';
+import { isLarge } from '../model/runs/sizes.ts';
 import { titleOf } from './act-title.ts';
 import { type Branch, type Kept, nameOf, upTo } from './branch.ts';
 import { Checkpoints } from './checkpoints.ts';

@@ -1,6 +1,6 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
 import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
-import type { Start } from '../model/playback.ts';
+import type { Start } from '../model/protocol/playback.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Follower } from './follower.ts';

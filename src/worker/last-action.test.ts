@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../engine/cluster.ts';
-import type { Act } from '../model/act.ts';
+import type { Act } from '../model/protocol/act.ts';
 import { History } from './history.ts';
 
 const namespace = (name: string): Act => ({

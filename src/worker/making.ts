@@ -1,7 +1,7 @@
 import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engine/cluster.ts';
 import type { ContainerdState } from '../engine/components/runtime/state.ts';
-import type { SavedChoices } from '../model/choices.ts';
-import { isLarge, workersOf } from '../model/sizes.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
+import { isLarge, workersOf } from '../model/runs/sizes.ts';
 import type { History } from './history.ts';
 import type { LongTask } from './long-tasks.ts';
 import type { Progress } from './protocol.ts';

@@ -1,7 +1,7 @@
 import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
-import type { Start } from '../model/playback.ts';
-import { isLarge, speedFor, tooManyWorkers } from '../model/sizes.ts';
+import type { Start } from '../model/protocol/playback.ts';
+import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
 import { History } from './history.ts';
 import type { LongTasks } from './long-tasks.ts';
 import { type ClusterOrder, Making } from './making.ts';

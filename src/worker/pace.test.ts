@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MessageView } from '../model/cluster.ts';
-import type { Beat } from '../model/story.ts';
+import type { Beat } from '../model/protocol/story.ts';
 import { Motion } from './pace.ts';
 
 const flight = (sentAt: number, dueAt: number): MessageView => ({

@@ -1,5 +1,5 @@
-import { mainMessages } from '../model/main-messages.ts';
-import type { Beat } from '../model/story.ts';
+import { mainMessages } from '../model/protocol/main-messages.ts';
+import type { Beat } from '../model/protocol/story.ts';
 
 /** Real time in which a flight that is told can be followed. */
 const FLIGHT_MS = 400;

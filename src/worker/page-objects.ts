@@ -1,6 +1,6 @@
 import type { Frame } from '../engine/cluster.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
-import { MOST_EVENTS } from '../model/sizes.ts';
+import { MOST_EVENTS } from '../model/runs/sizes.ts';
 
 type Change = Frame['objects'][number];
 

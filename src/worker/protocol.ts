@@ -2,22 +2,22 @@
  * What the page and the worker say to each other: one union per direction, switched exhaustively on both sides.
  */
 
-import type { Act as Input, Outcome } from '../model/act.ts';
-import type { BridgeRequest } from '../model/bridge.ts';
 import type { ClusterOptions } from '../model/cluster.ts';
-import type { CompareWith } from '../model/comparison.ts';
-import type { LeaderPosition } from '../model/lead.ts';
-import type { Speed, Start } from '../model/playback.ts';
-import type { Query, QueryAnswers } from '../model/query.ts';
-import type { LedRun, Run } from '../model/run.ts';
-import type { EngineEvent } from '../model/source.ts';
-import type { Telling } from '../model/story.ts';
+import type { Act as Input, Outcome } from '../model/protocol/act.ts';
+import type { BridgeRequest } from '../model/protocol/bridge.ts';
+import type { CompareWith } from '../model/protocol/comparison.ts';
+import type { LeaderPosition } from '../model/protocol/lead.ts';
+import type { Speed, Start } from '../model/protocol/playback.ts';
+import type { Query, QueryAnswers } from '../model/protocol/query.ts';
+import type { EngineEvent } from '../model/protocol/source.ts';
+import type { Telling } from '../model/protocol/story.ts';
+import type { LedRun, Run } from '../model/runs/run.ts';
 
-export type { BridgeRequest, BridgeResponse, ToPage } from '../model/bridge.ts';
-export type * from '../model/comparison.ts';
-export type * from '../model/playback.ts';
-export type * from '../model/query.ts';
-export type * from '../model/run.ts';
+export type { BridgeRequest, BridgeResponse, ToPage } from '../model/protocol/bridge.ts';
+export type * from '../model/protocol/comparison.ts';
+export type * from '../model/protocol/playback.ts';
+export type * from '../model/protocol/query.ts';
+export type * from '../model/runs/run.ts';
 /** The user's acts: they replay, so each is plain data. */
 export type { Input };
 

@@ -1,5 +1,5 @@
-import type { SavedChoices } from '../model/choices.ts';
-import { MOST_WORKERS, tooManyWorkers } from '../model/sizes.ts';
+import type { SavedChoices } from '../model/protocol/choices.ts';
+import { MOST_WORKERS, tooManyWorkers } from '../model/runs/sizes.ts';
 import { fromPayload, toPayload } from './payload.ts';
 import type { Input, Run, RunInput } from './protocol.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Beat } from '../model/story.ts';
+import type { Beat } from '../model/protocol/story.ts';
 import web from '../ui/features/examples/web.yaml?raw';
 import { readRun } from './run-file.ts';
 import { TestHost } from './test-host.ts';

@@ -1,6 +1,6 @@
 import { Lookahead } from '../engine/cluster.ts';
-import { isLarge } from '../model/sizes.ts';
-import type { Beat, Telling, Told } from '../model/story.ts';
+import type { Beat, Telling, Told } from '../model/protocol/story.ts';
+import { isLarge } from '../model/runs/sizes.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
 import type { FromWorker } from './protocol.ts';

@@ -1,4 +1,4 @@
-import type { Beat, Told } from '../model/story.ts';
+import type { Beat, Told } from '../model/protocol/story.ts';
 import { Host } from './host.ts';
 import type { FromWorker, Input, Query, QueryAnswers, Speed, ToWorker } from './protocol.ts';
 

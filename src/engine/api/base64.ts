@@ -1,5 +1,5 @@
-import { ALPHABET, base64Bytes, decodeBase64 } from '../../model/base64.ts';
-import { fromUtf8, isRawByte, utf8 } from '../../model/utf8.ts';
+import { ALPHABET, base64Bytes, decodeBase64 } from '../../model/text/base64.ts';
+import { fromUtf8, isRawByte, utf8 } from '../../model/text/utf8.ts';
 
 export { base64Bytes, decodeBase64, fromUtf8, utf8 };
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ApplyResult } from '../../model/cluster.ts';
-import type { ManifestOutline } from '../../model/query.ts';
+import type { ManifestOutline } from '../../model/protocol/query.ts';
 import { badRequest } from './status.ts';
 import { linesOfItems, parseYaml, type YamlDocument } from './yaml.ts';
 

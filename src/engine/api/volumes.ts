@@ -6,7 +6,7 @@ import type {
   Volume,
 } from '../../model/api/generated/types.ts';
 import { compareQuantities } from '../../model/api/quantity.ts';
-import { COPIED_DISK } from '../../model/cluster-copy.ts';
+import { COPIED_DISK } from '../../model/dump/cluster-copy.ts';
 
 // Source: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';

@@ -15,8 +15,8 @@ import {
   strTag,
   YAMLException,
 } from 'js-yaml';
-import { decodeBase64 } from '../../model/base64.ts';
-import { decodeFile, type Unreadable } from '../../model/decode-text.ts';
+import { decodeBase64 } from '../../model/text/base64.ts';
+import { decodeFile, type Unreadable } from '../../model/text/decode-text.ts';
 import { spendOnParsing } from '../../model/work.ts';
 import { utf8Length } from './base64.ts';
 import { splitDocuments } from './documents.ts';

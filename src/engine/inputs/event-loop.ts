@@ -1,4 +1,4 @@
-import { LARGE } from '../../model/sizes.ts';
+import { LARGE } from '../../model/runs/sizes.ts';
 import { spendWork } from '../../model/work.ts';
 import type { Store } from '../components/etcd/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';

@@ -23,7 +23,7 @@
  * The price: a deferred Event passes no authorization or quota, and its messages take no time. It is missing from
  * the page's frames, from `etcdctl` and from etcd's snapshots until a request has asked for it.
  */
-import { LARGE } from '../../model/sizes.ts';
+import { LARGE } from '../../model/runs/sizes.ts';
 import type { Conditions } from './disturbances.ts';
 import { defineTable, type Table } from './table.ts';
 import type { Address, Deferred, Deferring } from './types.ts';

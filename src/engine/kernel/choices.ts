@@ -3,7 +3,7 @@
  * Any change to the engine shifts the random streams, so a saved run brings these choices along, and the cluster that
  * replays it makes the same ones again.
  */
-import type { SavedChoices } from '../../model/choices.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
 import type { Stream } from './random.ts';
 import type { Address, Chooser, Env } from './types.ts';
 

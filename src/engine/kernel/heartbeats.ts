@@ -26,7 +26,7 @@
  * later messages differs, so times can differ by some milliseconds from those in the page. Any other failure that comes
  * more than a minute after the last act or fault is noticed only with the next heartbeat that is sent.
  */
-import { LARGE } from '../../model/sizes.ts';
+import { LARGE } from '../../model/runs/sizes.ts';
 import type { Conditions } from './disturbances.ts';
 import { type Address, FORGOTTEN, type HeartbeatSkipping } from './types.ts';
 

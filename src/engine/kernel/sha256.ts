@@ -1,7 +1,7 @@
 /** Kubernetes uses SHA-256 for the names of kube-proxy's chains, and images have it as their digest. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8 } from '../../model/utf8.ts';
+import { utf8 } from '../../model/text/utf8.ts';
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 

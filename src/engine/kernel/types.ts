@@ -1,8 +1,8 @@
 /** The interface between the kernel and the components. */
 
-import type { Address } from '../../model/address.ts';
+import type { Address } from '../../model/machines/address.ts';
 
-export { type Address, componentOf, hostOf } from '../../model/address.ts';
+export { type Address, componentOf, hostOf } from '../../model/machines/address.ts';
 
 /**
  * Every type of message body, by the module that defines it. The kernel imports none of those modules: each adds its

@@ -1,5 +1,5 @@
 /** Machines come and go while the cluster runs. */
-import { type MachineCommand, Refusal } from '../../model/act.ts';
+import { type MachineCommand, Refusal } from '../../model/protocol/act.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { hostOf } from '../kernel/types.ts';
 import { certificatesIn } from '../os/node/certificates.ts';

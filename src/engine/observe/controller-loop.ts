@@ -14,7 +14,7 @@ import type {
 } from '../../model/api/generated/types.ts';
 import { controllerOf, isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { isListed } from '../../model/api/service-pods.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Comparison, ControllerLoop } from '../../model/views/controller-loop.ts';
 import { kinds } from '../api/kinds/index.ts';
 import { findNewSet } from '../components/controllers/deployment/revisions.ts';

@@ -1,8 +1,8 @@
-import { isNodeAgent, NODE_AGENTS } from '../../model/address.ts';
 import type { EndpointSlice, Lease } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, Mark, MessageView } from '../../model/cluster.ts';
-import { LARGE } from '../../model/sizes.ts';
+import { isNodeAgent, NODE_AGENTS } from '../../model/machines/address.ts';
+import { LARGE } from '../../model/runs/sizes.ts';
 import { distinctKindOf, kinds } from '../api/kinds/index.ts';
 import { withSkippedRenewal } from '../api/shortcuts/skipped-renewals.ts';
 import { storageKey } from '../api/storage-keys.ts';

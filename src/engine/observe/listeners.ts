@@ -1,7 +1,7 @@
 import type { EndpointSlice } from '../../model/api/generated/types.ts';
-import type { Listener } from '../../model/frame.ts';
-import { isSystemNamespace, keyOf } from '../../model/keys.ts';
-import { portText } from '../../model/listeners.ts';
+import { portText } from '../../model/network/listeners.ts';
+import { isSystemNamespace, keyOf } from '../../model/objects/keys.ts';
+import type { Listener } from '../../model/protocol/frame.ts';
 import { containersAt } from '../components/runtime/network.ts';
 import { listenerOf, programsOf, serving } from '../components/runtime/processes.ts';
 import type { Container } from '../components/runtime/state.ts';

@@ -1,9 +1,9 @@
 /** Lessons and figures may call the sender and the target of requests by their plain names. */
 import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { isSystemKey, keyOf } from '../../model/keys.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
-import { selectsLabels } from '../../model/relations.ts';
+import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
 import { ANY_NODE, type UsersSpec } from '../../model/views/users.ts';
 import { imageNamed } from '../components/runtime/images.ts';
 import type { Kernel } from '../kernel/kernel.ts';

@@ -1,4 +1,4 @@
-import { openRefusals } from '../../model/applied.ts';
+import { openRefusals } from '../../model/protocol/applied.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KubectlState } from '../programs/api-client/state.ts';
 import type { FailedCommand } from '../programs/laptop/state.ts';

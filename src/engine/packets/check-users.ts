@@ -1,5 +1,5 @@
-import { Refusal } from '../../model/act.ts';
 import { MOST_WITH_CALLS } from '../../model/apps/calls.ts';
+import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type UsersSpec } from '../../model/views/users.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { wantedBy } from './target.ts';

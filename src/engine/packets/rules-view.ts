@@ -1,4 +1,4 @@
-import type { NodeRules, PortView, WayIn } from '../../model/node-rules.ts';
+import type { NodeRules, PortView, WayIn } from '../../model/network/node-rules.ts';
 import { routesOf } from '../components/cloud/operations.ts';
 import { iptablesSave, portLines } from '../components/kube-proxy/iptables-save.ts';
 import { nftList } from '../components/kube-proxy/nftables-table.ts';

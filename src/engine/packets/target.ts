@@ -1,6 +1,6 @@
-import { Refusal } from '../../model/act.ts';
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
 import type { EndpointSlice, Node, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type Failure, type UsersSpec } from '../../model/views/users.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';

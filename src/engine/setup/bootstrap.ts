@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { SavedChoices } from '../../model/choices.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
-import { COPIED_AT_MS } from '../../model/cluster-copy.ts';
-import { isLarge } from '../../model/sizes.ts';
+import { COPIED_AT_MS } from '../../model/dump/cluster-copy.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
+import { isLarge } from '../../model/runs/sizes.ts';
 import { localPathAddon } from '../api/local-path-addon.ts';
 import type { revisionOf } from '../components/controllers/history.ts';
 import { Backlog } from '../kernel/backlog.ts';

@@ -1,5 +1,5 @@
 import type { ClusterOptions, MachineSpec } from '../../model/cluster.ts';
-import { LARGE } from '../../model/sizes.ts';
+import { LARGE } from '../../model/runs/sizes.ts';
 import { extended } from '../api/share.ts';
 import { DISK_DRIVER, LOCAL_PATH } from '../api/volumes.ts';
 import type { Kernel } from '../kernel/kernel.ts';

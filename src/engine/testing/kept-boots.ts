@@ -1,5 +1,5 @@
 /** Most tests begin with one of a few clusters, and copying one takes a tenth of the time of booting it. */
-import { isLarge } from '../../model/sizes.ts';
+import { isLarge } from '../../model/runs/sizes.ts';
 import { withCost } from '../../model/work.ts';
 import { continueMoment, type Moment, takeMoment } from '../kernel/moment.ts';
 import { booting, bootstrap } from '../setup/bootstrap.ts';

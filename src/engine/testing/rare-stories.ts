@@ -1,7 +1,8 @@
 /** Stories that lead to the kinds of steps that those of stories.ts do not have. */
-import type { Act } from '../../model/act.ts';
-import type { Fault } from '../../model/faults.ts';
-import metricsServer from '../../model/metrics-server.yaml?raw';
+
+import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
+import type { Act } from '../../model/protocol/act.ts';
+import type { Fault } from '../../model/protocol/faults.ts';
 import definition from '../../ui/features/examples/custom-definition.yaml?raw';
 import gateway from '../../ui/features/examples/gateway.yaml?raw';
 import balanced from '../../ui/features/examples/load-balancer.yaml?raw';

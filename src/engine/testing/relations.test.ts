@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectRef } from '../../model/api/object.ts';
 import { inferCalls } from '../../model/apps/calls.ts';
-import type { Relation } from '../../model/relations.ts';
+import type { Relation } from '../../model/objects/relations.ts';
 import { createCluster } from '../index.ts';
 
 const cluster = createCluster({ seed: 1, workers: 1 });

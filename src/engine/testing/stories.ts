@@ -1,9 +1,9 @@
-import type { Act } from '../../model/act.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { gatewayApi } from '../../model/install-files/gateway-api.ts';
-import metricsServer from '../../model/metrics-server.yaml?raw';
+import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 import operator from '../../model/operator.yaml?raw';
-import type { Beat, Telling } from '../../model/story.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import type { Beat, Telling } from '../../model/protocol/story.ts';
 import autoscaler from '../../ui/features/examples/autoscaler.yaml?raw';
 import cronjob from '../../ui/features/examples/cronjob.yaml?raw';
 import customDefinition from '../../ui/features/examples/custom-definition.yaml?raw';

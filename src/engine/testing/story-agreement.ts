@@ -1,4 +1,4 @@
-import type { Beat } from '../../model/story.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import type { BeatFacts } from '../../words/beat-facts.ts';
 import type { SimulatedCluster } from '../index.ts';
 import { APPS, REQUESTS, WISHES } from './claims/apps.ts';

@@ -1,5 +1,5 @@
 import type { Event } from '../../model/api/generated/types.ts';
-import metricsServer from '../../model/metrics-server.yaml?raw';
+import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
 import { type FieldCase, type FieldStep, fieldOf, play } from './field-case.ts';
 

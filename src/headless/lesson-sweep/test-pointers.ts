@@ -2,7 +2,7 @@
 import type { StopData } from '../../model/lessons/calls.ts';
 import { filled, isPartNamed, type Lesson, objectsAt, shownAt, startOf, viewAt } from '../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../model/lessons/tasks.ts';
-import { withOnly } from '../../model/only-objects.ts';
+import { withOnly } from '../../model/objects/only-objects.ts';
 import type { Box } from '../../scene/kit/scene.ts';
 import type { Flaw, Observer, StopObserver } from '../../worker/lessons/proof.ts';
 import { sceneAmong, type Views, type WatchedCluster } from '../scene.ts';

@@ -2,10 +2,10 @@
 
 import type { Role, RoleBinding, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { splitKey } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { aggregatedServicesIn, webhookServicesIn } from '../webhooks.ts';
+import { splitKey } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { aggregatedServicesIn, webhookServicesIn } from '../objects/webhooks.ts';
 import { roleOf } from './app-roles.ts';
 import { HIDDEN_CALLS, listedIn } from './calls.ts';
 import type { Known } from './known-calls.ts';

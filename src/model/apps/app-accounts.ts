@@ -1,12 +1,12 @@
 /** The ServiceAccounts of an app in all of its namespaces, for the drill's report and for the table. */
 import type { RoleBinding } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../assumed.ts';
 import type { Account } from '../drill/exposure.ts';
-import { isSystemNamespace, keyIn, keyOf, splitKey } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
+import { isAssumed } from '../import/assumed.ts';
+import { isSystemNamespace, keyIn, keyOf, splitKey } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 import { type Identity, POWERS, type Rights } from '../pictures/access.ts';
-import { createdAt, setupPeriodOf } from '../setup-period.ts';
+import { createdAt, setupPeriodOf } from '../runs/setup-period.ts';
 import { workloadsIn } from './app-map.ts';
 import { pastJobsIn } from './past-jobs.ts';
 import { accountKeyOf } from './privileges.ts';

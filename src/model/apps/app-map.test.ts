@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from '../api/object.ts';
-import type { ObjectStore } from '../object-store.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 import { type AppMap, appMapOf } from './app-map.ts';
 import { doubtsOf } from './doubts.ts';
 import { unsetServersOf } from './missing-servers.ts';

@@ -2,15 +2,15 @@
 
 import type { Service } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../assumed.ts';
-import { isSystemKey, keyIn, splitKey } from '../keys.ts';
-import { WORKLOAD_KINDS } from '../kinds.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { remembered } from '../remembered.ts';
-import { routesIn, rulesOf } from '../route-rules.ts';
-import { isProxy } from '../routes.ts';
-import { workloadsMeantBy } from '../selected-workloads.ts';
+import { isAssumed } from '../import/assumed.ts';
+import { routesIn, rulesOf } from '../network/route-rules.ts';
+import { isProxy } from '../network/routes.ts';
+import { workloadsMeantBy } from '../network/selected-workloads.ts';
+import { isSystemKey, keyIn, splitKey } from '../objects/keys.ts';
+import { WORKLOAD_KINDS } from '../objects/kinds.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { remembered } from '../objects/remembered.ts';
 import { roleOf } from './app-roles.ts';
 import { callId, type InferredCall, inferCalls } from './calls.ts';
 import { guessesIn } from './guessed-calls.ts';

@@ -2,7 +2,7 @@
 
 import type { Container } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { podTemplateOf } from '../references.ts';
+import { podTemplateOf } from '../objects/references.ts';
 import type { AppRole, Software } from './known-images.ts';
 import { softwareOfImage } from './known-images.ts';
 

@@ -5,11 +5,11 @@ import type { KubernetesObject } from '../api/object.ts';
 import type { Template } from '../api/pod-template.ts';
 import { selects } from '../api/selectors.ts';
 import { portsOf } from '../api/service-pods.ts';
-import { keyOf } from '../keys.ts';
-import { type Connection, type Direction, policiesAgainst } from '../network-policies.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { workloadsBehind } from '../service-workloads.ts';
+import { type Connection, type Direction, policiesAgainst } from '../network/network-policies.ts';
+import { workloadsBehind } from '../network/service-workloads.ts';
+import { keyOf } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
 
 /** A NetworkPolicy, by its key, that forbids a call or the DNS lookup before it. */
 export interface Block {

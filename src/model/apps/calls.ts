@@ -5,11 +5,11 @@
 
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../assumed.ts';
-import { keyOf } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf, referencesOf } from '../references.ts';
-import { labelsLeftToApp } from '../selected-workloads.ts';
+import { isAssumed } from '../import/assumed.ts';
+import { labelsLeftToApp } from '../network/selected-workloads.ts';
+import { keyOf } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf, referencesOf } from '../objects/references.ts';
 import type { UsersSpec } from '../views/users.ts';
 import { HIGHEST_WEB_PORT } from './app-roles.ts';
 import { dataServerAt, SOFTWARE } from './known-images.ts';

@@ -1,7 +1,7 @@
 /** Which of the calls that the settings name may never be made, because many workloads share those settings. */
 
-import { keyIn, splitKey } from '../keys.ts';
-import { podTemplateOf } from '../references.ts';
+import { keyIn, splitKey } from '../objects/keys.ts';
+import { podTemplateOf } from '../objects/references.ts';
 import { callId } from './calls.ts';
 import type { Known } from './known-calls.ts';
 import type { CallSource } from './workload-settings.ts';

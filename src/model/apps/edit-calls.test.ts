@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Annotations } from '../annotating.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import type { ObjectStore } from '../object-store.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import type { Annotations } from '../protocol/annotating.ts';
 import { annotationsFor, type Caller, callersIn } from './edit-calls.ts';
 
 function storeWith(apps: Record<string, Record<string, string>>): ObjectStore {

@@ -1,9 +1,9 @@
 /** The reader adds and hides calls. The result is annotations on the caller, or one on a Service that users call. */
 
-import type { Annotations } from '../annotating.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyIn, keyOf, splitKey } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
+import { keyIn, keyOf, splitKey } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import type { Annotations } from '../protocol/annotating.ts';
 import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './app-map.ts';
 import { ADD_ON } from './app-roles.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
-import { podTemplateOf } from '../references.ts';
+import { podTemplateOf } from '../objects/references.ts';
 
 /**
  * The ports at which others reach a workload's pods by the addresses of their nodes, or undefined if there are none.

@@ -1,8 +1,8 @@
 /** Addresses that a workload is given and does not use, because their feature is turned off. */
 import type { KubernetesObject } from '../api/object.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { remembered } from '../remembered.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { remembered } from '../objects/remembered.ts';
 import type { InferredCall } from './calls.ts';
 import { type Entry, entriesOf } from './setting-paths.ts';
 import { settingsOf } from './workload-settings.ts';

@@ -2,10 +2,10 @@
 
 import type { KubernetesObject } from '../api/object.ts';
 import type { Template } from '../api/pod-template.ts';
-import { splitKey } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { remembered } from '../remembered.ts';
+import { splitKey } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { remembered } from '../objects/remembered.ts';
 import { callsOf, workloadsIn } from './app-map.ts';
 import { roleOf } from './app-roles.ts';
 import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './calls.ts';

@@ -1,11 +1,11 @@
 /** Servers that a real operator would run for a custom resource. The model has no pods for them, which is no fault of the app. */
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { splitKey } from '../keys.ts';
-import { WORKLOAD_KINDS } from '../kinds.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { isBuiltIn, podTemplateOf } from '../references.ts';
-import { selectsLabels } from '../relations.ts';
+import { splitKey } from '../objects/keys.ts';
+import { WORKLOAD_KINDS } from '../objects/kinds.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { isBuiltIn, podTemplateOf } from '../objects/references.ts';
+import { selectsLabels } from '../objects/relations.ts';
 
 const RUNS_SERVER =
   /(cluster|installation|datacenter|collector|mongodb(community)?|mysql)$|^(postgres(ql)?|pooler|redis(failover|replication|sentinel)?|mariadb|kafka(connect|bridge)?|elasticsearch|kibana|dragonfly|valkey|keycloak|tenant|prometheus|alertmanager|thanosruler|grafana|jaeger|vault|vm(single|agent|alert))$/i;

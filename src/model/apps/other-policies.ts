@@ -1,5 +1,5 @@
 import { valueAt } from '../dump/dumped.ts';
-import type { ObjectStore } from '../object-store.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 
 const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$|^ServiceIntentions$/;
 

@@ -3,10 +3,10 @@
 import type { Ingress } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf, type Template } from '../api/pod-template.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
-import { remembered } from '../remembered.ts';
-import { routesIn, rulesOf } from '../route-rules.ts';
+import { routesIn, rulesOf } from '../network/route-rules.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { remembered } from '../objects/remembered.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { dataServerAt } from './known-images.ts';

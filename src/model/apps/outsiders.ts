@@ -1,8 +1,8 @@
 /** The callers from outside an app that its NetworkPolicies name, such as an ingress controller. They need not exist. */
 import type { LabelSelector, NetworkPolicyPeer, Pod } from '../api/generated/types.ts';
 import { type Labels, selectorOf, selects } from '../api/selectors.ts';
-import { policiesOf, rulesOf } from '../network-policies.ts';
-import type { ObjectStore } from '../object-store.ts';
+import { policiesOf, rulesOf } from '../network/network-policies.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 import type { Outsider } from '../pictures/reach.ts';
 
 /** The fewest labels that a selector asks for. */

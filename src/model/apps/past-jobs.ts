@@ -1,8 +1,8 @@
 /** Helm deletes a chart's hooks, and a TTL any Job, once they have run. The model's Helm notes them on each revision's record. */
 import type { Job } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyIn } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
+import { keyIn } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 
 export const PASSING_JOBS = 'kube-orrery/jobs';
 

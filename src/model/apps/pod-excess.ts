@@ -1,7 +1,7 @@
 import type { Deployment, Node } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyIn } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
+import { keyIn } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 
 export interface PodExcess {
   readonly pods: number;

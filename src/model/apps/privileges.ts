@@ -1,8 +1,8 @@
 /** As whom a workload's pods act, and what gives them power over their node. */
 import type { Pod } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyOf } from '../keys.ts';
-import { podTemplateOf } from '../references.ts';
+import { keyOf } from '../objects/keys.ts';
+import { podTemplateOf } from '../objects/references.ts';
 
 export function accountKeyOf(workload: KubernetesObject): string {
   const { serviceAccountName, serviceAccount } = podTemplateOf(workload)?.spec ?? {};

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../api/object.ts';
-import type { ObjectStore } from '../object-store.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
 import { appMapOf, idleCallsOf } from './app-map.ts';
 import { doubtsOf } from './doubts.ts';
 

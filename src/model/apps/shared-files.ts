@@ -4,9 +4,9 @@
  */
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { keyIn, splitKey } from '../keys.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { podTemplateOf } from '../references.ts';
+import { keyIn, splitKey } from '../objects/keys.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
 import { entriesNaming } from './idle-addresses.ts';
 import type { Known } from './known-calls.ts';
 import { type Entry, pathOf } from './setting-paths.ts';

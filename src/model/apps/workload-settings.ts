@@ -3,9 +3,9 @@
 import type { ConfigMap, Container } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf, type Template } from '../api/pod-template.ts';
-import { decodeBase64 } from '../base64.ts';
-import type { ObjectStore } from '../object-store.ts';
-import { referencesOf } from '../references.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { referencesOf } from '../objects/references.ts';
+import { decodeBase64 } from '../text/base64.ts';
 import { softwareIn } from './app-roles.ts';
 import { isDataRole } from './known-images.ts';
 import { type Mention, mentionsIn, withoutComments } from './mentions.ts';

@@ -1,6 +1,7 @@
 /** The changes that a drill tries, as manifests, commands and acts. */
-import type { Act } from '../act.ts';
+
 import type { ObjectRef } from '../api/object.ts';
+import type { Act } from '../protocol/act.ts';
 
 export type RemedyKind =
   | 'replicas'

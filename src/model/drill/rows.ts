@@ -1,6 +1,6 @@
 /** What one played failure has cost and why, and how such costs compare. */
-import type { Act } from '../act.ts';
-import type { Run, RunInput } from '../run.ts';
+import type { Act } from '../protocol/act.ts';
+import type { Run, RunInput } from '../runs/run.ts';
 import type { DrillFailure, FragilePlace, Unready } from './survey.ts';
 
 /** A failure is played until the app has recovered, or for so long. */

@@ -2,8 +2,8 @@
 import type { Entrance } from '../apps/app-map.ts';
 import type { DeclaredRole } from '../apps/app-roles.ts';
 import type { ChartValues } from '../apps/chart-values.ts';
-import type { NodeSize } from '../node-sizes.ts';
-import type { Requests } from '../resource-requests.ts';
+import type { NodeSize } from '../machines/node-sizes.ts';
+import type { Requests } from '../pods/resource-requests.ts';
 
 export const FAILURE_KINDS = ['node', 'drain', 'rollout', 'zone', 'api-server'] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];

@@ -1,9 +1,9 @@
 /** Which objects of a dump nobody wrote. */
 
 import type { KubernetesObject } from '../api/object.ts';
-import { isSystemKey, isSystemNamespace, keyIn, keyOf } from '../keys.ts';
-import { WORKLOAD_KINDS } from '../kinds.ts';
-import { isBuiltIn } from '../references.ts';
+import { isSystemKey, isSystemNamespace, keyIn, keyOf } from '../objects/keys.ts';
+import { WORKLOAD_KINDS } from '../objects/kinds.ts';
+import { isBuiltIn } from '../objects/references.ts';
 import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
 const RECORDS = [

@@ -1,9 +1,9 @@
 /** Which objects of a cluster its user has put there. */
 import type { KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../assumed.ts';
-import { type ClusterState, objectsOf } from '../cluster-state.ts';
-import { keyIn, keyOf } from '../keys.ts';
-import { createdAt, setupPeriodOf } from '../setup-period.ts';
+import { isAssumed } from '../import/assumed.ts';
+import { keyIn, keyOf } from '../objects/keys.ts';
+import { type ClusterState, objectsOf } from '../protocol/cluster-state.ts';
+import { createdAt, setupPeriodOf } from '../runs/setup-period.ts';
 import { fieldsAt } from './dumped.ts';
 import { isMadeByController, isNeverApplied, isOfCluster } from './objects.ts';
 import { placeholderFor } from './secrets.ts';

@@ -1,7 +1,7 @@
 /** The values of a real cluster's Secrets never become part of a run. */
 import type { KubernetesObject } from '../api/object.ts';
-import { decodeBase64 } from '../base64.ts';
 import { groupedBy } from '../grouped.ts';
+import { decodeBase64 } from '../text/base64.ts';
 import { type Fields, fieldsAt } from './dumped.ts';
 import { LAST_APPLIED } from './written.ts';
 

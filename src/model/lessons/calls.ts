@@ -2,10 +2,10 @@
 
 import type { KubernetesObject } from '../api/object.ts';
 import type { DrillCallOf } from '../drill/protocol.ts';
-import type { ImportCalls } from '../import.ts';
-import type { ClusterOptions } from '../options.ts';
-import type { Run } from '../run.ts';
-import type { Beat, Telling, WholeStory } from '../story.ts';
+import type { ImportCalls } from '../import/protocol.ts';
+import type { Beat, Telling, WholeStory } from '../protocol/story.ts';
+import type { ClusterOptions } from '../runs/options.ts';
+import type { Run } from '../runs/run.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { SecondTally } from '../views/users.ts';
 import type { ExamMarks } from './exam.ts';

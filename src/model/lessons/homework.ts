@@ -1,6 +1,6 @@
 /** Homework is a lesson without its solutions. A student hands in what they did, never a score. */
-import type { Act } from '../act.ts';
-import type { SavedChoices } from '../choices.ts';
+import type { Act } from '../protocol/act.ts';
+import type { SavedChoices } from '../protocol/choices.ts';
 import type { Condition, Conditions, Lesson, Stop } from './lesson.ts';
 
 /** What a student's link or a SCORM package holds. */

@@ -1,6 +1,7 @@
 /** A lesson as its file says it. What each field means stands in schema.ts and in docs/teachers/lessons.md. */
-import type { Act } from '../act.ts';
+
 import type { ClusterOptions, Fault, UsersSpec } from '../cluster.ts';
+import type { Act } from '../protocol/act.ts';
 import type { Difficulty, Domain, Topic } from './curriculum.ts';
 
 export const MAX_LESSON_BYTES = 1_000_000;

@@ -1,4 +1,4 @@
-import { WORKLOAD_KINDS } from '../kinds.ts';
+import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 
 /** The API server, and the parts that have a wire to it in the control plane. */
 const AROUND_HUB = [

@@ -1,5 +1,5 @@
 /** Tasks are what the reader does in a stop. They are marked from the state of the cluster. */
-import type { Act } from '../act.ts';
+import type { Act } from '../protocol/act.ts';
 import type { Lesson, Step, Stop, Task } from './lesson.ts';
 import { editedIn } from './stop-files.ts';
 

@@ -1,5 +1,5 @@
-import { componentOf } from '../address.ts';
-import type { Beat } from '../story.ts';
+import { componentOf } from '../machines/address.ts';
+import type { Beat } from '../protocol/story.ts';
 
 /** Parts that are drawn by the name of something else. */
 const DRAWN_AS: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** The recent past of pods and requests, which frames do not carry. */
 import type { KubernetesObject } from '../api/object.ts';
-import type { PodLook } from '../pod-status.ts';
+import type { PodLook } from '../pods/pod-status.ts';
 import type { Failure, LookUp, RequestEnd } from '../views/users.ts';
 
 export interface PodLife {

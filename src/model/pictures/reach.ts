@@ -1,5 +1,5 @@
 import type { Labels } from '../api/selectors.ts';
-import type { Ruling } from '../network-policies.ts';
+import type { Ruling } from '../network/network-policies.ts';
 
 /** Stand for the cluster's name server and for an address outside the cluster, in place of a pod's key. */
 export const [DNS, INTERNET] = ['dns', 'internet'] as const;

@@ -1,4 +1,4 @@
-import type { Address } from '../address.ts';
+import type { Address } from '../machines/address.ts';
 import type { CoreDnsView, GatewayControllerView, IngressNginxView, MetalLbView, MetricsServerView } from './addons.ts';
 import type { ApiServerView, LoadBalancerView } from './api-server.ts';
 import type { CloudView } from './cloud.ts';

@@ -1,4 +1,4 @@
-import type { MessageView } from '../frame.ts';
+import type { MessageView } from '../protocol/frame.ts';
 import type { OperatorProblem, OperatorWrite } from './operator.ts';
 
 /** One controller at one moment, from its own caches and queue. Lists hold only the first entries. */

@@ -1,6 +1,6 @@
-import type { Address } from '../address.ts';
 import type { PolicyRule, Status } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import type { Address } from '../machines/address.ts';
 
 /** The stages of the API server, in the order in which a write passes them. */
 export type RequestStage =

@@ -1,4 +1,4 @@
-import type { Match, Obstacle, Packet } from '../packet.ts';
+import type { Match, Obstacle, Packet } from '../network/packet.ts';
 
 /** As the sender of requests: whichever node is up. */
 export const ANY_NODE = '*';

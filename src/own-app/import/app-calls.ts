@@ -7,11 +7,11 @@ import { hostsNamedBy, MEMBER, serviceNamed } from '../../model/apps/calls.ts';
 import type { Known } from '../../model/apps/known-calls.ts';
 import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../model/kinds.ts';
-import type { ObjectStore } from '../../model/object-store.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { routesIn, rulesOf } from '../../model/route-rules.ts';
+import { routesIn, rulesOf } from '../../model/network/route-rules.ts';
+import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
+import type { ObjectStore } from '../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { type App, type Assumption, asStored, distinct, validReferences } from './needs.ts';
 
 interface WantedPort {

@@ -6,8 +6,8 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import { groupedBy } from '../../model/grouped.ts';
-import { keyIn } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { foundIn } from './app-calls.ts';
 import type { App } from './needs.ts';
 

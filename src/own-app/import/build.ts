@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import type { ImportChoice, Omission, Repository, Swap } from '../../model/import.ts';
+import type { ImportChoice, Omission, Repository, Swap } from '../../model/import/protocol.ts';
 import { Variables } from './variables.ts';
 
 export interface Entry {

@@ -1,7 +1,7 @@
 /** A repository often keeps its databases apart from the manifests of the app that calls them. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Repository } from '../../model/import.ts';
+import type { Repository } from '../../model/import/protocol.ts';
 import { labelOf, newBuild } from './build.ts';
 import { renderWithAny } from './chart.ts';
 import { skim, textOf } from './skim.ts';

@@ -3,7 +3,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ChartField, ChartValues } from '../../model/apps/chart-values.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import { rulesOf } from '../../model/route-rules.ts';
+import { rulesOf } from '../../model/network/route-rules.ts';
 import { workDone } from '../../model/work.ts';
 import { podSpecOf, selectsPodsOf } from './needs.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pastJobsIn } from '../../model/apps/past-jobs.ts';
-import type { ImportPlan } from '../../model/import.ts';
-import { keyIn } from '../../model/keys.ts';
+import type { ImportPlan } from '../../model/import/protocol.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 import { exposureOf } from '../play/exposure.ts';
 import { chart, commandsOf, deployment, FAILING, imported, object, planOf } from './test-repositories.ts';
 

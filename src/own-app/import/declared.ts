@@ -2,7 +2,7 @@
 
 import { parseYaml } from '../../engine/cluster.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Repository } from '../../model/import.ts';
+import type { Repository } from '../../model/import/protocol.ts';
 import {
   baseNameOf,
   DEPLOY_SCRIPT_NAME,
@@ -11,7 +11,7 @@ import {
   README_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/repository-files.ts';
+} from '../../model/import/repository-files.ts';
 import { linesOfScript, OWN_FOLDER, scriptsOfMakefile } from './script-lines.ts';
 import { textOf } from './skim.ts';
 import { ASIDE, DEVELOPMENT } from './survey.ts';

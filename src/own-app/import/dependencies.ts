@@ -1,8 +1,8 @@
 /** Completes a chart as `helm dependency build` would, but from the repository and with stand-ins. */
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, listAt } from '../../model/dump/dumped.ts';
-import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../../model/repository-files.ts';
-import { isInRange } from '../../model/version-ranges.ts';
+import { isInRange } from '../../model/helm/version-ranges.ts';
+import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../../model/import/repository-files.ts';
 import { type Build, isDeclined } from './build.ts';
 import { standInChart, versionFor } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';

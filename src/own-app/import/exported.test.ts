@@ -3,7 +3,7 @@ import { createCluster } from '../../engine/index.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type CleanedDump, cleanDump } from '../../model/dump/clean.ts';
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 
 function dumped(kind: string, name: string, { metadata, ...rest }: Record<string, unknown> = {}): KubernetesObject {
   const namespace = ['Node', 'PersistentVolume'].includes(kind) ? undefined : 'shop';

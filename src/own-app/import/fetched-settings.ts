@@ -5,8 +5,8 @@ import { serviceNamed } from '../../model/apps/calls.ts';
 import { mentionsIn } from '../../model/apps/mentions.ts';
 import { type Entry, entriesOf } from '../../model/apps/setting-paths.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import { keyOf } from '../../model/keys.ts';
-import type { ObjectStore } from '../../model/object-store.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { distinct } from './needs.ts';
 import type { SourceFile } from './unread-addresses.ts';
 

@@ -2,9 +2,17 @@
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Shortage } from '../../model/import.ts';
-import { amountOf, GIB, LARGEST_SIZE, largestOf, minus, suggestedSize, sumOf } from '../../model/node-sizes.ts';
-import { type Requests, requestsOf } from '../../model/resource-requests.ts';
+import type { Shortage } from '../../model/import/protocol.ts';
+import {
+  amountOf,
+  GIB,
+  LARGEST_SIZE,
+  largestOf,
+  minus,
+  suggestedSize,
+  sumOf,
+} from '../../model/machines/node-sizes.ts';
+import { type Requests, requestsOf } from '../../model/pods/resource-requests.ts';
 import { type App, podSpecOf, selectsPodsOf } from './needs.ts';
 
 const MOST_REPLICAS = 500;

@@ -1,6 +1,5 @@
 /** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
 
-import { annotating } from '../../model/annotating.ts';
 import type { Secret, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall } from '../../model/apps/app-map.ts';
@@ -9,13 +8,21 @@ import { FOUND_CALLS, serviceNamed } from '../../model/apps/calls.ts';
 import { BY_ORDER } from '../../model/apps/doubts.ts';
 import { dataServerAt } from '../../model/apps/known-images.ts';
 import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
-import { decodeBase64 } from '../../model/base64.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
-import type { Repository } from '../../model/import.ts';
-import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
-import { podTemplateOf, referencesOf } from '../../model/references.ts';
-import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/repository-code.ts';
-import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../../model/repository-files.ts';
+import type { Repository } from '../../model/import/protocol.ts';
+import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/import/repository-code.ts';
+import {
+  baseNameOf,
+  COMPOSE_NAME,
+  folderOf,
+  isWithin,
+  resolved,
+  YAML_NAME,
+} from '../../model/import/repository-files.ts';
+import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
+import { podTemplateOf, referencesOf } from '../../model/objects/references.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
+import { decodeBase64 } from '../../model/text/base64.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
 import { inFetchedSettings } from './fetched-settings.ts';
 import { namesakesOf, stemOf } from './namesakes.ts';

@@ -1,14 +1,14 @@
 /** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README or its notes say. */
 
-import { annotating } from '../../model/annotating.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { entrancesIn, FOUND_ENTRANCE } from '../../model/apps/app-map.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
-import type { Repository } from '../../model/import.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
-import { resolved } from '../../model/repository-files.ts';
-import { rulesOf } from '../../model/route-rules.ts';
+import type { Repository } from '../../model/import/protocol.ts';
+import { resolved } from '../../model/import/repository-files.ts';
+import { rulesOf } from '../../model/network/route-rules.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
 import { type App, type Assumption, asStored, distinct } from './needs.ts';
 

@@ -1,10 +1,11 @@
 /** Notes in the cluster which parts of an app were not deployed. */
-import type { Act } from '../../model/act.ts';
-import { annotating } from '../../model/annotating.ts';
+
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { isUnbuilt, leavesGap, type Omission } from '../../model/import.ts';
-import { keyIn } from '../../model/keys.ts';
-import { LEFT_OUT } from '../../model/left-out.ts';
+import { LEFT_OUT } from '../../model/import/left-out.ts';
+import { isUnbuilt, leavesGap, type Omission } from '../../model/import/protocol.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
 import { type App, distinct } from './needs.ts';
 
 /** Of an address, only the repository and the last folder are kept. The rest is long, and may hold a token. */

@@ -1,7 +1,7 @@
 /** Which sources are parts of one app. Alternatives, such as editions and overlays, are never deployed together. */
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
-import type { Repository } from '../../model/import.ts';
-import { folderOf, isWithin, README_NAME } from '../../model/repository-files.ts';
+import type { Repository } from '../../model/import/protocol.ts';
+import { folderOf, isWithin, README_NAME } from '../../model/import/repository-files.ts';
 import type { Declaration, Target } from './declared.ts';
 import { type Candidate, isAside, NAMED, plain, type Survey } from './survey.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pathsToRead } from '../../model/repository-files.ts';
+import { pathsToRead } from '../../model/import/repository-files.ts';
 import { planImport } from './plan.ts';
 import {
   chart,

@@ -5,7 +5,7 @@ import type {} from '../../engine/programs/kubectl/files.ts';
 import type { Invocation } from '../../engine/programs/laptop/program.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
-import { isUnbuilt, type Omission } from '../../model/import.ts';
+import { isUnbuilt, type Omission } from '../../model/import/protocol.ts';
 import {
   baseNameOf,
   exampleOf,
@@ -13,7 +13,7 @@ import {
   KUSTOMIZATION_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/repository-files.ts';
+} from '../../model/import/repository-files.ts';
 import { WorkLimitError } from '../../model/work.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
 import { renderChart } from './chart.ts';

@@ -1,6 +1,6 @@
 /** A placeholder would hide a typo, so a missing name is compared with those that the app defines. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Lookalike } from '../../model/import.ts';
+import type { Lookalike } from '../../model/import/protocol.ts';
 import { type App, type Assumption, makersOf } from './needs.ts';
 
 /** Shorter words differ in one letter on purpose, as `ro` and `rw` do. */

@@ -1,10 +1,10 @@
 /** Reads plain manifests. A mistake costs only the document that has it. */
 import { readManifests } from '../../engine/cluster.ts';
-import { decodeFile } from '../../model/decode-text.ts';
 import { cleanDump } from '../../model/dump/clean.ts';
 import { isDumped, valueAt } from '../../model/dump/dumped.ts';
 import { dropSecretValues } from '../../model/dump/secrets.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import { decodeFile } from '../../model/text/decode-text.ts';
 import type { Build, Entry } from './build.ts';
 import { isOfTool, textOf } from './skim.ts';
 

@@ -2,7 +2,7 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { imageNameOf } from '../../model/apps/known-images.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 
 const FILLER = /^(deploy(ment)?|svc|srv|service|v\d+)$/;
 

@@ -2,8 +2,8 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import { isSystemNamespace, splitKey } from '../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { isSystemNamespace, splitKey } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { foundIn } from './app-calls.ts';
 import { type App, distinct, missing } from './needs.ts';
 import type { Built } from './steps.ts';

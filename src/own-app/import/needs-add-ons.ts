@@ -5,7 +5,7 @@ import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { gatewayController } from '../../model/install-files/gateway-api.ts';
 import { gatewayDefinitions } from '../../model/install-files/gateway-definitions.ts';
-import metricsServer from '../../model/metrics-server.yaml?raw';
+import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 import { type App, type Assumption, allOf, distinct, missing } from './needs.ts';
 
 export function ingressController(app: App): Assumption {

@@ -1,6 +1,7 @@
 /** The Secrets and ConfigMaps that an app expects. */
-import { CREATED_BY } from '../../model/creators.ts';
+
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { CREATED_BY } from '../../model/import/creators.ts';
 import { creatorOf } from './creators.ts';
 import {
   type App,

@@ -1,8 +1,8 @@
 /** Keys that pods need from a Secret or a ConfigMap which exists without them. A Job or a person often adds those. */
 
 import { fieldsAt, valueAt } from '../../model/dump/dumped.ts';
-import { keyIn } from '../../model/keys.ts';
-import { quoted } from '../../model/shell-word.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { quoted } from '../../model/text/shell-word.ts';
 import { looksLike } from './lookalikes.ts';
 import { type App, type Assumption, allOf, distinct, keysNamedIn, placeholders, podSpecOf } from './needs.ts';
 

@@ -1,14 +1,14 @@
 /** What an app expects from its cluster, and the objects that stand in for it. */
 
 import { parseImageReference, pullError, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Lookalike, Need } from '../../model/import.ts';
+import type { Lookalike, Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
-import { podTemplateOf, type Reference, referencesOf } from '../../model/references.ts';
+import { podTemplateOf, type Reference, referencesOf } from '../../model/objects/references.ts';
+import type { Act } from '../../model/protocol/act.ts';
 
 /** The objects of the app, each with its namespace, and the cluster that is to get them. */
 export interface App {

@@ -1,15 +1,13 @@
 /** From a repository and the user's choice to the acts that deploy it. */
 
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
-import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { CHART_POLICIES, CHART_VALUES } from '../../model/apps/chart-values.ts';
 import { isOperated } from '../../model/apps/operated.ts';
 import { podExcessOf } from '../../model/apps/pod-excess.ts';
 import { CHART_LIMIT, type ReplicaLimit } from '../../model/apps/replica-limits.ts';
-import { isAssumed } from '../../model/assumed.ts';
 import { groupedBy } from '../../model/grouped.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
 import {
   type ImportChoice,
   type ImportPlan,
@@ -19,9 +17,7 @@ import {
   RELEASE_NAME,
   type Repository,
   type Source,
-} from '../../model/import.ts';
-import { keyIn, keyOf } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
+} from '../../model/import/protocol.ts';
 import {
   baseNameOf,
   COMPOSE_NAME,
@@ -31,9 +27,13 @@ import {
   NOT_DEPLOYED,
   resolved,
   YAML_NAME,
-} from '../../model/repository-files.ts';
+} from '../../model/import/repository-files.ts';
+import { keyIn, keyOf } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { countOf, isJobKey } from '../../model/objects/workload-count.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
 import { workDone } from '../../model/work.ts';
-import { countOf, isJobKey } from '../../model/workload-count.ts';
 import { servicesOfStandIns } from './app-calls.ts';
 import { type Build, type Entry, isDeclined, labelOf, newBuild } from './build.ts';
 import { calledSources } from './called-sources.ts';

@@ -4,9 +4,9 @@
  */
 
 import { isDataRole, serverOfChart, softwareOfImage } from '../../model/apps/known-images.ts';
-import type { ImportPlan, Repository } from '../../model/import.ts';
-import { splitKey } from '../../model/keys.ts';
-import { isWithin, YAML_NAME } from '../../model/repository-files.ts';
+import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
+import { isWithin, YAML_NAME } from '../../model/import/repository-files.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { labelOf } from './build.ts';
 import { declarationsIn } from './declared.ts';
 import { type Group, groupOf, groupsOf, underUmbrella, wholesOf } from './groups.ts';

@@ -1,5 +1,5 @@
 /** A repository may tell Skaffold, Helmfile, Argo CD or Flux to install a chart from a registry, such as its database. */
-import type { Repository } from '../../model/import.ts';
+import type { Repository } from '../../model/import/protocol.ts';
 import type { Target } from './declared.ts';
 import type { DeclaredCandidate } from './groups.ts';
 import { isServer, standInChart } from './stand-in-charts.ts';

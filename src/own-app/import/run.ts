@@ -1,13 +1,13 @@
 /** Carries out the plan of an import, and says what has come of it. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act, Outcome } from '../../model/act.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '../../model/import.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
-import { countOf } from '../../model/workload-count.ts';
+import type { ImportPlan, ImportResult, Omission, SourceLine, Trouble } from '../../model/import/protocol.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import { countOf } from '../../model/objects/workload-count.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import type { Act, Outcome } from '../../model/protocol/act.ts';
 import { type LessonHost, PATIENCE_MS, Performer } from '../../worker/lessons/performer.ts';
 import { differencesOf } from './cluster/compare.ts';
 import { awaitsLiveness, killedOf } from './liveness.ts';

@@ -1,9 +1,9 @@
 /** The assumption that a container is healthy although its scripts or probes fail in the model. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import type { Container } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { type App, type Assumption, distinct, IMAGES, keyOfImage, podSpecOf } from './needs.ts';
 import { hasScript, type Stuck } from './stuck.ts';
 import { fieldsOf, textsAt } from './survey.ts';

@@ -3,9 +3,9 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Listener } from '../../model/frame.ts';
-import { keyIn } from '../../model/keys.ts';
-import { targetsOf } from '../../model/listeners.ts';
+import { targetsOf } from '../../model/network/listeners.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import type { Listener } from '../../model/protocol/frame.ts';
 import { doubtfulOf, hasAssumptions, isOwnedBy, type Stuck, startsWithScript } from './stuck.ts';
 
 /** Without a probe, their pods are ready. A server on another port or on 127.0.0.1 is a real mistake, and stays one. */

@@ -1,7 +1,7 @@
 /** A quick look at a file, which says what it defines. Only the files that are chosen get parsed in full. */
 import { outlineOf } from '../../engine/cluster.ts';
-import { decodeFile } from '../../model/decode-text.ts';
-import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
+import { decodeFile } from '../../model/text/decode-text.ts';
 
 export interface Heading {
   readonly apiVersion: string;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ImportPlan } from '../../model/import.ts';
+import type { ImportPlan } from '../../model/import/protocol.ts';
 import { chart, deployment, imported, object, planOf } from './test-repositories.ts';
 
 const needing = (...names: string[]): string =>

@@ -1,16 +1,16 @@
 /** Puts an app into an order that works: the files, namespaces, definitions, assumptions, and then the rest. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { valueAt } from '../../model/dump/dumped.ts';
 import { listsSecrets } from '../../model/dump/files.ts';
-import type { ImportStep, SourceLine } from '../../model/import.ts';
+import type { ImportStep, SourceLine } from '../../model/import/protocol.ts';
+import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/import/repository-files.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
-import { keyOf } from '../../model/keys.ts';
-import { baseNameOf, folderOf, MOST_FILE_BYTES, resolved, YAML_NAME } from '../../model/repository-files.ts';
-import { quoted } from '../../model/shell-word.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import { quoted } from '../../model/text/shell-word.ts';
 import { ranksIn } from './apply-order.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
 import { type App, type Assumption, distinct } from './needs.ts';

@@ -4,9 +4,9 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, ContainerStatus, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Trouble } from '../../model/import.ts';
-import { keyIn } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
+import type { Trouble } from '../../model/import/protocol.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 import { fieldsOf } from './survey.ts';
 
 export interface Stuck {

@@ -2,7 +2,7 @@
 
 import { type ReplicaLimit, replicaLimitsOf } from '../../model/apps/replica-limits.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import { folderOf, resolved } from '../../model/repository-files.ts';
+import { folderOf, resolved } from '../../model/import/repository-files.ts';
 import { fieldsOf } from './survey.ts';
 
 export function subchartLimits(

@@ -1,7 +1,7 @@
 /** Finds the charts, kustomizations and folders of manifests in a repository. */
 import { parseYaml } from '../../engine/cluster.ts';
 import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
-import type { Repository, Source } from '../../model/import.ts';
+import type { Repository, Source } from '../../model/import/protocol.ts';
 import {
   ARCHIVE_NAME,
   baseNameOf,
@@ -11,7 +11,7 @@ import {
   KUSTOMIZATION_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/repository-files.ts';
+} from '../../model/import/repository-files.ts';
 import { type Heading, isWorkload, skim, textOf } from './skim.ts';
 
 export interface Candidate extends Source {

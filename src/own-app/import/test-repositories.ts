@@ -1,6 +1,6 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import type { ImportChoice, ImportPlan, ImportResult } from '../../model/import.ts';
+import type { ImportChoice, ImportPlan, ImportResult } from '../../model/import/protocol.ts';
 import { lessonHostOf } from '../../worker/lessons/performer.ts';
 import { planImport } from './plan.ts';
 import { runImport } from './run.ts';

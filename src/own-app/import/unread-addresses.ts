@@ -1,13 +1,13 @@
 /** The addresses in a shared ConfigMap that a program is given and, as its code shows, never reads. */
 
-import { annotating } from '../../model/annotating.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall } from '../../model/apps/app-map.ts';
 import { callId, HIDDEN_CALLS, listedIn } from '../../model/apps/calls.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import { entriesNaming } from '../../model/apps/idle-addresses.ts';
-import { keyIn } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
 import type { KnownApp } from './app-calls.ts';
 import { type Assumption, distinct } from './needs.ts';
 

@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { callId } from '../../model/apps/calls.ts';
 import type { DrillCall, Overloaded, Survey } from '../../model/drill/survey.ts';
-import { causeOfFailure } from '../../model/failure-cause.ts';
+import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 import { Copy } from './copy.ts';
 import { strainedAmong } from './overload.ts';
 import { newestBreaks, startUsers, type Traffic } from './traffic.ts';

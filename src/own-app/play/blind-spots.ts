@@ -8,8 +8,8 @@ import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers
 import { keepsData } from '../../model/apps/outside-calls.ts';
 import type { AbsentServer } from '../../model/drill/survey.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import { keyIn, keyOf, splitKey } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { appOf, objectAt } from './workloads.ts';
 

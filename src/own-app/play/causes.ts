@@ -13,9 +13,9 @@ import {
   type Minority,
 } from '../../model/drill/rows.ts';
 import type { DrillFailure, Standing, Survey } from '../../model/drill/survey.ts';
-import { causeOfFailure } from '../../model/failure-cause.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
-import { selectsLabels } from '../../model/relations.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
+import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 import { dataLostBy } from './data.ts';
 import type { Course } from './failures.ts';
 import { holdupOf, longestOf } from './holdups.ts';

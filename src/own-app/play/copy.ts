@@ -1,7 +1,7 @@
 import { continueFrom, perform, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { LONGEST_SECONDS } from '../../model/drill/rows.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import type { History } from '../../worker/history.ts';
 import { Playhead, type RecordedInput } from '../../worker/playhead.ts';
 import { podsByWorkload, unreadyAmong } from './workloads.ts';

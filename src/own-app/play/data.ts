@@ -6,7 +6,7 @@ import { isBeingDeleted } from '../../model/api/object.ts';
 import { dataPlaceOf, isFragile } from '../../model/apps/workload-data.ts';
 import type { DataLoss } from '../../model/drill/rows.ts';
 import type { Storage, Survey } from '../../model/drill/survey.ts';
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 import { appOf, type PodsByWorkload } from './workloads.ts';
 
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';

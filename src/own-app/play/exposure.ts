@@ -12,13 +12,13 @@ import { outsidersOf } from '../../model/apps/outsiders.ts';
 import { privilegesOf } from '../../model/apps/privileges.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
 import type { Account, Exposure, WideAccount, WideGrant } from '../../model/drill/exposure.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
-import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network-policies.ts';
+import { idlePoliciesIn, passes, policiesOf, rulesOf, rulingOn } from '../../model/network/network-policies.ts';
+import { rulesOf as routeRulesOf, routesIn } from '../../model/network/route-rules.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
 import type { Access, Identity, Permit, Rights, Verb } from '../../model/pictures/access.ts';
 import { INTERNET, type Reach } from '../../model/pictures/reach.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { selectsLabels } from '../../model/relations.ts';
-import { rulesOf as routeRulesOf, routesIn } from '../../model/route-rules.ts';
 import { blocksIn, tryChartPolicies } from './policy-blocks.ts';
 import { appOf, objectAt, podsByWorkload } from './workloads.ts';
 

@@ -1,10 +1,10 @@
 /** How each kind of failure is caused, and when it has run its course. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import type { DrillFailure, FailureKind } from '../../model/drill/survey.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { podsByWorkload } from './workloads.ts';
 
 export interface Course {

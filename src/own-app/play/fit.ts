@@ -16,9 +16,9 @@ import {
   suggestedSize,
   sumOf,
   surelyFit,
-} from '../../model/node-sizes.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { type Requests, requestsOf } from '../../model/resource-requests.ts';
+} from '../../model/machines/node-sizes.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { type Requests, requestsOf } from '../../model/pods/resource-requests.ts';
 import { heapsIn } from './heaps.ts';
 import { autoscalerOf } from './intent.ts';
 import { MOST_REPLICAS, operatedRequestsIn } from './operated.ts';

@@ -2,8 +2,8 @@
 import type { ConfigMap, Container, Pod } from '../../model/api/generated/types.ts';
 import { bytes } from '../../model/api/quantity.ts';
 import type { Heap } from '../../model/drill/survey.ts';
-import { splitKey } from '../../model/keys.ts';
-import type { ObjectStore } from '../../model/object-store.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import type { ObjectStore } from '../../model/objects/object-store.ts';
 
 const INITIAL_HEAP = /-Xms(\d+)([kmgKMG])\b/g;
 

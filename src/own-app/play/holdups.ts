@@ -2,7 +2,7 @@
 import type { Pod } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
 import type { Cause, Holdup } from '../../model/drill/rows.ts';
-import { podState } from '../../model/pod-status.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 
 /** An ordinary start passes through the same states, but sooner. */
 const LEAST_SECONDS = 30;

@@ -3,7 +3,7 @@ import { imageNamed, parseYaml, type SimulatedCluster } from '../../engine/clust
 import type { ConfigMap } from '../../model/api/generated/types.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import type { Actor } from './copy.ts';
 import { podsByWorkload } from './workloads.ts';
 

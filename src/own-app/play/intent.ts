@@ -7,7 +7,7 @@ import type { DeclaredRole } from '../../model/apps/app-roles.ts';
 import { declaredRoleOf, ROLE } from '../../model/apps/app-roles.ts';
 import { dataServerAt, softwareOfImage } from '../../model/apps/known-images.ts';
 import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
 import { replicasOf } from './workloads.ts';
 

@@ -7,7 +7,7 @@ import { apiClientsAmong } from '../../model/apps/api-clients.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { isOperated } from '../../model/apps/operated.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
-import type { Requests } from '../../model/resource-requests.ts';
+import type { Requests } from '../../model/pods/resource-requests.ts';
 import { customObjects } from './blind-spots.ts';
 import { appOf } from './workloads.ts';
 

@@ -1,7 +1,7 @@
 /** The workloads that do not keep up with the requests of a drill. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Overloaded } from '../../model/drill/survey.ts';
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 import type { PodLoad } from '../../model/pictures/load.ts';
 import { podsByWorkload } from './workloads.ts';
 

@@ -2,7 +2,7 @@
 
 import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Losses } from '../../model/drill/rows.ts';
 import type { DrillFailure, Survey, Unready } from '../../model/drill/survey.ts';
-import { unansweredOf } from '../../model/tallies.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
 import { Evidence } from './causes.ts';
 import type { Copy } from './copy.ts';
 import { courseOf } from './failures.ts';

@@ -9,9 +9,9 @@ import { blockOfLookups, blockTo } from '../../model/apps/blocked-calls.ts';
 import { brokenCalls } from '../../model/apps/broken-calls.ts';
 import { CHART_POLICIES, chartValuesOf } from '../../model/apps/chart-values.ts';
 import type { Exposure, PolicyTrial } from '../../model/drill/exposure.ts';
-import { keyIn } from '../../model/keys.ts';
-import { policiesOf, rulesOf, takes } from '../../model/network-policies.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { policiesOf, rulesOf, takes } from '../../model/network/network-policies.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { Copy } from './copy.ts';
 import { appOf, objectAt } from './workloads.ts';
 

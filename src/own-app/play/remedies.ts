@@ -9,7 +9,7 @@ import type { Change, RemedyKind } from '../../model/drill/changes.ts';
 import type { Cause, DrillRow } from '../../model/drill/rows.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../../model/drill/second-replica.ts';
 import type { FailureKind, Survey } from '../../model/drill/survey.ts';
-import { isSystemKey } from '../../model/keys.ts';
+import { isSystemKey } from '../../model/objects/keys.ts';
 import { servedPortsOf } from './causes.ts';
 import { autoscalerOf } from './intent.ts';
 import { budgetsOf } from './obstacles.ts';

@@ -11,11 +11,11 @@ import { callId, callsByHost, HIDDEN_CALLS, hostIn, listedIn, serviceNamed } fro
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import { hostPortsOf } from '../../model/apps/host-ports.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
-import { isAssumed } from '../../model/assumed.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill/protocol.ts';
 import type { DrillCall, DrillEntrance } from '../../model/drill/survey.ts';
-import { keyIn, keyOf } from '../../model/keys.ts';
-import { isProxy } from '../../model/routes.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
+import { isProxy } from '../../model/network/routes.ts';
+import { keyIn, keyOf } from '../../model/objects/keys.ts';
 import { webhooksIn } from './blind-spots.ts';
 import type { Traffic } from './traffic.ts';
 import { objectAt, workloadsOfService } from './workloads.ts';

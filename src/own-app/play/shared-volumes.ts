@@ -5,10 +5,10 @@ import type { PersistentVolumeClaim, Pod } from '../../model/api/generated/types
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
-import { isAssumed } from '../../model/assumed.ts';
 import type { SharedVolume } from '../../model/drill/survey.ts';
-import { keyIn } from '../../model/keys.ts';
-import { podTemplateOf } from '../../model/references.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { objectAt, replicasOf } from './workloads.ts';
 
 /** Only one node can mount it at a time. */

@@ -1,7 +1,5 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
-import type { Act } from '../../model/act.ts';
-import { annotating } from '../../model/annotating.ts';
 import { apiClientsAmong } from '../../model/apps/api-clients.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { ROLE } from '../../model/apps/app-roles.ts';
@@ -10,7 +8,9 @@ import { actOf } from '../../model/drill/changes.ts';
 import type { DrillSettings } from '../../model/drill/protocol.ts';
 import type { DrillEntrance, DrillFailure, Survey } from '../../model/drill/survey.ts';
 import { FAILURE_KINDS } from '../../model/drill/survey.ts';
-import { keyIn, splitKey } from '../../model/keys.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import { annotating } from '../../model/protocol/annotating.ts';
 import { withoutFailing } from './baseline.ts';
 import { absentServersIn, sharesVolume, unprobedAmong } from './blind-spots.ts';
 import { type Actor, settle } from './copy.ts';

@@ -1,11 +1,11 @@
 /** The users of a drill, and where their requests fail. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
 import type { Node, Service } from '../../model/api/generated/types.ts';
 import { idleCallsOf, knownOf, switchedOff, workloadsIn } from '../../model/apps/app-map.ts';
 import { callId } from '../../model/apps/calls.ts';
 import type { DrillEntrance, Survey } from '../../model/drill/survey.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { ANY_NODE, type FollowedRequest, type UsersSpec } from '../../model/views/users.ts';
 import type { Actor } from './copy.ts';
 import { objectAt } from './workloads.ts';

@@ -4,12 +4,12 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { DaemonSet, Deployment, Node, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
-import { isAssumed } from '../../model/assumed.ts';
 import type { Unready } from '../../model/drill/survey.ts';
-import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { isMeantToRun, workloadsBehind } from '../../model/service-workloads.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
+import { isMeantToRun, workloadsBehind } from '../../model/network/service-workloads.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 
 export function objectAt<T extends KubernetesObject>(cluster: SimulatedCluster, key: string): T | undefined {
   const { kind, namespace, name } = splitKey(key);

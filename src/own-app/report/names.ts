@@ -4,7 +4,7 @@ import type { Change } from '../../model/drill/changes.ts';
 import type { DrillRow } from '../../model/drill/rows.ts';
 import type { DrillCall, DrillFailure, Survey } from '../../model/drill/survey.ts';
 import { FAILURE_KINDS } from '../../model/drill/survey.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';
 import { code, keysOf, listOf, MOST_NAMES, TEXT } from './words.ts';

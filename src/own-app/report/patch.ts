@@ -1,6 +1,6 @@
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Change, commandOf, manifestOf } from '../../model/drill/changes.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { groupsOf } from './groups.ts';
 import { TEXT } from './words.ts';
 

@@ -9,7 +9,7 @@ import {
 import { halfOf, type Risk, risksOf, rolesGranting, writesSecrets } from '../../model/apps/risks.ts';
 import type { Account } from '../../model/drill/exposure.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import type { Rights } from '../../model/pictures/access.ts';
 import { allOf } from '../../words/lists.ts';
 import { groupsOf } from './groups.ts';

@@ -7,7 +7,7 @@ import type { Change } from '../../model/drill/changes.ts';
 import type { DrillCallOf, DrillCalls, DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
 import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill/rows.ts';
 import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill/survey.ts';
-import { storeOf } from '../../model/object-store.ts';
+import { storeOf } from '../../model/objects/object-store.ts';
 import { gainOf } from './gain.ts';
 import { refuseTooManyPods } from './limits.ts';
 import { tellingFirst } from './order.ts';

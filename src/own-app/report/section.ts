@@ -2,7 +2,7 @@
 
 import type { Exposure } from '../../model/drill/exposure.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { groupsOf } from './groups.ts';
 import { type Answer, code, TEXT } from './words.ts';
 

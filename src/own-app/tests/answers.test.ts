@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { GIB, sizeFor, sumOf } from '../../model/node-sizes.ts';
+import { GIB, sizeFor, sumOf } from '../../model/machines/node-sizes.ts';
 import { binding, role } from '../../scene/close-ups/ideas/access/attempt.ts';
 import { findingsOf } from '../report/findings.ts';
 import { permissionsOf } from '../report/permissions.ts';

@@ -1,8 +1,9 @@
 /** The runs of an outage side by side, on the same scales, with the links of its chain where they came. */
-import type { ClusterState } from '../../model/cluster-state.ts';
+
 import type { Outage } from '../../model/lessons/lesson.ts';
 import { LEAD_SECONDS, type OutageRun } from '../../model/lessons/outage.ts';
 import { failingOf, meanWaitOf, sumOfPoints } from '../../model/pictures/load.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { BAD, BRAND, GOOD, INK, INVERSE, SOFT } from '../kit/colours.ts';
 import { bottom, centre, clamp, point, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Answers } from '../kit/questions.ts';

@@ -3,7 +3,7 @@ import { goYaml } from '../../model/api/go-yaml.ts';
 import { ADD_ONS, type AddOn } from '../../model/figures/figure.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { gatewayApi } from '../../model/install-files/gateway-api.ts';
-import metricsServer from '../../model/metrics-server.yaml?raw';
+import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 
 const written = (objects: readonly object[]): string => objects.map((object) => goYaml(object)).join('---\n');
 

@@ -1,6 +1,6 @@
 /** The flows of requests that one app of a figure sends to another. */
-import { calledService, mainUsers } from '../../model/requests.ts';
-import { unansweredOf } from '../../model/tallies.ts';
+import { calledService, mainUsers } from '../../model/traffic/requests.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import type { Card, FigureContext } from './context.ts';
 

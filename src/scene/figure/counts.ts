@@ -1,7 +1,7 @@
 /** The parts of a figure that count: the users with their requests, a counter and the clock. */
 
 import type { Pod } from '../../model/api/generated/types.ts';
-import { mainUsers } from '../../model/requests.ts';
+import { mainUsers } from '../../model/traffic/requests.ts';
 import { BAD, INK, SOFT } from '../kit/colours.ts';
 import { bottom, centre, point, type Rect, right } from '../kit/geometry.ts';
 import { GLYPHS } from '../kit/sheet/glyphs.ts';

@@ -1,6 +1,6 @@
 /** A figure's run as data, and its picture at any time. A player needs no engine for this. */
 import type { FigureLayout } from '../../model/figures/size.ts';
-import type { Run } from '../../model/run.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { BAD, ON_APP, SYSTEM_COLOUR } from '../kit/colours.ts';
 import { type Point, pathOf, pointAt, rect } from '../kit/geometry.ts';
 import type { Box, PipeBead, Scene } from '../kit/scene.ts';

@@ -8,7 +8,7 @@ import type {
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
 import { usesOf } from '../../model/api/workload-status.ts';
-import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
+import { requestedOn, requestsOf } from '../../model/pods/resource-requests.ts';
 import { INK, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../kit/colours.ts';
 import { type Point, type Rect, rect } from '../kit/geometry.ts';
 import type { Colour } from '../kit/scene.ts';

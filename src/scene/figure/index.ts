@@ -1,7 +1,8 @@
 /** The picture of a figure: only the parts that its author names, in their order, joined where they are related. */
-import type { ClusterState } from '../../model/cluster-state.ts';
+
 import { WIDE_FROM } from '../../model/figures/size.ts';
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Focus } from '../kit/focus.ts';
 import { point, rect } from '../kit/geometry.ts';
 import type { Box, Mark, Scene } from '../kit/scene.ts';

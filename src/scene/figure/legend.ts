@@ -1,5 +1,5 @@
 /** Says whose pods are on the nodes, where there are several apps and no card says it. */
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 import { type Point, point } from '../kit/geometry.ts';
 import { appTile, tile } from '../kit/sheet/pods.ts';
 import { INSET, line, roomFor, widthFor } from './card.ts';

@@ -2,10 +2,10 @@
 
 import type { Pod, ReplicaSet, RoleBinding } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyIn, keyOf } from '../../model/keys.ts';
-import { podTemplateOf, referencesOf } from '../../model/references.ts';
-import { selectsLabels } from '../../model/relations.ts';
-import { calledService, endpointsOf, mainUsers } from '../../model/requests.ts';
+import { keyIn, keyOf } from '../../model/objects/keys.ts';
+import { podTemplateOf, referencesOf } from '../../model/objects/references.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
+import { calledService, endpointsOf, mainUsers } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import { SYSTEM_COLOUR } from '../kit/colours.ts';
 import type { Colour } from '../kit/scene.ts';

@@ -1,6 +1,6 @@
 /** A figure's namespace is drawn around the parts that it holds. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyOf } from '../../model/objects/keys.ts';
 import { SOFT, WIRE } from '../kit/colours.ts';
 import { point, type Rect } from '../kit/geometry.ts';
 import { GLYPHS } from '../kit/sheet/glyphs.ts';

@@ -1,10 +1,10 @@
 /** The cards of objects and of components. */
 import type { ConfigMap, Ingress, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, keyIn, splitKey } from '../../model/keys.ts';
-import { kindsWhere, WORKLOAD_KINDS } from '../../model/kinds.ts';
-import { endpointsOf } from '../../model/requests.ts';
+import { isSystemKey, keyIn, splitKey } from '../../model/objects/keys.ts';
+import { kindsWhere, WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
+import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import { endpointsOf } from '../../model/traffic/requests.ts';
 import { byAge } from '../kit/apps.ts';
 import { BAD, INK, SOFT, SURFACE } from '../kit/colours.ts';
 import { centre, type Point, point, type Rect } from '../kit/geometry.ts';

@@ -1,8 +1,8 @@
 /** The parts of a figure that are about one pod: the pod itself, its probes and its containers. */
 import type { Container, ContainerStatus, Pod, Probe } from '../../model/api/generated/types.ts';
-import { keyIn } from '../../model/keys.ts';
-import { PROBE_HISTORY, type ProbeHistory, type ProbeType } from '../../model/node-details.ts';
-import { podState } from '../../model/pod-status.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import { PROBE_HISTORY, type ProbeHistory, type ProbeType } from '../../model/protocol/node-details.ts';
 import { BAD, GOOD, INK, SOFT, TRACK } from '../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../kit/geometry.ts';
 import { oneLine, TEXT } from '../kit/node-text.ts';

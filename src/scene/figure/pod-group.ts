@@ -1,8 +1,8 @@
 /** Pods as tiles, and what is said about them. */
 
 import type { Pod } from '../../model/api/generated/types.ts';
-import { keyIn } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 import { BAD, BAD_SURFACE, INK, mix, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK } from '../kit/colours.ts';
 import { bottom, centre, inset, type Point, point, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Colour, Mark } from '../kit/scene.ts';

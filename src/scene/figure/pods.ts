@@ -1,7 +1,7 @@
 /** Cards that hold pods: one for each revision of each app, for each node, or for each zone. */
 import type { Pod } from '../../model/api/generated/types.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
-import { requestedOn, requestsOf } from '../../model/resource-requests.ts';
+import { requestedOn, requestsOf } from '../../model/pods/resource-requests.ts';
+import { objectsOf } from '../../model/protocol/cluster-state.ts';
 import { virtualTime } from '../kit/api-time.ts';
 import { type App, byAge } from '../kit/apps.ts';
 import { BAD, FAINT, mix, SOFT } from '../kit/colours.ts';

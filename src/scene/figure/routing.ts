@@ -1,7 +1,7 @@
 /** How weights, endpoints and the nodes' rules divide a flow of requests. */
 import type { Service } from '../../model/api/generated/types.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
-import { endpointsOf, entryOf } from '../../model/requests.ts';
+import { objectsOf } from '../../model/protocol/cluster-state.ts';
+import { endpointsOf, entryOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import { workersOf } from '../kit/sheet/nodes.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';

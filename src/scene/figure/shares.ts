@@ -1,5 +1,5 @@
 /** Which share of the requests a card gets, and how that is written. */
-import { rateOf } from '../../model/requests.ts';
+import { rateOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import type { FigureContext, Gauge } from './context.ts';
 import { type Portion, portionsOf } from './routing.ts';

@@ -1,9 +1,9 @@
 /** The weights by which an HTTPRoute divides requests. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
-import { isHttpRoute } from '../../model/gateways.ts';
-import { keyOf } from '../../model/keys.ts';
-import { referencesOf } from '../../model/references.ts';
+import { isHttpRoute } from '../../model/network/gateways.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import { referencesOf } from '../../model/objects/references.ts';
+import { objectsOf } from '../../model/protocol/cluster-state.ts';
 import type { FigureContext } from './context.ts';
 import { WORDS } from './text.ts';
 

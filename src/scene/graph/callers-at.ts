@@ -1,4 +1,4 @@
-import { WORKLOAD_KINDS } from '../../model/kinds.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { bottom, right } from '../kit/geometry.ts';
 import type { Scene, Wire } from '../kit/scene.ts';
 

@@ -10,11 +10,11 @@ import type {
 } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { type Template, templateOf } from '../../model/api/pod-template.ts';
-import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, keyIn, keyOf } from '../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../model/kinds.ts';
-import { countOf, podsBy, sampleOf } from '../../model/pod-groups.ts';
-import { podState } from '../../model/pod-status.ts';
+import { isSystemKey, keyIn, keyOf } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
+import { countOf, podsBy, sampleOf } from '../../model/pods/pod-groups.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { glyphFor } from './app-glyphs.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';

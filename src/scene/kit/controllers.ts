@@ -1,11 +1,11 @@
 import english from '../../languages/en/controller-names.json';
-import { kindsWhere, traitsOf } from '../../model/kinds.ts';
+import { kindsWhere, traitsOf } from '../../model/objects/kinds.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import { TEXT } from './text.ts';
 
 const NAMES = catalogue('controller-names', english);
 
-/** A controller is labelled with the kind that it reconciles (model/kinds.ts), unless it has a label here. */
+/** A controller is labelled with the kind that it reconciles (model/objects/kinds.ts), unless it has a label here. */
 const LABELS: Readonly<Partial<Record<string, string>>> = {
   'endpointslice-controller': NAMES.endpointSlice,
   'node-lifecycle-controller': NAMES.nodeLifecycle,

@@ -1,9 +1,10 @@
 /** What the reader is looking at, apart from the cluster's state. */
-import { componentOf, hostOf, programAt } from '../../model/address.ts';
+
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Query } from '../../model/query.ts';
-import type { Selection } from '../../model/selection.ts';
-import type { Beat } from '../../model/story.ts';
+import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
+import type { Query } from '../../model/protocol/query.ts';
+import type { Selection } from '../../model/protocol/selection.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import type { Rect } from './geometry.ts';
 
 export interface Focus {

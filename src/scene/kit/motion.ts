@@ -1,8 +1,9 @@
 /** Messages and requests on their way, as marks. The stage paints them on its canvas, and a video in its frames. */
-import { componentOf } from '../../model/address.ts';
+
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
-import { isCut } from '../../model/links.ts';
+import { componentOf } from '../../model/machines/address.ts';
+import { isCut } from '../../model/machines/links.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Bead } from './beads.ts';
 import { BAD, hueOf, mix, ON_APP, SURFACE } from './colours.ts';
 import { centre, type Path, type Point, pathOf, pointAt } from './geometry.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { operatedAt } from '../../model/apps/operated.ts';
-import { storeOf } from '../../model/object-store.ts';
+import { storeOf } from '../../model/objects/object-store.ts';
 import { diagramView, plainDiagramView } from '../graph/diagram.ts';
 import { appsView } from '../graph/live/index.ts';
 import { callingApps, objectsAlone } from '../testing/calling-apps.ts';

@@ -4,11 +4,11 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type AppRole, SOFTWARE, serverOfChart } from '../../model/apps/known-images.ts';
 import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
-import { releaseOf } from '../../model/helm-release.ts';
-import { keyOf } from '../../model/keys.ts';
-import type { ObjectStore } from '../../model/object-store.ts';
-import { podTemplateOf } from '../../model/references.ts';
-import { selectsLabels } from '../../model/relations.ts';
+import { releaseOf } from '../../model/helm/helm-release.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import type { ObjectStore } from '../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
 
 /** The kind `Cluster` says little, so the start of its API group comes with it. */
 const productOf = ({ kind, apiVersion }: KubernetesObject): string =>

@@ -1,5 +1,5 @@
 /** Real programs that have written to the cluster from the user's computer, such as a controller. */
-import { programAt } from '../../model/address.ts';
+import { programAt } from '../../model/machines/address.ts';
 import { INK } from './colours.ts';
 import { acting, CARD, ground } from './drawing/boxes.ts';
 import { centred, icon, optional, text } from './drawing/row.ts';

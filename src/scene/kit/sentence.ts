@@ -1,6 +1,6 @@
 /** What is being told: the current step of the story, or a lesson's own sentence. */
-import { componentOf } from '../../model/address.ts';
-import type { Beat } from '../../model/story.ts';
+import { componentOf } from '../../model/machines/address.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
 import { componentName } from './components.ts';
 import { TEXT } from './diagram-text.ts';

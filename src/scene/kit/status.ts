@@ -1,8 +1,9 @@
 /** How machines, processes and pods are, in the words and signs that all views use. */
-import { componentOf } from '../../model/address.ts';
+
 import type { Node, Pod } from '../../model/api/generated/types.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
-import { podState } from '../../model/pod-status.ts';
+import { componentOf } from '../../model/machines/address.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { type ComponentView, isLeader, viewOf } from '../../model/views/components.ts';
 import { isOutOfTouch, readyOf } from './apps.ts';
 import { BAD, FAINT, WARN } from './colours.ts';

@@ -16,9 +16,9 @@ import type {
 } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { endOf, usesOf } from '../../model/api/workload-status.ts';
-import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import { countOf, podsOwnedBy } from '../../model/pod-groups.ts';
-import { podState } from '../../model/pod-status.ts';
+import { countOf, podsOwnedBy } from '../../model/pods/pod-groups.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
 import { TEXT } from './text.ts';
 
 export interface Summary {

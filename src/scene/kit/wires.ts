@@ -1,8 +1,9 @@
 /** Wires between components: which of them a step travels, and which of them a fault has broken. */
-import { componentOf, hostOf, isNodeAgent } from '../../model/address.ts';
+
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
-import { isBetween, LINK_FAULTS } from '../../model/links.ts';
+import { componentOf, hostOf, isNodeAgent } from '../../model/machines/address.ts';
+import { isBetween, LINK_FAULTS } from '../../model/machines/links.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { brokenText } from '../../words/first-words.ts';
 import { BAD, hueOf, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';

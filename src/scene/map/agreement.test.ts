@@ -6,7 +6,7 @@ import { wordsOf } from '../../engine/testing/stories.ts';
 import { type Claim, disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered } from '../../headless/scene.ts';
 import type { Node } from '../../model/api/generated/types.ts';
-import type { Beat } from '../../model/story.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import type { Scene } from '../kit/scene.ts';
 import type { Watched } from '../testing/clusters.ts';
 import { claimsOfHealth, percentOnMap } from '../testing/health-claims.ts';

@@ -1,4 +1,4 @@
-import { shortHost } from '../../model/short-host.ts';
+import { shortHost } from '../../model/machines/short-host.ts';
 import { BAD, GOOD, INK, SOFT } from '../kit/colours.ts';
 import { shorten } from '../kit/drawing/measure.ts';
 import { groupBy } from '../kit/group-by.ts';

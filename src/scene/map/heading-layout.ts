@@ -1,5 +1,5 @@
-import { keyIn, splitKey } from '../../model/keys.ts';
-import { traitsOf } from '../../model/kinds.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
+import { traitsOf } from '../../model/objects/kinds.ts';
 import { BAD, SOFT } from '../kit/colours.ts';
 import { textWidth } from '../kit/drawing/measure.ts';
 import { bottom, type Rect, rect, type Size } from '../kit/geometry.ts';

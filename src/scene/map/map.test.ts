@@ -3,7 +3,7 @@ import { type ClusterOptions, createCluster } from '../../engine/index.ts';
 import { svgOf } from '../../export/svg.ts';
 import { answered } from '../../headless/scene.ts';
 import { isPartNamed } from '../../model/lessons/lesson.ts';
-import { zoneNames } from '../../model/sizes.ts';
+import { zoneNames } from '../../model/runs/sizes.ts';
 import '../../words/index.ts';
 import { BAD } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';

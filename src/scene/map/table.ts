@@ -1,6 +1,6 @@
 /** The map as a table, for screen readers. */
 
-import { splitKey } from '../../model/keys.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { groupBy } from '../kit/group-by.ts';
 import type { SceneTable } from '../kit/scene.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';

@@ -1,8 +1,8 @@
 /** What must hold for the map of any cluster. The truth is read from the objects and from the rules that a node prints. */
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
-import { objectsOf } from '../../model/cluster-state.ts';
-import { isSystemKey, keyOf, splitKey } from '../../model/keys.ts';
+import { isSystemKey, keyOf, splitKey } from '../../model/objects/keys.ts';
+import { objectsOf } from '../../model/protocol/cluster-state.ts';
 import { bottom, centre, type Rect, right } from '../kit/geometry.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import type { Watched } from '../testing/clusters.ts';

@@ -2,7 +2,7 @@
 import { createCluster } from '../../engine/index.ts';
 import { Mirror } from '../../mirror/mirror.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyIn } from '../../model/keys.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 
 /** For each entry a Deployment with its Service and its pod. It calls the apps whose numbers the entry lists. */
 export function callingApps(

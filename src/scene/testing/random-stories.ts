@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { SimulatedCluster } from '../../engine/index.ts';
 import { perform } from '../../engine/inputs/acts/acts.ts';
 import { drain, type StoryToTell } from '../../engine/testing/stories.ts';
-import type { Act } from '../../model/act.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { ANY_NODE } from '../../model/views/users.ts';
 
 /** What a container has besides its name, by how it behaves. */

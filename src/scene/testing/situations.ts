@@ -2,12 +2,12 @@
 import fc from 'fast-check';
 import { type ClusterOptions, createCluster } from '../../engine/index.ts';
 import { perform } from '../../engine/inputs/acts/acts.ts';
-import type { Act } from '../../model/act.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
-import { type ClusterState, objectsOf } from '../../model/cluster-state.ts';
-import type { Fault } from '../../model/faults.ts';
-import { isSystemKey, keyIn } from '../../model/keys.ts';
-import { zoneNames } from '../../model/sizes.ts';
+import { isSystemKey, keyIn } from '../../model/objects/keys.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import type { Fault } from '../../model/protocol/faults.ts';
+import { zoneNames } from '../../model/runs/sizes.ts';
 import { ANY_NODE } from '../../model/views/users.ts';
 import { patch, refOf, remove, scale } from '../kit/sheet/acts.ts';
 import { type Watched, watch } from './clusters.ts';

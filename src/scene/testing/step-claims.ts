@@ -3,8 +3,8 @@ import type { SimulatedCluster } from '../../engine/index.ts';
 import { wordsOf } from '../../engine/testing/stories.ts';
 import type { Claim } from '../../engine/testing/story-agreement.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import { splitKey } from '../../model/keys.ts';
-import type { Beat } from '../../model/story.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import type { Beat } from '../../model/protocol/story.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 
 const isIn = (pod: Box, card: Box): boolean =>

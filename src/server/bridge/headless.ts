@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { EPOCH_SECONDS, setEpoch } from '../../engine/api/time.ts';
 import { createCluster, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import type { BridgeRequest } from '../../model/bridge.ts';
+import type { BridgeRequest } from '../../model/protocol/bridge.ts';
 import { type Clock, Ticker } from '../../worker/real-time.ts';
 import type { Switchboard } from './switchboard.ts';
 

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { checkServerIdentity } from 'node:tls';
 import { WEBHOOK_AGENT } from '../../engine/os/network/messages.ts';
-import { loopbackOf, type WebhookAnswer, type WebhookCall } from '../../model/bridge.ts';
+import { loopbackOf, type WebhookAnswer, type WebhookCall } from '../../model/protocol/bridge.ts';
 import { bytesOf } from './requests.ts';
 
 /** Source: staging/src/k8s.io/api/admissionregistration/v1/types.go (TimeoutSeconds) */

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { BridgeResponse, ToPage } from '../../model/bridge.ts';
+import type { BridgeResponse, ToPage } from '../../model/protocol/bridge.ts';
 import type { Extension } from '../extension.ts';
 import type { Api } from './api.ts';
 import { isLocal, refuseUpgrade } from './guards.ts';

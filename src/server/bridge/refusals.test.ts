@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { addressesOf, serve } from '../../../bin/serve.mjs';
 import type { Piece } from '../../engine/index.ts';
-import type { BridgeRequest } from '../../model/bridge.ts';
+import type { BridgeRequest } from '../../model/protocol/bridge.ts';
 import { type Api, openApi } from './api.ts';
 import { bridgeToPages } from './pages.ts';
 import { accessTo, ask } from './test-client.ts';

@@ -1,6 +1,6 @@
 import { isLastPiece, type PieceListener } from '../../engine/inputs/calls/pieces.ts';
 import type { RestRequest } from '../../model/api/rest.ts';
-import type { BridgeRequest, BridgeResponse, WebhookCall } from '../../model/bridge.ts';
+import type { BridgeRequest, BridgeResponse, WebhookCall } from '../../model/protocol/bridge.ts';
 import { callLocalWebhook } from './local-webhooks.ts';
 import { Refusal } from './refusal.ts';
 import { TokenSigner } from './tokens.ts';

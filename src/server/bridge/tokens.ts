@@ -2,7 +2,7 @@ import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { userOfToken } from '../../engine/api/tokens.ts';
 import type { Secret } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Piece } from '../../model/bridge.ts';
+import type { Piece } from '../../model/protocol/bridge.ts';
 
 /** The header and the claims of a JSON Web Token. */
 export const withoutSignature = (token: string): string => token.split('.', 2).join('.');

@@ -1,10 +1,13 @@
 import type { Files } from '../../model/lessons/lesson.ts';
 
-const BY_PATH = import.meta.glob<string>(['../../ui/features/examples/*.yaml', '../../model/metrics-server.yaml'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const BY_PATH = import.meta.glob<string>(
+  ['../../ui/features/examples/*.yaml', '../../model/install-files/metrics-server.yaml'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 
 /** The manifests that a lesson may apply by name. The build puts them into the package. */
 export const EXAMPLES: Files = Object.fromEntries(

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { encodingOf } from '../../model/decode-text.ts';
+import { encodingOf } from '../../model/text/decode-text.ts';
 import { buildFigure, loadFigures } from '../figures/build.ts';
 import { cacheIn } from '../figures/cache.ts';
 import { attributeText, escaped, htmlOf } from '../figures/element.ts';

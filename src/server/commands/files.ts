@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '../../model/decode-text.ts';
+import { decodeText } from '../../model/text/decode-text.ts';
 import { whyUnreadable } from '../../words/encodings.ts';
 
 /** Something that is wrong in a file, and what to change. */

@@ -6,16 +6,16 @@ import type { Corrections } from '../../headless/corrections.ts';
 import type { WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { beginsAsList, HEAD_BYTES } from '../../model/dump/files.ts';
-import type { Omission, Repository } from '../../model/import.ts';
-import { codeToRead, MOST_CODE_BYTES } from '../../model/repository-code.ts';
+import type { Omission, Repository } from '../../model/import/protocol.ts';
+import { codeToRead, MOST_CODE_BYTES } from '../../model/import/repository-code.ts';
 import {
   isLitter,
   KUSTOMIZATION_NAME,
   MOST_FILE_BYTES,
   MOST_REPOSITORY_BYTES,
   pathsToRead,
-} from '../../model/repository-files.ts';
-import { fromUtf8 } from '../../model/utf8.ts';
+} from '../../model/import/repository-files.ts';
+import { fromUtf8 } from '../../model/text/utf8.ts';
 import { bytesAt, reportOf } from './files.ts';
 
 export interface ImportArguments extends Corrections {

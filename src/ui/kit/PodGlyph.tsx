@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { PodLook } from '../../model/pod-status.ts';
+import type { PodLook } from '../../model/pods/pod-status.ts';
 import { podShapes } from '../../scene/kit/drawing/pod-shapes.ts';
 import { Shapes } from './Shapes.tsx';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeText } from '../../model/decode-text.ts';
+import { decodeText } from '../../model/text/decode-text.ts';
 import { whyUnreadable } from '../../words/encodings.ts';
 
 const TEXT_OF = 'a: 1\nb: "é"\n';

@@ -1,4 +1,4 @@
-import { decodeText } from '../../model/decode-text.ts';
+import { decodeText } from '../../model/text/decode-text.ts';
 import { whyUnreadable } from '../../words/encodings.ts';
 
 /** The text of a file that the user has chosen, or a sentence that says why it cannot be read. */

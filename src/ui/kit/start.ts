@@ -1,5 +1,12 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
-import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, speedFor, zoneNames } from '../../model/sizes.ts';
+import {
+  MOST_PODS,
+  MOST_PODS_PER_NODE,
+  MOST_WORKERS,
+  MOST_ZONES,
+  speedFor,
+  zoneNames,
+} from '../../model/runs/sizes.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';

@@ -1,5 +1,5 @@
-import type { Outcome as InputResult } from '../../model/act.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
+import type { Outcome as InputResult } from '../../model/protocol/act.ts';
 import type { Input, Run, Start } from '../../worker/protocol.ts';
 import { markOwnFrom } from './authorship.ts';
 import type { Session } from './session.ts';

@@ -1,4 +1,4 @@
-import { componentOf } from '../../model/address.ts';
+import { componentOf } from '../../model/machines/address.ts';
 import { COMPONENTS } from '../../scene/kit/components.ts';
 
 /** Whether `component-crash` can crash the process at an address. */

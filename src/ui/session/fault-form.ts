@@ -1,8 +1,8 @@
-import { componentOf } from '../../model/address.ts';
 import type { Fault, FaultKind } from '../../model/cluster.ts';
-import { splitKey } from '../../model/keys.ts';
-import { LINK_FAULTS } from '../../model/links.ts';
-import type { Link, Selection } from '../../model/selection.ts';
+import { componentOf } from '../../model/machines/address.ts';
+import { LINK_FAULTS } from '../../model/machines/links.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import type { Link, Selection } from '../../model/protocol/selection.ts';
 import { type BreakForm, NOTHING } from './break-form.ts';
 import { CLOUD } from './cloud.ts';
 

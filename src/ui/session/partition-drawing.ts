@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { hostOf } from '../../model/address.ts';
+import { hostOf } from '../../model/machines/address.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { type BreakForm, NOTHING } from './break-form.ts';
 import { useSession } from './context.ts';

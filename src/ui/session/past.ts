@@ -1,4 +1,4 @@
-import type { LoadedEvent } from '../../model/source.ts';
+import type { LoadedEvent } from '../../model/protocol/source.ts';
 import type { HistoryView } from '../../worker/protocol.ts';
 
 export interface Past {

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Telling } from '../../model/story.ts';
+import type { Telling } from '../../model/protocol/story.ts';
 
 export type Theme = 'system' | 'light' | 'dark' | 'contrast' | 'projector';
 

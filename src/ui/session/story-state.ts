@@ -1,4 +1,4 @@
-import type { Beat, Told } from '../../model/story.ts';
+import type { Beat, Told } from '../../model/protocol/story.ts';
 import type { BeatFact } from '../../words/beat-facts.ts';
 import type { KnownStory } from './told-stories.ts';
 

@@ -1,5 +1,5 @@
-import type { StoryEvent } from '../../model/source.ts';
-import type { Beat, Telling, Told } from '../../model/story.ts';
+import type { StoryEvent } from '../../model/protocol/source.ts';
+import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import { perSession } from './per-session.ts';

@@ -1,5 +1,5 @@
-import type { StoryEvent } from '../../model/source.ts';
-import type { Story } from '../../model/story.ts';
+import type { StoryEvent } from '../../model/protocol/source.ts';
+import type { Story } from '../../model/protocol/story.ts';
 import type { BranchView } from '../../worker/protocol.ts';
 
 /** A story, and the virtual time at which it begins. */

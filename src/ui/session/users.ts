@@ -1,7 +1,7 @@
 import type { Mirror } from '../../mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
-import { mainUsers } from '../../model/requests.ts';
+import { mainUsers } from '../../model/traffic/requests.ts';
 import { ANY_NODE } from '../../model/views/users.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
-import type { ClusterState } from '../../model/cluster-state.ts';
-import type { Link, Selection } from '../../model/selection.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { Link, Selection } from '../../model/protocol/selection.ts';
 import type { Guidance } from '../../scene/kit/focus.ts';
 import type { Input } from '../../worker/protocol.ts';
 

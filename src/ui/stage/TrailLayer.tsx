@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { componentOf } from '../../model/address.ts';
+import { componentOf } from '../../model/machines/address.ts';
 import { hueOf } from '../../scene/kit/colours.ts';
 import { boxesFor } from '../../scene/kit/focus.ts';
 import { inset, svgPath } from '../../scene/kit/geometry.ts';

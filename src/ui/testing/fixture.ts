@@ -1,7 +1,7 @@
 import type { Node, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Caption, ComponentView, Frame, MachineView, MessageView, Traffic } from '../../model/cluster.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyOf } from '../../model/objects/keys.ts';
 import { API_SERVER, CONTAINERD, CONTROLLER_MANAGER, ETCD, KUBE_PROXY, KUBELET, SCHEDULER } from './views.ts';
 
 /** A made-up cluster for developing and testing the page without an engine; never part of the product. */

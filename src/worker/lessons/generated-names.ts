@@ -1,6 +1,6 @@
 import { choicesUpTo, createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Finding, Names } from '../../model/lessons/lesson.ts';
-import { objectOfChoice } from '../../model/run.ts';
+import { objectOfChoice } from '../../model/runs/run.ts';
 import { OldNames, wordsIn } from '../runs/old-names.ts';
 
 /** Every name that the cluster has generated, oldest first. */

@@ -1,7 +1,7 @@
 /** The objects that a lesson or its reader has made, as opposed to those of the cluster and its controllers. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { keyOf } from '../../model/keys.ts';
+import { keyOf } from '../../model/objects/keys.ts';
 
 export const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob'];
 const KINDS = [...WORKLOADS, 'Service', 'Ingress', 'Pod', 'ConfigMap', 'Secret', 'PersistentVolumeClaim'];

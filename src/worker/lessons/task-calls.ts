@@ -1,10 +1,10 @@
 /** What the page asks about a stop with tasks while the reader works on it. */
 import { perform, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Outcome } from '../../model/act.ts';
 import type { TaskQuestion, TaskReport } from '../../model/lessons/calls.ts';
 import { filled } from '../../model/lessons/lesson.ts';
 import { editedIn } from '../../model/lessons/stop-files.ts';
 import { errorIn } from '../../model/lessons/tasks.ts';
+import type { Outcome } from '../../model/protocol/act.ts';
 import type { History } from '../history.ts';
 import { damageIn } from './damage.ts';
 import { lessonHostOf, Performer } from './performer.ts';

@@ -4,8 +4,8 @@
  */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { ContainerStatus, Event, Pod } from '../../model/api/generated/types.ts';
-import { causeOfFailure } from '../../model/failure-cause.ts';
-import type { Missed } from '../../model/run.ts';
+import type { Missed } from '../../model/runs/run.ts';
+import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 
 const anyOf = (...patterns: RegExp[]): RegExp =>
   new RegExp(`.*(?:${patterns.map(({ source }) => source).join('|')}).*`);

@@ -1,9 +1,9 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
-import { isSystemNamespace } from '../../model/keys.ts';
-import { podState } from '../../model/pod-status.ts';
-import type { LoadReport, Missed, Run } from '../../model/run.ts';
+import { isSystemNamespace } from '../../model/objects/keys.ts';
+import { podState } from '../../model/pods/pod-status.ts';
+import type { LoadReport, Missed, Run } from '../../model/runs/run.ts';
 
 type Ending = NonNullable<Run['ending']>;
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { unansweredOf } from '../../model/tallies.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
 import { readRun } from '../run-file.ts';
 import { outcomeOf } from './test-outcome.ts';
 import { open } from './test-runs.ts';

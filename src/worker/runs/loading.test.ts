@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Pod, Service } from '../../model/api/generated/types.ts';
-import type { Run } from '../../model/run.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { MAX_FILE_CHARS, readRun, runFromPayload, runToPayload, writeRun } from '../run-file.ts';
 import { outcomeOf } from './test-outcome.ts';
 import { LATER_ENGINES, type LaterEngine, onEngine, open, Player } from './test-runs.ts';

@@ -5,7 +5,7 @@
  * ports are found in the same way.
  */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import { objectOfChoice } from '../../model/run.ts';
+import { objectOfChoice } from '../../model/runs/run.ts';
 import { type Estimate, OldServer } from './old-estimates.ts';
 
 const NAME = /(?<![\w.-])[a-z0-9][a-z0-9.-]{0,57}[bcdfghjklmnpqrstvwxz2456789]{5}(?![\w-])/;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { lessonOf } from '../../lessons/test-example.ts';
-import { isAssumed } from '../../model/assumed.ts';
-import type { Run } from '../../model/run.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { flawsOf } from '../lessons/proof.ts';
 import { fromPayload } from '../payload.ts';
 import { readRun, runFromPayload } from '../run-file.ts';

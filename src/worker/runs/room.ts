@@ -1,4 +1,4 @@
-import type { Outcome } from '../../model/act.ts';
+import type { Outcome } from '../../model/protocol/act.ts';
 import type { Input, RunInput } from '../protocol.ts';
 import { MAX_FILE_CHARS } from '../run-file.ts';
 

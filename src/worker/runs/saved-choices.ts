@@ -1,5 +1,5 @@
 import { type Choice, choicesUpTo } from '../../engine/cluster.ts';
-import type { SavedChoices } from '../../model/choices.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
 
 /** A run keeps this many names, nodes and Service addresses even if nothing refers to them. A link has little room. */
 const UNMENTIONED_KEPT = 200;

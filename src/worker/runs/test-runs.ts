@@ -3,7 +3,7 @@ import { definitions } from '../../engine/components.ts';
 import type { ComponentDefinition, Effect } from '../../engine/kernel/types.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
-import type { LoadReport, Run } from '../../model/run.ts';
+import type { LoadReport, Run } from '../../model/runs/run.ts';
 import { History } from '../history.ts';
 import { readRun, writeRun } from '../run-file.ts';
 import { wholeRunOf } from '../run-of.ts';

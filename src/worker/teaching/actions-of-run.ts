@@ -1,7 +1,7 @@
 /** What was done in a run, as the actions of a lesson or a figure, each with its time. */
 import { readLesson } from '../../lessons/read.ts';
 import type { ActionsOfRun } from '../../model/lessons/calls.ts';
-import type { Run } from '../../model/run.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { doneIn } from './commands-of-run.ts';
 import { stepOf, waysOf } from './steps-of-run.ts';
 import { findingsOf } from './variables.ts';

@@ -4,7 +4,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Files, Scalar, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
-import { quoted } from '../../model/shell-word.ts';
+import { quoted } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { textsOf } from './subjects.ts';

@@ -1,7 +1,7 @@
 /** Replays a run to find out which command lines its terminals really ran, and what became of each. */
 import { createCluster, type Message, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { Act } from '../../model/act.ts';
-import type { Run } from '../../model/run.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { Playhead, scriptOf } from '../playhead.ts';
 
 export interface Command {

@@ -2,7 +2,6 @@
 import { type ClusterOptions, createCluster, Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { readLesson } from '../../lessons/read.ts';
-import { splitKey } from '../../model/keys.ts';
 import {
   type Draft,
   type DraftedStop,
@@ -19,6 +18,7 @@ import {
   type Step,
   type Stop,
 } from '../../model/lessons/lesson.ts';
+import { splitKey } from '../../model/objects/keys.ts';
 import { titleOf } from '../act-title.ts';
 import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play, rehearse } from '../lessons/stops.ts';

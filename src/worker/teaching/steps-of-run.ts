@@ -2,7 +2,7 @@
 
 import { load } from 'js-yaml';
 import type { Step } from '../../model/lessons/lesson.ts';
-import { quoted } from '../../model/shell-word.ts';
+import { quoted } from '../../model/text/shell-word.ts';
 import type { Command, OtherAct } from './commands-of-run.ts';
 
 /** An interrupted command gets as long as it had, within these limits. */

@@ -1,7 +1,8 @@
 /** A lesson that is made of a run refers to generated names by variables, so that it works with any seed. */
-import type { SavedChoices } from '../../model/choices.ts';
+
 import type { Finding, Step, Stop } from '../../model/lessons/lesson.ts';
-import { objectOfChoice } from '../../model/run.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
+import { objectOfChoice } from '../../model/runs/run.ts';
 
 /** For each generated name, how a lesson finds that object with any seed: by its prefix and its order of creation. */
 export function findingsOf(choices: SavedChoices = {}): Map<string, Finding> {

@@ -1,4 +1,4 @@
-import { LARGE } from '../../../model/sizes.ts';
+import { LARGE } from '../../../model/runs/sizes.ts';
 import { untypedError } from '../../api/status.ts';
 import { type Address, type Effect, type Env, timer } from '../../kernel/types.ts';
 import { ENDPOINTS_KEY, keepEndpoints } from './bootstrap.ts';

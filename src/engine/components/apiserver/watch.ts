@@ -1,6 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { LARGE } from '../../../model/sizes.ts';
+import { LARGE } from '../../../model/runs/sizes.ts';
 import { type ApiRequest, PROTOBUF, type WatchEvent } from '../../api/client/messages.ts';
 import { KINDS } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';

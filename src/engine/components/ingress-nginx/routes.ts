@@ -9,7 +9,7 @@ import type {
   Secret,
   Service,
 } from '../../../model/api/generated/types.ts';
-import { backendPortOf } from '../../../model/backend-port.ts';
+import { backendPortOf } from '../../../model/network/backend-port.ts';
 import { cached, flagOf, listed, readyAddresses } from '../../os/network/add-on.ts';
 import { certificateIn, isValidFor } from '../../os/network/http-proxy/certificates.ts';
 import { byHostname } from '../../os/network/http-proxy/matching.ts';

@@ -1,6 +1,6 @@
 /** How a kubelet takes over the pods of a real cluster, which have been admitted and started there already. */
 import type { Container } from '../../../model/api/generated/types.ts';
-import { type Observation, observationOf } from '../../../model/cluster-copy.ts';
+import { type Observation, observationOf } from '../../../model/dump/cluster-copy.ts';
 import { isRestoring, type Kubelet } from './kubelet.ts';
 import type { PodWorker } from './state.ts';
 

@@ -1,5 +1,5 @@
 /** The last results of a probe as the bits of one number: a leading 1, then 1 for each that passed, oldest first. */
-import { PROBE_HISTORY } from '../../../model/node-details.ts';
+import { PROBE_HISTORY } from '../../../model/protocol/node-details.ts';
 
 const NO_RESULTS = 1;
 const FULL = 1 << PROBE_HISTORY;

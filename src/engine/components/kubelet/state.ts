@@ -1,6 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { Termination } from '../../../model/node-details.ts';
+import type { Termination } from '../../../model/protocol/node-details.ts';
 import type { ClientState, Limiter, Recorder } from '../../api/client/index.ts';
 import type { Credentials } from '../../api/client/messages.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';

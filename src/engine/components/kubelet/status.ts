@@ -7,7 +7,7 @@ import type {
   PodStatus,
   VolumeMountStatus,
 } from '../../../model/api/generated/types.ts';
-import { observationOf } from '../../../model/cluster-copy.ts';
+import { observationOf } from '../../../model/dump/cluster-copy.ts';
 import { deepEqual, extended, mapped } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { shouldStart } from './compute-pod-actions.ts';

@@ -1,5 +1,5 @@
 /** What the view of a pod shows of its end, also for a while after the pod is gone. The kubelet decides nothing by it. */
-import type { ContainerTermination, Termination } from '../../../model/node-details.ts';
+import type { ContainerTermination, Termination } from '../../../model/protocol/node-details.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { Kubelet } from './kubelet.ts';
 import { containerOf } from './resources.ts';

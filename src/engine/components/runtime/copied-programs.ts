@@ -1,4 +1,4 @@
-import { isClusterDns } from '../../../model/cluster-copy.ts';
+import { isClusterDns } from '../../../model/dump/cluster-copy.ts';
 import { imageFor } from './images.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
 import type { Container, Sandbox } from './state.ts';

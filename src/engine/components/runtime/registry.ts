@@ -1,4 +1,4 @@
-import { areOneTypoApart } from '../../../model/typos.ts';
+import { areOneTypoApart } from '../../../model/text/typos.ts';
 import { wordsOf } from '../../os/shell/tools/io.ts';
 import { COURSE_TAGS } from './course-images.ts';
 import type { Image } from './image.ts';

@@ -1,6 +1,6 @@
 import type { Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { LARGE } from '../../../model/sizes.ts';
+import { LARGE } from '../../../model/runs/sizes.ts';
 import { EVENT_TAG } from '../../api/client/events.ts';
 import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import {

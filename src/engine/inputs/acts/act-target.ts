@@ -1,9 +1,9 @@
-import type { ApplyResult, EtcdCommand, MachineCommand, Outcome } from '../../../model/act.ts';
 import type { KubernetesObject, ObjectRef } from '../../../model/api/object.ts';
 import type { RestRequest } from '../../../model/api/rest.ts';
-import type { WebhookAnswer } from '../../../model/bridge.ts';
-import type { ActiveFault, Fault } from '../../../model/faults.ts';
-import type { TerminalSize } from '../../../model/terminal.ts';
+import type { ApplyResult, EtcdCommand, MachineCommand, Outcome } from '../../../model/protocol/act.ts';
+import type { WebhookAnswer } from '../../../model/protocol/bridge.ts';
+import type { ActiveFault, Fault } from '../../../model/protocol/faults.ts';
+import type { TerminalSize } from '../../../model/protocol/terminal.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import type { Call } from '../../api/client/messages.ts';
 import type { Manifests } from '../../api/manifests.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Act, Outcome } from '../../../model/act.ts';
+import type { Act, Outcome } from '../../../model/protocol/act.ts';
 import { createCluster } from '../../index.ts';
 import { commandLineOf, perform } from './acts.ts';
 

@@ -1,6 +1,6 @@
-import { type Act, type Outcome, Refusal } from '../../../model/act.ts';
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { EtcdCommand, ObjectRef } from '../../../model/cluster.ts';
+import { type Act, type Outcome, Refusal } from '../../../model/protocol/act.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { withRemarks } from '../../api/manifests.ts';
 import type { ActTarget, OutcomePoll } from './act-target.ts';

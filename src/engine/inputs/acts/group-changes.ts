@@ -1,5 +1,5 @@
-import { Refusal } from '../../../model/act.ts';
 import type { EtcdCommand } from '../../../model/cluster.ts';
+import { Refusal } from '../../../model/protocol/act.ts';
 import type { MemberRequest } from '../../components/etcd/messages.ts';
 import type { EtcdDisk, EtcdState } from '../../components/etcd/state.ts';
 import { type EtcdctlCommand, type EtcdctlState, offKey } from '../../components/etcdctl/index.ts';

@@ -1,8 +1,8 @@
-import { OUTSIDE_PROGRAM, programAt } from '../../../model/address.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { RestRequest } from '../../../model/api/rest.ts';
-import type { WebhookAnswer, WebhookCall } from '../../../model/bridge.ts';
 import type { Mark, MessageView } from '../../../model/cluster.ts';
+import { OUTSIDE_PROGRAM, programAt } from '../../../model/machines/address.ts';
+import type { WebhookAnswer, WebhookCall } from '../../../model/protocol/bridge.ts';
 import type { Answer, Call, WatchEvent, WatchEvents } from '../../api/client/messages.ts';
 import { isFlagSet } from '../../api/strconv.ts';
 import { userOfToken } from '../../api/tokens.ts';

@@ -1,4 +1,4 @@
-import type { Piece } from '../../../model/bridge.ts';
+import type { Piece } from '../../../model/protocol/bridge.ts';
 
 export type { Piece };
 

@@ -1,5 +1,5 @@
-import { Refusal } from '../../../model/act.ts';
 import type { Fault, FaultKind, FaultOption } from '../../../model/cluster.ts';
+import { Refusal } from '../../../model/protocol/act.ts';
 
 /** A fault that cannot be done: what and why, in one sentence. */
 export class FaultError extends Refusal {

@@ -12,7 +12,7 @@
  * a follower gets is not a message, which is an exception to the rule that components communicate only by messages.
  */
 
-import { LARGE } from '../../../model/sizes.ts';
+import { LARGE } from '../../../model/runs/sizes.ts';
 import { watchAgain } from '../../api/client/informer.ts';
 import type { ClientState, InformerState } from '../../api/client/state.ts';
 import { HEALTHZ_PORT, healthOfProxy } from '../../components/kube-proxy/health-ports.ts';

@@ -1,4 +1,4 @@
-import { Refusal } from '../../../model/act.ts';
+import { Refusal } from '../../../model/protocol/act.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import { newUsers, type UsersState } from './state.ts';
 

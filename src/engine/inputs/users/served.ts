@@ -1,8 +1,8 @@
 /** Gathers what `servedOf` needs, so that a frame carries one share of served requests for all who show it. */
 import type { EndpointSlice, Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault } from '../../../model/cluster.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { type Backends, type JudgedRequest, MOST_JUDGED, servedOf } from '../../../model/served.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { type Backends, type JudgedRequest, MOST_JUDGED, servedOf } from '../../../model/traffic/served.ts';
 import type { Served } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import type { Request, Users, UsersState } from './state.ts';

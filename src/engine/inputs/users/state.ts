@@ -1,5 +1,5 @@
 import type { Service } from '../../../model/api/generated/types.ts';
-import type { Endpoint, Packet, Way } from '../../../model/packet.ts';
+import type { Endpoint, Packet, Way } from '../../../model/network/packet.ts';
 
 import type { LoadPoint } from '../../../model/pictures/load.ts';
 import type { CallTally, Failure, LookUp, RequestEnd, SlowedBy, Tally, UsersSpec } from '../../../model/views/users.ts';

@@ -1,6 +1,6 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { EndpointTally, Failure, Flight, SecondTally, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';

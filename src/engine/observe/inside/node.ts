@@ -7,7 +7,7 @@ import type {
   PodDetails,
   PortTree,
   Termination,
-} from '../../../model/node-details.ts';
+} from '../../../model/protocol/node-details.ts';
 import { rulesFor, sharedChains } from '../../components/kube-proxy/port-rules.ts';
 import type { Rule } from '../../components/kube-proxy/rules.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

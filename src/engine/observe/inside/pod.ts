@@ -6,7 +6,7 @@ import {
   type PodDetails,
   PROBE_HISTORY,
   type ProbeCheck,
-} from '../../../model/node-details.ts';
+} from '../../../model/protocol/node-details.ts';
 import { backOffEnd } from '../../components/kubelet/backoff.ts';
 import { backOffHash } from '../../components/kubelet/hash.ts';
 import { probedRuns, resultsIn } from '../../components/kubelet/probe-history.ts';

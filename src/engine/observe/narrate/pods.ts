@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
-import { IMAGE_FAILURES } from '../../../model/pod-status.ts';
+import { IMAGE_FAILURES } from '../../../model/pods/pod-status.ts';
 import type { Fact, Speaker, UnreadyPod } from '../../../words/facts.ts';
 import { condition, startsDeletion, statusesOf } from './statuses.ts';
 import { type Meaning, QUIET, type Write } from './write.ts';

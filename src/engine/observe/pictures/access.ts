@@ -1,5 +1,5 @@
 import type { RoleBinding } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import {
   type Access,
   type BoundRole,

@@ -1,7 +1,7 @@
 import { bytes } from '../../../model/api/quantity.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { ContainerLoad, NodeUse, UseStep } from '../../../model/pictures/resources.ts';
-import type { Requests } from '../../../model/resource-requests.ts';
+import type { Requests } from '../../../model/pods/resource-requests.ts';
 import { MEMORY_THRESHOLD } from '../../components/kubelet/resources.ts';
 import { usedMemoryBytes } from '../../components/runtime/memory.ts';
 import { chargedBytes, cpuOf } from '../../components/runtime/processes.ts';

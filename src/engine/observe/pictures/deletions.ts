@@ -1,8 +1,8 @@
 import { controllerOf } from '../../../model/api/object.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { isBuiltIn } from '../../../model/objects/references.ts';
 import type { Deletions } from '../../../model/pictures/past.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
-import { isBuiltIn } from '../../../model/references.ts';
 import type { Inspected } from './inspected.ts';
 import { recentWrites } from './writes.ts';
 

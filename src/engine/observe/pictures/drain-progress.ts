@@ -1,5 +1,5 @@
 import type { Node } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { DrainProgress } from '../../../model/pictures/resources.ts';
 import type { Inspected } from './inspected.ts';

@@ -1,6 +1,6 @@
 import type { ContainerState, ContainerStatus, CronJob, Job, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isControlledBy } from '../../../model/api/object.ts';
-import { keyOf, splitKey } from '../../../model/keys.ts';
+import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { JobAttempt, JobRun } from '../../../model/pictures/workloads.ts';
 import { nextTime, parseSchedule } from '../../api/cron.ts';

@@ -1,7 +1,7 @@
 /** Where the programs of pods listen, and which rules a proxy follows. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { ProxyQuestion, RouteRule } from '../../../model/pictures/network.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { containersAt } from '../../components/runtime/network.ts';

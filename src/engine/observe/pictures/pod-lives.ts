@@ -1,9 +1,9 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import type { PodLife, PodPhase } from '../../../model/pictures/past.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import type { Inspected } from './inspected.ts';
 import { recentWrites, type Write } from './writes.ts';
 

@@ -1,11 +1,18 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { type Direction, passes, policiesOf, type Ruling, rulesOf, rulingOn } from '../../../model/network-policies.ts';
-import type { ObjectStore } from '../../../model/object-store.ts';
+import {
+  type Direction,
+  passes,
+  policiesOf,
+  type Ruling,
+  rulesOf,
+  rulingOn,
+} from '../../../model/network/network-policies.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { ObjectStore } from '../../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
+import { selectsLabels } from '../../../model/objects/relations.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { DNS, INTERNET, type Outsider, type Passage, type Reach } from '../../../model/pictures/reach.ts';
-import { podTemplateOf } from '../../../model/references.ts';
-import { selectsLabels } from '../../../model/relations.ts';
 import { WORLD_ADDRESS } from '../../os/network/outside-names.ts';
 import { isInBlock } from '../../packets/policies.ts';
 

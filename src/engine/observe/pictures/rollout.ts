@@ -2,7 +2,7 @@ import type { Deployment, Pod, ReplicaSet } from '../../../model/api/generated/t
 import { controllerOf, isControlledBy } from '../../../model/api/object.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { Rollout, RolloutStep } from '../../../model/pictures/workloads.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import { byAge, limitsOf, REVISION, replicasOf } from '../../components/controllers/deployment/arithmetic.ts';
 import { findNewSet, isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import { isActive } from '../../components/controllers/pod-control.ts';

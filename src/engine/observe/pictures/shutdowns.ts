@@ -1,5 +1,5 @@
 import type { EndpointSlice, Pod, Service } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import { servingContainer } from '../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../model/pictures/workloads.ts';

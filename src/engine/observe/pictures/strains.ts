@@ -1,7 +1,7 @@
 /** How close pods, and what they share, are to their limits. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { type LateProbe, type PodLoad, STRAINS, type Strain, shareOfStrain } from '../../../model/pictures/load.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { ApiServerLoad } from '../../../model/pictures/system-load.ts';

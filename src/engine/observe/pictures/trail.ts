@@ -1,9 +1,10 @@
 /** The chain of writes that the latest change has set off. */
-import { componentOf, programAt } from '../../../model/address.ts';
+
 import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { isSystemKey, keyOf } from '../../../model/keys.ts';
-import { traitsOf } from '../../../model/kinds.ts';
+import { componentOf, programAt } from '../../../model/machines/address.ts';
+import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

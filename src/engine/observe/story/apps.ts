@@ -1,5 +1,5 @@
-import { splitKey } from '../../../model/keys.ts';
-import type { Beat } from '../../../model/story.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import type { BeatFact, Obstacle } from '../../../words/beat-facts.ts';
 import { isReady, obstacleOf } from './obstacle.ts';
 import type { App, StoryContext } from './scene.ts';

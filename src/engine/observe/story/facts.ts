@@ -9,7 +9,7 @@ import type {
   Service,
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { refusalsIn } from '../../../model/node-refusals.ts';
+import { refusalsIn } from '../../../model/machines/node-refusals.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';

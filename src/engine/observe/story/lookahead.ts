@@ -1,5 +1,5 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
-import type { Beat, Telling } from '../../../model/story.ts';
+import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Message } from '../../kernel/types.ts';

@@ -1,5 +1,5 @@
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { whyPodWaits } from '../../../model/why-pod-waits.ts';
+import { whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import type { Obstacle } from '../../../words/beat-facts.ts';
 import { condition } from '../narrate/statuses.ts';
 import type { App, StoryContext } from './scene.ts';

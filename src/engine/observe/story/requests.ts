@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { causeOfFailure } from '../../../model/failure-cause.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { EndpointTally, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Beat, Telling } from '../../../model/story.ts';
+import type { Beat, Telling } from '../../../model/protocol/story.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, textOf, wordsOf } from '../../testing/stories.ts';
 import { disagreements } from '../../testing/story-agreement.ts';
 import { Lookahead } from './lookahead.ts';

@@ -1,5 +1,5 @@
 import type { MessageView } from '../../../model/cluster.ts';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Address, Message } from '../../kernel/types.ts';

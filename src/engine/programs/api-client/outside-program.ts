@@ -1,4 +1,4 @@
-import { OUTSIDE_PROGRAM } from '../../../model/address.ts';
+import { OUTSIDE_PROGRAM } from '../../../model/machines/address.ts';
 import { type Body, type ComponentDefinition, send } from '../../kernel/types.ts';
 
 /**

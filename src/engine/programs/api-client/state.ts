@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { Applied } from '../../../model/applied.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { Applied } from '../../../model/protocol/applied.ts';
 import { newClient } from '../../api/client/client.ts';
 import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { ApiRequest, Call, StopWatch } from '../../api/client/messages.ts';

@@ -1,6 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { withApplied } from '../../../model/applied.ts';
+import { withApplied } from '../../../model/protocol/applied.ts';
 import { call, receive } from '../../api/client/client.ts';
 import { type Answer, type Call, isSuccess } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';

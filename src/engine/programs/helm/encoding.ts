@@ -1,7 +1,7 @@
 import { strFromU8, strToU8 } from 'fflate/browser';
 import { goYaml } from '../../../model/api/go-yaml.ts';
-import { decodeFile } from '../../../model/decode-text.ts';
-import { fromUtf8, utf8 } from '../../../model/utf8.ts';
+import { decodeFile } from '../../../model/text/decode-text.ts';
+import { fromUtf8, utf8 } from '../../../model/text/utf8.ts';
 import { spendWork } from '../../../model/work.ts';
 import { goJson } from '../../api/go-json.ts';
 import { parseYaml, whyNotText } from '../../api/yaml.ts';

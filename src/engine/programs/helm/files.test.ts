@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { IndexFilter } from '../../../model/chart-index.ts';
-import { fromUtf8 } from '../../../model/utf8.ts';
+import { IndexFilter } from '../../../model/helm/chart-index.ts';
+import { fromUtf8 } from '../../../model/text/utf8.ts';
 import { typist } from '../../testing/typist.ts';
 import { gunzip, gzip, pack } from './archive.ts';
 import { bytesOf, readDict, textOf } from './encoding.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { IndexFilter } from '../../../model/chart-index.ts';
-import { fromUtf8, utf8 } from '../../../model/utf8.ts';
+import { IndexFilter } from '../../../model/helm/chart-index.ts';
+import { fromUtf8, utf8 } from '../../../model/text/utf8.ts';
 import { typist } from '../../testing/typist.ts';
 import { gzip, pack } from './archive.ts';
 import { web } from './charts/own-charts.ts';

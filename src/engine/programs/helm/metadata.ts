@@ -1,4 +1,4 @@
-import { parseVersion } from '../../../model/versions.ts';
+import { parseVersion } from '../../../model/helm/versions.ts';
 import { type Dict, isDict, isNil } from '../go-template/values.ts';
 import { wrongType } from './encoding.ts';
 import { fail } from './failure.ts';

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isInRange } from '../../../model/version-ranges.ts';
+import { isInRange } from '../../../model/helm/version-ranges.ts';
 import { type Dict, isDict, withInts } from '../go-template/values.ts';
 import { collectionOf, groupVersion, resourceOf, resources } from '../kubectl/discovery.ts';
 import type { Run } from '../laptop/program.ts';

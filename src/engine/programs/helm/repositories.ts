@@ -1,5 +1,5 @@
-import { indexAddress } from '../../../model/chart-index.ts';
-import { compareVersions, parseVersion, type Version } from '../../../model/versions.ts';
+import { indexAddress } from '../../../model/helm/chart-index.ts';
+import { compareVersions, parseVersion, type Version } from '../../../model/helm/versions.ts';
 import { statusLine, urlOf } from '../../os/shell/network.ts';
 import { type Dict, isDict } from '../go-template/values.ts';
 import type { Run } from '../laptop/program.ts';
@@ -30,7 +30,7 @@ export interface Entry {
 export interface Index {
   /** By chart, newest first. */
   readonly entries: Readonly<Record<string, readonly Entry[]>>;
-  /** The page has left out older versions (src/model/chart-index.ts). */
+  /** The page has left out older versions (src/model/helm/chart-index.ts). */
   readonly partial: boolean;
 }
 

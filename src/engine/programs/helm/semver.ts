@@ -1,5 +1,5 @@
-import { MAX_LENGTH, parseRange } from '../../../model/version-ranges.ts';
-import type { Version } from '../../../model/versions.ts';
+import { MAX_LENGTH, parseRange } from '../../../model/helm/version-ranges.ts';
+import type { Version } from '../../../model/helm/versions.ts';
 import { fail } from './failure.ts';
 
 /** Fails with Helm's message if the constraint cannot be read. */

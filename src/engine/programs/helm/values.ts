@@ -1,4 +1,4 @@
-import { isInRange } from '../../../model/version-ranges.ts';
+import { isInRange } from '../../../model/helm/version-ranges.ts';
 import { spendWork } from '../../../model/work.ts';
 import { type Dict, getKey, isDict, mapLeaves, setKey, valuesWalked } from '../go-template/values.ts';
 import type { Chart } from './chart.ts';

@@ -1,5 +1,5 @@
 /** What is noted for the page when a program ends. It is read from what the program has printed. */
-import { withApplied } from '../../../model/applied.ts';
+import { withApplied } from '../../../model/protocol/applied.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import type { Program } from '../../os/shell/world.ts';

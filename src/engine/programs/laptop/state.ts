@@ -1,5 +1,5 @@
-import type { Applied } from '../../../model/applied.ts';
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { Applied } from '../../../model/protocol/applied.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
 import type { ShellState } from '../../os/shell/state.ts';

@@ -1,5 +1,5 @@
 /** `file`, for the kinds of data that come out of a cluster. The words were compared with those of version 5.44. */
-import { utf8 } from '../../../model/utf8.ts';
+import { utf8 } from '../../../model/text/utf8.ts';
 import { parseJson } from '../../api/json.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { hasBulk } from '../../os/shell/bulk.ts';

@@ -1,7 +1,7 @@
 /** The disks of a copy are attached from the beginning, because no controller runs while its pods start. */
 import type { PersistentVolume, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { claimKeyOf } from '../../api/volume-matching.ts';
 import { claimNameOf, diskOf } from '../../api/volumes.ts';

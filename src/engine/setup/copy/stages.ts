@@ -4,7 +4,7 @@
  */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { COPIED_AT_MS, wasDown } from '../../../model/cluster-copy.ts';
+import { COPIED_AT_MS, wasDown } from '../../../model/dump/cluster-copy.ts';
 import { storageKeyOf } from '../../api/kinds/index.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
 import { toRFC3339 } from '../../api/time.ts';

@@ -1,7 +1,7 @@
 /** What steps say of the desired state, of whole apps and of their users. */
 import type { Node, Pod, PodDisruptionBudget, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { AppBeatFacts, RequestFacts, WishFacts } from '../../../words/beat-facts.ts';
 import { type Checks, type Claim, claimsNothing, isReady, type Observer } from './observer.ts';
 

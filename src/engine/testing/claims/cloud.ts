@@ -1,7 +1,7 @@
 /** What steps say of the cloud, of MetalLB and of Gateways. */
 import type { Gateway, HTTPRoute } from '../../../model/api/gateway.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { routeConditions } from '../../../model/gateways.ts';
+import { routeConditions } from '../../../model/network/gateways.ts';
 import type { BalancerView, CloudView } from '../../../model/views/cloud.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { CloudBeatFacts } from '../../../words/cloud-facts.ts';

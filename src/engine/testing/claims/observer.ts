@@ -1,9 +1,9 @@
 import type { Deployment, EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
-import { isSystemNamespace } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import type { Beat } from '../../../model/story.ts';
+import { isSystemNamespace } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import type { ComponentView } from '../../../model/views/components.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import { componentView } from '../../observe/component-view.ts';

@@ -1,5 +1,5 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { LARGE } from '../../../model/sizes.ts';
+import { LARGE } from '../../../model/runs/sizes.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../inputs/faults/catalogue.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { planMachines } from '../../setup/machines.ts';

@@ -1,6 +1,6 @@
 import type { Job } from '../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
-import metricsServer from '../../../model/metrics-server.yaml?raw';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import { readManifests } from '../../api/manifests.ts';
 import type { SimulatedCluster } from '../../index.ts';
 import {

@@ -2,9 +2,9 @@
 import type { SimulatedCluster } from '../../../engine/cluster.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../model/api/object.ts';
-import { isClusterDns } from '../../../model/cluster-copy.ts';
+import { isClusterDns } from '../../../model/dump/cluster-copy.ts';
 import type { CopyDifference, CopyPlan, PodPlace } from '../../../model/dump/copy.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import { fullNameOf } from './dump.ts';
 import { isMirror } from './machines.ts';
 

@@ -11,9 +11,9 @@ import type {
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
-import { inheritedKeyOf, OBSERVED, type Observation, wasDown } from '../../../model/cluster-copy.ts';
+import { inheritedKeyOf, OBSERVED, type Observation, wasDown } from '../../../model/dump/cluster-copy.ts';
 import { groupedBy } from '../../../model/grouped.ts';
-import { podTemplateOf } from '../../../model/references.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
 import { IMAGES, keyOfImage } from '../needs.ts';
 import type { Dump } from './dump.ts';
 import { ownerKeyOf } from './owners.ts';

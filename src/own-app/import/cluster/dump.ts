@@ -3,8 +3,8 @@ import { part } from '../../../engine/kernel/parts.ts';
 import type {} from '../../../engine/setup/bootstrap.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { COPY_NOTES, type CopyNote } from '../../../model/dump/copy.ts';
-import type { Omission } from '../../../model/import.ts';
-import { keyIn, keyOf } from '../../../model/keys.ts';
+import type { Omission } from '../../../model/import/protocol.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 
 /** The valid objects of a dump while they are being made into a copy, and what is to be said about that. */
 export class Dump {

@@ -1,7 +1,7 @@
 /** Finds the dumps of clusters among a repository's files. */
 import { beginsAsList, hasNodes, hasPods, isFromCluster, showsCluster } from '../../../model/dump/files.ts';
-import type { Repository } from '../../../model/import.ts';
-import { folderOf, isWithin, YAML_NAME } from '../../../model/repository-files.ts';
+import type { Repository } from '../../../model/import/protocol.ts';
+import { folderOf, isWithin, YAML_NAME } from '../../../model/import/repository-files.ts';
 import { textOf } from '../skim.ts';
 import { NAMED } from '../survey.ts';
 

@@ -1,10 +1,10 @@
 /** The machines of a copy. */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { wasDown } from '../../../model/cluster-copy.ts';
+import { wasDown } from '../../../model/dump/cluster-copy.ts';
 import { groupedBy } from '../../../model/grouped.ts';
-import { GIB, sumOf } from '../../../model/node-sizes.ts';
-import type { MachineSpec } from '../../../model/options.ts';
-import { requestsOf } from '../../../model/resource-requests.ts';
+import { GIB, sumOf } from '../../../model/machines/node-sizes.ts';
+import { requestsOf } from '../../../model/pods/resource-requests.ts';
+import type { MachineSpec } from '../../../model/runs/options.ts';
 import type { Dump } from './dump.ts';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';

@@ -10,7 +10,7 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import { controllerOf, controllerReference, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
 import { groupedBy } from '../../../model/grouped.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import { isBuiltIn } from '../../../model/objects/references.ts';
 import { type Dump, fullNameOf } from './dump.ts';
 import { COPIED_KINDS } from './select.ts';
 

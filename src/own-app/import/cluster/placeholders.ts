@@ -3,7 +3,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { fieldsAt } from '../../../model/dump/dumped.ts';
 import { placeholderFor } from '../../../model/dump/secrets.ts';
-import { podTemplateOf, referencesOf } from '../../../model/references.ts';
+import { podTemplateOf, referencesOf } from '../../../model/objects/references.ts';
 import { keysNamedIn } from '../needs.ts';
 import type { Dump } from './dump.ts';
 

@@ -1,16 +1,16 @@
 /** From the files of a dump to the options of a cluster that is its copy. */
 
 import { part } from '../../../engine/kernel/parts.ts';
-import type { Act } from '../../../model/act.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { wasDown } from '../../../model/cluster-copy.ts';
+import { wasDown } from '../../../model/dump/cluster-copy.ts';
 import type { CopyPlan } from '../../../model/dump/copy.ts';
 import { isOldNodeList, MOST_COPIED } from '../../../model/dump/files.ts';
-import type { ImportPlan, ImportStep, Omission, Repository } from '../../../model/import.ts';
-import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
-import { podTemplateOf } from '../../../model/references.ts';
-import { isWithin } from '../../../model/repository-files.ts';
+import type { ImportPlan, ImportStep, Omission, Repository } from '../../../model/import/protocol.ts';
+import { isWithin } from '../../../model/import/repository-files.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import type { Entry } from '../build.ts';
 import { textOf } from '../skim.ts';
 import { NAMED } from '../survey.ts';

@@ -1,9 +1,9 @@
 /** Reads the lists that kubectl prints, which can be far larger than a manifest. */
 import { parseYaml } from '../../../engine/cluster.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { decodeFile } from '../../../model/decode-text.ts';
 import { type Fields, fieldsAt, isFields } from '../../../model/dump/dumped.ts';
-import type { Omission } from '../../../model/import.ts';
+import type { Omission } from '../../../model/import/protocol.ts';
+import { decodeFile } from '../../../model/text/decode-text.ts';
 import { BlockReader } from './block-reader.ts';
 
 type Failure = Omit<Omission, 'path'>;

@@ -1,11 +1,11 @@
 /** Which of a dump's objects and fields go into the copy. Nothing has validated them yet. */
 import { part } from '../../../engine/kernel/parts.ts';
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { COPIED_AT_MS } from '../../../model/cluster-copy.ts';
+import { COPIED_AT_MS } from '../../../model/dump/cluster-copy.ts';
 import { type Fields, fieldsAt, listAt, remove, valueAt } from '../../../model/dump/dumped.ts';
 import { dropSecretValues } from '../../../model/dump/secrets.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
+import { isBuiltIn } from '../../../model/objects/references.ts';
 import type { Entry } from '../build.ts';
 import { inCurrentVersion } from '../old-versions.ts';
 import { type Dump, fullNameOf } from './dump.ts';

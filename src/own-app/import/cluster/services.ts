@@ -1,8 +1,8 @@
 /** The Services and the DNS of a copy, in the model's own network. */
 import { part } from '../../../engine/kernel/parts.ts';
 import type { Deployment, Service } from '../../../model/api/generated/types.ts';
-import { isClusterDns } from '../../../model/cluster-copy.ts';
-import { podTemplateOf } from '../../../model/references.ts';
+import { isClusterDns } from '../../../model/dump/cluster-copy.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
 import { type Dump, fullNameOf } from './dump.ts';
 
 const DNS_ADDRESS = '10.96.0.10';

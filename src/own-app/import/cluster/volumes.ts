@@ -7,8 +7,8 @@ import type {
   Pod,
   StorageClass,
 } from '../../../model/api/generated/types.ts';
-import { COPIED_DISK } from '../../../model/cluster-copy.ts';
-import { referencesOf } from '../../../model/references.ts';
+import { COPIED_DISK } from '../../../model/dump/cluster-copy.ts';
+import { referencesOf } from '../../../model/objects/references.ts';
 import { type Dump, fullNameOf } from './dump.ts';
 import { ASSUMED } from './placeholders.ts';
 

@@ -1,5 +1,5 @@
 /** The API server as the path of one request: its stages, and level with each what it did to the request. */
-import { componentOf, hostOf } from '../../../model/address.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { RequestPath, RequestStage } from '../../../model/views/request-path.ts';
 import {

@@ -1,7 +1,8 @@
 /** What every part of the control plane's view needs to know: the request that is followed, and the part that is open. */
-import { componentOf } from '../../../model/address.ts';
+
 import type { MessageView } from '../../../model/cluster.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { RequestPath } from '../../../model/views/request-path.ts';
 import { type Focus, Roles, type Step } from '../../kit/focus.ts';
 import { Questions } from '../../kit/questions.ts';

@@ -1,6 +1,6 @@
 /** A controller manager with one of its controllers open, and a button for each of the others. */
-import { componentOf } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { operatorsIn } from '../../../model/operators.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { aboutController } from '../../kit/about-controller.ts';

@@ -1,5 +1,5 @@
 /** etcd: its newest keys with their revisions, and with several members their logs. */
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
 import { FAINT, hueOf, INK, SOFT } from '../../kit/colours.ts';
 import { rule } from '../../kit/drawing/boxes.ts';
 import { either, type Item, optional, space } from '../../kit/drawing/row.ts';

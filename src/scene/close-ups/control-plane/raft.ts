@@ -1,5 +1,5 @@
 /** The members of etcd: whether they have a majority, and their logs with the same index in the same column. */
-import type { ClusterState } from '../../../model/cluster-state.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import type { EtcdLogEntry, EtcdView } from '../../../model/views/etcd.ts';
 import { BAD, BAD_SURFACE, FAINT, hueOf, INK, INVERSE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';

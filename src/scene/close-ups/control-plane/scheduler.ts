@@ -1,6 +1,6 @@
 /** The scheduler: its queues, its decision about one pod, and the binding or the preemption that follows. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { SchedulerView, SchedulingDecision, WaitingPod } from '../../../model/views/scheduler.ts';
 import { FAINT, hueOf, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';

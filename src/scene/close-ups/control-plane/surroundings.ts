@@ -1,5 +1,5 @@
 /** What lies around the components: the frame, kubectl above it, the workers below it, and the wires. */
-import { componentOf, programAt } from '../../../model/address.ts';
+import { componentOf, programAt } from '../../../model/machines/address.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
 import { GROUND_CONTROL, GROUND_WORKERS, hueOf, INK, mix, SOFT, WIRE } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';

@@ -1,5 +1,5 @@
 /** Who has heard of a request's write through a watch. */
-import { componentOf } from '../../../model/address.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { FAINT, hueOf, INK, mix, SOFT } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { either, row } from '../../kit/drawing/row.ts';

@@ -2,8 +2,8 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import type { ActiveFault, MachineView } from '../../../model/cluster.ts';
-import { podsBy } from '../../../model/pod-groups.ts';
-import { type PodLook, podState } from '../../../model/pod-status.ts';
+import { podsBy } from '../../../model/pods/pod-groups.ts';
+import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
 import { readyOf } from '../../kit/apps.ts';
 import type { Context } from '../../kit/cards/context.ts';
 

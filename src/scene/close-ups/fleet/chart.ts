@@ -1,5 +1,5 @@
 /** How many of the user's pods were ready, starting and pending. Each has a scale of its own: 20 beside 20,000 would not be seen. */
-import type { PodCount } from '../../../model/cluster-state.ts';
+import type { PodCount } from '../../../model/protocol/cluster-state.ts';
 import type { Context } from '../../kit/cards/context.ts';
 import { BAD, GOOD, hueOf, INK, LINE, mix, TRACK } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';

@@ -1,5 +1,5 @@
 /** What the tiles mean. It lists what can be seen in them now. */
-import { entryOf } from '../../../model/requests.ts';
+import { entryOf } from '../../../model/traffic/requests.ts';
 import type { Context } from '../../kit/cards/context.ts';
 import { APP_COLOURS, BAD, INK, pale, SOFT, WARN } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';

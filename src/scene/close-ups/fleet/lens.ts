@@ -1,6 +1,6 @@
 /** One node of the fleet as a card, in a place of its own so that it covers no tile. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Context } from '../../kit/cards/context.ts';
 import { podBox, podCells } from '../../kit/cards/pods.ts';
 import { BAD, hueOf, INK, SOFT } from '../../kit/colours.ts';

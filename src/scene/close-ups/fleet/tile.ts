@@ -1,6 +1,6 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { entryOf } from '../../../model/requests.ts';
+import { entryOf } from '../../../model/traffic/requests.ts';
 import { type App, byAge } from '../../kit/apps.ts';
 import type { Context } from '../../kit/cards/context.ts';
 import {

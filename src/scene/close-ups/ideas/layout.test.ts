@@ -6,7 +6,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
 import { apply } from '../../kit/sheet/examples.ts';
 import { anyCluster, anyFocus, anySize, clusterOf, manifestsOf } from '../../testing/clusters.ts';
 import { pictureFlaws } from './testing/flaws.ts';

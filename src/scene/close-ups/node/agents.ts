@@ -1,6 +1,6 @@
 /** The API server above a node, and the three processes on the node that do its work. */
-import { hostOf } from '../../../model/address.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { hostOf } from '../../../model/machines/address.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, hueOf, INK, LINE, ON_BRAND, SURFACE, WARN } from '../../kit/colours.ts';
 import { acting, DOWN, ground, INSET } from '../../kit/drawing/boxes.ts';

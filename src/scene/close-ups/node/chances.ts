@@ -1,5 +1,5 @@
 /** What the rules of a chain mean for new connections, as exact fractions. */
-import type { EndpointRule } from '../../../model/node-details.ts';
+import type { EndpointRule } from '../../../model/protocol/node-details.ts';
 
 export interface Chances {
   /** Its place in the chain or the map, from 0. */

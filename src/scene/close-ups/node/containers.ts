@@ -1,7 +1,7 @@
 /** The containers of a pod, in the order in which they start. */
 import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
-import type { ContainerDetails, PodDetails } from '../../../model/node-details.ts';
+import type { ContainerDetails, PodDetails } from '../../../model/protocol/node-details.ts';
 import { BAD, FAINT, INK, LINE, SOFT, SURFACE, TRACK, WARN, WIRE } from '../../kit/colours.ts';
 import { code, icon, optional, row, SMALL, stepNumber, text, title } from '../../kit/drawing/row.ts';
 import { columns, rect } from '../../kit/geometry.ts';

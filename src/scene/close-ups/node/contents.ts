@@ -1,9 +1,9 @@
 /** What a node holds: its pods, its images, and what the pods have reserved of it. */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyIn } from '../../../model/keys.ts';
-import { requestedOn } from '../../../model/resource-requests.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
+import { requestedOn } from '../../../model/pods/resource-requests.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { byAge } from '../../kit/apps.ts';
 import { podCells, podRow, SHAPE_GAP } from '../../kit/cards/pods.ts';

@@ -1,9 +1,9 @@
 /** The packet filter as a tree: from the chain that all Services share to the Service that is open. */
 import type { Service } from '../../../model/api/generated/types.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import type { PortTree } from '../../../model/node-details.ts';
-import type { Match } from '../../../model/packet.ts';
-import { decidingStop, endpointsOf } from '../../../model/requests.ts';
+import type { Match } from '../../../model/network/packet.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import type { PortTree } from '../../../model/protocol/node-details.ts';
+import { decidingStop, endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { hueOf, INK, OUTLINE, SOFT } from '../../kit/colours.ts';
 import { button, INSET } from '../../kit/drawing/boxes.ts';

@@ -3,7 +3,7 @@
  * wires. The two halves hear of each other only through the API server above. On a narrow stage they are stacked.
  */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
 import { INK } from '../../kit/colours.ts';
 import { ABSENT } from '../../kit/drawing/boxes.ts';

@@ -1,5 +1,5 @@
 /** Where the parts of a node stand. */
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { BAD, SOFT, WARN } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';
 import { code, optional, row, SMALL, space } from '../../kit/drawing/row.ts';

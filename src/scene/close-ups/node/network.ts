@@ -1,6 +1,6 @@
 /** A node's interfaces and routes, and the other nodes to which they lead. */
 
-import { entryOf, rateOf } from '../../../model/requests.ts';
+import { entryOf, rateOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
 import { BAD, hueOf, INK, LINE, SOFT, SURFACE } from '../../kit/colours.ts';

@@ -1,7 +1,7 @@
 /** The open pod. Its frame is the sandbox, which owns the address. */
 import type { Pod, Volume } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import { statusOf } from '../../kit/cards/pods.ts';
 import { FAINT, INK, mix, SOFT, WARN, WIRE } from '../../kit/colours.ts';
 import { ABSENT } from '../../kit/drawing/boxes.ts';

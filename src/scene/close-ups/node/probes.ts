@@ -5,7 +5,7 @@ import {
   PROBE_HISTORY,
   type ProbeHistory,
   type ProbeType,
-} from '../../../model/node-details.ts';
+} from '../../../model/protocol/node-details.ts';
 import { BAD, FAINT, GOOD, INK, SOFT, TRACK, WARN } from '../../kit/colours.ts';
 import { code, type Item, optional, row, SMALL, text } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';

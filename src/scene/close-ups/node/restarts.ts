@@ -1,5 +1,5 @@
 /** Why a container does not run: how its last run ended, and the back-off before the next. */
-import type { ContainerDetails, ContainerExit } from '../../../model/node-details.ts';
+import type { ContainerDetails, ContainerExit } from '../../../model/protocol/node-details.ts';
 import { FAINT, INK, INVERSE, LINE, SOFT, WARN } from '../../kit/colours.ts';
 import { chip, SMALL, text } from '../../kit/drawing/row.ts';
 import { oneLine, secondsText, TEXT, timeLeftText } from '../../kit/node-text.ts';

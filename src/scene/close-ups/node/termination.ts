@@ -1,6 +1,6 @@
 /** The end of a pod as a timeline: what has happened, in its order, and what is still to come. */
-import type { ContainerTermination, Termination } from '../../../model/node-details.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import type { ContainerTermination, Termination } from '../../../model/protocol/node-details.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { FAINT, hueOf, INK, LINE, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { row, title } from '../../kit/drawing/row.ts';

@@ -3,8 +3,8 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { cpuMillis } from '../../../model/api/quantity.ts';
 import type { Trial } from '../../../model/lessons/calls.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { requestsOf } from '../../../model/resource-requests.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { SchedulingDecision } from '../../../model/views/scheduler.ts';
 import { glyphFor } from '../../kit/app-glyphs.ts';
 import { APP_COLOURS, BAD, BAD_SURFACE, GOOD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../kit/colours.ts';

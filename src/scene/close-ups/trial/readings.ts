@@ -1,7 +1,7 @@
 /** The figures of a control that show what was counted: etcd's members, readings and requests. */
 import type { Trial } from '../../../model/lessons/calls.ts';
 import type { Control } from '../../../model/lessons/lesson.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { BAD, BRAND, GOOD, hueOf, INK, OUTLINE, SOFT } from '../../kit/colours.ts';
 import { point, rect } from '../../kit/geometry.ts';
 import { scaleOf, span } from '../../kit/sheet/charts.ts';

@@ -1,5 +1,5 @@
 /** The result of a lesson's control is a column of rows, drawn with the kit of the pictures at the width that it has. */
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { INK, SOFT } from '../../kit/colours.ts';
 import { textWidth } from '../../kit/drawing/measure.ts';
 import { point, rect } from '../../kit/geometry.ts';

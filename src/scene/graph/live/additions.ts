@@ -4,9 +4,9 @@ import { controllerOf, isControlledBy, type KubernetesObject } from '../../../mo
 import { callId } from '../../../model/apps/calls.ts';
 import { doubtsOf } from '../../../model/apps/doubts.ts';
 import { operatedAt } from '../../../model/apps/operated.ts';
-import { isGateway } from '../../../model/gateways.ts';
-import { keyIn, keyOf } from '../../../model/keys.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import { isGateway } from '../../../model/network/gateways.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { isBuiltIn } from '../../../model/objects/references.ts';
 import { saysOf } from '../../kit/cards/users.ts';
 import type { GraphBuilder } from '../reading/builder.ts';
 import type { Part } from '../reading/parts.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
-import { search } from '../../../model/search.ts';
+import { search } from '../../../model/objects/search.ts';
 import { BAD } from '../../kit/colours.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Mark, Scene } from '../../kit/scene.ts';

@@ -7,9 +7,9 @@ import { callId, type InferredCall, isCallMade, portOfCall } from '../../../mode
 import { isOperated } from '../../../model/apps/operated.ts';
 import { POD_CALLS } from '../../../model/apps/pod-calls.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import { isHttpRoute, isTrue, routeConditions } from '../../../model/gateways.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { isHttpRoute, isTrue, routeConditions } from '../../../model/network/gateways.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import type { CallTally } from '../../../model/views/users.ts';
 import type { App } from '../../kit/apps.ts';
 import { customResourcesIn, isUnattended } from '../../kit/custom-resources.ts';

@@ -2,9 +2,9 @@
 import type { Ingress, Role, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { namespaceWith } from '../../../model/apps/broken-calls.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isGateway, isHttpRoute } from '../../../model/gateways.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
+import { isGateway, isHttpRoute } from '../../../model/network/gateways.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';
 import { troubleOf } from '../../kit/trouble.ts';

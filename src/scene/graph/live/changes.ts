@@ -1,10 +1,11 @@
 /** The controller that acts, as a chip on the object that it writes, with the value before and after. */
-import { componentOf } from '../../../model/address.ts';
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted } from '../../../model/api/object.ts';
 import type { Caption } from '../../../model/cluster.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { hueOf, INVERSE } from '../../kit/colours.ts';
 import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
 import { either } from '../../kit/drawing/row.ts';

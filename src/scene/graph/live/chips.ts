@@ -1,5 +1,5 @@
 /** The small blocks that can be selected or pressed. */
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT, WARN } from '../../kit/colours.ts';
 import { type ButtonOptions, button, CARD } from '../../kit/drawing/boxes.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';

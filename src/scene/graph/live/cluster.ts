@@ -1,6 +1,6 @@
 /** The control plane and the nodes belong to the map. Here one is named only while it is in trouble, or if a lesson shows it. */
-import { programAt } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { programAt } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, FAINT, hueOf, INK, INVERSE } from '../../kit/colours.ts';
 import { CARD } from '../../kit/drawing/boxes.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';

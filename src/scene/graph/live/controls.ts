@@ -1,8 +1,8 @@
 /** The buttons above the graph, and those below it that unfold what it leaves out. */
 import { idleCallsOf, switchedOff } from '../../../model/apps/app-map.ts';
 import { MOST_WITH_CALLS } from '../../../model/apps/calls.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { countOf } from '../../../model/workload-count.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { countOf } from '../../../model/objects/workload-count.ts';
 import { BAD, INK, SOFT } from '../../kit/colours.ts';
 import { INSET } from '../../kit/drawing/boxes.ts';
 import { type Items, icon } from '../../kit/drawing/row.ts';

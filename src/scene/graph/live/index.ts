@@ -1,5 +1,5 @@
 /** The Apps view: the graph of calls on the stage, with the state of the running cluster. */
-import { countOf } from '../../../model/workload-count.ts';
+import { countOf } from '../../../model/objects/workload-count.ts';
 import { BAD } from '../../kit/colours.ts';
 import { customResourcesIn, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
 import type { Focus } from '../../kit/focus.ts';

@@ -4,7 +4,7 @@ import { createCluster } from '../../../engine/index.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { svgOf } from '../../../export/svg.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { callingApps, objectsAlone } from '../../testing/calling-apps.ts';
 import { anyCluster, anyFocus, anySize, clusterOf, watch } from '../../testing/clusters.ts';
 import { flawsOf, textOf } from '../../testing/flaws.ts';

@@ -1,11 +1,11 @@
 /** A workload's pods: a row of tiles on a closed card, and a line each under their ReplicaSets or Jobs on an open one. */
 import type { PersistentVolumeClaim, Pod } from '../../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../../model/api/object.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
-import { podsOwnedBy } from '../../../model/pod-groups.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { referencesOf } from '../../../model/references.ts';
+import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { referencesOf } from '../../../model/objects/references.ts';
+import { podsOwnedBy } from '../../../model/pods/pod-groups.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { type App, byAge, oldestFirst, templateOf } from '../../kit/apps.ts';
 import { podBox, statusOf } from '../../kit/cards/pods.ts';
 import { BAD, BRAND, FAINT, INK, mix, SOFT } from '../../kit/colours.ts';

@@ -1,7 +1,7 @@
 /** Draws the objects of a manifest that has not been applied among those of the cluster. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { BRAND, mix } from '../../kit/colours.ts';
 import { either } from '../../kit/drawing/row.ts';
 import type { Box, Paint } from '../../kit/scene.ts';

@@ -9,9 +9,9 @@ import {
   listenerProblems,
   parentKey,
   routeConditions,
-} from '../../../model/gateways.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
-import { podTemplateOf } from '../../../model/references.ts';
+} from '../../../model/network/gateways.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
 import type { App } from '../../kit/apps.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { blockText, type Call } from './calls.ts';

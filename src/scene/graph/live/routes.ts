@@ -1,7 +1,7 @@
 /** What the card of a Gateway or an HTTPRoute says: its listeners, or its rules with their weights. */
 import { type Gateway, gatewayServedBy, type HTTPRoute } from '../../../model/api/gateway.ts';
-import { isTrue, matchText, redirectText, type Share, sharesOf } from '../../../model/gateways.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { isTrue, matchText, redirectText, type Share, sharesOf } from '../../../model/network/gateways.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { INK } from '../../kit/colours.ts';
 import { type Block, type Blocks, beside, boxed, gap, line, note, sentence, stack, strong } from '../drawing/blocks.ts';
 import { WORDS as DIAGRAM } from '../text.ts';

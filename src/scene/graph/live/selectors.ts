@@ -2,9 +2,9 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Labels } from '../../../model/api/selectors.ts';
-import { podTemplateOf } from '../../../model/references.ts';
-import { selectsLabels } from '../../../model/relations.ts';
-import { labelsLeftToApp, workloadsMeantBy } from '../../../model/selected-workloads.ts';
+import { labelsLeftToApp, workloadsMeantBy } from '../../../model/network/selected-workloads.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
+import { selectsLabels } from '../../../model/objects/relations.ts';
 import type { App } from '../../kit/apps.ts';
 
 /** The labels that an app's pods have or will have. */

@@ -1,7 +1,7 @@
 /** The bars of Services on the stage. */
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { countEndpoints } from '../../../model/requests.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { countEndpoints } from '../../../model/traffic/requests.ts';
 import type { App } from '../../kit/apps.ts';
 import { INK, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { optional } from '../../kit/drawing/row.ts';

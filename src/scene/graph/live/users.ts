@@ -1,7 +1,7 @@
 /** The users on the stage: how they fare, and the button that sends or follows their requests. */
 import type { UsersView } from '../../../model/cluster.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { controlOf, saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, SOFT } from '../../kit/colours.ts';
 import { CARD } from '../../kit/drawing/boxes.ts';

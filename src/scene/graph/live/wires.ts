@@ -1,7 +1,7 @@
 /** An arrow on the stage: red where a call fails, and a lane for beads where the users' requests pass. */
-import { keyIn, splitKey } from '../../../model/keys.ts';
-import { endpointsOf } from '../../../model/requests.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { BAD, INK, mix, OUTLINE } from '../../kit/colours.ts';
 import type { Wire } from '../../kit/scene.ts';
 import type { Arrow, Link } from '../reading/parts.ts';

@@ -1,7 +1,7 @@
 /** A workload's card on the stage. Closed, it has its pods and what is wrong. Open, it has all that it owns and uses. */
 import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type { CronJob, Deployment, Service } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { App } from '../../kit/apps.ts';
 import { BAD, INK, mix, WARN } from '../../kit/colours.ts';
 import { optional, space } from '../../kit/drawing/row.ts';

@@ -8,7 +8,7 @@ import { isOperated } from '../../../model/apps/operated.ts';
 import { hasArrows, keepsData } from '../../../model/apps/outside-calls.ts';
 import { podCallsOf } from '../../../model/apps/pod-calls.ts';
 import { setupJobsOf, startOrderOf } from '../../../model/apps/side-calls.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { calledByServer } from '../../kit/operated.ts';
 import { WORDS } from '../text.ts';
 import type { GraphBuilder } from './builder.ts';

@@ -1,8 +1,8 @@
 /** The card of the Kubernetes API, which names what the app's controllers work on. */
 import { apiClientsAmong } from '../../../model/apps/api-clients.ts';
 import { fieldsAt } from '../../../model/dump/dumped.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { routesIn } from '../../../model/route-rules.ts';
+import { routesIn } from '../../../model/network/route-rules.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { WORDS } from '../text.ts';
 import type { GraphBuilder } from './builder.ts';
 import { proxyOf } from './route-proxies.ts';

@@ -1,7 +1,7 @@
 /** What the graph of an app consists of, before it has sizes and places. */
 import type { InferredCall } from '../../../model/apps/calls.ts';
 import type { AppRole } from '../../../model/apps/known-images.ts';
-import type { WorkloadCount } from '../../../model/workload-count.ts';
+import type { WorkloadCount } from '../../../model/objects/workload-count.ts';
 
 export interface Part {
   /** An object has its key. */

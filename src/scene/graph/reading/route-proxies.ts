@@ -3,8 +3,8 @@ import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Known } from '../../../model/apps/known-calls.ts';
 import { imageNameOf } from '../../../model/apps/known-images.ts';
-import { podTemplateOf } from '../../../model/references.ts';
-import { rulesOf } from '../../../model/route-rules.ts';
+import { rulesOf } from '../../../model/network/route-rules.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
 
 const CONTROLLER = /^(?:(traefik)$|(haproxy|nginx)-ingress)/;
 

@@ -1,9 +1,9 @@
 /** The name of the app, above its diagram. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { isAssumed } from '../../../model/assumed.ts';
-import { releaseOf } from '../../../model/helm-release.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { countOf } from '../../../model/workload-count.ts';
+import { releaseOf } from '../../../model/helm/helm-release.ts';
+import { isAssumed } from '../../../model/import/assumed.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { countOf } from '../../../model/objects/workload-count.ts';
 import { sharedPrefixOf } from '../../kit/prefix.ts';
 import type { Title } from './parts.ts';
 

@@ -2,9 +2,9 @@ import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { belongsToNode, dataPlaceOf } from '../../../model/apps/workload-data.ts';
-import { isAssumed } from '../../../model/assumed.ts';
-import type { ObjectStore } from '../../../model/object-store.ts';
-import { volumesIn } from '../../../model/references.ts';
+import { isAssumed } from '../../../model/import/assumed.ts';
+import type { ObjectStore } from '../../../model/objects/object-store.ts';
+import { volumesIn } from '../../../model/objects/references.ts';
 import type { Row } from './parts.ts';
 
 const bytesOf = ({ note = '' }: Row): number => (/^\d/.test(note) ? bytes(note) : 0);

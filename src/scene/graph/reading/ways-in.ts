@@ -2,9 +2,9 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import { type Entrance, FOUND_ENTRANCE } from '../../../model/apps/app-map.ts';
 import { hostPortsOf } from '../../../model/apps/host-ports.ts';
-import { splitKey } from '../../../model/keys.ts';
-import type { ObjectStore } from '../../../model/object-store.ts';
-import { workloadsBehind } from '../../../model/service-workloads.ts';
+import { workloadsBehind } from '../../../model/network/service-workloads.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { WORDS } from '../text.ts';
 
 /** Why an entrance is only likely, if it is. */

@@ -1,5 +1,5 @@
 /** A published Service is the bar on its workload's card, so the users' arrow leads straight there. */
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Arrow, Graph, Part } from '../reading/parts.ts';
 import { distinctArrows } from './distinct.ts';
 

@@ -1,13 +1,13 @@
 /** What the views that are made of cards need to know: the cluster, and what the story is about. */
 
-import { componentOf } from '../../../model/address.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
-import { mainUsers } from '../../../model/requests.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import { type App, Apps, byAge, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';
 

@@ -1,7 +1,7 @@
 /** Pods in the room that a node or a queue has for them: as rows with names, as shapes alone, or counted. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
 import { BAD, FAINT, INK, LINE, OUTLINE, SURFACE, WARN } from '../colours.ts';
 import { ground } from '../drawing/boxes.ts';
 import {

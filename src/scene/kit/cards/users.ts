@@ -2,9 +2,9 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { entryOf, rateOf } from '../../../model/requests.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { entryOf, rateOf } from '../../../model/traffic/requests.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
 import { BAD, GOOD, INK, mix, TRACK } from '../colours.ts';
 import { acting, button, CARD, ground } from '../drawing/boxes.ts';

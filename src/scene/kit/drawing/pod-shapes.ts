@@ -1,5 +1,5 @@
 /** A pod's state as a shape that is legible without colour. Drawn on a grid of 34. */
-import type { PodLook } from '../../../model/pod-status.ts';
+import type { PodLook } from '../../../model/pods/pod-status.ts';
 import { BAD, BAD_SURFACE, FAINT, ON_APP, pale, SOFT, SURFACE } from '../colours.ts';
 import type { PodMark } from '../scene.ts';
 import type { Shape } from './shapes.ts';

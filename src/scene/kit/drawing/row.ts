@@ -1,5 +1,5 @@
 /** Lays out a line of text, icons and tags. When room is short it says less; nothing gets smaller or overlaps. */
-import type { PodLook } from '../../../model/pod-status.ts';
+import type { PodLook } from '../../../model/pods/pod-status.ts';
 import { FAINT, INK, INVERSE, SOFT, SURFACE, WIRE } from '../colours.ts';
 import type { Colour, Mark, Paint } from '../scene.ts';
 import type { IconName } from './icons.ts';

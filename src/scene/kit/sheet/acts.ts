@@ -1,8 +1,9 @@
 /** What the reader does in a picture, as ordinary acts, with the commands that do the same. */
-import type { Act } from '../../../model/act.ts';
+
 import type { ObjectRef } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { Attempt, PictureAction } from '../scene.ts';
 
 export function refOf(key: string): ObjectRef {

@@ -1,6 +1,6 @@
 /** What the reader presses, drags or types into. Where the cluster is only shown, these show their value or nothing. */
 
-import type { Act } from '../../../model/act.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import { BRAND, INK, INVERSE, ON_APP, ON_BRAND, OUTLINE, SOFT, SURFACE } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
 import { centre, clamp, inset, type Point, point, type Rect, rect } from '../geometry.ts';

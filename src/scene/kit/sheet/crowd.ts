@@ -1,9 +1,10 @@
 /** An app's users as a crowd, which grows with a slider for their requests and looks as it is served. */
-import type { Act } from '../../../model/act.ts';
+
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { failingOf, type LoadHistory, type LoadPoint, meanWaitOf } from '../../../model/pictures/load.ts';
-import { rateOf } from '../../../model/requests.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { rateOf } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { type App, selects } from '../apps.ts';
 import { BAD, OUTLINE } from '../colours.ts';

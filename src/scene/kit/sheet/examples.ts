@@ -1,6 +1,7 @@
 /** The objects that the examples of several pictures are made of. */
-import type { Act } from '../../../model/act.ts';
+
 import { goYaml } from '../../../model/api/go-yaml.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 
 export const apply = (...objects: readonly object[]): Act => ({
   act: 'apply',

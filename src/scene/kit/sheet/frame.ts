@@ -1,5 +1,5 @@
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';

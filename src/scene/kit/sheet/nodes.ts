@@ -1,6 +1,6 @@
 /** A node is a grey tray on a dark bar. */
 import type { Node } from '../../../model/api/generated/types.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { BAD_SURFACE, mix, OUTLINE } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
 import { bottom, inset, point, type Rect, rect, right } from '../geometry.ts';

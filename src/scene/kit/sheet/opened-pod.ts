@@ -1,10 +1,10 @@
 /** A pod that is drawn large, with its containers inside it. */
 
-import type { Act } from '../../../model/act.ts';
 import type { Container, ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { ContainerName } from '../../../model/pictures/containers.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import { INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../colours.ts';
 import { inset, type Point, type Rect } from '../geometry.ts';
 import type { Colour } from '../scene.ts';

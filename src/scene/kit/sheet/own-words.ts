@@ -1,5 +1,5 @@
 /** The author of a figure can replace words of a picture. That happens before they are fitted into their room. */
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 
 export type Rewording = (text: string) => string;
 

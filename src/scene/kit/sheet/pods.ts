@@ -1,7 +1,7 @@
 /** A pod is a tile in its app's colour, with its app's icon. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
-import type { PodLook } from '../../../model/pod-status.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import type { PodLook } from '../../../model/pods/pod-status.ts';
 import { type App, glyphOf } from '../apps.ts';
 import { BAD, BAD_SURFACE, FAINT, ON_APP, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../colours.ts';
 import { type Point, point, type Rect, rect } from '../geometry.ts';

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
 import type { App } from '../apps.ts';
 import { workersOf } from './nodes.ts';

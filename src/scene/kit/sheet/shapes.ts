@@ -1,5 +1,5 @@
 /** The things that several pictures draw. Each looks the same, and means the same, in all of them. */
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import {
   BAD,
   BAD_SURFACE,

@@ -2,8 +2,8 @@
 import english from '../../../languages/en/ideas/shopfront.json';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { mainUsers } from '../../../model/requests.ts';
-import { isGood, LATEST } from '../../../model/served.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
+import { isGood, LATEST } from '../../../model/traffic/served.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { BAD, BAD_SURFACE, BRAND, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../geometry.ts';

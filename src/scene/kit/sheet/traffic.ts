@@ -1,12 +1,12 @@
 /** What the pictures of the network share: whose requests they follow, who sends them, and what came of them. */
 import english from '../../../languages/en/ideas/traffic.json';
-import type { Act } from '../../../model/act.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn, keyOf, splitKey } from '../../../model/keys.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { endpointsOf, rateOf } from '../../../model/requests.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { endpointsOf, rateOf } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { byAge } from '../apps.ts';

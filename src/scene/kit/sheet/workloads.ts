@@ -1,8 +1,9 @@
 /** What the pictures of workloads share. */
-import type { Act } from '../../../model/act.ts';
+
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import type { App } from '../apps.ts';
 import { refOf, targetOf, typed } from './acts.ts';
 

@@ -1,8 +1,8 @@
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
-import { shortHost } from '../../../model/short-host.ts';
 import { ageText } from '../../kit/api-time.ts';
 import { SOFT } from '../../kit/colours.ts';
 import { shorten } from '../../kit/drawing/measure.ts';

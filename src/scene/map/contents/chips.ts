@@ -2,11 +2,11 @@
 
 import type { PersistentVolume, PersistentVolumeClaim, RoleBinding } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/keys.ts';
-import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { isBuiltIn, type Reference, referencesOf } from '../../../model/references.ts';
-import { selectsLabels } from '../../../model/relations.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
+import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/references.ts';
+import { selectsLabels } from '../../../model/objects/relations.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { type App, templateOf } from '../../kit/apps.ts';
 import { summaryOf } from '../../kit/summaries.ts';

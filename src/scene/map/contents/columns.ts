@@ -1,5 +1,5 @@
-import type { ClusterState } from '../../../model/cluster-state.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Row } from './rows.ts';

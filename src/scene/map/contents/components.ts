@@ -1,4 +1,4 @@
-import type { ClusterState } from '../../../model/cluster-state.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { isLeader, viewOf } from '../../../model/views/components.ts';
 import { brokenText } from '../../../words/first-words.ts';
 import { groupBy } from '../../kit/group-by.ts';

@@ -1,11 +1,11 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { isGateway, isHttpRoute, listenerProblems, parentKey, sharesOf } from '../../../model/gateways.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
-import { routesIn, rulesOf } from '../../../model/route-rules.ts';
-import { type RouteFlaw, routeFlaws } from '../../../model/routes.ts';
+import { isGateway, isHttpRoute, listenerProblems, parentKey, sharesOf } from '../../../model/network/gateways.ts';
+import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
+import { type RouteFlaw, routeFlaws } from '../../../model/network/routes.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { replicasOf } from '../../kit/status.ts';

@@ -1,11 +1,11 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { causeOfFailure } from '../../../model/failure-cause.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { endpointsOf } from '../../../model/requests.ts';
-import { isGood } from '../../../model/served.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { isGood } from '../../../model/traffic/served.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { resultOf, serviceOf } from '../../kit/sheet/traffic.ts';

@@ -1,14 +1,14 @@
 /** All that the map shows of a cluster, before anything has a place. */
 
-import { hostOf } from '../../../model/address.ts';
 import type { PersistentVolume, Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
+import { hostOf } from '../../../model/machines/address.ts';
 import type { MapLayer } from '../../../model/map-layers.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { entryOf, mainUsers } from '../../../model/requests.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { byAge } from '../../kit/apps.ts';
 import { BAD, WARN } from '../../kit/colours.ts';

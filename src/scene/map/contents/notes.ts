@@ -1,9 +1,9 @@
 /** What a row's heading says about its workload. */
 
 import type { CronJob, Deployment, Pod } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
 import type { Evictions } from '../../kit/evictions.ts';
 import type { Colour } from '../../kit/scene.ts';

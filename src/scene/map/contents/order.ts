@@ -2,8 +2,8 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';

@@ -1,11 +1,11 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
-import { componentOf, programAt } from '../../../model/address.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
 import { showsPart } from '../../../model/lessons/shown-parts.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import { componentOf, programAt } from '../../../model/machines/address.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import { controllerTitle } from '../../kit/controllers.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';

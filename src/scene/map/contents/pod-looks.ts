@@ -2,10 +2,10 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { BAD, GOOD, mix, SOFT, WARN } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';

@@ -1,10 +1,10 @@
 /** What the scheduler has made of a pod, in a few words. */
 
-import { componentOf } from '../../../model/address.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { becauseOf } from '../../../model/node-refusals.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { becauseOf } from '../../../model/machines/node-refusals.ts';
+import { podSurroundingsIn, whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { podSurroundingsIn, whyPodWaits } from '../../../model/why-pod-waits.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';

@@ -1,9 +1,9 @@
 /** A Service is a bar across all nodes, with the ways in from outside above it. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyIn, splitKey } from '../../../model/keys.ts';
-import { countEndpoints } from '../../../model/requests.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, mix, SOFT, SURFACE } from '../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { box, shifted } from '../../kit/sheet/marks.ts';

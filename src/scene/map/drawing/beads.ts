@@ -1,8 +1,8 @@
 /** Each bead is one real request. */
 
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { entryOf } from '../../../model/requests.ts';
+import { entryOf } from '../../../model/traffic/requests.ts';
 import { BAD, BRAND, INK, mix } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';

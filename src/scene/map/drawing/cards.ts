@@ -1,4 +1,4 @@
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { BAD, hueOf, INK, INVERSE, mix } from '../../kit/colours.ts';
 import { centre, point, right } from '../../kit/geometry.ts';
 import { around, box, disc, shifted } from '../../kit/sheet/marks.ts';

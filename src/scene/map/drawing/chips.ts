@@ -1,4 +1,4 @@
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { shorten, textWidth } from '../../kit/drawing/measure.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';

@@ -1,6 +1,6 @@
 /** The handles from which the reader drags a new call. A click on one, and then on a workload, does the same. */
 
-import { traitsOf } from '../../../model/kinds.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
 import { BRAND, SURFACE } from '../../kit/colours.ts';
 import { type Point, point } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';

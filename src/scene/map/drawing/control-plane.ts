@@ -1,7 +1,7 @@
 /** The control plane, its clients, and the cards in the API server. */
 
-import { componentOf } from '../../../model/address.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
 import { roleOf } from '../../kit/cards/part.ts';
 import { BAD, BAD_SURFACE, FAINT, GROUND_CONTROL, hueOf, mix, OUTLINE, SURFACE } from '../../kit/colours.ts';

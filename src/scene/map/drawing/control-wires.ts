@@ -1,7 +1,7 @@
 /** Every component has one wire to the API server. It ends at the latest card that the component has written or read. */
 
-import { isNodeAgent, programAt } from '../../../model/address.ts';
-import { isBetween, linkBetween } from '../../../model/links.ts';
+import { isNodeAgent, programAt } from '../../../model/machines/address.ts';
+import { isBetween, linkBetween } from '../../../model/machines/links.ts';
 import { BAD, FAINT, hueOf, OUTLINE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';

@@ -1,8 +1,8 @@
 /** A row's ground, which runs across all nodes, and its heading. */
 
-import { keyIn } from '../../../model/keys.ts';
-import { traitsOf } from '../../../model/kinds.ts';
-import { isBuiltIn } from '../../../model/references.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
+import { isBuiltIn } from '../../../model/objects/references.ts';
 import { BAD, CANVAS, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';

@@ -1,6 +1,6 @@
 /** A component's sign and name, and below them what it does. */
 
-import { componentOf } from '../../../model/address.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { BRAND, hueOf, SOFT } from '../../kit/colours.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import { centre, point, type Rect } from '../../kit/geometry.ts';

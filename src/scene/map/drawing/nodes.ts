@@ -1,10 +1,10 @@
 /** The columns: each has a head that stays in sight, and a tray for its pods. */
 
 import type { Node } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { LINK_FAULTS } from '../../../model/links.ts';
-import { entryOf } from '../../../model/requests.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import { LINK_FAULTS } from '../../../model/machines/links.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { entryOf } from '../../../model/traffic/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from '../../kit/colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';

@@ -1,6 +1,6 @@
 /** The pods in their cells, with a drop from the open Service to each ready endpoint. */
 
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { BAD, BRAND, INK, mix, ON_APP, SOFT } from '../../kit/colours.ts';
 import { bottom, centre, clamp, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';

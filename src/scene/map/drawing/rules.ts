@@ -1,9 +1,9 @@
 /** Each node's own rules for the Service in focus, with the lines that have just changed. */
 
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
-import type { EndpointRule } from '../../../model/node-details.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import type { EndpointRule } from '../../../model/protocol/node-details.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { BAD, FAINT, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { textWidth } from '../../kit/drawing/measure.ts';
 import { inset, type Point, point, rect } from '../../kit/geometry.ts';

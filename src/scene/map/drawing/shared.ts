@@ -1,6 +1,6 @@
 /** What all parts of the map's drawing use. */
 
-import type { Selection } from '../../../model/selection.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { BRAND, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, type Point, type Rect, rect } from '../../kit/geometry.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';

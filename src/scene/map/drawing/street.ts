@@ -1,4 +1,4 @@
-import { mainUsers } from '../../../model/requests.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import { BAD, GOOD } from '../../kit/colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { customers } from '../../kit/sheet/customers.ts';

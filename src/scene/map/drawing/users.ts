@@ -1,7 +1,7 @@
 /** The users' corner: how they fare, and the pipe by which they reach their Service. */
 
-import { isGood } from '../../../model/served.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { isGood } from '../../../model/traffic/served.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { saysOf } from '../../kit/cards/users.ts';
 import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';

@@ -1,4 +1,4 @@
-import { componentOf, isNodeAgent } from '../../../model/address.ts';
+import { componentOf, isNodeAgent } from '../../../model/machines/address.ts';
 import { BAD, hueOf, OUTLINE } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';

@@ -1,9 +1,9 @@
 /** The cards on the API server: what each part has written since the latest change, and what made it act. */
 
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyIn, splitKey } from '../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { oldestFirst } from '../../kit/apps.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../kit/heartbeats.ts';

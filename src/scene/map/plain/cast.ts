@@ -1,9 +1,9 @@
 /** Which parts a lesson, a figure or the reader wants on the plain map. */
 
-import { componentOf } from '../../../model/address.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { COMPONENTS } from '../contents/components.ts';
 import { type Shown, shownMessage } from './message.ts';

@@ -1,5 +1,5 @@
-import { isSystemKey, keyIn } from '../../../model/keys.ts';
-import { mainUsers } from '../../../model/requests.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import { Roles } from '../../kit/focus.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { nodesOf } from '../contents/columns.ts';

@@ -1,7 +1,7 @@
 /** A message is seen while it travels. What it leaves behind is a card, and any other command is quoted. */
 
-import { componentOf, hostOf, isNodeAgent, programAt } from '../../../model/address.ts';
-import { isCommand } from '../../../model/main-messages.ts';
+import { componentOf, hostOf, isNodeAgent, programAt } from '../../../model/machines/address.ts';
+import { isCommand } from '../../../model/protocol/main-messages.ts';
 import { BAD, hueOf, INVERSE, SURFACE } from '../../kit/colours.ts';
 import { bottom, centre, clamp, type Point, pathOf, point, pointAt } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';

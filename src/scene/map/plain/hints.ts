@@ -1,5 +1,5 @@
 import type { Node } from '../../../model/api/generated/types.ts';
-import { traitsOf } from '../../../model/kinds.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
 import { BAD, mix, SOFT } from '../../kit/colours.ts';
 import { bottom, centre, point, right } from '../../kit/geometry.ts';
 import { doing, scale } from '../../kit/sheet/acts.ts';

@@ -1,6 +1,6 @@
 /** The plain map has no gutter, and fills a sheet that does not scroll. */
 
-import { destinationsOf } from '../../../model/requests.ts';
+import { destinationsOf } from '../../../model/traffic/requests.ts';
 import { bottom, clamp, columns, type Rect, rect, type Size } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { WIDE } from '../../kit/sheet/sheet.ts';

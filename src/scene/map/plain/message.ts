@@ -1,10 +1,10 @@
 /** The one message that is shown, and what it says. */
 
-import { componentOf, hostOf, isNodeAgent } from '../../../model/address.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { MessageView } from '../../../model/frame.ts';
-import { LAPTOP } from '../../../model/links.ts';
-import { isCommand, mainMessages } from '../../../model/main-messages.ts';
+import { componentOf, hostOf, isNodeAgent } from '../../../model/machines/address.ts';
+import { LAPTOP } from '../../../model/machines/links.ts';
+import type { MessageView } from '../../../model/protocol/frame.ts';
+import { isCommand, mainMessages } from '../../../model/protocol/main-messages.ts';
 import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { PLAIN } from './text.ts';

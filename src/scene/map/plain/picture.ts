@@ -1,6 +1,6 @@
 /** The map as `idea/cluster` shows it to newcomers: only the parts that were asked for, large, and in everyday words. */
 
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { bottom, point } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import { tile, tileOf } from '../../kit/sheet/pods.ts';

@@ -1,6 +1,6 @@
 /** A pipe leads from the shop to each pod that gets its customers' requests. */
 
-import { destinationsOf } from '../../../model/requests.ts';
+import { destinationsOf } from '../../../model/traffic/requests.ts';
 import { BAD, BRAND } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point } from '../../kit/geometry.ts';
 import { cross, pipe } from '../../kit/sheet/shapes.ts';

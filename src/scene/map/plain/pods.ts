@@ -1,9 +1,9 @@
 /** How the plain map names a pod, and what it says of it. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { destinationsOf, mainUsers } from '../../../model/requests.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import { destinationsOf, mainUsers } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { BAD, GOOD, SOFT } from '../../kit/colours.ts';

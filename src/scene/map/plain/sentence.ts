@@ -1,8 +1,8 @@
 /** The sentence below the plain map. */
 
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { tileOf } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';

@@ -1,8 +1,8 @@
 /** A picture about a control plane node shows it in place of the workers, with the pods that its kubelet runs from files. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { BAD, hueOf, INK, mix, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { centre, type Point, point, rect } from '../../kit/geometry.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mainMessages } from '../../../model/main-messages.ts';
+import { mainMessages } from '../../../model/protocol/main-messages.ts';
 import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
 import { DESK, PHONE, Reader } from '../../close-ups/ideas/testing/reader.ts';
 import { BAD } from '../../kit/colours.ts';

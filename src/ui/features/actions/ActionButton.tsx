@@ -1,4 +1,4 @@
-import type { Selection } from '../../../model/selection.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import { useAction } from './use-action.ts';
 

@@ -1,8 +1,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import type { ActiveFault } from '../../../model/cluster.ts';
-import { splitKey } from '../../../model/keys.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { brokenText } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';

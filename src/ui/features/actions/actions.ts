@@ -1,4 +1,4 @@
-import type { Selection } from '../../../model/selection.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { chooseFiles } from '../../kit/files.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';

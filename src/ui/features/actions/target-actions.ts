@@ -1,12 +1,12 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
-import type { MachineCommand } from '../../../model/act.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { wiresOf } from '../../../model/links.ts';
-import type { Selection } from '../../../model/selection.ts';
-import { hitByOutage } from '../../../model/zones.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import { wiresOf } from '../../../model/machines/links.ts';
+import { hitByOutage } from '../../../model/machines/zones.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { MachineCommand } from '../../../model/protocol/act.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { attempt } from '../../session/cluster.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { startDrawing } from '../../session/partition-drawing.ts';

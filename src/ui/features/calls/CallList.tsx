@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
-import type { Annotations } from '../../../model/annotating.ts';
 import { API_HOST, apiClientsAmong } from '../../../model/apps/api-clients.ts';
 import { ENTRANCE, entrancesIn } from '../../../model/apps/app-map.ts';
 import { ADDED_CALLS, HIDDEN_CALLS, listedIn } from '../../../model/apps/calls.ts';
 import { annotationsFor, type Caller, callersIn, usersIn } from '../../../model/apps/edit-calls.ts';
 import { POD_CALLS } from '../../../model/apps/pod-calls.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { type ObjectStore, storeOf } from '../../../model/object-store.ts';
+import { type ObjectStore, storeOf } from '../../../model/objects/object-store.ts';
+import type { Annotations } from '../../../model/protocol/annotating.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { doubtAbout } from '../../../scene/graph/reading/ways-in.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import parts from '../../kit/Form.module.css';

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, useMemo, useState } from 'react';
-import { type Annotations, annotating } from '../../../model/annotating.ts';
 import { type CallEdits, withEdit } from '../../../model/apps/edit-calls.ts';
+import { type Annotations, annotating } from '../../../model/protocol/annotating.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { attempt } from '../../session/cluster.ts';

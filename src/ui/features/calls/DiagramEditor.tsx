@@ -1,9 +1,9 @@
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { FONT_FACES } from '../../../export/fonts.ts';
 import { pngOf, svgOf } from '../../../export/index.ts';
-import type { Annotations } from '../../../model/annotating.ts';
 import type { CallEdits } from '../../../model/apps/edit-calls.ts';
-import { README_WIDTH } from '../../../model/sizes.ts';
+import type { Annotations } from '../../../model/protocol/annotating.ts';
+import { README_WIDTH } from '../../../model/runs/sizes.ts';
 import { diagramView, plainDiagramView } from '../../../scene/graph/diagram.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';

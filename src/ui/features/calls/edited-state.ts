@@ -1,5 +1,5 @@
 import { annotated, type CallEdits } from '../../../model/apps/edit-calls.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { withPreview } from '../../../scene/graph/live/preview.ts';
 
 /** The cluster as it would be with the edits. */

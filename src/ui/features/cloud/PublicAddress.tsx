@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/cloud-text.ts';
 import { useCloud } from '../../session/cloud.ts';

@@ -1,6 +1,6 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { letUsersIn } from '../../session/users.ts';

@@ -1,4 +1,4 @@
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { TEXT } from './text.ts';
 
 const ELLIPSIS = /…|\.{2,}/;

@@ -1,5 +1,5 @@
 /** Corrects a command in which kubectl has not recognised the type of the object. */
-import { areOneTypoApart } from '../../../model/typos.ts';
+import { areOneTypoApart } from '../../../model/text/typos.ts';
 import { TEXT } from './text.ts';
 
 /** Everyday words, and the types that they stand for. */

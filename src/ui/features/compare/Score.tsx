@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import type { UsersView } from '../../../model/cluster.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { Session } from '../../session/session.ts';
 import { useUsers } from '../../session/users.ts';
 import styles from './Compare.module.css';

@@ -1,4 +1,4 @@
-import { componentOf, hostOf } from '../../../model/address.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { aboutController } from '../../../scene/kit/about-controller.ts';

@@ -1,6 +1,6 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
-import { componentOf, hostOf } from '../../../model/address.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { EtcdMember, EtcdView } from '../../../model/views/etcd.ts';
 import { useSession } from '../../session/context.ts';

@@ -1,8 +1,8 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyOf } from '../../../model/keys.ts';
+import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';

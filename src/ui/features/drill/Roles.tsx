@@ -1,7 +1,7 @@
 import type { FormEvent, ReactNode } from 'react';
-import { annotateCommand } from '../../../model/annotating.ts';
 import { DECLARED_ROLES, ROLE } from '../../../model/apps/app-roles.ts';
 import type { Survey } from '../../../model/drill/survey.ts';
+import { annotateCommand } from '../../../model/protocol/annotating.ts';
 import type { Namer } from '../../../own-app/report/names.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';

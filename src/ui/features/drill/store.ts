@@ -2,8 +2,8 @@
 import { createStore } from 'zustand';
 import { Replay } from '../../../export/replay.ts';
 import { type DrillRow, runOfRow } from '../../../model/drill/rows.ts';
-import type { ClusterOptions } from '../../../model/options.ts';
-import type { Run } from '../../../model/run.ts';
+import type { ClusterOptions } from '../../../model/runs/options.ts';
+import type { Run } from '../../../model/runs/run.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
 import { openLine } from '../../../worker/client.ts';
 import { loadRun } from '../../session/load-run.ts';

@@ -1,6 +1,6 @@
-import { decodeFile } from '../../../model/decode-text.ts';
 import { beginsAsList, isFromCluster } from '../../../model/dump/files.ts';
-import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../model/repository-files.ts';
+import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../model/import/repository-files.ts';
+import { decodeFile } from '../../../model/text/decode-text.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';

@@ -1,7 +1,7 @@
 /** Shows below each line what the running controller has logged there or why it failed there, and which fields its schemas do not allow. */
 import { type Extension, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, ViewPlugin } from '@codemirror/view';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { awaitedCode, codeId, operatorsIn } from '../../../model/operators.ts';
 import type { Session } from '../../session/session.ts';
 import type { Definitions } from './fields.ts';

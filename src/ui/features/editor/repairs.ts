@@ -1,5 +1,5 @@
 /** Finds the first mistake in a manifest that has one evident correction. */
-import { areOneTypoApart } from '../../../model/typos.ts';
+import { areOneTypoApart } from '../../../model/text/typos.ts';
 import { COMMAND } from './command-line.ts';
 import { type Definitions, kindsOf, topValue } from './fields.ts';
 import { columnIn, hasField, type Place, placed, placesFor, type Shapes, shapesOf } from './placing.ts';

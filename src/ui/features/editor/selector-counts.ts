@@ -2,7 +2,7 @@
 import type { EditorState, Extension, Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, type EditorView, ViewPlugin } from '@codemirror/view';
 import { matchesAll } from '../../../model/api/selectors.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Session } from '../../session/session.ts';
 import { type SelectorLine, selectorLines } from './selector-lines.ts';
 import { TEXT } from './text.ts';

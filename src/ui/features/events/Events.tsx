@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Event } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { MOST_EVENTS } from '../../../model/sizes.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { MOST_EVENTS } from '../../../model/runs/sizes.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import { ageText } from '../../../scene/kit/api-time.ts';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,5 +1,5 @@
 import type { Event } from '../../../model/api/generated/types.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import { virtualTime } from '../../../scene/kit/api-time.ts';
 
 /** One Event as the table shows it. */

@@ -1,7 +1,7 @@
 import english from '../../../languages/en/examples.json';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { gatewayApi } from '../../../model/install-files/gateway-api.ts';
-import metricsServer from '../../../model/metrics-server.yaml?raw';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
 import operator from '../../../model/operator.yaml?raw';
 import { catalogue } from '../../../words/catalogue.ts';
 import admissionApps from './admission-apps.yaml?raw';

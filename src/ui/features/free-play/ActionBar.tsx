@@ -1,7 +1,7 @@
 /** The bar below the map. It offers what fits the selection, or else the cluster, and never changes its place or size. */
 import { lazy, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { componentOf } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { groupBy } from '../../../scene/kit/group-by.ts';
 import { Button } from '../../kit/Button.tsx';

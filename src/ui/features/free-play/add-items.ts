@@ -1,4 +1,4 @@
-import { isSystemKey } from '../../../model/keys.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import type { Session } from '../../session/session.ts';
 import { runAction } from '../actions/actions.ts';

@@ -1,6 +1,6 @@
 /** What the items of the Add menu do. */
 
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import type { Session } from '../../session/session.ts';
 import { connect, USERS } from './connect.ts';
 import { carryOut } from './last-act.ts';

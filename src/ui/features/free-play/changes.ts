@@ -1,10 +1,11 @@
 /** The changes that one click makes to a workload or a Service. Each is an ordinary act with its command. */
-import type { Act } from '../../../model/act.ts';
+
 import type { Container, HorizontalPodAutoscaler, Service } from '../../../model/api/generated/types.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { traitsOf } from '../../../model/kinds.ts';
-import metricsServer from '../../../model/metrics-server.yaml?raw';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { commandOf, patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { documents } from '../create/manifests.ts';
 import type { Offer } from '../inspector/offers/offer.ts';

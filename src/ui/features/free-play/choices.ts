@@ -2,10 +2,10 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { tcpPortsOf } from '../../../model/apps/users-port.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { traitsOf } from '../../../model/kinds.ts';
-import { mainUsers } from '../../../model/requests.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import { commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { enterView, insideOf } from '../../session/inside.ts';

@@ -1,13 +1,14 @@
 /** Makes the users or a workload call a workload, and creates its Service if there is none. */
-import type { Act } from '../../../model/act.ts';
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import { callsOf } from '../../../model/apps/app-map.ts';
 import { dataServerAt } from '../../../model/apps/known-images.ts';
 import { tcpPortsOf } from '../../../model/apps/users-port.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
-import { mainUsers } from '../../../model/requests.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import type { Session } from '../../session/session.ts';

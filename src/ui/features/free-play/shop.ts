@@ -1,4 +1,4 @@
-import type { Act } from '../../../model/act.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import { apply, service, workload } from '../../../scene/kit/sheet/examples.ts';
 import { readyAfter } from '../../../scene/kit/sheet/workloads.ts';
 import type { StartOptions } from '../../kit/start.ts';

@@ -3,9 +3,9 @@
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
 import { roleOf } from '../../../model/apps/app-roles.ts';
-import { keyIn } from '../../../model/keys.ts';
-import { storeOf } from '../../../model/object-store.ts';
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
 import { Apps } from '../../../scene/kit/apps.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';

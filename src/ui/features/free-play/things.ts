@@ -1,8 +1,9 @@
 /** What Add offers. The images are public ones, so the same manifests work in a real cluster. */
-import type { Act } from '../../../model/act.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
+
+import { keyOf } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { database, documents, workload } from '../create/manifests.ts';
 import type { TEXT } from './text.ts';
 

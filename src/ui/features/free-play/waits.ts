@@ -1,5 +1,5 @@
 /** At a fixed speed, Kubernetes can wait for minutes. A story skips such a wait by itself. */
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';

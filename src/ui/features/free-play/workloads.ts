@@ -4,10 +4,10 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { ADD_ON } from '../../../model/apps/app-roles.ts';
 import { softwareOfImage } from '../../../model/apps/known-images.ts';
 import { tcpPortsOf } from '../../../model/apps/users-port.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { isSystemKey, keyIn } from '../../../model/keys.ts';
-import { kindsWhere } from '../../../model/kinds.ts';
-import { selectsLabels } from '../../../model/relations.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
+import { kindsWhere } from '../../../model/objects/kinds.ts';
+import { selectsLabels } from '../../../model/objects/relations.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { byAge } from '../../../scene/kit/apps.ts';
 
 /** All of these kinds have the fields that are read here. */

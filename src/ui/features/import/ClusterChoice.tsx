@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ImportPlan } from '../../../model/import.ts';
+import type { ImportPlan } from '../../../model/import/protocol.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { COPY_TEXT } from './copy-text.ts';
 import { destinationOf, type Situation, type Wishes } from './destination.ts';

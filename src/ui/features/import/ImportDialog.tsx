@@ -6,7 +6,7 @@ import {
   isOfDump,
   RELEASE_NAME,
   type Repository,
-} from '../../../model/import.ts';
+} from '../../../model/import/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import parts from '../../kit/Form.module.css';

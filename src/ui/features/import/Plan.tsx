@@ -1,6 +1,6 @@
 import type { PropsWithChildren, ReactNode } from 'react';
-import type { ImportPlan, ImportResult, Omission } from '../../../model/import.ts';
-import { countOf } from '../../../model/workload-count.ts';
+import type { ImportPlan, ImportResult, Omission } from '../../../model/import/protocol.ts';
+import { countOf } from '../../../model/objects/workload-count.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import type { ChoiceProps } from './Choices.tsx';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { Source } from '../../../model/import.ts';
+import type { Source } from '../../../model/import/protocol.ts';
 import { Field } from '../../kit/Field.tsx';
 import styles from './Import.module.css';
 import { TEXT } from './text.ts';

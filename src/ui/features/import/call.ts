@@ -1,5 +1,5 @@
-import type { ImportCalls } from '../../../model/import.ts';
-import type { Query } from '../../../model/query.ts';
+import type { ImportCalls } from '../../../model/import/protocol.ts';
+import type { Query } from '../../../model/protocol/query.ts';
 import type { Session } from '../../session/session.ts';
 import { TEXT } from './text.ts';
 

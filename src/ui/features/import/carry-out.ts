@@ -1,9 +1,10 @@
 /** What the buttons of the import dialog do. */
-import { decodeFile } from '../../../model/decode-text.ts';
+
 import { listsSecrets } from '../../../model/dump/files.ts';
-import type { ImportPlan, ImportResult, PlanRequest, Repository } from '../../../model/import.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { MOST_FILE_BYTES } from '../../../model/repository-files.ts';
+import type { ImportPlan, ImportResult, PlanRequest, Repository } from '../../../model/import/protocol.ts';
+import { MOST_FILE_BYTES } from '../../../model/import/repository-files.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { decodeFile } from '../../../model/text/decode-text.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { attempt } from '../../session/cluster.ts';
 import { preferences } from '../../session/preferences.ts';

@@ -1,6 +1,6 @@
 import type { Survey } from '../../../model/drill/survey.ts';
 import { isGapInCopy } from '../../../model/dump/copy.ts';
-import { type ImportPlan, leavesGap, type Omission } from '../../../model/import.ts';
+import { type ImportPlan, leavesGap, type Omission } from '../../../model/import/protocol.ts';
 import { noteOf } from './copy-text.ts';
 
 export type Gaps = Pick<Survey, 'undeployed' | 'madeUp'>;

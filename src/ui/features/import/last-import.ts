@@ -1,6 +1,6 @@
 /** What the page remembers of the last import, for the drill and for the next import. */
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { ImportPlan } from '../../../model/import.ts';
+import type { ImportPlan } from '../../../model/import/protocol.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { type Gaps, gapsOf } from './gaps.ts';

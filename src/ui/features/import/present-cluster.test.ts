@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Act } from '../../../model/act.ts';
-import { pullingPlug, VISIT_SETUP } from '../../../model/first-visit.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { pullingPlug, VISIT_SETUP } from '../../../model/runs/first-visit.ts';
 import { SHOP } from '../../../scene/map/plain/examples.ts';
 import { isOnlyDemo } from './present-cluster.ts';
 

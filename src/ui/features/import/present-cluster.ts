@@ -1,8 +1,8 @@
 /** What an import would replace if it started with an empty cluster. */
 
-import type { Act } from '../../../model/act.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import { speedFor } from '../../../model/sizes.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { speedFor } from '../../../model/runs/sizes.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonStore } from '../lesson/store.ts';

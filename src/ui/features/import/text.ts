@@ -9,8 +9,8 @@ import {
   type Omission,
   type Shortage,
   type Trouble,
-} from '../../../model/import.ts';
-import { splitKey } from '../../../model/keys.ts';
+} from '../../../model/import/protocol.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { allOf } from '../../../words/lists.ts';
 

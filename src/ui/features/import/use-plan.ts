@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ImportPlan, PlanRequest } from '../../../model/import.ts';
+import type { ImportPlan, PlanRequest } from '../../../model/import/protocol.ts';
 import { useSession } from '../../session/context.ts';
 import { callImport } from './call.ts';
 

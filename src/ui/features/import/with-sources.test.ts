@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Source } from '../../../model/import.ts';
+import type { Source } from '../../../model/import/protocol.ts';
 import { withSources } from './with-sources.ts';
 
 const ALL = [

@@ -1,4 +1,4 @@
-import type { ImportChoice, Source } from '../../../model/import.ts';
+import type { ImportChoice, Source } from '../../../model/import/protocol.ts';
 
 /** The choice after its sources have changed. What the reader has chosen for a source that stays is kept. */
 export function withSources(choice: ImportChoice, sources: readonly string[], all: readonly Source[]): ImportChoice {

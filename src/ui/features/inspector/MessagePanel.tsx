@@ -1,5 +1,5 @@
-import { componentOf } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import type { MessageDetail } from '../../../worker/protocol.ts';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { splitKey } from '../../../model/keys.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useMachine, useObject, useOwnedBy, useView } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';

@@ -1,5 +1,5 @@
-import { splitKey } from '../../../model/keys.ts';
-import { compareKinds } from '../../../model/kinds.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { compareKinds } from '../../../model/objects/kinds.ts';
 import { useSession } from '../../session/context.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';

@@ -1,8 +1,8 @@
 import { type ReactNode, useMemo } from 'react';
-import { keyOf, splitKey } from '../../../model/keys.ts';
-import { compareKinds } from '../../../model/kinds.ts';
-import { storeOf } from '../../../model/object-store.ts';
-import { type Relation, relations } from '../../../model/relations.ts';
+import { keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { compareKinds } from '../../../model/objects/kinds.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { type Relation, relations } from '../../../model/objects/relations.ts';
 import { useSession } from '../../session/context.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import styles from '../panel/parts.module.css';

@@ -1,10 +1,10 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
-import { becauseOf } from '../../../model/node-refusals.ts';
-import { requestedOn, requestsOf } from '../../../model/resource-requests.ts';
+import { becauseOf } from '../../../model/machines/node-refusals.ts';
+import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
+import { podSurroundingsIn } from '../../../model/pods/why-pod-waits.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { podSurroundingsIn } from '../../../model/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';

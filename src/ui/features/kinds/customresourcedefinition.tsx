@@ -1,6 +1,6 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { keysOfDefinition } from '../../../scene/kit/summaries.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';

@@ -17,8 +17,8 @@ import {
   redirectText,
   routeConditions,
   sharesOf,
-} from '../../../model/gateways.ts';
-import { splitKey } from '../../../model/keys.ts';
+} from '../../../model/network/gateways.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';

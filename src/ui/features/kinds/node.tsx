@@ -1,8 +1,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Node } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
-import { splitKey } from '../../../model/keys.ts';
-import { requestedOn } from '../../../model/resource-requests.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import { requestedOn } from '../../../model/pods/resource-requests.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';

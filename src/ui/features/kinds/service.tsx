@@ -1,5 +1,5 @@
-import { componentOf, hostOf } from '../../../model/address.ts';
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { isFleet } from '../../../model/view-addresses.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { durationText } from '../../../words/duration.ts';

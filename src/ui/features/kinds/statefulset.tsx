@@ -1,5 +1,5 @@
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject } from '../../session/selectors.ts';

@@ -1,5 +1,5 @@
 import type { PersistentVolume, StorageClass } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useRevision } from '../../session/selectors.ts';
 import { Facts, ObjectList, Section } from '../panel/parts.tsx';

@@ -2,7 +2,7 @@ import { type Read, readLesson } from '../../../lessons/read.ts';
 
 export { lineIn } from '../../../lessons/read.ts';
 
-const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model/metrics-server.yaml'], {
+const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model/install-files/metrics-server.yaml'], {
   query: '?raw',
   import: 'default',
   eager: true,

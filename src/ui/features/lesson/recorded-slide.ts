@@ -1,10 +1,10 @@
 /** Chooses the title, the picture and the sentences for something that was done in a run. */
 
 import english from '../../../languages/en/recorded-slide.json';
-import { componentOf } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
 import type { DraftedStop } from '../../../model/lessons/calls.ts';
 import type { Stop } from '../../../model/lessons/lesson.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { durationText } from '../../../words/duration.ts';

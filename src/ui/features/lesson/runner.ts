@@ -5,7 +5,7 @@ import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.t
 import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import '../../../words/index.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { markForeign } from '../../session/authorship.ts';

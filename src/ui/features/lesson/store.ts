@@ -10,7 +10,7 @@ import type { ExamAttempt } from '../../../model/lessons/exam.ts';
 import { type Evidence, filled, type Lesson, type Names, type Stop } from '../../../model/lessons/lesson.ts';
 import { filesAt } from '../../../model/lessons/stop-files.ts';
 import type { TaskMark } from '../../../model/lessons/tasks.ts';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { ClusterSource } from '../../../model/source.ts';
-import type { Beat } from '../../../model/story.ts';
+import type { ClusterSource } from '../../../model/protocol/source.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { Session } from '../../session/session.ts';
 import type { KnownStory } from '../../session/told-stories.ts';

@@ -1,6 +1,6 @@
 import type { StopRun } from '../../../model/lessons/calls.ts';
 import { isWorthTelling } from '../../../model/lessons/worth-telling.ts';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat } from '../../session/story.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { useSession } from '../../session/context.ts';
 
 /**

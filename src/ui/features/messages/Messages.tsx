@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { componentOf } from '../../../model/address.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,5 +1,5 @@
-import { componentOf } from '../../../model/address.ts';
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 
 export interface Filter {
   /** Component of either end; '' for any. */

@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Hue } from '../../kit/Hue.tsx';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,5 +1,5 @@
-import { componentOf } from '../../../model/address.ts';
 import type { Consequence, ObjectRef } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { say } from '../../../words/index.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { CauseLine } from './CauseLine.tsx';

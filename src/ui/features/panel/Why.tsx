@@ -1,6 +1,6 @@
 import { Fragment, useState } from 'react';
 import type { ObjectRef } from '../../../model/cluster.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
-import { componentOf, hostOf } from '../../../model/address.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';

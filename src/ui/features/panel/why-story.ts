@@ -1,5 +1,5 @@
-import { componentOf } from '../../../model/address.ts';
 import type { Cause, CauseEnd } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { say } from '../../../words/index.ts';
 
 /** One line of the story of how something came to be. */

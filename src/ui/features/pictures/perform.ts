@@ -1,5 +1,5 @@
 /** Carries out what the reader does in the picture of an idea. */
-import type { Speed } from '../../../model/playback.ts';
+import type { Speed } from '../../../model/protocol/playback.ts';
 import type { Action, Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
 import { attemptOf, commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';

@@ -1,12 +1,13 @@
 /** The questions that the pictures answer about an object, a component or a problem. */
-import { componentOf } from '../../../model/address.ts';
+
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf, type Template, templateOf } from '../../../model/api/pod-template.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { traitsOf } from '../../../model/kinds.ts';
-import { podState } from '../../../model/pod-status.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import { type IdeaName, isViewAddress } from '../../../model/view-addresses.ts';
 import type { Fact, HealthName } from '../../../words/facts.ts';
 import { QUESTIONS } from '../../kit/picture-text.ts';

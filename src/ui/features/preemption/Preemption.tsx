@@ -1,5 +1,5 @@
 import type { Event, Pod } from '../../../model/api/generated/types.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Candidate } from '../../../model/views/scheduler.ts';
 import { useSession } from '../../session/context.ts';
 import { useKeysOfKind } from '../../session/selectors.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { FollowedRequest } from '../../../model/cluster.ts';
-import { splitKey } from '../../../model/keys.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { CALLS } from './calls-text.ts';
 import styles from './requests.module.css';

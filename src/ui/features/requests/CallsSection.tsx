@@ -11,10 +11,10 @@ import {
   portOfCall,
 } from '../../../model/apps/calls.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { WORKLOAD_KINDS } from '../../../model/kinds.ts';
-import { storeOf } from '../../../model/object-store.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { useSession } from '../../session/context.ts';
 import { followCalls, switchCall } from '../../session/users.ts';
 import { Section } from '../panel/parts.tsx';

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { MOST_WITH_CALLS } from '../../../model/apps/calls.ts';
 import type { Tally, UsersView } from '../../../model/cluster.ts';
-import { isSystemKey, splitKey } from '../../../model/keys.ts';
-import { mainUsers } from '../../../model/requests.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';

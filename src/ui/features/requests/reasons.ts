@@ -1,6 +1,6 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
-import { endpointsOf } from '../../../model/requests.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { say } from '../../../words/index.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
 import { withRequests } from '../../../mirror/request-spans.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
-import { destinationsOf } from '../../../model/requests.ts';
-import { percentNow } from '../../../model/tallies.ts';
+import { destinationsOf } from '../../../model/traffic/requests.ts';
+import { percentNow } from '../../../model/traffic/tallies.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { stepsOf } from './steps.ts';
 

@@ -1,8 +1,8 @@
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Gateway } from '../../../model/api/gateway.ts';
 import type { Ingress, Pod } from '../../../model/api/generated/types.ts';
-import { isGateway, isHttpRoute, parentKey } from '../../../model/gateways.ts';
-import { keyIn } from '../../../model/keys.ts';
+import { isGateway, isHttpRoute, parentKey } from '../../../model/network/gateways.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 
 const takesWebPort = (pod: Pod | undefined): boolean =>
   pod?.spec?.containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort === 80)) ?? false;

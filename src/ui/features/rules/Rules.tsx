@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { componentOf, hostOf } from '../../../model/address.ts';
-import { entryOf, mainUsers } from '../../../model/requests.ts';
-import type { Selection } from '../../../model/selection.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
+import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import panel from '../../kit/Panel.module.css';
 import { useCloud } from '../../session/cloud.ts';
 import { useSession } from '../../session/context.ts';

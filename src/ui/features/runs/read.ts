@@ -1,5 +1,5 @@
-import type { Selection } from '../../../model/selection.ts';
-import type { Telling } from '../../../model/story.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Telling } from '../../../model/protocol/story.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
 import type { Run } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';

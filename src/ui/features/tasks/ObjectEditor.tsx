@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { splitKey } from '../../../model/keys.ts';
 import { writeFileAct } from '../../../model/lessons/tasks.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';

@@ -1,7 +1,7 @@
-import type { Outcome } from '../../../model/act.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { keyOf } from '../../../model/keys.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
+import type { Outcome } from '../../../model/protocol/act.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 
 export type FileState = 'empty' | 'new' | 'differs' | 'same' | 'invalid';
 

@@ -1,7 +1,7 @@
 /** A task is done in the engine a moment before the picture has shown it, and before its customers notice. */
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { mainUsers } from '../../../model/requests.ts';
-import { unansweredOf } from '../../../model/tallies.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonStore, stopOf } from '../lesson/store.ts';

@@ -1,5 +1,5 @@
 import type { News } from '../../../classroom/wire.ts';
-import { type LeaderPosition, SAMPLE_MS } from '../../../model/lead.ts';
+import { type LeaderPosition, SAMPLE_MS } from '../../../model/protocol/lead.ts';
 import type { Session } from '../../session/session.ts';
 import { sceneNow, type TeachersScreen } from './scene.ts';
 

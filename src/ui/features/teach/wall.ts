@@ -1,4 +1,4 @@
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 

@@ -1,5 +1,5 @@
-import { type IndexFilter, indexFilterFor } from '../../../model/chart-index.ts';
-import { encodingOf } from '../../../model/decode-text.ts';
+import { type IndexFilter, indexFilterFor } from '../../../model/helm/chart-index.ts';
+import { encodingOf } from '../../../model/text/decode-text.ts';
 import { fetchFile } from '../../kit/hosts/fetch-file.ts';
 import { readAnyFile } from '../../kit/read-any-file.ts';
 import { perSession } from '../../session/per-session.ts';

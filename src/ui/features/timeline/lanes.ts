@@ -1,4 +1,4 @@
-import { componentOf } from '../../../model/address.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import type { TEXT } from './text.ts';
 
 export interface Lane {

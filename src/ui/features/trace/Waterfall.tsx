@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { hueOf } from '../../../scene/kit/colours.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -1,5 +1,5 @@
-import { componentOf, hostOf } from '../../../model/address.ts';
 import type { Span, Trace } from '../../../model/cluster.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { say } from '../../../words/index.ts';
 import { lengthText, nameOf } from './rows.ts';

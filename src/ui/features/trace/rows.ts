@@ -1,5 +1,5 @@
-import { componentOf } from '../../../model/address.ts';
 import type { Span } from '../../../model/cluster.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 

@@ -1,4 +1,4 @@
-import type { Telling } from '../../../model/story.ts';
+import type { Telling } from '../../../model/protocol/story.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import type { LanguageCode } from '../../../words/languages.ts';
 import type { Speed } from '../../../worker/protocol.ts';

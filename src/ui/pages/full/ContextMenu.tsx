@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
-import { isBetween } from '../../../model/links.ts';
-import type { Link, Selection } from '../../../model/selection.ts';
+import { isBetween } from '../../../model/machines/links.ts';
+import type { Link, Selection } from '../../../model/protocol/selection.ts';
 import { brokenText } from '../../../words/index.ts';
 import { actionsFor } from '../../features/actions/actions.ts';
 import { sideNamed } from '../../features/actions/target-actions.ts';

@@ -1,5 +1,5 @@
 /** What the narrator says at a step. Every name and number in it is the cluster's. */
-import { shortHost } from '../../../model/short-host.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import type { Outage } from './outage.ts';
 import { TEXT } from './text.ts';
 import type { TourPosition } from './tour.ts';

@@ -1,9 +1,9 @@
 /** How far the cluster has come with an outage. The narrator says only what follows from this. */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
-import { type ClusterState, objectsOf } from '../../../model/cluster-state.ts';
-import { SHOP_PODS } from '../../../model/first-visit.ts';
-import { podState } from '../../../model/pod-status.ts';
-import { mainUsers } from '../../../model/requests.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { SHOP_PODS } from '../../../model/runs/first-visit.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 
 export interface Outage {
   /** The workers without power. */

@@ -1,6 +1,7 @@
 /** Plays the build's recording of the opening, in a session of its own, until the engine is there. */
-import type { RecordedMoment, RecordedVisit } from '../../../model/first-visit.ts';
+
 import type { PastRequest } from '../../../model/pictures/past.ts';
+import type { RecordedMoment, RecordedVisit } from '../../../model/runs/first-visit.ts';
 import { createSession } from '../../session/create-session.ts';
 import { createReadOnlySource } from '../../session/read-only-source.ts';
 import type { Session } from '../../session/session.ts';

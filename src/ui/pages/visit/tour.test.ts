@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { record } from '../../../headless/record-visit.ts';
-import type { RecordedVisit } from '../../../model/first-visit.ts';
+import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { openEngine } from '../../../worker/open.ts';

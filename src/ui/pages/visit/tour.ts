@@ -1,7 +1,13 @@
 /** Leads one reader through the first visit. It sets the speed and goes back in time; all else is the engine's doing. */
 import { createStore } from 'zustand/vanilla';
-import { pullingPlug, type RecordedVisit, SHOP_PODS, VISIT_CLUSTER, VISIT_SETUP } from '../../../model/first-visit.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import {
+  pullingPlug,
+  type RecordedVisit,
+  SHOP_PODS,
+  VISIT_CLUSTER,
+  VISIT_SETUP,
+} from '../../../model/runs/first-visit.ts';
 import { switchPower } from '../../../scene/kit/sheet/acts.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,7 +1,8 @@
 /** In the second half the reader does each part's job before the part does it. */
-import type { ClusterState } from '../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../model/keys.ts';
-import { shortHost } from '../../../model/short-host.ts';
+
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { Step } from './steps.ts';
 import { TEXT } from './text.ts';
 import type { TourPosition } from './tour.ts';

@@ -1,6 +1,6 @@
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Beat } from '../../../model/story.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
 import { isMap } from '../../../model/view-addresses.ts';
 import { hueOf } from '../../../scene/kit/colours.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';

@@ -1,4 +1,4 @@
-import type { PodLook } from '../../../model/pod-status.ts';
+import type { PodLook } from '../../../model/pods/pod-status.ts';
 import { isMap } from '../../../model/view-addresses.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';

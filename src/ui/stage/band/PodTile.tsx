@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { PodLook } from '../../../model/pod-status.ts';
+import type { PodLook } from '../../../model/pods/pod-status.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import { GLYPHS } from '../../../scene/kit/sheet/glyphs.ts';
 import { marksOf } from '../../../scene/kit/sheet/marks.ts';

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { Speed } from '../../../model/playback.ts';
+import type { Speed } from '../../../model/protocol/playback.ts';
 import type { Action, Example } from '../../../scene/kit/scene.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';

@@ -9,7 +9,7 @@ import {
   checkSubdomain,
 } from '../../../../model/api/names.ts';
 import { addQuantities, parseQuantity, quantityNanos, subtractQuantities } from '../../../../model/api/quantity.ts';
-import { compareVersions, parseVersion, type Version } from '../../../../model/versions.ts';
+import { compareVersions, parseVersion, type Version } from '../../../../model/helm/versions.ts';
 import { hasFormat } from '../custom/values.ts';
 import { isURL } from './network.ts';
 import { compare, fail, type Library, Opaque } from './values.ts';

@@ -1,6 +1,6 @@
 import type { ConfigMap, Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
-import { inheritedKeyOf, OBSERVED } from '../../../../model/cluster-copy.ts';
+import { inheritedKeyOf, OBSERVED } from '../../../../model/dump/cluster-copy.ts';
 import { kindOf } from '../../../api/kinds/index.ts';
 import { extended } from '../../../api/share.ts';
 import { forbidden } from '../../../api/status.ts';

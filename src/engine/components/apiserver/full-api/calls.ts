@@ -1,5 +1,5 @@
 import type { Node, Service, WebhookClientConfig } from '../../../../model/api/generated/types.ts';
-import { loopbackOf } from '../../../../model/bridge.ts';
+import { loopbackOf } from '../../../../model/protocol/bridge.ts';
 import { isIP } from '../../../api/ip.ts';
 import { parseJson } from '../../../api/json.ts';
 import { kinds } from '../../../api/kinds/index.ts';

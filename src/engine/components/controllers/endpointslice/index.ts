@@ -1,6 +1,6 @@
 import type { EndpointSlice, Node, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../../model/api/selectors.ts';
-import { LARGE } from '../../../../model/sizes.ts';
+import { LARGE } from '../../../../model/runs/sizes.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';

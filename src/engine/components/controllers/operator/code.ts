@@ -1,7 +1,7 @@
 /** Calls the user's code, and checks what it declares and returns. docs/engineers/operators.md is the contract. */
 
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { EPOCH_SECONDS } from '../../../api/time.ts';
 import { part } from '../../../kernel/parts.ts';

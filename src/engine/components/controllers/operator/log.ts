@@ -1,5 +1,5 @@
 /** What the process says in its log, and the problems that it reports. */
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { errorOf } from '../../../api/client/log-lines.ts';
 import type { Answer } from '../../../api/client/messages.ts';

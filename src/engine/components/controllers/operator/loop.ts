@@ -1,5 +1,5 @@
 /** What an operator wants and finds for one parent, for the views that draw its loop. */
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { ControllerLoop } from '../../../../model/views/controller-loop.ts';
 import { objectKey } from '../../../api/client/index.ts';
 import { childrenOf } from './reconcile.ts';

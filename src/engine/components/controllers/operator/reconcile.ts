@@ -1,7 +1,7 @@
 /** One reconcile of one parent: call the code with what is observed, and write what differs. */
 
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { type Answer, isSuccess, objectKey } from '../../../api/client/index.ts';
 import { errorOf } from '../../../api/client/log-lines.ts';

@@ -1,6 +1,6 @@
 /** The kubelet's side of probes that are skipped (runtime/shortcuts/). */
 import type { Container, Probe } from '../../../../model/api/generated/types.ts';
-import { PROBE_HISTORY } from '../../../../model/node-details.ts';
+import { PROBE_HISTORY } from '../../../../model/protocol/node-details.ts';
 import { skipsHeartbeat } from '../../../api/shortcuts/heartbeats.ts';
 import { cancel, FORGOTTEN, send, timer } from '../../../kernel/types.ts';
 import type { Kubelet } from '../kubelet.ts';

@@ -8,7 +8,7 @@ import {
   listenerProblems,
   routeConditions,
   sharesOf,
-} from '../../../../model/gateways.ts';
+} from '../../../../model/network/gateways.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
 import type { Happening } from '../happening.ts';
 import type { StoryContext } from '../scene.ts';

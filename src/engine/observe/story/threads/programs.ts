@@ -1,4 +1,4 @@
-import { programAt } from '../../../../model/address.ts';
+import { programAt } from '../../../../model/machines/address.ts';
 import { kept } from '../facts.ts';
 import type { Thread } from './thread.ts';
 

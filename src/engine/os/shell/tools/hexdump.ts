@@ -1,4 +1,4 @@
-import { utf8 } from '../../../../model/utf8.ts';
+import { utf8 } from '../../../../model/text/utf8.ts';
 import { NotModelled } from '../assumptions.ts';
 import { hasBulk } from '../bulk.ts';
 import type { Io } from '../world.ts';

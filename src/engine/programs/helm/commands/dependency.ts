@@ -1,4 +1,4 @@
-import { isInRange } from '../../../../model/version-ranges.ts';
+import { isInRange } from '../../../../model/helm/version-ranges.ts';
 import { goStructJson } from '../../../api/go-json.ts';
 import { isDict } from '../../go-template/values.ts';
 import type { Run } from '../../laptop/program.ts';

@@ -1,4 +1,4 @@
-import { parseVersion } from '../../../../model/versions.ts';
+import { parseVersion } from '../../../../model/helm/versions.ts';
 import { type Dict, isDict } from '../../go-template/values.ts';
 import type { Run } from '../../laptop/program.ts';
 import type { Files } from '../archive.ts';

@@ -1,6 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { compareVersions, parseVersion, type Version } from '../../../../model/versions.ts';
+import { compareVersions, parseVersion, type Version } from '../../../../model/helm/versions.ts';
 import { decodeBase64 } from '../../../api/base64.ts';
 import { refuse } from '../../go-template/builtins.ts';
 import { sprint } from '../../go-template/format.ts';

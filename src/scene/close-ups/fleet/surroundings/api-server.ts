@@ -2,9 +2,9 @@
 import type { Node, Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { MessageView } from '../../../../model/cluster.ts';
-import { isSystemKey, splitKey } from '../../../../model/keys.ts';
-import { podState } from '../../../../model/pod-status.ts';
-import { countEndpoints } from '../../../../model/requests.ts';
+import { isSystemKey, splitKey } from '../../../../model/objects/keys.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
+import { countEndpoints } from '../../../../model/traffic/requests.ts';
 import { readyOf, templateOf } from '../../../kit/apps.ts';
 import type { Context } from '../../../kit/cards/context.ts';
 import { paragraph, replicaBoxes, replicaStrip } from '../../../kit/cards/part.ts';

@@ -1,6 +1,6 @@
 /** The cloud is a place outside the cluster. Its load balancer stands in the way of requests. */
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { isSystemKey } from '../../../../model/keys.ts';
+import { isSystemKey } from '../../../../model/objects/keys.ts';
 import type { BalancerView } from '../../../../model/views/cloud.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { addressOf, type Context } from '../../../kit/cards/context.ts';

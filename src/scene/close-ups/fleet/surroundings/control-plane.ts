@@ -1,8 +1,8 @@
 /** The control plane: one frame, with the API server in its middle and a wire from every other part to it. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../../model/keys.ts';
-import { linkBetween } from '../../../../model/links.ts';
+import { linkBetween } from '../../../../model/machines/links.ts';
+import { isSystemKey } from '../../../../model/objects/keys.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { addressOf, type Context, machinesOf } from '../../../kit/cards/context.ts';
 import { podCells } from '../../../kit/cards/pods.ts';

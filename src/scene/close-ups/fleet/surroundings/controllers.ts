@@ -1,11 +1,12 @@
 /** The controller managers show the controller that acts, with the desired and the actual state of its object. */
-import { componentOf } from '../../../../model/address.ts';
+
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { keyIn, keyOf, splitKey } from '../../../../model/keys.ts';
-import { podsOwnedBy } from '../../../../model/pod-groups.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
+import { componentOf } from '../../../../model/machines/address.ts';
+import { keyIn, keyOf, splitKey } from '../../../../model/objects/keys.ts';
+import { podsOwnedBy } from '../../../../model/pods/pod-groups.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { oldestFirst, readyOf } from '../../../kit/apps.ts';
 import { addressOf, type Context } from '../../../kit/cards/context.ts';
 import { paragraph, partBoxes } from '../../../kit/cards/part.ts';

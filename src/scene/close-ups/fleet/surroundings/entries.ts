@@ -1,10 +1,10 @@
 /** What the lists beside the machines hold: workloads, Services, and the other objects that people have applied. */
 import type { Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../../model/keys.ts';
-import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../../model/kinds.ts';
-import { countEndpoints } from '../../../../model/requests.ts';
+import { isSystemKey } from '../../../../model/objects/keys.ts';
+import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { countEndpoints } from '../../../../model/traffic/requests.ts';
 import type { App } from '../../../kit/apps.ts';
 import type { Context } from '../../../kit/cards/context.ts';
 import { SYSTEM_COLOUR } from '../../../kit/colours.ts';

@@ -1,9 +1,9 @@
 /** etcd shows its newest keys. */
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import type { ClusterState } from '../../../../model/cluster-state.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { isSystemKey } from '../../../../model/keys.ts';
+import { isSystemKey } from '../../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { isFleet } from '../../../../model/view-addresses.ts';
 import { isLeader, viewOf } from '../../../../model/views/components.ts';
 import type { Context } from '../../../kit/cards/context.ts';

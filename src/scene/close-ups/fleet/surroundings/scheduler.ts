@@ -1,7 +1,7 @@
 /** The scheduler shows the pods that have no node yet, or else its last decision. */
 
-import { isSystemKey } from '../../../../model/keys.ts';
-import { podsBy } from '../../../../model/pod-groups.ts';
+import { isSystemKey } from '../../../../model/objects/keys.ts';
+import { podsBy } from '../../../../model/pods/pod-groups.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { oldestFirst } from '../../../kit/apps.ts';
 import type { Context } from '../../../kit/cards/context.ts';

@@ -5,10 +5,10 @@ import { accountsOf, ownWorkloadsIn } from '../../../../model/apps/app-accounts.
 import { groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../../../model/apps/group-rights.ts';
 import { privilegesOf } from '../../../../model/apps/privileges.ts';
 import { halfOf, type Risk, risksOf, rolesGranting } from '../../../../model/apps/risks.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
-import { storeOf } from '../../../../model/object-store.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { storeOf } from '../../../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../../../model/objects/references.ts';
 import type { Rights } from '../../../../model/pictures/access.ts';
-import { podTemplateOf } from '../../../../model/references.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { TEXT } from './text.ts';
 

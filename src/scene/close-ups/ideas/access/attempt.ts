@@ -1,6 +1,6 @@
-import type { Act } from '../../../../model/act.ts';
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import { type Identity, type Permit, type Resource, userNameOf, type Verb } from '../../../../model/pictures/access.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, GOOD } from '../../../kit/colours.ts';
 import { point } from '../../../kit/geometry.ts';
 import type { Action } from '../../../kit/scene.ts';

@@ -1,7 +1,7 @@
 /** One request on its way: the API server looks through the roles that are bound to the sender, and lets it pass or not. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { Access, Identity } from '../../../../model/pictures/access.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { BAD, BRAND, GOOD, INK, INVERSE, mix, SOFT, SURFACE } from '../../../kit/colours.ts';

@@ -1,6 +1,6 @@
 /** Whose permissions are shown, and in which namespace. */
 import type { Pod, RoleBinding } from '../../../../model/api/generated/types.ts';
-import { isSystemNamespace, keyOf, splitKey } from '../../../../model/keys.ts';
+import { isSystemNamespace, keyOf, splitKey } from '../../../../model/objects/keys.ts';
 import type { Identity } from '../../../../model/pictures/access.ts';
 import { templateOf } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

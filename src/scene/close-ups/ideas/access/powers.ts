@@ -1,5 +1,5 @@
 /** A row for each ServiceAccount, with its workloads and its dangerous permissions. */
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import { BAD, INK, INVERSE, OUTLINE, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, point, rect } from '../../../kit/geometry.ts';
 import { TRAY, WARN_SURFACE } from '../../../kit/sheet/colours.ts';

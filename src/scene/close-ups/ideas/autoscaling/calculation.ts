@@ -1,5 +1,5 @@
 /** The autoscaler: what it has last measured, how many pods that takes, and what it does about it. */
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, GOOD, INK, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, clamp, point, type Rect } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';

@@ -1,6 +1,6 @@
 /** A column for each pod that shows how busy it is, and across them the target with its tolerance. */
 import { cpuMillis } from '../../../../model/api/quantity.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';

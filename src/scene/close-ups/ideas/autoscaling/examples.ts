@@ -1,5 +1,5 @@
-import type { Act } from '../../../../model/act.ts';
-import metricsServer from '../../../../model/metrics-server.yaml?raw';
+import metricsServer from '../../../../model/install-files/metrics-server.yaml?raw';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { Example } from '../../../kit/scene.ts';
 import { apply, describedImages, service, UNTIL_READY, workload } from '../../../kit/sheet/examples.ts';
 import { TEXT } from './text.ts';

@@ -1,9 +1,9 @@
 /** An autoscaler, the pods of its workload, and what it has measured and calculated. */
 import type { Proposal } from '../../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscaler, Pod } from '../../../../model/api/generated/types.ts';
-import { keyOf } from '../../../../model/keys.ts';
+import { keyOf } from '../../../../model/objects/keys.ts';
 import type { ScalingHistory } from '../../../../model/pictures/resources.ts';
-import { requestsOf } from '../../../../model/resource-requests.ts';
+import { requestsOf } from '../../../../model/pods/resource-requests.ts';
 import { type App, byAge } from '../../../kit/apps.ts';
 import { amountIn, amountText, parseAmount, type Resource } from '../../../kit/sheet/amounts.ts';
 import { takesRoom } from '../../../kit/sheet/scheduling.ts';

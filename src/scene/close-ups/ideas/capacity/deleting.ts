@@ -1,4 +1,4 @@
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { INK, SURFACE } from '../../../kit/colours.ts';
 import { point, right } from '../../../kit/geometry.ts';
 import { doing, remove } from '../../../kit/sheet/acts.ts';

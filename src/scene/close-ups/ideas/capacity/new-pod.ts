@@ -1,7 +1,7 @@
 /** The pod that is looking for room, as long as its request, with the controls that change it. */
 
-import type { Act } from '../../../../model/act.ts';
 import type { PriorityClass } from '../../../../model/api/generated/types.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { templateOf } from '../../../kit/apps.ts';
 import { BAD, GOOD, INK, ON_APP, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, rect, right } from '../../../kit/geometry.ts';

@@ -1,6 +1,6 @@
 /** Who has had to go, and for whom. A figure tells this of every pod that has come since it began. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { Candidate, Preemption } from '../../../../model/views/scheduler.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { isWaiting } from '../../../kit/sheet/scheduling.ts';

@@ -1,6 +1,6 @@
 /** In a figure nobody drags a request. The pods that wait stand above the nodes instead, and glide into them. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { requestsOf } from '../../../../model/resource-requests.ts';
+import { requestsOf } from '../../../../model/pods/resource-requests.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { OUTLINE, SOFT, SYSTEM_COLOUR } from '../../../kit/colours.ts';
 import { centre, inset, point, rect, right } from '../../../kit/geometry.ts';

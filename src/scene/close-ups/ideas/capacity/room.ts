@@ -1,8 +1,8 @@
 /** What is reserved on each node, what is really used, and how much the new pod asks for. */
 import type { ConfigMap, Node, Pod } from '../../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { keyIn, keyOf } from '../../../../model/keys.ts';
-import { requestsOf } from '../../../../model/resource-requests.ts';
+import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
+import { requestsOf } from '../../../../model/pods/resource-requests.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { type App, byAge, templateOf } from '../../../kit/apps.ts';
 import { amountIn, parseAmount, type Resource } from '../../../kit/sheet/amounts.ts';
 import {

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
-import { requestsOf } from '../../../../model/resource-requests.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { requestsOf } from '../../../../model/pods/resource-requests.ts';
 import type { Candidate } from '../../../../model/views/scheduler.ts';
 import {
   BAD,

@@ -1,6 +1,7 @@
 /** The ConfigMap or Secret, in which the reader changes the value. */
-import type { Act } from '../../../../model/act.ts';
-import { splitKey } from '../../../../model/keys.ts';
+
+import { splitKey } from '../../../../model/objects/keys.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, BAD_SURFACE, BRAND, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { doing, patch } from '../../../kit/sheet/acts.ts';

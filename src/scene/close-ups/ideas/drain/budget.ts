@@ -1,5 +1,5 @@
 import type { Deployment } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { templateOf } from '../../../kit/apps.ts';
 import { BAD, GOOD, INK, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,7 +1,7 @@
 /** The node that is emptied, the other nodes, and each deleted pod beside its replacement. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import { BAD, GOOD, INK, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';

@@ -2,10 +2,10 @@
 import type { Node, Pod, PodDisruptionBudget } from '../../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../../model/api/object.ts';
 import { selects } from '../../../../model/api/selectors.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { isSystemKey, keyIn, splitKey } from '../../../../model/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { type App, byAge, templateOf } from '../../../kit/apps.ts';
 import { workersOf } from '../../../kit/sheet/nodes.ts';
 import { takesRoom } from '../../../kit/sheet/scheduling.ts';

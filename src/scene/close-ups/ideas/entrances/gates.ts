@@ -1,7 +1,7 @@
 /** Three callers, each further away, and the gate through which each gets in or at which it is turned away. */
 
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { type Point, point } from '../../../kit/geometry.ts';
 import { GOOD_SURFACE, SERVICE } from '../../../kit/sheet/colours.ts';

@@ -1,8 +1,8 @@
 /** What each node does with a request from outside, by its own rules: the two values of externalTrafficPolicy. */
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
-import { shortHost } from '../../../../model/short-host.ts';
+import { shortHost } from '../../../../model/machines/short-host.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { BAD, BRAND, SOFT } from '../../../kit/colours.ts';
 import { type Point, point, rect } from '../../../kit/geometry.ts';
 import { NODE_BAR, ON_NODE_BAR, TRAY } from '../../../kit/sheet/colours.ts';

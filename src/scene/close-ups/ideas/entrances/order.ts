@@ -1,6 +1,6 @@
 /** Only the way from the internet, and the controller that orders its load balancer. Drawn where a lesson shows `cloud`. */
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BRAND, GOOD, hueOf, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import { GOOD_SURFACE, SERVICE } from '../../../kit/sheet/colours.ts';

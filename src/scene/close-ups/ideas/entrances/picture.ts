@@ -1,7 +1,8 @@
 /** The type of a Service decides who can reach it: each type opens one more way in. */
-import type { Act } from '../../../../model/act.ts';
+
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { SOFT } from '../../../kit/colours.ts';
 import { point, rect } from '../../../kit/geometry.ts';
 import { attemptOf, doing, patch } from '../../../kit/sheet/acts.ts';

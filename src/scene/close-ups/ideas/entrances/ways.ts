@@ -1,8 +1,9 @@
 /** The three ways into a Service, whether each exists, and who tries it. */
-import type { Act } from '../../../../model/act.ts';
+
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { UsersView } from '../../../../model/views/users.ts';
 import { workersOf } from '../../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

@@ -1,9 +1,9 @@
 /** Starting a Job, choosing how many pods it runs at a time, and crashing one of them. */
 
-import type { Act } from '../../../../model/act.ts';
 import type { Job } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { JobRun } from '../../../../model/pictures/workloads.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { App } from '../../../kit/apps.ts';
 import { bottom, point, rect, right } from '../../../kit/geometry.ts';
 import { attemptOf, doing, patch, remove } from '../../../kit/sheet/acts.ts';

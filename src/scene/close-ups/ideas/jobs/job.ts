@@ -1,5 +1,5 @@
 import type { Job } from '../../../../model/api/generated/types.ts';
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import type { JobRun } from '../../../../model/pictures/workloads.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, GOOD, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { isFulfilled, type Requirement, selectorText } from '../../../../model/api/selectors.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BRAND, INK, SOFT } from '../../../kit/colours.ts';
 import { type Point, point, right } from '../../../kit/geometry.ts';
 import { doing, patch, refOf, targetOf } from '../../../kit/sheet/acts.ts';

@@ -1,7 +1,7 @@
 /** A selector finds pods by their labels. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { matches } from '../../../../model/api/selectors.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import { fewOf } from '../../../kit/sheet/pods.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { ownObjects } from '../../../kit/sheet/subjects.ts';

@@ -2,10 +2,10 @@
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { matches, type Requirement } from '../../../../model/api/selectors.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { podState } from '../../../../model/pod-status.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
-import { isGood } from '../../../../model/served.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, INK, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { SERVICE } from '../../../kit/sheet/colours.ts';

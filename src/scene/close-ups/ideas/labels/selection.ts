@@ -2,8 +2,8 @@
 import type { Deployment, NetworkPolicy, Pod, Service } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { matches, type Requirement, type Selector, selectorOf } from '../../../../model/api/selectors.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { podsBy } from '../../../../model/pod-groups.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { podsBy } from '../../../../model/pods/pod-groups.ts';
 import { oldestFirst } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, ownObjects, subjectOf } from '../../../kit/sheet/subjects.ts';

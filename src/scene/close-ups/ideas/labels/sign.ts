@@ -1,7 +1,7 @@
 /** The object that selects, with the labels that it asks for. Those of a Service can be dragged away and back. */
 
 import { type Requirement, selectorText } from '../../../../model/api/selectors.ts';
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import { INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,6 +1,6 @@
 /** The pods with their labels, while nothing has a selector. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { SOFT } from '../../../kit/colours.ts';
 import { centre, columns, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { addPod } from '../../../kit/sheet/pods.ts';

@@ -1,7 +1,7 @@
 /** What a container has used against its limit, over time, and what has become of it. */
 
-import type { Act } from '../../../../model/act.ts';
 import type { UseStep } from '../../../../model/pictures/resources.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, GOOD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { typed } from '../../../kit/sheet/acts.ts';

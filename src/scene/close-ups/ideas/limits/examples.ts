@@ -1,4 +1,4 @@
-import type { Act } from '../../../../model/act.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { Example } from '../../../kit/scene.ts';
 import { typed } from '../../../kit/sheet/acts.ts';
 import { apply, describedImages, UNTIL_READY, workload } from '../../../kit/sheet/examples.ts';

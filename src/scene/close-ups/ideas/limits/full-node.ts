@@ -1,8 +1,8 @@
 /** A node that runs out of memory: what each pod uses against what it has reserved, and who is evicted. */
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { isSystemKey, keyIn } from '../../../../model/keys.ts';
-import { requestsOf } from '../../../../model/resource-requests.ts';
+import { isSystemKey, keyIn } from '../../../../model/objects/keys.ts';
+import { requestsOf } from '../../../../model/pods/resource-requests.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { BAD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../../kit/colours.ts';
 import { point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,6 +1,6 @@
 /** Too much CPU slows a container down, too much memory kills it, and a full node evicts pods. */
 
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import { rect } from '../../../kit/geometry.ts';
 import { addQuestion } from '../../../kit/sheet/question.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';

@@ -1,4 +1,4 @@
-import type { Act } from '../../../../model/act.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { UsersSpec } from '../../../../model/views/users.ts';
 import type { Example } from '../../../kit/scene.ts';
 import { scale } from '../../../kit/sheet/acts.ts';

@@ -1,6 +1,6 @@
 /** A pod can only do so much. What it cannot do waits in its queue, and so do its probes. */
 import { meanWaitOf, type Strain } from '../../../../model/pictures/load.ts';
-import { mainUsers } from '../../../../model/requests.ts';
+import { mainUsers } from '../../../../model/traffic/requests.ts';
 import { BAD } from '../../../kit/colours.ts';
 import { centre, point, rect } from '../../../kit/geometry.ts';
 import { doing, scale } from '../../../kit/sheet/acts.ts';

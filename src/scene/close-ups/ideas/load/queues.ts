@@ -1,6 +1,6 @@
 /** A pipe to each pod, in which its requests and its probe wait, and beside the pod what it runs out of. */
 
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { LateProbe, PodLoad } from '../../../../model/pictures/load.ts';
 import type { App } from '../../../kit/apps.ts';
 import { BAD, GOOD, INK, mix, ON_APP, SOFT, SURFACE } from '../../../kit/colours.ts';

@@ -1,9 +1,9 @@
 /** What each pod of an app is going through. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { type PodLoad, throttledShareOf } from '../../../../model/pictures/load.ts';
-import { podState } from '../../../../model/pod-status.ts';
-import { unansweredOf } from '../../../../model/tallies.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
+import { unansweredOf } from '../../../../model/traffic/tallies.ts';
 import type { EndpointTally } from '../../../../model/views/users.ts';
 import { type App, byAge } from '../../../kit/apps.ts';
 import type { Crowd } from '../../../kit/sheet/crowd.ts';

@@ -1,6 +1,7 @@
 /** A meter for the thing that many pods share, and that is running out. */
+
+import { shortHost } from '../../../../model/machines/short-host.ts';
 import { type Strain, shareOfStrain } from '../../../../model/pictures/load.ts';
-import { shortHost } from '../../../../model/short-host.ts';
 import { BAD, INK, SOFT, WARN } from '../../../kit/colours.ts';
 import { point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { amountText } from '../../../kit/sheet/amounts.ts';

@@ -1,5 +1,5 @@
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, mix, SOFT } from '../../../kit/colours.ts';
 import { type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';

@@ -1,5 +1,5 @@
 /** A namespace is a scope for names and for quotas. It is no wall for traffic. */
-import { isSystemKey, splitKey } from '../../../../model/keys.ts';
+import { isSystemKey, splitKey } from '../../../../model/objects/keys.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
 import { ownObjects } from '../../../kit/sheet/subjects.ts';
 import { trafficOf } from '../../../kit/sheet/traffic.ts';

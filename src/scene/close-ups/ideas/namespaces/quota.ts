@@ -1,6 +1,6 @@
 /** A quota limits what one namespace may have, and leaves the others alone. */
 import type { Deployment, ResourceQuota } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BRAND, INK, SOFT, TRACK } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { doing, patch, scale } from '../../../kit/sheet/acts.ts';

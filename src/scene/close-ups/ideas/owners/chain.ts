@@ -1,7 +1,7 @@
 /** With `detail: chain`: a Deployment, its ReplicaSets and their pods. It shows objects only, and so names no fault. */
 import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { APP_COLOURS, hueOf, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { arrow, box, shifted } from '../../../kit/sheet/marks.ts';

@@ -1,5 +1,5 @@
-import { keyIn } from '../../../../model/keys.ts';
-import { shortHost } from '../../../../model/short-host.ts';
+import { shortHost } from '../../../../model/machines/short-host.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { doing, remove } from '../../../kit/sheet/acts.ts';

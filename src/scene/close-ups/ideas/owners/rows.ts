@@ -2,7 +2,7 @@
 import type { Node, Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
 import type { Exclusion } from '../../../../model/pictures/workloads.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import type { App } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { isJustCreated, isJustNow } from '../../../kit/sheet/slow-motion.ts';

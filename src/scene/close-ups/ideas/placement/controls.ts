@@ -1,5 +1,5 @@
-import type { Act } from '../../../../model/act.ts';
 import type { Deployment, Node, Taint } from '../../../../model/api/generated/types.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { SOFT } from '../../../kit/colours.ts';
 import { centre, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { doing, patch, scale } from '../../../kit/sheet/acts.ts';

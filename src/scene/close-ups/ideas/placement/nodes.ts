@@ -1,7 +1,7 @@
 import type { Node, Taint } from '../../../../model/api/generated/types.ts';
-import { isSystemKey, keyIn } from '../../../../model/keys.ts';
-import { podsBy } from '../../../../model/pod-groups.ts';
-import { shortHost } from '../../../../model/short-host.ts';
+import { shortHost } from '../../../../model/machines/short-host.ts';
+import { isSystemKey, keyIn } from '../../../../model/objects/keys.ts';
+import { podsBy } from '../../../../model/pods/pod-groups.ts';
 import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { amountText, parseAmount } from '../../../kit/sheet/amounts.ts';

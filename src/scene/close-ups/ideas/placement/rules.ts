@@ -1,5 +1,5 @@
 import type { Node, PodSpec, Taint } from '../../../../model/api/generated/types.ts';
-import { becauseOf, lackingResourceIn } from '../../../../model/node-refusals.ts';
+import { becauseOf, lackingResourceIn } from '../../../../model/machines/node-refusals.ts';
 import type { NodeDecision } from '../../../../model/views/scheduler.ts';
 import { type App, templateOf } from '../../../kit/apps.ts';
 import { filterOn, hasWaitingPod, nodesFor, type Scheduling, schedulingOf } from '../../../kit/sheet/scheduling.ts';

@@ -1,7 +1,7 @@
 /** A pod with one container: the tile of the other pictures, enlarged and cut open, on its node. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD_SURFACE, BRAND, INK, mix, ON_APP, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { inset, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,6 +1,6 @@
 /** A pod's containers in the order in which they start, and what each of them is doing. */
 import type { Container, ContainerStatus, Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { refOf } from '../../../kit/sheet/acts.ts';
 import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';

@@ -1,5 +1,5 @@
-import type { Act } from '../../../../model/act.ts';
 import type { Pod, Volume } from '../../../../model/api/generated/types.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { hueOf, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, right } from '../../../kit/geometry.ts';
 import type { Action } from '../../../kit/scene.ts';

@@ -1,8 +1,8 @@
 /** One container calls the other at localhost, as if both were programs on one computer. */
 
 import type { Container, Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { isGood } from '../../../../model/served.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, BRAND, GOOD } from '../../../kit/colours.ts';
 import { bottom, point, right } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';

@@ -1,8 +1,8 @@
 /** With `detail: node`: what a node's kubelet and runtime have made of a pod, below what the API server has heard of it. */
 import type { Container, Pod } from '../../../../model/api/generated/types.ts';
-import { isSystemKey, keyIn, splitKey } from '../../../../model/keys.ts';
-import type { ContainerDetails } from '../../../../model/node-details.ts';
-import { podsBy } from '../../../../model/pod-groups.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { podsBy } from '../../../../model/pods/pod-groups.ts';
+import type { ContainerDetails } from '../../../../model/protocol/node-details.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { oldestFirst } from '../../../kit/apps.ts';
 import { BAD, BAD_SURFACE, hueOf, INK, SOFT, SURFACE } from '../../../kit/colours.ts';

@@ -1,7 +1,7 @@
 /** The kubelet's card: a row for each probe, with each pod's latest checks as hearts, and what follows from them. */
 
-import { keyIn } from '../../../../model/keys.ts';
-import type { ProbeCheck, ProbeType } from '../../../../model/node-details.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import type { ProbeCheck, ProbeType } from '../../../../model/protocol/node-details.ts';
 import { BAD, GOOD, hueOf, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';

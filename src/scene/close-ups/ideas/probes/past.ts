@@ -1,7 +1,7 @@
 /** What has happened to a container lately, from its runs and its probes. */
 import type { Container, Pod, Probe } from '../../../../model/api/generated/types.ts';
-import type { ContainerDetails, ProbeCheck, ProbeType } from '../../../../model/node-details.ts';
 import type { ContainerRun } from '../../../../model/pictures/containers.ts';
+import type { ContainerDetails, ProbeCheck, ProbeType } from '../../../../model/protocol/node-details.ts';
 import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 

@@ -1,9 +1,9 @@
 /** The pods, and the pipe through which their Service sends requests to those that are ready. */
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
-import { isGood } from '../../../../model/served.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, SOFT, WARN } from '../../../kit/colours.ts';
 import { type Point, point } from '../../../kit/geometry.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';

@@ -1,5 +1,5 @@
-import type { Act } from '../../../../model/act.ts';
-import { mainUsers } from '../../../../model/requests.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
+import { mainUsers } from '../../../../model/traffic/requests.ts';
 import { BAD, BAD_SURFACE, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { clamp, point, rect } from '../../../kit/geometry.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../../../kit/sheet/colours.ts';

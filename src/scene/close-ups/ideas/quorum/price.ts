@@ -1,4 +1,4 @@
-import type { Act } from '../../../../model/act.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, GOOD, WARN } from '../../../kit/colours.ts';
 import { bottom, point, right } from '../../../kit/geometry.ts';
 import { attemptOf, typed } from '../../../kit/sheet/acts.ts';

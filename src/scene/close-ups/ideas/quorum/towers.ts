@@ -1,5 +1,5 @@
-import type { Act } from '../../../../model/act.ts';
-import { shortHost } from '../../../../model/short-host.ts';
+import { shortHost } from '../../../../model/machines/short-host.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, FAINT, hueOf, INK, INVERSE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
 import { centre, point } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';

@@ -1,7 +1,7 @@
-import type { Act } from '../../../../model/act.ts';
 import type { Deployment, Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { Passage } from '../../../../model/pictures/reach.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { selects } from '../../../kit/apps.ts';
 import { patch } from '../../../kit/sheet/acts.ts';
 import { apply } from '../../../kit/sheet/examples.ts';

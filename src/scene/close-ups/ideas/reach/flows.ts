@@ -1,7 +1,7 @@
 /** Several apps in a line, or around the one that all flows share, and a pipe for each flow of requests between them. */
 
 import { DNS } from '../../../../model/pictures/reach.ts';
-import { calledService } from '../../../../model/requests.ts';
+import { calledService } from '../../../../model/traffic/requests.ts';
 import { BAD, INK, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, type Point, pathOf, point, pointAt, type Rect } from '../../../kit/geometry.ts';
 import { around, arrow, box, shifted } from '../../../kit/sheet/marks.ts';

@@ -2,9 +2,9 @@
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
 import { hostPortsOf } from '../../../../model/apps/host-ports.ts';
 import { outsidersOf } from '../../../../model/apps/outsiders.ts';
-import { storeOf } from '../../../../model/object-store.ts';
+import { storeOf } from '../../../../model/objects/object-store.ts';
+import { selectsLabels } from '../../../../model/objects/relations.ts';
 import { INTERNET, type Outsider } from '../../../../model/pictures/reach.ts';
-import { selectsLabels } from '../../../../model/relations.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { isBlocked, type Pair, type Party } from './parties.ts';
 import { TEXT } from './text.ts';

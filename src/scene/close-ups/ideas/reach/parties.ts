@@ -1,11 +1,11 @@
 /** Who may be talking, and what the engine says of each pair. */
 import type { NetworkPolicy, Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { passes, policiesOf } from '../../../../model/network-policies.ts';
-import { storeOf } from '../../../../model/object-store.ts';
+import { passes, policiesOf } from '../../../../model/network/network-policies.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { storeOf } from '../../../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../../../model/objects/references.ts';
+import { selectsLabels } from '../../../../model/objects/relations.ts';
 import { DNS, type Passage, type Reach } from '../../../../model/pictures/reach.ts';
-import { podTemplateOf } from '../../../../model/references.ts';
-import { selectsLabels } from '../../../../model/relations.ts';
 import type { App } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, subjectOf } from '../../../kit/sheet/subjects.ts';

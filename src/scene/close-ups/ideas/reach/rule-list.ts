@@ -2,8 +2,8 @@
 
 import type { LabelSelector, NetworkPolicy, NetworkPolicyPeer, Pod } from '../../../../model/api/generated/types.ts';
 import { selectorOf, selectorText } from '../../../../model/api/selectors.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { type PolicyRule, rulesOf } from '../../../../model/network-policies.ts';
+import { type PolicyRule, rulesOf } from '../../../../model/network/network-policies.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { GOOD, INK, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';

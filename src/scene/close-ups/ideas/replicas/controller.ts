@@ -1,5 +1,5 @@
-import { keyIn } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
 import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { type Point, point, rect } from '../../../kit/geometry.ts';
 import { CONTROLLER } from '../../../kit/sheet/colours.ts';

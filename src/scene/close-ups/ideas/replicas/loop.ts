@@ -1,11 +1,11 @@
 /** What a controller wants, what it finds, and what it has just done about the difference. */
 import type { Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { keyIn, keyOf } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
 import { operatorsIn } from '../../../../model/operators.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import type { Comparison } from '../../../../model/views/controller-loop.ts';
 import type { App } from '../../../kit/apps.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

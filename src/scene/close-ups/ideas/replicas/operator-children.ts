@@ -1,7 +1,7 @@
 /** The children of a custom resource, each with how it is doing. */
 
-import { splitKey } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, INK, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';

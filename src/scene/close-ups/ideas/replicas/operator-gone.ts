@@ -1,5 +1,5 @@
 /** The picture stays with a custom resource that has been deleted, and shows what became of its children. */
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { SOFT } from '../../../kit/colours.ts';
 import { centre, point } from '../../../kit/geometry.ts';
 import { button } from '../../../kit/sheet/controls.ts';

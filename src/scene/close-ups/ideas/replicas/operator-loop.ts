@@ -1,10 +1,10 @@
 /** A custom resource, the operators that look after it, and what they want and find. */
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { isBuiltIn } from '../../../../model/objects/references.ts';
 import { operatorsIn } from '../../../../model/operators.ts';
-import { isBuiltIn } from '../../../../model/references.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import type { ControllerLoop } from '../../../../model/views/controller-loop.ts';
 import type { OperatorProblem } from '../../../../model/views/operator.ts';
 import { byAge } from '../../../kit/apps.ts';

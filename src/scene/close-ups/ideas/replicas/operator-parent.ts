@@ -1,6 +1,6 @@
 /** The custom resource itself: what it asks for, and what its operator reports. */
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { mix, SURFACE, WARN } from '../../../kit/colours.ts';
 import { shorten, textWidth } from '../../../kit/drawing/measure.ts';
 import { clamp, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';

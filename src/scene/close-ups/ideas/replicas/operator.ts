@@ -1,6 +1,6 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { GOOD, OUTLINE } from '../../../kit/colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { CONTROLLER } from '../../../kit/sheet/colours.ts';

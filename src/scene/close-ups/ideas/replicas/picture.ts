@@ -1,7 +1,7 @@
 /** You say how many you want, and a controller keeps comparing that with what exists. */
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { point } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';

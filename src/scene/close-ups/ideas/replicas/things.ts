@@ -1,9 +1,9 @@
 /** What exists: the pods or other objects that the controller counts, and the pod that has just gone. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
 import { BAD, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';

@@ -1,8 +1,8 @@
 /** One request on its way: a name becomes an address, a Service takes it on one port and forwards it to another. */
 
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { isGood } from '../../../../model/served.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';

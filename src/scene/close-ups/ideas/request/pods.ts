@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
-import { isGood } from '../../../../model/served.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, GOOD, OUTLINE, SOFT } from '../../../kit/colours.ts';
 import { type Point, point } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';

@@ -1,7 +1,7 @@
 /** The Service, which takes requests on one port and forwards them to another. Both can be changed. */
 
 import type { Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { INK } from '../../../kit/colours.ts';
 import { centre, type Point, point } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';

@@ -1,8 +1,8 @@
 /** The latest request, and how far it got. */
 import type { Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { type App, byAge } from '../../../kit/apps.ts';
 import { fewOf } from '../../../kit/sheet/pods.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

@@ -1,8 +1,9 @@
 /** The Deployment, with the two limits that it checks before each step. The reader can change them. */
-import type { Act } from '../../../../model/act.ts';
+
 import type { Deployment } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { RolloutStep } from '../../../../model/pictures/workloads.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { INK, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { doing, patch } from '../../../kit/sheet/acts.ts';

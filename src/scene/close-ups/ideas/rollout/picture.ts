@@ -1,7 +1,8 @@
 /** A rolling update replaces pods a few at a time, and goes on only when the new ones are ready. */
-import type { Act } from '../../../../model/act.ts';
+
 import type { Deployment, Pod } from '../../../../model/api/generated/types.ts';
 import type { Rollout, RolloutStep } from '../../../../model/pictures/workloads.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { App } from '../../../kit/apps.ts';
 import { BAD, GOOD, INK } from '../../../kit/colours.ts';
 import { point, rect, right } from '../../../kit/geometry.ts';

@@ -1,9 +1,9 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../../model/api/object.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { Rollout, RolloutStep } from '../../../../model/pictures/workloads.ts';
-import { podState } from '../../../../model/pod-status.ts';
-import { isGood } from '../../../../model/served.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import type { App } from '../../../kit/apps.ts';
 import { BAD, GOOD, INK, OUTLINE, SOFT, WARN } from '../../../kit/colours.ts';
 import { type Point, point } from '../../../kit/geometry.ts';

@@ -1,10 +1,10 @@
 /** One address for many apps: a proxy compares the host and the path of each request with its rules. */
 
-import { isHttpRoute } from '../../../../model/gateways.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { isHttpRoute } from '../../../../model/network/gateways.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
-import { isGood } from '../../../../model/served.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
+import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, BRAND, GOOD, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect } from '../../../kit/geometry.ts';
 import { doing, patch, typed } from '../../../kit/sheet/acts.ts';

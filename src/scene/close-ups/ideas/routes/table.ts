@@ -1,8 +1,8 @@
 import type { HTTPRoute } from '../../../../model/api/gateway.ts';
-import { matchText } from '../../../../model/gateways.ts';
-import { keyIn, splitKey } from '../../../../model/keys.ts';
+import { matchText } from '../../../../model/network/gateways.ts';
+import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { RouteRule } from '../../../../model/pictures/network.ts';
-import { countEndpoints } from '../../../../model/requests.ts';
+import { countEndpoints } from '../../../../model/traffic/requests.ts';
 import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { textWidth } from '../../../kit/drawing/measure.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,5 +1,5 @@
 /** A rule that divides requests: each Service with its weight, as a number and as a length. */
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 import type { RouteRule } from '../../../../model/pictures/network.ts';
 import { BRAND, INK, SURFACE, TRACK } from '../../../kit/colours.ts';
 import { inset, point, type Rect, rect, right } from '../../../kit/geometry.ts';

@@ -1,8 +1,8 @@
 /** A Service is no proxy: it is a few rules on the caller's own node, which pick a pod for each new connection. */
 
 import type { Deployment } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { shortHost } from '../../../../model/short-host.ts';
+import { shortHost } from '../../../../model/machines/short-host.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 
 import { bottom, centre, point, right } from '../../../kit/geometry.ts';
 import { doing, scale } from '../../../kit/sheet/acts.ts';

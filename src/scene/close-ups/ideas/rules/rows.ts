@@ -1,5 +1,5 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, INK, OUTLINE, SOFT, SURFACE, TRACK } from '../../../kit/colours.ts';
 import { type Point, point, rect } from '../../../kit/geometry.ts';
 import { SERVICE } from '../../../kit/sheet/colours.ts';

@@ -1,8 +1,8 @@
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import type { EndpointRule, PortTree } from '../../../../model/node-details.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { endpointsOf } from '../../../../model/requests.ts';
+import type { EndpointRule, PortTree } from '../../../../model/protocol/node-details.ts';
+import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../../model/views/users.ts';
 import { workersOf } from '../../../kit/sheet/nodes.ts';
 import { fewOf } from '../../../kit/sheet/pods.ts';

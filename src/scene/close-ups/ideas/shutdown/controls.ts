@@ -1,8 +1,9 @@
 /** The button that ends a pod, and the slider for how long its app waits before it stops. */
-import type { Act } from '../../../../model/act.ts';
+
 import type { Container, Service } from '../../../../model/api/generated/types.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { App } from '../../../kit/apps.ts';
 import { ON_APP, OUTLINE, SOFT } from '../../../kit/colours.ts';
 import { point, right } from '../../../kit/geometry.ts';

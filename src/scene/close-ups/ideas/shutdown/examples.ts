@@ -1,4 +1,4 @@
-import type { Act } from '../../../../model/act.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import type { Example } from '../../../kit/scene.ts';
 import { apply, service, type WorkloadOptions, workload } from '../../../kit/sheet/examples.ts';
 import { readyAfter } from '../../../kit/sheet/workloads.ts';

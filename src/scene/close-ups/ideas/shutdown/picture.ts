@@ -1,9 +1,9 @@
 import type { Deployment, Service } from '../../../../model/api/generated/types.ts';
-import { objectsOf } from '../../../../model/cluster-state.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
 import { servingContainer } from '../../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../../model/pictures/workloads.ts';
+import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
 import { type App, selects, templateOf } from '../../../kit/apps.ts';
 import { BAD, GOOD, OUTLINE, SOFT } from '../../../kit/colours.ts';
 import { point } from '../../../kit/geometry.ts';

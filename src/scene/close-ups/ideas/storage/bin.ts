@@ -1,6 +1,6 @@
 /** What has been thrown away. A container or a folder keeps its id, so it is seen falling in. */
 
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, FAINT, mix, OUTLINE, SOFT, TRACK } from '../../../kit/colours.ts';
 import { centre, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { crate } from '../../../kit/sheet/crate.ts';

@@ -1,5 +1,5 @@
 /** What is in a place: its files, with a button that writes one more. */
-import type { Act } from '../../../../model/act.ts';
+import type { Act } from '../../../../model/protocol/act.ts';
 import { BAD, GOOD, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import type { Point } from '../../../kit/geometry.ts';
 import { attemptOf } from '../../../kit/sheet/acts.ts';

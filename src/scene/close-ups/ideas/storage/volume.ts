@@ -1,5 +1,5 @@
 /** Outside the pod: the claim, and the volume that it reserves. */
-import { keyIn } from '../../../../model/keys.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import type { Paint } from '../../../kit/scene.ts';

@@ -1,5 +1,5 @@
 import type { Mirror } from '../../../../mirror/mirror.ts';
-import { componentOf, hostOf } from '../../../../model/address.ts';
+import { componentOf, hostOf } from '../../../../model/machines/address.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import type { AppLine } from './line.ts';
 

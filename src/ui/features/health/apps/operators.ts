@@ -1,5 +1,5 @@
 import type { Mirror } from '../../../../mirror/mirror.ts';
-import { keyOf } from '../../../../model/keys.ts';
+import { keyOf } from '../../../../model/objects/keys.ts';
 import { awaitedCode, operatorsIn } from '../../../../model/operators.ts';
 import type { AppFact, AppLine } from './line.ts';
 

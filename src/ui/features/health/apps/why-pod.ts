@@ -1,5 +1,5 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { type PodSurroundings, whyPodWaits } from '../../../../model/why-pod-waits.ts';
+import { type PodSurroundings, whyPodWaits } from '../../../../model/pods/why-pod-waits.ts';
 import { virtualTime } from '../../../../scene/kit/api-time.ts';
 import type { AppFact } from './line.ts';
 

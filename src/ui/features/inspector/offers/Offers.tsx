@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import type { Container, DaemonSet, Deployment } from '../../../../model/api/generated/types.ts';
-import { splitKey } from '../../../../model/keys.ts';
-import { traitsOf } from '../../../../model/kinds.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
+import { traitsOf } from '../../../../model/objects/kinds.ts';
 import type { Input } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { attemptAll } from '../../../session/cluster.ts';

@@ -1,7 +1,7 @@
 import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { cpuMillis as millicores } from '../../../../model/api/quantity.ts';
-import { requestedOn, requestsOf } from '../../../../model/resource-requests.ts';
+import { requestedOn, requestsOf } from '../../../../model/pods/resource-requests.ts';
 
 /** The most processor time that a pod could ask for and get, as `3` or `500m`; undefined when that is not what it lacks. */
 export function largestFit(pod: Pod, mirror: Mirror): string | undefined {

@@ -3,7 +3,7 @@ import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../mod
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { endOf } from '../../../../model/api/workload-status.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
-import metricsServer from '../../../../model/metrics-server.yaml?raw';
+import metricsServer from '../../../../model/install-files/metrics-server.yaml?raw';
 import { surroundingsIn } from '../../health/apps/surroundings.ts';
 import { whyHeld } from '../../health/apps/workloads.ts';
 import type { Offer } from './offer.ts';

@@ -8,8 +8,8 @@ import type {
   VolumeAttachment,
 } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { keyIn } from '../../../../model/keys.ts';
-import { claimKeyIn } from '../../../../model/why-pod-waits.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
+import { claimKeyIn } from '../../../../model/pods/why-pod-waits.ts';
 import { Badge, type Tone } from '../../../kit/Badge.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useObject } from '../../../session/selectors.ts';

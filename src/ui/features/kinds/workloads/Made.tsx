@@ -1,6 +1,6 @@
 import type { Job, Pod } from '../../../../model/api/generated/types.ts';
 import { jobStatusWord } from '../../../../model/api/workload-status.ts';
-import { podState } from '../../../../model/pod-status.ts';
+import { podState } from '../../../../model/pods/pod-status.ts';
 import { type Column, Table } from '../../../kit/Table.tsx';
 import { useObject } from '../../../session/selectors.ts';
 import { Note, ObjectLink, Section } from '../../panel/parts.tsx';

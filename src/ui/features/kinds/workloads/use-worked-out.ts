@@ -1,5 +1,5 @@
-import { componentOf } from '../../../../model/address.ts';
 import type { Scaling } from '../../../../model/api/autoscalers.ts';
+import { componentOf } from '../../../../model/machines/address.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { useSession } from '../../../session/context.ts';
 import { useSlowMirror } from '../../../session/use-slow.ts';

@@ -1,7 +1,8 @@
 /** Fetches the files that a figure names, where no build has put them into the page. */
-import { decodeFile } from '../../../../model/decode-text.ts';
+
 import { MAX_FIGURE_FILE_BYTES } from '../../../../model/figures/figure.ts';
 import type { Files } from '../../../../model/lessons/lesson.ts';
+import { decodeFile } from '../../../../model/text/decode-text.ts';
 import { readAnyFile } from '../../../kit/read-any-file.ts';
 
 const fetched = new Map<string, Promise<string | undefined>>();

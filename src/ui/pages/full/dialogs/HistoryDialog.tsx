@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { componentOf } from '../../../../model/address.ts';
+import { componentOf } from '../../../../model/machines/address.ts';
 import { durationText } from '../../../../words/duration.ts';
 import type { CompareWith } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';

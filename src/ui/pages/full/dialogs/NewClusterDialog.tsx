@@ -1,5 +1,5 @@
 import { type FormEvent, useRef, useState } from 'react';
-import { isLarge as isLargeCluster, MOST_PODS, MOST_WORKERS, speedFor } from '../../../../model/sizes.ts';
+import { isLarge as isLargeCluster, MOST_PODS, MOST_WORKERS, speedFor } from '../../../../model/runs/sizes.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { Choice, Field } from '../../../kit/Field.tsx';

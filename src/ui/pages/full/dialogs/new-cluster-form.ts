@@ -1,5 +1,5 @@
 import type { ClusterOptions } from '../../../../model/cluster.ts';
-import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, zoneNames } from '../../../../model/sizes.ts';
+import { MOST_PODS, MOST_PODS_PER_NODE, MOST_WORKERS, MOST_ZONES, zoneNames } from '../../../../model/runs/sizes.ts';
 import type { NewClusterForm } from '../../../session/cluster-form.ts';
 import { TEXT } from './new-cluster-text.ts';
 

@@ -1,8 +1,8 @@
 /** Everything that the search box finds. */
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course.ts?titles';
-import { splitKey } from '../../../../model/keys.ts';
-import { search } from '../../../../model/search.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
+import { search } from '../../../../model/objects/search.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
 import { faultWords } from '../../../../words/index.ts';

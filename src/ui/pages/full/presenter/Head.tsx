@@ -2,7 +2,7 @@
 import { createElement, Fragment, type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
-import type { Beat } from '../../../../model/story.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
 import { isMap } from '../../../../model/view-addresses.ts';
 import { hueOf } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { objectsAt, type Stop } from '../../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../../model/lessons/tasks.ts';
-import { withOnly } from '../../../../model/only-objects.ts';
+import { withOnly } from '../../../../model/objects/only-objects.ts';
 import { isIdea } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';

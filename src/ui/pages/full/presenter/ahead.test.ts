@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Beat } from '../../../../model/story.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
 import type { UsersView } from '../../../../model/views/users.ts';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 

@@ -1,6 +1,6 @@
-import type { ClusterState } from '../../../../model/cluster-state.ts';
-import { mainUsers } from '../../../../model/requests.ts';
-import type { Beat } from '../../../../model/story.ts';
+import type { ClusterState } from '../../../../model/protocol/cluster-state.ts';
+import type { Beat } from '../../../../model/protocol/story.ts';
+import { mainUsers } from '../../../../model/traffic/requests.ts';
 
 /** So shortly before a step, the stopwatch already shows its time. */
 const NEAR_MS = 1_000;

@@ -2,7 +2,7 @@ import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
 import { hasShopAt, isHandsOn } from '../../../../model/lessons/tasks.ts';
-import { withOnly } from '../../../../model/only-objects.ts';
+import { withOnly } from '../../../../model/objects/only-objects.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';

@@ -1,4 +1,4 @@
-import { splitKey } from '../../../../model/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 
 /** The line that describes an object. */
 export function describeCommand(key: string): string {

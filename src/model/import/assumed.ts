@@ -1,0 +1,5 @@
+import type { KubernetesObject } from '../api/object.ts';
+
+/** Whether an import has made the object up, because the app expects it of its cluster. */
+export const isAssumed = ({ metadata }: Pick<KubernetesObject, 'metadata'>): boolean =>
+  metadata.annotations?.['kube-orrery/assumed'] !== undefined;

@@ -1,0 +1,31 @@
+import type { DaemonSet, Deployment, Job, Pod, Service } from '../api/generated/types.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { endOf } from '../api/workload-status.ts';
+import { WORKLOAD_KINDS } from '../objects/kinds.ts';
+import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
+import { selectsLabels } from '../objects/relations.ts';
+
+/** Not so a workload without replicas, a DaemonSet that fits no node, and whatever is suspended or has ended. */
+export function isMeantToRun(object: KubernetesObject): boolean {
+  const { desiredNumberScheduled, observedGeneration } = (object as DaemonSet).status ?? {};
+  if (desiredNumberScheduled === 0 && observedGeneration) return false;
+  if (object.kind.endsWith('Job')) return !(object as Job).spec.suspend && !endOf(object as Job);
+  return (object as Deployment).spec?.replicas !== 0 && !/Succeeded|Failed/.test((object as Pod).status?.phase ?? '');
+}
+
+/** The workloads whose pods a Service selects, or else those pods themselves. */
+export function workloadsBehind(store: ObjectStore, service: Service): KubernetesObject[] {
+  const among = (kinds: readonly string[]): KubernetesObject[] =>
+    kinds
+      .flatMap((kind) => store.list(kind, service.metadata.namespace))
+      .filter((one) => isMeantToRun(one) && selectsLabels(service, podTemplateOf(one)?.metadata?.labels));
+  const workloads = among(WORKLOAD_KINDS);
+  return workloads.length > 0 ? workloads : among(['Pod']);
+}
+
+/** Whether a Service selects pods, and none of them runs or is meant to. */
+export const isIdle = (store: ObjectStore, service: Service): boolean =>
+  Object.keys(service.spec.selector ?? {}).length > 0 &&
+  service.spec.type !== 'ExternalName' &&
+  workloadsBehind(store, service).length === 0;

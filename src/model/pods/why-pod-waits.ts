@@ -1,0 +1,142 @@
+/** The one diagnosis of why a pod is not ready. The map, the health, the inspector and the stories only put it into words. */
+
+import type { ContainerStatus, Event, Node, PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
+import type { KubernetesObject } from '../api/object.ts';
+import { groupedBy } from '../grouped.ts';
+import { componentOf } from '../machines/address.ts';
+import { type Refusals, refusalsIn } from '../machines/node-refusals.ts';
+import { keyOf, splitKey } from '../objects/keys.ts';
+import { type ObjectStore, storeOf } from '../objects/object-store.ts';
+import type { ClusterState } from '../protocol/cluster-state.ts';
+import { isLeader } from '../views/components.ts';
+import { IMAGE_FAILURES, START_FAILURES } from './pod-status.ts';
+
+/** Each `message` is in Kubernetes' own words. */
+export type PodWait =
+  | { readonly because: 'claim-missing'; readonly claim: string; readonly isEnding: boolean }
+  | { readonly because: 'claim-unbound'; readonly claim: string; readonly message: string }
+  | { readonly because: 'no-scheduler' | 'gated' }
+  /** Pods on that node have been preempted for it, and have not ended yet. */
+  | { readonly because: 'preempting'; readonly node: string }
+  | ({ readonly because: 'unschedulable'; readonly message: string } & Refusals)
+  | { readonly because: 'node-not-ready'; readonly node: string }
+  | { readonly because: 'mount'; readonly message: string }
+  | { readonly because: 'image'; readonly image: string }
+  | { readonly because: 'cannot-start'; readonly container: string; readonly message: string }
+  | { readonly because: 'exits'; readonly container: string; readonly exitCode?: number; readonly reason?: string }
+  | { readonly because: 'init'; readonly container: string }
+  | { readonly because: 'unready'; readonly container: string; readonly hasProbe: boolean };
+
+/** What a diagnosis has to know besides the pod. It holds for one moment. */
+export interface PodSurroundings {
+  readonly store: ObjectStore;
+  readonly hasScheduler: boolean;
+  /** The events about an object. */
+  eventsOf(object: KubernetesObject): readonly Event[];
+}
+
+/** What holds up a pod that is not ready; undefined while it is just on its way, and once it has ended. */
+export function whyPodWaits(pod: Pod, around: PodSurroundings): PodWait | undefined {
+  const { spec, status } = pod;
+  if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return undefined;
+  if (spec.nodeName === undefined) return whyClaimsWait(pod, around) ?? whyUnplaced(pod, around);
+  if (!isNodeReady(spec.nodeName, around)) return { because: 'node-not-ready', node: spec.nodeName };
+  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  for (const container of containers) {
+    const wait = whyContainerFails(container);
+    if (wait !== undefined) return wait;
+  }
+  if (containers.every(({ state }) => state?.waiting !== undefined)) return whyUnmounted(pod, around);
+  const unready = containers.find(({ state, ready }) => state?.running !== undefined && !ready);
+  if (unready === undefined) return undefined;
+  const container = spec.containers.find(({ name }) => name === unready.name);
+  return container === undefined
+    ? { because: 'init', container: unready.name }
+    : { because: 'unready', container: unready.name, hasProbe: container.readinessProbe !== undefined };
+}
+
+export function podSurroundings(store: ObjectStore, hasScheduler: boolean): PodSurroundings {
+  let events: ReadonlyMap<string, readonly Event[]> | undefined;
+  return {
+    store,
+    hasScheduler,
+    eventsOf({ metadata }) {
+      events ??= groupedBy(store.list('Event') as readonly Event[], ({ involvedObject }) => involvedObject.uid ?? '');
+      return events.get(metadata.uid ?? '') ?? [];
+    },
+  };
+}
+
+/** The surroundings of pods in a cluster as its frames describe it. */
+export function podSurroundingsIn(state: ClusterState): PodSurroundings {
+  const leads = (address: string): boolean =>
+    componentOf(address) === 'scheduler' && isLeader(state.component(address)) === true;
+  return podSurroundings(storeOf(state), state.addresses().some(leads));
+}
+
+export function isNodeReady(name: string, { store }: PodSurroundings): boolean {
+  const { conditions = [] } = (store.get('Node', '', name) as Node | undefined)?.status ?? {};
+  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}
+
+/** The key of the claim behind a volume of a pod. */
+export function claimKeyIn({ metadata }: Pod, { name, ephemeral, persistentVolumeClaim }: Volume): string | undefined {
+  const claim = ephemeral ? `${metadata.name}-${name}` : persistentVolumeClaim?.claimName;
+  return claim && keyOf('PersistentVolumeClaim', metadata.namespace, claim);
+}
+
+function whyClaimsWait(pod: Pod, around: PodSurroundings): PodWait | undefined {
+  for (const key of pod.spec.volumes?.flatMap((volume) => claimKeyIn(pod, volume) ?? []) ?? []) {
+    const { kind, namespace, name } = splitKey(key);
+    const claim = around.store.get(kind, namespace, name) as PersistentVolumeClaim | undefined;
+    if (claim === undefined || claim.metadata.deletionTimestamp !== undefined)
+      return { because: 'claim-missing', claim: name, isEnding: claim !== undefined };
+    const message = whyUnbound(claim, around);
+    if (message !== undefined) return { because: 'claim-unbound', claim: name, message };
+  }
+  return undefined;
+}
+
+/** A provisioner that has not answered after so many reminders is not there. */
+const REMINDERS = 3;
+
+/** What the events of a claim that is not bound say against it; a warning says the most. */
+export function whyUnbound(claim: PersistentVolumeClaim, around: PodSurroundings): string | undefined {
+  if (claim.status?.phase === 'Bound') return undefined;
+  const events = around.eventsOf(claim);
+  const isIgnored = ({ reason, count = 0 }: Event): boolean =>
+    reason === 'FailedBinding' || (reason === 'ExternalProvisioning' && count >= REMINDERS);
+  return (events.findLast(({ type }) => type === 'Warning') ?? events.findLast(isIgnored))?.message;
+}
+
+function whyUnplaced({ status }: Pod, { hasScheduler }: PodSurroundings): PodWait | undefined {
+  const scheduled = status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  if (scheduled?.status !== 'False') return hasScheduler ? undefined : { because: 'no-scheduler' };
+  if (scheduled.reason === 'SchedulingGated') return { because: 'gated' };
+  const { message = '' } = scheduled;
+  const node = status?.nominatedNodeName;
+  if (!node) return { because: 'unschedulable', message, ...refusalsIn(message) };
+  // A pod is also nominated while its volume is made; its last refusal then ends with what preemption could not do.
+  return /not found$|preemption: 0/.test(message) ? undefined : { because: 'preempting', node };
+}
+
+function whyContainerFails({ name, image, state, lastState, restartCount }: ContainerStatus): PodWait | undefined {
+  const { reason = '', message = '' } = state?.waiting ?? {};
+  if (IMAGE_FAILURES.has(reason)) return { because: 'image', image };
+  if (START_FAILURES.has(reason)) return { because: 'cannot-start', container: name, message };
+  const ended = state?.terminated ?? lastState?.terminated;
+  const hasFailedAgain = restartCount > 0 && ended !== undefined && ended.exitCode !== 0;
+  if (state?.running !== undefined || !(reason === 'CrashLoopBackOff' || hasFailedAgain)) return undefined;
+  return { because: 'exits', container: name, exitCode: ended?.exitCode, reason: ended?.reason };
+}
+
+const VOLUME_EVENTS: ReadonlySet<string> = new Set(['FailedMount', 'FailedAttachVolume', 'SuccessfulAttachVolume']);
+
+/** A volume that cannot be mounted leaves no trace in the pod's status, only an event. */
+function whyUnmounted(pod: Pod, around: PodSurroundings): PodWait | undefined {
+  const event = around.eventsOf(pod).findLast(({ reason = '' }) => VOLUME_EVENTS.has(reason));
+  if (event === undefined || event.reason === 'SuccessfulAttachVolume') return undefined;
+  // `MountVolume.SetUp failed for volume "v" : configmap "nope" not found`
+  const message = (event.message ?? '').replace(/^MountVolume\.\S+ failed for volume "[^"]*" : /, '');
+  return { because: 'mount', message };
+}

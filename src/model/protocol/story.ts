@@ -1,0 +1,63 @@
+import type { BeatFact, Counted } from '../../words/beat-facts.ts';
+import type { Address } from '../machines/address.ts';
+import type { MessageView } from './frame.ts';
+
+/**
+ * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every
+ * message.
+ */
+export type Telling = 'gist' | 'parts' | 'messages';
+
+/** One step of a story: something that happened, told in one sentence. */
+export interface Beat {
+  readonly fact: BeatFact;
+  /** Virtual time at which it begins, and at which all of it has happened. */
+  readonly from: number;
+  readonly to: number;
+  /** The processes that do what the sentence says, the main one first. */
+  readonly actors: readonly Address[];
+  /** The actors, and the processes that they exchange messages with. */
+  readonly parts: readonly Address[];
+  /** Which controllers act inside those processes, by their service accounts: `replicaset-controller`. */
+  readonly controllers?: readonly string[];
+  /**
+   * Keys (`Kind/namespace/name`) of the objects that it is about: first those that change, then their owners, Services and
+   * nodes, and whatever else the sentence names. One may not exist, such as the Secret that a pod waits for.
+   */
+  readonly objects: readonly string[];
+  /** The messages that made it, in the order in which they were sent: only they are drawn and labelled. */
+  readonly messages: readonly MessageView[];
+  /** Time before it in which there was nothing to tell, when that is worth saying: "47 seconds later". */
+  readonly laterMs?: number;
+  /** What became of the requests of that time. */
+  readonly meanwhile?: Counted;
+  /** The step is about users' requests, and the control plane has no part in it. */
+  readonly isOfRequests?: true;
+}
+
+/** The consequences of an act, divided into steps before they are shown. */
+export interface Story {
+  /** Grows with every look ahead. */
+  readonly id: number;
+  readonly telling: Telling;
+  readonly beats: readonly Beat[];
+  /** False while the engine is still computing later steps. */
+  readonly isWhole: boolean;
+}
+
+/** A story that was computed at once, for an export. */
+export interface WholeStory {
+  readonly beats: readonly Beat[];
+  /** Virtual time at which nothing is left to happen. */
+  readonly endsAt: number;
+}
+
+/** Where in a story the cluster is. */
+export interface Told {
+  readonly story: number;
+  readonly beat: number;
+  /** All of the beat has happened, and time stands still until the next one is asked for. */
+  readonly isShown: boolean;
+  /** Time has gone on or jumped, and more has happened since the beat. Its sentence may no longer be true. */
+  readonly isOutdated?: true;
+}

@@ -1,0 +1,65 @@
+import type { NodeStatus, Pod } from '../api/generated/types.ts';
+
+/** `etcd`: only an etcd member runs there; `outside`: not a part of the cluster (the load balancer, a hosted control plane). */
+export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'outside';
+
+/** A machine instead of a count; see `ClusterOptions.machines`. */
+export interface MachineSpec {
+  readonly name: string;
+  readonly role: 'control-plane' | 'worker';
+  readonly internalIP?: string;
+  readonly zone?: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
+  /** Quantities, for example `8` and `16Gi`. */
+  readonly cpu?: string;
+  readonly memory?: string;
+  readonly ephemeralStorage?: string;
+  /** How many pods the kubelet accepts. */
+  readonly pods?: string;
+  /** Present in the copy of a real cluster. */
+  readonly copied?: CopiedNode;
+}
+
+/** What a real node has reported of itself, and the manifests of its static pods other than the control plane's. */
+export interface CopiedNode {
+  readonly status: Pick<NodeStatus, 'capacity' | 'allocatable' | 'nodeInfo'>;
+  readonly staticPods: readonly Pod[];
+}
+
+export interface ClusterOptions {
+  readonly seed?: number;
+  // `large` is the same as `kind`; programs that name it keep working.
+  readonly profile?: 'kind' | 'ha' | 'cloud' | 'large';
+  /** 0: the control plane is hosted outside the cluster's nodes, as managed clusters do; it has no Node. */
+  readonly controlPlanes?: number;
+  readonly workers?: number;
+  /** 1 to 7; on control-plane nodes first, further ones on machines of their own. Default: 3 in `ha`, else one per control-plane node. */
+  readonly etcdMembers?: number;
+  readonly zones?: readonly string[];
+  /** False, in profile `cloud`: nobody has installed a cloud controller manager, so nodes keep their taint. */
+  readonly cloudController?: boolean;
+  /** CoreDNS, kube-proxy and kindnet pods; default true. */
+  readonly addons?: boolean;
+  readonly machines?: readonly MachineSpec[];
+  /** Size of every machine that `machines` does not describe; quantities. */
+  readonly nodeResources?: { readonly cpu?: string; readonly memory?: string; readonly pods?: string };
+  readonly podSubnet?: string;
+  readonly serviceSubnet?: string;
+  /** Gates that are off in v1.35 unless switched on. */
+  readonly featureGates?: { readonly MaxUnavailableStatefulSet?: boolean };
+  readonly schedulerConfig?: object;
+  /** A KubeProxyConfiguration, for example `{ mode: 'nftables' }`. */
+  readonly proxyConfig?: object;
+  /** The machines have containerd, kubeadm, the kubelet and kubectl, and no cluster until somebody runs `kubeadm init`. */
+  readonly bare?: boolean;
+  /**
+   * False: every heartbeat, Event and pod status is sent as a message, also when the cluster is quiet or very busy.
+   * Default: true in a program, and in the page only above 50 workers.
+   */
+  readonly shortcuts?: boolean;
+  /** The objects of a real cluster with these `machines`, as a JSON list. The import of a dump writes it. */
+  readonly copy?: string;
+  /** True (default): already bootstrapped and settled at now = 0. */
+  readonly ready?: boolean;
+}

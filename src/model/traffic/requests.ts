@@ -1,0 +1,126 @@
+/** Where users' requests enter a cluster, and where they end. */
+import type { EndpointSlice, Pod } from '../api/generated/types.ts';
+import { keyOf, splitKey } from '../objects/keys.ts';
+import { type ClusterState, objectsOf } from '../protocol/cluster-state.ts';
+import type { FollowedRequest, Stop, UsersView } from '../views/users.ts';
+import { unansweredOf } from './tallies.ts';
+
+/** The users that the diagram shows: those who are sending requests, or else the last who did. A pod that calls itself is no user. */
+export const mainUsers = (users: readonly UsersView[]): UsersView | undefined =>
+  users.find(({ isAsking, spec }) => isAsking && spec.isShown) ??
+  users.find(({ isAsking, spec }) => isAsking && !/\/\/(localhost|127\.)/.test(spec.to ?? '')) ??
+  users.findLast(({ isScript }) => !isScript);
+
+/** The key of the Service that they call. Where DNS has not answered, only the name in their address says which it is. */
+export function calledService({ service, spec: { from = '', to = '' } }: UsersView): string {
+  const [, name = '', namespace = splitKey(from).namespace] = /^(?:\w+:\/\/)?([\w-]+)(?:\.([\w-]+))?/.exec(to) ?? [];
+  return service ?? keyOf('Service', namespace, name);
+}
+
+/** The node where their requests come in, or begin. */
+export const entryOf = (state: ClusterState, users: UsersView | undefined): string | undefined =>
+  users?.entry ?? state.object<Pod>(users?.spec.from ?? '')?.spec?.nodeName;
+
+/** An address in a Service's EndpointSlices. */
+export interface Endpoint {
+  readonly ip: string;
+  readonly node: string | undefined;
+  readonly pod: string | undefined;
+  readonly isReady: boolean;
+}
+
+/** What the EndpointSlices of the Service with this key list. */
+export function endpointsOf(state: ClusterState, service: string): readonly Endpoint[] {
+  const { namespace, name } = splitKey(service);
+  const slices = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name));
+  const [first] = slices;
+  if (first === undefined) return [];
+  const known = listed.get(first);
+  if (known?.slices.length === slices.length && known.slices.every((one, i) => one === slices[i]))
+    return known.endpoints;
+  const byAddress = new Map<string, Endpoint>();
+  for (const slice of slices) for (const endpoint of endpointsIn(slice)) byAddress.set(endpoint.ip, endpoint);
+  const endpoints = [...byAddress.values()];
+  listed.set(first, { slices, endpoints });
+  return endpoints;
+}
+
+/** The same, only counted. The slices of a large Service are added up, because hardly any endpoint is in two of them. */
+export function countEndpoints(state: ClusterState, service: string): { readonly ready: number; readonly all: number } {
+  const { namespace, name } = splitKey(service);
+  const slices = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name));
+  const isLarge = slices.length > FEW_SLICES;
+  const lists = isLarge ? slices.map(endpointsIn) : [endpointsOf(state, service)];
+  let [ready, all] = [0, 0];
+  for (const list of lists) {
+    all += list.length;
+    for (const { isReady } of list) if (isReady) ready++;
+  }
+  return { ready, all };
+}
+
+const FEW_SLICES = 10;
+const ofSlices = new WeakMap<EndpointSlice, readonly Endpoint[]>();
+
+function endpointsIn(slice: EndpointSlice): readonly Endpoint[] {
+  const endpoints =
+    ofSlices.get(slice) ??
+    (slice.endpoints ?? []).map(({ addresses: [ip = ''], nodeName, targetRef, conditions }) => ({
+      ip,
+      node: nodeName,
+      pod: targetRef?.kind === 'Pod' ? keyOf('Pod', slice.metadata.namespace, targetRef.name ?? '') : undefined,
+      isReady: conditions?.ready !== false,
+    }));
+  ofSlices.set(slice, endpoints);
+  return endpoints;
+}
+
+/** By a Service's first slice. A large Service has thousands of endpoints, and most scenes find them unchanged. */
+const listed = new WeakMap<EndpointSlice, { slices: readonly EndpointSlice[]; endpoints: readonly Endpoint[] }>();
+
+/** Where requests end just now. */
+export interface Destination {
+  /** `10.244.1.2:80`; absent for those that no rule sends on. */
+  readonly endpoint?: string;
+  readonly node: string;
+  readonly pod?: string;
+  readonly isBad: boolean;
+}
+
+/** An endpoint that is on no list is still drawn until its turn has failed to come so often. */
+const TURNS = 6;
+
+/** The endpoints that get requests, and whether the last ones were answered there. */
+export function destinationsOf(state: ClusterState, users: UsersView | undefined): readonly Destination[] {
+  const last = users?.seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
+  if (users === undefined || last === undefined) return [];
+  const asked = users.endpoints.filter(({ lately }) => lately.sent > 0);
+  const quietMs = (1_000 * TURNS * asked.length) / (users.spec.perSecond ?? 1);
+  const ready = (users.service === undefined ? [] : endpointsOf(state, users.service)).filter(({ isReady }) => isReady);
+  const isSilent = users.seconds.slice(-2).every(({ answered }) => answered === 0);
+  const listed = new Set(isSilent ? [] : ready.map(({ ip }) => ip));
+  const ends: Destination[] = [];
+  let unsent = unansweredOf(last);
+  for (const { address, node, pod, newest } of asked) {
+    if (newest === undefined || (last.at - newest.at > quietMs && !listed.has(address.split(':')[0]!))) continue;
+    if (newest.at === last.at) unsent -= unansweredOf(newest);
+    ends.push({ endpoint: address, node, pod, isBad: unansweredOf(newest) > 0 });
+  }
+  const entry = entryOf(state, users);
+  if (unsent <= 0 || entry === undefined || !users.isAsking) return ends;
+  return [...(isSilent ? [] : ends), { node: entry, isBad: true }];
+}
+
+/** Requests per second. A script keeps to no rate, so this is what it has sent lately. */
+export function rateOf({ isAsking, isScript, spec, seconds }: UsersView): number {
+  if (!isAsking) return 0;
+  if (!isScript) return spec.perSecond ?? 1;
+  const lately = seconds.slice(-11);
+  const sent = lately.slice(0, -1).reduce((sum, second) => sum + second.sent, 0);
+  if (sent === 0) return lately[0]?.sent ?? 0;
+  return Number(((sent * 1_000) / (lately.at(-1)!.at - lately[0]!.at)).toPrecision(2));
+}
+
+/** The place on a request's way whose rules for a Service have dealt with it. */
+export const decidingStop = ({ stops }: FollowedRequest): Stop | undefined =>
+  stops.find(({ matches }) => matches.some(({ rule }) => 'service' in rule.fact));

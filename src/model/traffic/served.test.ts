@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { Pod } from '../api/generated/types.ts';
+import { type Backends, type JudgedRequest, servedOf } from './served.ts';
+
+const SERVICE = 'Service/default/shop';
+const READY = { metadata: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } } as Pod;
+
+const backends = (...ready: string[]): Backends => ({
+  pod: (key) => (ready.includes(key) ? READY : undefined),
+  readyPodsOf: () => ready,
+});
+const answeredBy = (pod: string): JudgedRequest => ({ sentAt: 1, service: SERVICE, pod, end: 'answered', status: 200 });
+const lostAt = (pod: string, because = 'too-late'): JudgedRequest =>
+  ({ sentAt: 1, service: SERVICE, pod, endpoint: '10.244.1.2:80', end: 'lost', failure: { because } }) as JudgedRequest;
+
+function percent(past: readonly JudgedRequest[], around: Backends, answered: number, lost: number): number | undefined {
+  return servedOf([{ at: 0, sent: answered + lost, answered, lost, failed: 0, refused: 0 }], past, around)?.percent;
+}
+
+it('the first request that one of several pods loses is not an outage for all customers', () => {
+  expect(percent([answeredBy('b'), lostAt('a')], backends('a', 'b'), 0, 1)).toBe(50);
+  expect(percent([answeredBy('b'), lostAt('a'), lostAt('b')], backends('a', 'b'), 0, 2)).toBe(0);
+});
+
+it('nobody is served once a request has failed and no pod is left that could answer', () => {
+  expect(percent([answeredBy('a'), lostAt('a', 'nobody-there')], backends(), 1, 1)).toBe(0);
+  expect(percent([answeredBy('a'), lostAt('a', 'no-power')], backends('a'), 1, 1)).toBe(0);
+  expect(percent([answeredBy('a'), lostAt('a', 'no-power')], backends('a', 'b'), 1, 1)).toBe(50);
+  expect(percent([answeredBy('a'), lostAt('a', 'too-late')], backends('a'), 1, 1)).toBe(50);
+});
+
+it('a stale rule fails some customers, whether the last requests were answered or lost', () => {
+  const frozen = { ...backends('b'), rulesFrozenAt: 0 };
+  const lost = lostAt('a', 'nobody-there');
+  expect(percent([answeredBy('b'), lost, lost, lost], frozen, 0, 3)).toBe(25);
+  expect(percent([lost, answeredBy('b')], frozen, 1, 0)).toBe(50);
+});
+
+it('an answer without an HTTP status is served, and an error page is not', () => {
+  expect(percent([{ ...answeredBy('a'), status: undefined }], backends('a'), 1, 0)).toBe(100);
+  expect(percent([{ ...answeredBy('a'), status: 404 }], backends('a'), 1, 0)).toBe(0);
+});

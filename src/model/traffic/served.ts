@@ -1,0 +1,104 @@
+/** The share of requests that are served now. The engine works it out once, and every view reads `UsersView.served`. */
+import type { Pod } from '../api/generated/types.ts';
+import type { PastRequest } from '../pictures/past.ts';
+import { hasCondition } from '../pods/pod-status.ts';
+import type { SecondTally, Served } from '../views/users.ts';
+import { percentNow } from './tallies.ts';
+
+/** So many of the latest requests are looked at. */
+export const MOST_JUDGED = 30;
+/** So many of them are drawn, and searched for error pages. */
+export const LATEST = 12;
+
+export type JudgedRequest = Pick<PastRequest, 'sentAt' | 'service' | 'endpoint' | 'pod' | 'end' | 'status' | 'failure'>;
+
+/** What could answer the next request. Pods and Services are named by their keys. */
+export interface Backends {
+  pod(key: string): Pod | undefined;
+  /** An endpoint that is no pod is undefined. */
+  readyPodsOf(service: string): readonly (string | undefined)[];
+  /** Since when some node's rules have not been updated. */
+  readonly rulesFrozenAt?: number;
+}
+
+/** An answer that is not in HTTP has no status. */
+export const isGood = ({ end, status }: JudgedRequest): boolean =>
+  status === undefined ? end === 'answered' : status < 400;
+
+/** Undefined before any request has ended. `past` are the latest requests, oldest first. */
+export function servedOf(
+  seconds: readonly SecondTally[],
+  past: readonly JudgedRequest[],
+  backends: Backends,
+): Served | undefined {
+  const counted = percentNow(seconds);
+  if (counted === undefined) return undefined;
+  const percent = percentServed(past, counted, backends);
+  const bad = percent < 100 ? past.findLast((one) => !isGood(one)) : undefined;
+  return {
+    percent,
+    ...(bad?.failure?.because === 'call-failed' && { failingCall: bad.failure.service }),
+    ...(bad?.end === 'answered' && { errorStatus: bad.status }),
+  };
+}
+
+/** The tallies' share lags behind an outage and its end, and counts a 404 as an answer. The latest requests correct it. */
+function percentServed(past: readonly JudgedRequest[], counted: number, backends: Backends): number {
+  if (hasNoPodLeft(past, backends)) return 0;
+  // Rules that nobody updates go on failing a share of the requests, however the last few have fared.
+  if (past.some((one) => metStaleRule(one, backends))) return percentGood(past);
+  if (hasRecovered(past, backends)) return 100;
+  if (past.length > 2 && past.slice(-3).every(foundNoPod)) return 0;
+  const latest = past.slice(-LATEST);
+  const hasErrorPage = latest.some((one) => one.end === 'answered' && !isGood(one));
+  return hasErrorPage || (counted === 0 && failsOnlyAtOnePod(latest, backends)) ? percentGood(latest) : counted;
+}
+
+const percentGood = (requests: readonly JudgedRequest[]): number =>
+  Math.round((100 * requests.filter(isGood).length) / requests.length);
+
+/** Whether the latest request has failed, and so has the last one to each pod that could get the next. */
+function hasNoPodLeft(past: readonly JudgedRequest[], backends: Backends): boolean {
+  const newest = past.at(-1);
+  if (newest?.service === undefined || !wouldFailAgain(newest)) return false;
+  // A pod that the Service no longer lists as ready may still be in a node's rules, and answer.
+  const answering = past.flatMap((one) => (isGood(one) && isServing(backends.pod(one.pod ?? '')) ? one.pod : []));
+  return [...backends.readyPodsOf(newest.service), ...answering].every((pod) => {
+    const last = past.findLast((one) => one.pod === pod);
+    return last !== undefined && wouldFailAgain(last);
+  });
+}
+
+const isServing = (pod: Pod | undefined): boolean =>
+  pod !== undefined && pod.metadata.deletionTimestamp === undefined && hasCondition(pod, 'Ready');
+
+/** An overloaded pod or a lossy network fails only some requests. */
+const wouldFailAgain = ({ end, failure }: JudgedRequest): boolean =>
+  end === 'refused' || failure?.because === 'no-power' || failure?.because === 'nobody-there';
+
+const metStaleRule = (request: JudgedRequest, { rulesFrozenAt = Number.POSITIVE_INFINITY }: Backends): boolean =>
+  !isGood(request) && request.endpoint !== undefined && rulesFrozenAt <= request.sentAt;
+
+/** The first second of failures may have no other request, although the Service's other pods still answer. */
+function failsOnlyAtOnePod(latest: readonly JudgedRequest[], backends: Backends): boolean {
+  const [pod, ...others] = new Set(latest.filter((one) => !isGood(one)).map((one) => one.pod));
+  const service = latest[0]?.service;
+  if (pod === undefined || others.length > 0 || service === undefined) return false;
+  return backends.readyPodsOf(service).some((one) => one !== pod);
+}
+
+/** Its Service had no pod to send it to. */
+const foundNoPod = (request: JudgedRequest): boolean =>
+  !isGood(request) && request.service !== undefined && request.pod === undefined;
+
+/** Whether the latest request was answered, and no earlier failure could happen again. */
+function hasRecovered(past: readonly JudgedRequest[], backends: Backends): boolean {
+  const isOver = (request: JudgedRequest, i: number): boolean => {
+    if (request.pod === undefined) return foundNoPod(request);
+    if (!isServing(backends.pod(request.pod))) return true;
+    // The pod has been out of its Service since, was still starting, or has been repaired.
+    if (past.slice(i).some(foundNoPod)) return true;
+    return i < past.findIndex((one) => one.pod === request.pod && isGood(one));
+  };
+  return past.slice(-1).some(isGood) && past.every((one, i) => isGood(one) || isOver(one, i));
+}
