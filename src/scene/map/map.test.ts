@@ -103,6 +103,23 @@ describe('traffic', () => {
     expect(text('node/kind-worker3')).toContain('network is cut API still says Ready');
   });
 
+  it('of several ports, the rules name theirs, which is the one that the users call', () => {
+    const watched = running();
+    const { cluster } = watched;
+    const ports = [
+      { name: 'http', port: 80 },
+      { name: 'admin', port: 81, targetPort: 'undeclared' },
+    ];
+    cluster.run(`kubectl patch service web --type=merge -p '${JSON.stringify({ spec: { ports } })}'`);
+    cluster.advance(20_000);
+    const rules = () =>
+      answered(mapAt('machines'), watched, {}, SIZE).boxes.find(({ id }) => id === 'rules/kind-worker');
+    expect(rules()?.label).toContain('web:80: 33');
+    cluster.ask({ to: 'Service/default/web:81' });
+    cluster.advance(2_000);
+    expect(rules()?.label).toContain('web:81: REJECT');
+  });
+
   it('a request passes the rule of the node at which it enters', () => {
     const watched = running();
     watched.cluster.ask({ to: 'Service/default/web', via: 'kind-worker3', perSecond: 10 });
@@ -293,6 +310,14 @@ describe('the cluster', () => {
     watched.cluster.inject({ kind: 'kubelet-stop', target: 'kind-control-plane' });
     watched.cluster.advance(60_000);
     expect(look(watched).text('node/kind-control-plane')).toContain('NotReady');
+  });
+
+  it('the system’s row counts a stopped API server, which cannot report on its own pod', () => {
+    const watched = running();
+    expect(look(watched).text('band//0')).not.toContain('unhealthy');
+    watched.cluster.inject({ kind: 'component-crash', target: 'apiserver', stay: true });
+    watched.cluster.advance(1_000);
+    expect(look(watched).text('band//0')).toMatch(/1 of \d+ unhealthy/);
   });
 
   it('a lost quorum is seen with and without the components', () => {

@@ -46,7 +46,9 @@ export const ROLES: Readonly<Record<TrailEntry['what'], Pick<Card, 'writer' | 'r
 export function cardsOf(sheet: Sheet, entries: readonly TrailEntry[], most: number, width: number): Card[] {
   return entries.toSpliced(most > 1 ? 1 : 0, entries.length - most).map((entry, i) => {
     const roles = ROLES[entry.what];
-    const words = fittingWords(sheet, entry, width);
+    // The workloads of a manifest have a card of their own.
+    const isRest = entry.what === 'applied' && entry.count > 1 && entries.some(({ what }) => what === 'wanted');
+    const words = isRest ? TEXT.cards.othersApplied(entry.count) : fittingWords(sheet, entry, width);
     const from = TEXT.cards.from(entry.program ?? TEXT.writers[roles.writer]);
     const number = most > 1 ? i + 1 : entries.length;
     return {

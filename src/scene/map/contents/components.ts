@@ -1,6 +1,8 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { isLeader, viewOf } from '../../../model/views/components.ts';
 import { brokenText } from '../../../words/first-words.ts';
+import { COMPONENTS as TRAITS } from '../../kit/components.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -29,6 +31,13 @@ export function outageOf(state: ClusterState, component: Component): string | un
   const { voters = replicas.length, needed = 1 } = viewOf(leader, 'etcd')?.quorum ?? {};
   if (running < needed) return SHARED.etcd.noQuorum(running, voters);
   return isLeader(leader) ? undefined : SHARED.etcd.noLeader;
+}
+
+/** Whether this is the static pod of a component that is down. Without the API server or etcd, its status cannot say so. */
+export function isStoppedComponent(state: ClusterState, { metadata, spec }: Pod): boolean {
+  if (metadata.namespace !== 'kube-system') return false;
+  const component = COMPONENTS.find((one) => metadata.name === `${TRAITS[one]?.pod}-${spec.nodeName}`);
+  return component !== undefined && state.component(`${component}@${spec.nodeName}`)?.running === false;
 }
 
 export interface Alert {

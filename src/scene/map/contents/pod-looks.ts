@@ -12,8 +12,9 @@ import type { Colour } from '../../kit/scene.ts';
 import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
-import { TEXT } from '../text.ts';
+import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
+import { isStoppedComponent } from './components.ts';
 import type { Row } from './rows.ts';
 import { whyWaiting } from './verdicts.ts';
 
@@ -59,11 +60,14 @@ export function shownPods(
   const reasons = new Map([...waiting].map(([owner, [first]]) => [owner, whyWaiting(sheet, first)]));
   return row.pods.map((pod) => {
     const key = keyIn(pod);
-    const tile = tileOf(sheet, pod);
+    const seen = tileOf(sheet, pod);
+    const hasStopped = seen.state === 'ready' && isStoppedComponent(sheet.state, pod);
+    const tile: Tile = hasStopped ? { ...seen, state: 'failing' } : seen;
     const revision = sheet.apps.revisionOf(pod);
     const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
     const failure = failures.get(key);
-    const usual = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : stateOf(sheet, pod, tile);
+    const placed = hasStopped ? { word: SHARED.notRunning, tone: BAD } : stateOf(sheet, pod, tile);
+    const usual = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : placed;
     const own = usual.word === undefined && answering.has(key) ? { word: TEXT.pod.answers, tone: GOOD } : usual;
     return {
       key,

@@ -8,6 +8,7 @@ import type { NodeDecision, SchedulingDecision } from '../../../model/views/sche
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';
+import type { Note } from './notes.ts';
 
 export const decisionFor = (
   sheet: Sheet,
@@ -24,12 +25,15 @@ export function judgedPod({ state, focus: { step, selection } }: Sheet): Pod | u
   return state.object<Pod>(selected ?? (placed.length === 1 ? placed : state.unboundPods())[0] ?? '');
 }
 
-export function verdictOn(decision: SchedulingDecision, { node, nodes }: Column): string | undefined {
+export type Verdict = Pick<Note, 'words' | 'short'>;
+
+export function verdictOn(decision: SchedulingDecision, { node, nodes }: Column): Verdict | undefined {
   const judged = decision.nodes.filter((one) => nodes.includes(one.node));
   if (judged[0] === undefined) return undefined;
-  if (nodes.includes(decision.node ?? '')) return TEXT.verdicts.chosen;
-  if (node === undefined) return TEXT.verdicts.fitsOn(judged.filter(({ filter }) => filter.ok).length);
-  return refusalOf(judged[0]) ?? TEXT.verdicts.fits;
+  if (nodes.includes(decision.node ?? '')) return { words: TEXT.verdicts.chosen };
+  if (node === undefined) return { words: TEXT.verdicts.fitsOn(judged.filter(({ filter }) => filter.ok).length) };
+  const refusal = refusalOf(judged[0]);
+  return refusal === undefined ? { words: TEXT.verdicts.fits } : { words: refusal, short: TEXT.verdicts.refused };
 }
 
 function refusalOf({ filter }: NodeDecision): string | undefined {

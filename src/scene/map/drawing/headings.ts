@@ -36,10 +36,13 @@ export function addRowGround(map: MapDrawing, row: PlacedRow): void {
 export function addHeading(map: MapDrawing, row: PlacedRow): void {
   if (!row.hasHeading) return;
   const { sheet } = map;
-  const { area, chips, scaling } = row.heading;
-  // Across the columns, a heading must not seem to be on a node.
+  const { area, chips, waiting, scaling } = row.heading;
+  // Across the columns, neither a heading nor the pods that wait in it may seem to be on a node.
+  const paint = waiting
+    ? { fill: SURFACE, stroke: SOFT, strokeWidth: 1.5, isDashed: true }
+    : { fill: mix(row.colour, 22, CANVAS) };
   if (!map.layout.hasGutter && area.height > 0)
-    sheet.add(`heading/${row.id}`, box(area, { radius: 8, fill: mix(row.colour, 22, CANVAS) }), {
+    sheet.add(`heading/${row.id}`, box(area, { radius: 8, ...paint }), {
       // Requests pass behind it.
       layer: 'item',
       glides: true,

@@ -29,11 +29,14 @@ export function addHistory({ sheet, layout: { history: room } }: MapDrawing): vo
   const style = { width: room.width - AGE_WIDTH, align: 'start', grows: 'down', colour: SOFT } as const;
   const drawing = text(shifted(room, 0, 12), TEXT.history, { ...style, isBold: true });
   let y = room.y + 12 + LINE;
+  // What a short sentence leaves goes to the later ones.
+  let spare = Math.max(0, lines - latest.length - 1);
   for (const [i, { at }] of latest.entries()) {
     const words = text(point(room.x + AGE_WIDTH, y), sentences[i] ?? '', {
       ...style,
-      lines: lines > 2 * latest.length ? 2 : 1,
+      lines: 1 + Math.min(2, Math.floor(spare / (latest.length - i))),
     });
+    spare -= words.length - 1;
     const age = ageText(now, at).replace(/(?<=[mh])\d.*/, '');
     drawing.push(...text(point(room.x, y), age, { ...style, colour: FAINT }), ...words);
     y += words.length * LINE;

@@ -17,7 +17,7 @@ import { named } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Note } from '../contents/notes.ts';
-import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
+import { decisionFor, judgedPod, type Verdict, verdictOn } from '../contents/verdicts.ts';
 import { LINE, NODE_HEAD } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, noteText, selecting } from './shared.ts';
@@ -94,7 +94,7 @@ export function addNodes(map: MapDrawing): void {
         layer: isPlain ? 'item' : 'card',
         glides: true,
         isPinned,
-        label: [columnLabel(state, column), verdict].filter(Boolean).join(', '),
+        label: [columnLabel(state, column), verdict?.words].filter(Boolean).join(', '),
         ...(node === undefined
           ? {
               action: isPlain && sheet.focus.guided ? undefined : { do: 'open', view: 'fleet' },
@@ -133,10 +133,10 @@ export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: R
 }
 
 /** The most important first. */
-function headNotes({ sheet, contents }: MapDrawing, column: Column, verdict: string | undefined): Note[] {
+function headNotes({ sheet, contents }: MapDrawing, column: Column, verdict: Verdict | undefined): Note[] {
   const { users, layers } = contents;
   const notes = troublesOf(sheet.state, column);
-  if (verdict !== undefined) notes.push({ words: verdict, colour: SCHEDULER });
+  if (verdict !== undefined) notes.push({ ...verdict, colour: SCHEDULER });
   // During an upgrade, its kubelet has another version than that of the first node.
   const version = versionOf(sheet.state, column.node);
   if (version !== undefined && version !== (versionOf(sheet.state, sheet.state.machineNames()[0]) ?? version))

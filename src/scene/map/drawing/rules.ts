@@ -1,9 +1,10 @@
 /** Each node's own rules for the Service in focus, with the lines that have just changed. */
 
-import type { Service } from '../../../model/api/generated/types.ts';
+import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { EndpointRule } from '../../../model/protocol/node-details.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
+import type { UsersView } from '../../../model/views/users.ts';
 import { BAD, FAINT, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { textWidth } from '../../kit/drawing/measure.ts';
 import { inset, type Point, point, rect } from '../../kit/geometry.ts';
@@ -32,25 +33,27 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
   const { sheet, layout } = map;
   const places = new Map<string, Point>();
   const hasOthers = layout.rows.some(({ services }) => services.some((one) => one !== service));
+  const port = portAmongSeveral(service, map.contents.users);
+  const { name, namespace } = service.metadata;
+  const title = port ? `${name}:${port.port}` : name;
   for (const { node, area: column } of layout.columns) {
     if (node === undefined || !sheet.state.machine(node)?.powered) continue;
     const area = inset(partOf(column, layout.rules), 0, 3);
     const width = area.width - 14;
-    const { name, namespace } = service.metadata;
     const mode = sheet.questions.ask({ ask: 'nodeDetails', node })?.mode ?? 'iptables';
-    const lines = linesOf(map, node, service, width);
+    const lines = linesOf(map, node, service, port, width);
     const lineAt = (i: number): Point => shifted(area, 7, 16 + (i + 1) * LINE);
     for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
     const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
     // Until kube-proxy has written a rule, nothing on the node says which mode it uses.
     const isEmpty = lines[0]?.words === TEXT.rules.none;
-    const kind = isEmpty ? '' : fitting(width - widestOf([name]), TEXT.rules.of(mode), `${mode}:`);
-    const bothFit = widestOf([`${kind} ${name}`]) <= width;
+    const kind = isEmpty ? '' : fitting(width - widestOf([title]), TEXT.rules.of(mode), `${mode}:`);
+    const bothFit = widestOf([`${kind} ${title}`]) <= width;
     sheet.add(
       `rules/${node}`,
       [
         box(area, { radius: 9, fill: SURFACE, stroke: OUTLINE, strokeWidth: 1.5 }),
-        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers ? name : mode, {
+        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers ? title : mode, {
           width,
           size: SMALL,
           align: 'start',
@@ -62,12 +65,22 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
         area,
         layer: 'card',
         glides: true,
-        label: TEXT.rules.label(mode, node, name, current.join(', ')),
+        label: TEXT.rules.label(mode, node, title, current.join(', ')),
         action: { do: 'show-rules', node, service: `${namespace}/${name}` },
       },
     );
   }
   return places;
+}
+
+/** Each port has rules of its own. The map shows those of the port that the users call, or else of the first. */
+function portAmongSeveral(service: Service, users: UsersView | undefined): ServicePort | undefined {
+  const { ports = [] } = service.spec;
+  if (ports.length < 2) return undefined;
+  const called = users?.service === keyIn(service) ? /:([\w-]+)/.exec(users.spec.to)?.[1] : undefined;
+  const isCalled = ({ name, port, nodePort }: ServicePort): boolean =>
+    [name, port, nodePort].some((one) => one?.toString() === called);
+  return (called === undefined ? undefined : ports.find(isCalled)) ?? ports[0];
 }
 
 function ruleLine(at: Point, { words, colour, change }: RuleLine, width: number): Drawing {
@@ -83,13 +96,15 @@ function linesOf(
   { sheet, layout, contents: { users } }: MapDrawing,
   node: string,
   service: Service,
+  port: ServicePort | undefined,
   width: number,
 ): RuleLine[] {
   const { state } = sheet;
   const key = keyIn(service);
   const trees = sheet.questions.ask({ ask: 'serviceRules', node, service: key.slice('Service/'.length) });
   if (trees === undefined) return [];
-  const [tree] = trees;
+  // A node that has not heard of a change may know the port by another name.
+  const tree = trees.find(({ entries }) => !port || entries.some(({ address }) => address.endsWith(`:${port.port}`)));
   if (tree === undefined) return [{ words: TEXT.rules.none, colour: SOFT }];
   const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
   const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
