@@ -54,11 +54,24 @@ const needsIsolation = (file: string): boolean =>
 /** Most of what the engine allocates is short-lived, and with more room it dies before it is copied. */
 const LARGE_NURSERY = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
+/**
+ * The tests keep every core busy, so V8's compiler and garbage collector take their time from them. They run much code
+ * briefly: it pays to optimise later, to inline less, and to keep what has been compiled.
+ */
+const LESS_BACKGROUND_WORK = [
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+  '--max-inlined-bytecode-size-cumulative=200',
+  // Node refuses a flag that it does not know, and later versions of V8 count differently.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
+];
+
 /** A third quicker; but Vitest counts coverage, and watches for changes, only in what it loads itself. */
 const LOADED_BY_NODE = process.argv.includes('run') &&
   !process.argv.includes('--coverage') && {
     execArgv: [
       ...LARGE_NURSERY,
+      ...LESS_BACKGROUND_WORK,
       '--enable-source-maps',
       '--import',
       new URL('scripts/load-source.mjs', import.meta.url).href,

@@ -25,14 +25,17 @@ const LARGE_NURSERY = { maxYoungGenerationSizeMb: 192 };
 
 /** Calls the functions of a module from `codeOf`, each time in a new thread, so that the build goes on meanwhile. */
 export function inThreads<Module extends Calls>(code: string): Caller<Module> {
-  const address = addressOf(code);
+  let address: string | undefined;
   const call = `const { parentPort, workerData: { address, name, values } } = require('node:worker_threads');
     import(address).then(async (module) => parentPort.postMessage(await module[name](...values)));`;
-  return (name, ...values) =>
-    once(
+  return (name, ...values) => {
+    // Parsing the bundle takes seconds, which only a long simulation wins back.
+    address ??= addressOf(withQuickSpreads(code, 'bundle.js'));
+    return once(
       new Worker(call, { eval: true, resourceLimits: LARGE_NURSERY, workerData: { address, name, values } }),
       'message',
     ).then(([result]) => result);
+  };
 }
 
 const addressOf = (code: string): string =>
@@ -49,5 +52,5 @@ export async function codeOf(entry: string): Promise<string> {
     define: { 'process.env.NODE_ENV': '"production"' },
     build: { ssr: entry, write: false, rolldownOptions: { output: { codeSplitting: false } } },
   })) as Rolldown.RolldownOutput;
-  return withQuickSpreads(output[0].code, 'bundle.js');
+  return output[0].code;
 }
