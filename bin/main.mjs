@@ -1,6 +1,7 @@
 // Serves the built page, the API of its cluster and a classroom, runs a cluster without a page, or one of commands.mjs: `--help`.
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { isInTable, readArguments, usageOf } from './arguments.mjs';
 import { addressesOf, serve } from './serve.mjs';
 
@@ -13,6 +14,11 @@ export async function main(args, building) {
     asked = readArguments(args);
   } catch (error) {
     stop(`${error.message}\n\n${usageOf(args)}`, 2);
+  }
+  // A picture runs much code briefly. For a large dump, V8's compiler and collector would take 40 % of the CPU time.
+  if (asked.command === 'render') {
+    setFlagsFromString('--no-turbo-inlining');
+    setFlagsFromString('--heap-growing-percent=200');
   }
   if (asked.help) console.log(usageOf(args));
   else if (isInTable(asked.command)) process.exitCode = await (await load(asked.command)).run(asked);
