@@ -175,6 +175,16 @@ it.each([
   expect(entrances).toMatchObject(isWayIn ? [wanted] : []);
 });
 
+it('every match of a VirtualService is a way in', () => {
+  const match = [{ uri: { exact: '/login' } }, { uri: { prefix: '/api' } }];
+  const spec = { hosts: ['a.test'], gateways: ['public'], http: [{ ...http[0], match }] };
+  const metadata = { name: 'in', namespace: 'default' };
+  const { entrances } = mapOf(app('api'), [
+    { apiVersion: 'networking.istio.io/v1', kind: 'VirtualService', metadata, spec },
+  ]);
+  expect(entrances.map(({ path }) => path)).toEqual(['/login', '/api']);
+});
+
 it("calls are found in the ConfigMap that Spring reads by the app's name, and to a database that is missing", () => {
   const data = { 'application.properties': 'spring.mongodb.host: db' };
   const settings = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'api', namespace: 'default' }, data };
