@@ -24,6 +24,7 @@ describe('imports below the page', () => {
   it.each([
     ['own-app/report/json.ts', "import { play } from '../play/play.ts';", 'meet only in the model'],
     ['own-app/report/json.ts', "import { createCluster } from '../../engine/cluster.ts';", 'a report knows only'],
+    ['own-app/shared/pod-excess.ts', "import { play } from '../play/play.ts';", 'only the model'],
     ['own-app/play/play.ts', "import { say } from '../../words/index.ts';", 'sentences'],
     ['worker/host.ts', "import { play } from '../own-app/play/play.ts';", 'by an index'],
     ['worker/host.ts', "import { view } from '../ui/session/view';", 'ui'],
@@ -51,10 +52,10 @@ describe('imports below the page', () => {
     ['engine/api/lists.ts', "import { KINDS } from './kinds';", 'no kind'],
     ['engine/api/kinds/job.ts', "import { reconcile } from '../../components/controllers/job/reconcile';", 'above'],
     ['engine/api/kinds/job.ts', "import type { Call } from '../client/messages';", 'functions on objects'],
-    ['model/protocol/frame.ts', "import type { Message } from '../engine/kernel/types.ts';", 'model'],
-    ['model/protocol/query.ts', "import type { ToWorker } from '../worker/protocol.ts';", 'model'],
-    ['model/pods/pod-status.ts', "import { TEXT } from '../ui/stage/text.ts';", 'model'],
-    ['model/protocol/frame.ts', "import { say } from '../words/index.ts';", 'model'],
+    ['model/protocol/frame.ts', "import type { Message } from '../../engine/kernel/types.ts';", 'model'],
+    ['model/protocol/query.ts', "import type { ToWorker } from '../../worker/protocol.ts';", 'model'],
+    ['model/pods/pod-status.ts', "import { TEXT } from '../../ui/stage/text.ts';", 'model'],
+    ['model/protocol/frame.ts', "import { say } from '../../words/index.ts';", 'model'],
     ['model/protocol/source.ts', "import { createStore } from 'zustand';", 'model'],
     ['engine/kernel/queue.ts', "import type { Pod } from '../../model/api/generated/types.ts';", 'Kubernetes'],
     ['engine/api/kinds/job.ts', "import { meaningOf } from '../../observe/message-types/index.ts';", 'above'],
@@ -80,7 +81,7 @@ describe('imports below the page', () => {
     ['engine/components/controllers/job/reconcile.ts', "import { owned } from '../owners';"],
     ['engine/components/controllers/job/reconcile.ts', "import { KINDS } from '../../../api/kinds';"],
     ['engine/api/kinds/job.ts', "import { fill } from '../share';"],
-    ['model/protocol/frame.ts', "import type { Fact } from '../words/facts.ts';"],
+    ['model/protocol/frame.ts', "import type { Fact } from '../../words/facts.ts';"],
     ['engine/kernel/types.ts', "import { hostOf } from '../../model/machines/address.ts';"],
   ])('a right import in %s is let through: %s', (file, source) => {
     expect(wrongImports(whyWrong, file, source)).toEqual([]);

@@ -109,6 +109,7 @@ const SHARED = [
   'export',
   'mirror',
   'own-app/report',
+  'own-app/shared',
   'single-file',
   'model',
   'words',

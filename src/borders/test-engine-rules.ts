@@ -71,13 +71,18 @@ const RULES: Readonly<Record<string, Rule>> = {
   engine: whyWrongInEngine,
 };
 
-/** `import` and `play` run in the worker, and `report` in the page or the command. They meet only in the model. */
+/** `import` and `play` run in the worker, and `report` in the page or the command. They meet only in the model and `shared`. */
 function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
   const { target } = arrow;
   const [, layer = ''] = file.split('/');
-  if (!['import', 'play', 'report'].includes(layer)) return 'a folder that is no layer: use import, play or report';
+  if (isAmong(target, 'own-app/shared', 'model')) return undefined;
+  if (layer === 'shared') return 'what the layers share knows only the model';
+  if (!['import', 'play', 'report'].includes(layer))
+    return 'a folder that is no layer: use shared, import, play or report';
   if (isAmong(target, 'own-app'))
-    return isAmong(target, `own-app/${layer}`) ? undefined : 'the layers of own-app meet only in the model';
+    return isAmong(target, `own-app/${layer}`)
+      ? undefined
+      : 'the layers of own-app meet only in the model and in shared';
   if (layer !== 'report') return whyWrongInWorker(file, arrow);
   return isAmong(target, 'model', 'words', 'languages/en', 'export/replay')
     ? undefined

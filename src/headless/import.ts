@@ -121,7 +121,9 @@ function withGivenNames(omission: Omission, { renamed = new Map() }: WantedImpor
 
 function othersOf({ sources, chosen }: ImportPlan): string[] {
   const others = sources
-    .flatMap(({ path, workloads, isLikely, isIncluded }) => ((workloads > 0 || isLikely) && !isIncluded ? path : []))
+    .flatMap(({ kind, path, workloads, isIncluded }) =>
+      (workloads > 0 || kind !== 'manifests') && !isIncluded ? path : [],
+    )
     .filter((path) => path !== '-' && !chosen.sources.includes(path));
   return others.length > 0 ? [`Left out: ${someOf(others)}. Choose with --source, which can be repeated.`] : [];
 }

@@ -17,6 +17,8 @@ export interface Doubts {
 
 /** In a found call, it follows the path of a Compose file that only starts the callee first. */
 export const BY_ORDER = '#depends_on';
+/** It follows the path of a source file whose folder is merely called like the caller's image. */
+export const BY_IMAGE = '#image';
 
 const MOST_DOUBTFUL = 8;
 
@@ -36,7 +38,8 @@ export function doubtsOf(known: Known): Doubts {
   const directories = new Set(shared.filter(namesReader).map(({ source }) => holderOf(source)));
   const listed = shared.filter(({ from, source }) => directories.has(holderOf(source)) && !entered.has(from));
   const hinted = calls.filter(
-    ({ source, isPassedOn }) => isPassedOn || (source.in === 'repository' && source.text.includes(BY_ORDER)),
+    ({ source, isPassedOn }) =>
+      isPassedOn || (source.in === 'repository' && [BY_ORDER, BY_IMAGE].some((mark) => source.text.includes(mark))),
   );
   const lists = listed.length > MOST_DOUBTFUL ? listed.flatMap(({ source }) => source.configMap ?? []) : [];
 

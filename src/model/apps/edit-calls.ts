@@ -4,8 +4,8 @@ import type { KubernetesObject } from '../api/object.ts';
 import { keyIn, keyOf, splitKey } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import type { Annotations } from '../protocol/annotating.ts';
-import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, workloadsIn } from './app-map.ts';
-import { ADD_ON } from './app-roles.ts';
+import { isAddOn } from './add-ons.ts';
+import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, knownOf, workloadsIn } from './app-map.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
 import { outsideHostsOf } from './outside-calls.ts';
@@ -48,7 +48,7 @@ function mapAfter(store: ObjectStore, edits: CallEdits): AppMap {
   const after: ObjectStore = { get: (...ref) => store.get(...ref), list: (...kind) => store.list(...kind).map(edited) };
   return appMapOf(
     after,
-    workloadsIn(after).filter(({ metadata }) => !ADD_ON.test(metadata.namespace ?? '')),
+    workloadsIn(after).filter((one) => !isAddOn(one)),
   );
 }
 
@@ -79,6 +79,7 @@ export function usersIn(store: ObjectStore, edits: CallEdits): Pick<Caller, 'cal
 export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
   const map = mapAfter(store, edits);
   const { doubtful, likely } = doubtsOf(map);
+  const ofAddOns = knownOf(store, workloadsIn(store).filter(isAddOn)).behind;
   const served = new Set([...map.behind.values()].flat());
   const unserved = map.workloads.filter((one) => !served.has(one) && !one.kind.endsWith('Job')).map(keyIn);
   return map.workloads.map((workload) => {
@@ -97,9 +98,7 @@ export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
       ...podCallsOf(workload, map.workloads).map((one) => ({ target: keyIn(one), evidence: POD_CALLS })),
     ];
     const others = [...map.behind].flatMap(([service, behind]) =>
-      behind.includes(workload) ||
-      ADD_ON.test(splitKey(service).namespace) ||
-      calls.some(({ target }) => target === service)
+      behind.includes(workload) || ofAddOns.get(service)?.length || calls.some(({ target }) => target === service)
         ? []
         : service,
     );

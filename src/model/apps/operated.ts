@@ -21,7 +21,7 @@ export const operatedIn = (store: ObjectStore): KubernetesObject[] =>
   });
 
 /**
- * The words that operators put before or after a resource's name, besides a part of its kind. Sources:
+ * The Services that an operator creates for a resource, by its kind. Any other kind has one of its own name. Sources:
  * - `-rw`, `-ro`, `-r`: cloudnative-pg.io/documentation/current/service_management
  * - `-primary`, `-replicas`, `-ha`, `-pods`: CrunchyData/postgres-operator, docs/content/tutorial/connect-cluster.md
  * - `-haproxy`, `-proxysql`, `-pxc`: docs.percona.com/percona-operator-for-xtradb-cluster/1.20.0/services.html
@@ -29,10 +29,47 @@ export const operatedIn = (store: ObjectStore): KubernetesObject[] =>
  * - `rfs-`, `rfr-`, `rfrm-`, `rfrs-`: spotahome/redis-operator, operator/redisfailover/service/constants.go
  * - `-console`, and `minio` for any Tenant: MinIO's reference for `kubectl minio tenant info`
  * - `-es-http`, `-kb-http`: ECK's guide, "Accessing services"
- * The other words are customary, and have no source here.
+ * The others have not been checked against their operators.
  */
-const ADDED_BY_OPERATOR =
-  /^(r[wo]?|rf(s|r[ms]?)|rs0|ha|pods|pxc|proxysql|mongos|console|vm(insert|select|storage)|pooler|pgbouncer|haproxy|primary|secondary|repl(icas?)?|master|leader|headless|nodes|es|kb|svc|service|hl|query|collector)$/;
+const SERVICES: Readonly<Record<string, readonly string[]>> = {
+  Alertmanager: ['alertmanager-operated'],
+  CassandraDatacenter: ['CLUSTER-NAME-service', 'CLUSTER-NAME-all-pods-service'],
+  ClickHouseCluster: ['NAME-clickhouse-headless'],
+  ClickHouseInstallation: ['clickhouse-NAME'],
+  Cluster: ['NAME-rw', 'NAME-ro', 'NAME-r'],
+  Elasticsearch: ['NAME-es-http', 'NAME-es-internal-http'],
+  Grafana: ['NAME-service'],
+  Jaeger: ['NAME-collector', 'NAME-query', 'NAME-agent'],
+  Kafka: ['NAME-kafka-bootstrap', 'NAME-kafka-brokers'],
+  KafkaBridge: ['NAME-bridge-service'],
+  KafkaConnect: ['NAME-connect-api'],
+  KeeperCluster: ['NAME-keeper-headless'],
+  Keycloak: ['NAME-service'],
+  Kibana: ['NAME-kb-http'],
+  MariaDB: ['NAME', 'NAME-primary', 'NAME-secondary'],
+  MongoDBCommunity: ['NAME-svc'],
+  OpenTelemetryCollector: ['NAME-collector', 'NAME-collector-headless'],
+  PerconaServerMongoDB: ['NAME-mongos', 'NAME-rs0'],
+  PerconaXtraDBCluster: ['NAME-haproxy', 'NAME-haproxy-replicas', 'NAME-proxysql', 'NAME-pxc'],
+  PostgresCluster: ['NAME-primary', 'NAME-replicas', 'NAME-ha', 'NAME-pods', 'NAME-pgbouncer'],
+  postgresql: ['NAME', 'NAME-repl', 'NAME-pooler'],
+  Prometheus: ['prometheus-operated'],
+  RabbitmqCluster: ['NAME', 'NAME-nodes'],
+  RedisCluster: ['NAME-leader', 'NAME-follower'],
+  RedisFailover: ['rfs-NAME', 'rfr-NAME', 'rfrm-NAME', 'rfrs-NAME'],
+  RedisReplication: ['NAME', 'NAME-master', 'NAME-replica'],
+  Tenant: ['minio', 'NAME-console', 'NAME-hl'],
+  ThanosRuler: ['thanos-ruler-operated'],
+  VMAgent: ['vmagent-NAME'],
+  VMAlert: ['vmalert-NAME'],
+  VMCluster: ['vminsert-NAME', 'vmselect-NAME', 'vmstorage-NAME'],
+  VMSingle: ['vmsingle-NAME'],
+};
+
+const servicesOf = (server: KubernetesObject): string[] =>
+  (SERVICES[server.kind] ?? ['NAME']).map((pattern) =>
+    pattern.replace('NAME', server.metadata.name).replace('CLUSTER', Object(server).spec?.clusterName),
+  );
 
 /** The custom resource whose pods would answer at a Service, which need not exist: `shop-db` for `shop-db-rw`. */
 export function operatedAt(
@@ -45,28 +82,12 @@ export function operatedAt(
   if (near.length === 0) return undefined;
   const service = store.get('Service', namespace, name) as Service | undefined;
   const selector = Object.entries(service?.spec.selector ?? {});
-  const isMeant = (one: KubernetesObject): boolean => {
-    const kind = one.kind.toLowerCase();
-    const [before = '', after] = `-${name}-`.split(`-${one.metadata.name}-`);
-    const isUsual = (word = ''): boolean =>
-      ADDED_BY_OPERATOR.test(word) ||
-      kind.startsWith(word) ||
-      kind.endsWith(word) ||
-      // A CassandraDatacenter's Service is `<clusterName>-<name>-service`.
-      word === Object(one).spec?.clusterName;
-    return (
-      (after !== undefined && isUsual(before.slice(1)) && isUsual(after.split('-')[0])) ||
-      name === (kind === 'tenant' ? 'minio' : `${kind.replace('ruler', '-ruler')}-operated`) ||
-      (selector.some(([, value]) => value === one.metadata.name) && selector.join().includes(kind))
-    );
-  };
-  // Elasticsearch and Kibana often share a name, and have their initials in those of their Services.
-  const rankOf = ({ kind, metadata }: KubernetesObject): number =>
-    metadata.name.length + +name.toLowerCase().includes(`${metadata.name}-${kind[0]?.toLowerCase()}`);
-  const [found] = near.filter(isMeant).sort((one, other) => rankOf(other) - rankOf(one));
+  // Operators label their pods with the kind and the name of the resource.
+  const isSelected = ({ kind, metadata }: KubernetesObject): boolean =>
+    selector.some(([, value]) => value === metadata.name) && selector.join().includes(kind.toLowerCase());
+  const found = near.find((one) => servicesOf(one).includes(name)) ?? near.find(isSelected);
   if (!found || !service) return found;
-  const isBehind = (one: KubernetesObject): boolean =>
-    one.metadata.name === name || selectsLabels(service, podTemplateOf(one)?.metadata?.labels);
+  const isBehind = (one: KubernetesObject): boolean => selectsLabels(service, podTemplateOf(one)?.metadata?.labels);
   const hasPods = [...WORKLOAD_KINDS, 'Pod'].some((kind) => store.list(kind, namespace).some(isBehind));
   return hasPods || selector.length === 0 || service.metadata.ownerReferences ? undefined : found;
 }

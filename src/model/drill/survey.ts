@@ -1,7 +1,6 @@
 /** What a drill knows about an app before any failure. Workloads and Services are named by their keys. */
 import type { Entrance } from '../apps/app-map.ts';
 import type { DeclaredRole } from '../apps/app-roles.ts';
-import type { ChartValues } from '../apps/chart-values.ts';
 import type { NodeSize } from '../machines/node-sizes.ts';
 import type { Requests } from '../pods/resource-requests.ts';
 
@@ -247,3 +246,15 @@ export const isWhole = (survey: Survey): boolean => !survey.undeployed?.length &
 /** The workloads for which no node has room, before any failure. */
 export const crowdedOut = ({ unready }: Survey): string[] =>
   unready.flatMap(({ workload, unschedulable }) => (unschedulable === 'room' ? workload : []));
+
+export type ChartField =
+  | 'replicas'
+  | 'requests'
+  | 'spread'
+  | 'pre-stop'
+  | 'storage'
+  | 'budget'
+  | 'budget-rule'
+  | 'policy';
+
+export type ChartValues = Readonly<Partial<Record<ChartField, string>>>;

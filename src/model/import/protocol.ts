@@ -1,6 +1,5 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 
-import type { PodExcess } from '../apps/pod-excess.ts';
 import type { CopyDifference, CopyPlan } from '../dump/copy.ts';
 import type { Act } from '../protocol/act.ts';
 import type { ClusterOptions } from '../runs/options.ts';
@@ -32,8 +31,6 @@ export interface Source {
   readonly jobs?: number;
   /** Its path is a script or a tool's file that names the manifests. */
   readonly isDeclared?: boolean;
-  /** It is among the few that the author most likely means. */
-  readonly isLikely?: boolean;
   /** The chosen sources have all of its files. */
   readonly isIncluded?: boolean;
   /** The values files that a chart may be given. */
@@ -93,7 +90,6 @@ export interface Need {
     | 'images'
     | 'scripts'
     | 'calls'
-    | 'unread'
     | 'entrances'
     | 'versions'
     | 'kubeVersion'
@@ -181,6 +177,13 @@ export interface Shortage {
   readonly apart?: { readonly name: string; readonly workers: number };
 }
 
+export interface PodExcess {
+  readonly pods: number;
+  readonly room: number;
+  /** The key of the workload with the most replicas. */
+  readonly name: string;
+}
+
 /** In CPUs and GiB. */
 export interface Resources {
   readonly cpu: number;
@@ -221,7 +224,7 @@ export interface ImportStep {
 }
 
 export interface ImportPlan {
-  /** Everything that could be deployed, the likeliest first. */
+  /** Everything that could be deployed, the suggested one first. */
   readonly sources: readonly Source[];
   /** The choice with its defaults. `release` is empty unless there is exactly one. */
   readonly chosen: Required<Omit<ImportChoice, 'declined' | 'redeploys'>>;
@@ -246,11 +249,8 @@ export interface ImportPlan {
   }[];
   /** The file of the repository that names the chosen sources, such as its README or skaffold.yaml. */
   readonly declaredBy?: string;
-  /** The sources with other workloads, whose names are not known for a chart, and whether they have most of the app. */
-  readonly rest?: {
-    readonly sources: readonly { readonly path: string; readonly workloads: readonly string[] }[];
-    readonly isMost: boolean;
-  };
+  /** The sources with other workloads, whose names are not known for a chart. */
+  readonly rest?: readonly { readonly path: string; readonly workloads: readonly string[] }[];
   /** For a dump: its copy, which has to replace the cluster before the steps are done. */
   readonly copy?: CopyPlan;
   readonly shortage?: Shortage;

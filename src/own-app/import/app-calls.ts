@@ -5,14 +5,14 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { knownOf } from '../../model/apps/app-map.ts';
 import { hostsNamedBy, MEMBER, serviceNamed } from '../../model/apps/calls.ts';
 import type { Known } from '../../model/apps/known-calls.ts';
-import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
+import { isAssumed } from '../../model/import/assumed.ts';
 import { routesIn, rulesOf } from '../../model/network/route-rules.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { type App, type Assumption, asStored, distinct, validReferences } from './needs.ts';
+import { type App, type Assumption, asStored, distinct } from './needs.ts';
 
 interface WantedPort {
   readonly port?: number;
@@ -55,12 +55,11 @@ function withData(object: KubernetesObject): KubernetesObject {
 /**
  * A real chart has more Services than its stand-in, such as `shop-postgresql-primary`. Those that the app calls are added.
  * Of the `absent` dependencies, each that the app calls or routes requests to gets a pod, and is among the `names`.
- * So does one for which the app writes settings that name its Services.
  */
 export function servicesOfStandIns(
   app: App,
   absent: readonly string[],
-  optionalRoutes: readonly KubernetesObject[],
+  releases: readonly string[],
 ): Omit<Assumption, 'objects'> & Pick<App, 'objects'> {
   const names: string[] = [];
   const objects = foundIn(app, ({ store, workloads }) => {
@@ -80,30 +79,14 @@ export function servicesOfStandIns(
       }
     for (const { service, port } of routesIn(store).flatMap(rulesOf))
       missing.set(service, typeof port === 'string' ? { name: port } : { port });
-    const optional = optionalRoutes.flatMap((route) => rulesOf(asStored(route)));
-    for (const chart of absent) {
-      const isOfChart = (key: string): boolean =>
-        isNamedAfter(splitKey(key).name, chart) && !store.get('Service', splitKey(key).namespace, splitKey(key).name);
-      const namespace = workloads[0]?.metadata.namespace ?? 'default';
-      if ([...missing.keys()].some(isOfChart) || routesFor(app, store, chart, namespace).length === 0) continue;
-      const { service = keyOf('Service', namespace, chart), port } =
-        optional.find((one) => isOfChart(one.service)) ?? {};
-      // The route's port may depend on the defaults of the real chart.
-      missing.set(service, { port: typeof port === 'number' ? port : undefined, isGuessed: true });
-    }
     return [...missing].flatMap(([key, call]): KubernetesObject[] => {
       const { namespace, name } = splitKey(key);
       if (store.get('Service', namespace, name)) return [];
-      const isIt = (one: KubernetesObject): boolean =>
-        one.metadata.annotations?.['kube-orrery/assumed'] !== undefined &&
-        one.metadata.namespace === namespace &&
-        name.includes(podTemplateOf(one)?.spec?.containers[0]?.name ?? '');
-      const [standIn, another] = workloads.filter(isIt);
-      const chart = standIn ? undefined : absent.find((one) => isNamedAfter(name, one));
-      const added =
-        chart === undefined
-          ? undefined
-          : anyServer(name, namespace, call.port ?? 80, settingsFor(app, store, name, chart, namespace));
+      const [standIn, another] = workloads.filter(
+        (one) => isAssumed(one) && one.metadata.namespace === namespace && isOfStandIn(name, one, releases),
+      );
+      const chart = standIn ? undefined : absent.find((one) => isOfChart(name, one, releases));
+      const added = chart === undefined ? undefined : anyServer(name, namespace, call.port ?? 80);
       const server = another ? undefined : (standIn ?? added);
       const template = server && podTemplateOf(server);
       if (template === undefined || (call.isHeadless && !added)) return [];
@@ -123,49 +106,22 @@ export function servicesOfStandIns(
   return { kind: 'subcharts', names, objects };
 }
 
-const isNamedAfter = (name: string, chart: string): boolean => `-${name}-`.includes(`-${chart}-`);
+/** Helm's convention is that the names of a chart's objects begin with `RELEASE-CHART`. */
+const isOfChart = (service: string, chart: string, releases: readonly string[]): boolean =>
+  service === chart || releases.some((release) => `${service}-`.startsWith(`${release}-${chart}-`));
 
-function unusedConfigMaps({ objects }: App, store: ObjectStore, namespace: string): KubernetesObject[] {
-  const used = objects.flatMap(validReferences).flatMap((one) => (one.kind === 'ConfigMap' ? one.name : []));
-  return store
-    .list('ConfigMap')
-    .filter(({ metadata }) => metadata.namespace === namespace && !used.includes(metadata.name));
-}
+/** The stand-in's own name follows `fullnameOverride`. */
+const isOfStandIn = (service: string, standIn: KubernetesObject, releases: readonly string[]): boolean =>
+  `${service}-`.startsWith(`${standIn.metadata.name.replace(/-(master|primary)$/, '')}-`) ||
+  isOfChart(service, podTemplateOf(standIn)?.metadata?.labels?.['app.kubernetes.io/name'] ?? '', releases);
 
-/** The ConfigMaps that have the name of a dependency and no user, and that name Services of the app. */
-function routesFor(app: App, store: ObjectStore, chart: string, namespace: string): string[] {
-  const namesService = ([file, text]: [string, unknown]): boolean =>
-    [...mentionsIn(withoutComments(String(text)), file, 'file')].some(({ host }) => {
-      const named = serviceNamed(store, host, namespace);
-      return named && store.get('Service', ...named);
-    });
-  return unusedConfigMaps(app, store, namespace)
-    .filter((one) => isNamedAfter(one.metadata.name, chart) && Object.entries(fieldsAt(one, 'data')).some(namesService))
-    .map(({ metadata }) => metadata.name);
-}
-
-/** The ConfigMaps that a parent writes for its dependency, such as a proxy's routes: they have its name, and no other user. */
-function settingsFor(app: App, store: ObjectStore, name: string, chart: string, namespace: string): string[] {
-  const own = unusedConfigMaps(app, store, namespace)
-    .map(({ metadata }) => metadata.name)
-    .filter((one) => `${one}-`.startsWith(`${name}-`));
-  return own.length > 0 ? own : routesFor(app, store, chart, namespace);
-}
-
-function anyServer(
-  name: string,
-  namespace: string,
-  containerPort: number,
-  settings: readonly string[],
-): KubernetesObject {
+function anyServer(name: string, namespace: string, containerPort: number): KubernetesObject {
   const labels = { 'app.kubernetes.io/name': name };
-  const volumes = settings.map((one, i) => ({ name: `settings-${i}`, configMap: { name: one } }));
-  const volumeMounts = settings.map((one, i) => ({ name: `settings-${i}`, mountPath: `/etc/${one}` }));
-  const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }], volumeMounts }];
+  const containers = [{ name: 'server', image: 'example.com/stand-in', ports: [{ containerPort }] }];
   const spec = {
     serviceName: name,
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: { containers, volumes } },
+    template: { metadata: { labels }, spec: { containers } },
   };
   const server = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name, namespace }, spec };
   return server;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pathsToRead } from '../../model/import/repository-files.ts';
+import { pathsToRead } from '../shared/repository-files.ts';
 import { settingsAskedFor } from './required-values.ts';
 import { chart, deployment, FAILING, type Files, imported, object, planOf } from './test-repositories.ts';
 

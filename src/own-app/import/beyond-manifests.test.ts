@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { createCluster, outlineOf, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
+import { appMapOf } from '../../model/apps/app-map.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import type { ImportPlan, ImportResult } from '../../model/import/protocol.ts';
-import { codeToRead } from '../../model/import/repository-code.ts';
 import { lessonHostOf } from '../../worker/lessons/performer.ts';
+import { codeToRead } from '../shared/repository-code.ts';
 import { foundIn } from './app-calls.ts';
 import { planImport } from './plan.ts';
 import { runImport } from './run.ts';
@@ -25,7 +26,7 @@ kind: Deployment
 metadata: {name: ${name}}
 spec:
   ${selector}
-  template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: main, image: "nginx:1.27"}]}}
+  template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: main, image: "ghcr.io/acme/${name}:1"}]}}
 ---
 apiVersion: v1
 kind: Service
@@ -48,7 +49,7 @@ it('finds calls in code and in a Compose file, and keeps the code out of the run
     'k8s/all.yaml': ['web', 'api', 'worker', 'cart', 'db', 'redis'].map((name) => app(name)).join(''),
     'compose.yaml': `services:
   web: {build: ./client}
-  api: {depends_on: [cart, web]}
+  api: {build: api, depends_on: [cart, web]}
   worker: {depends_on: [redis, cart], environment: ["DB_HOST=\${DB_HOST:-db}"]}
   cart: {depends_on: {api: {}}}
   db: {}
@@ -83,31 +84,21 @@ it('follows a proxy’s file, Dapr’s app ids, and the keys of a Secret that a 
   const { cluster } = imported(files, code);
   const found = (name: string): unknown =>
     cluster.get('Deployment', 'default', name)?.metadata.annotations?.['kube-orrery/found-calls'];
-  expect([found('edge'), found('api')]).toEqual(['api=proxy/envoy.yaml,cart=proxy/envoy.yaml', 'db=api/Main.cs']);
+  expect([found('edge'), found('api')]).toEqual(['api=proxy/envoy.yaml,cart=proxy/envoy.yaml', 'db=api/Main.cs#image']);
 });
 
-it('hides the addresses of a shared ConfigMap that only another program’s code reads', () => {
-  const reader = (name: string): string =>
-    app(name).replace('name: main', '$&, envFrom: [{configMapRef: {name: all}}]');
-  const list = `
-{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {PAY_ADDR: "pay:80", CART_ADDR: "cart:80", MAIL_ADDR: "news:80"}}`;
-  const files = { 'k8s/all.yaml': reader('frontend') + reader('pay') + app('cart') + app('news') + list };
-  const hiddenWith = (own: string, library = ''): unknown => {
-    const code = { 'frontend/main.py': 'PAY_ADDR CART_ADDR MAIL_ADDR', 'pay/main.py': own, 'common/main.py': library };
-    const built = { 'frontend/Dockerfile': '', 'pay/Dockerfile': '', 'common/pyproject.toml': '' };
-    const { needs } = planImport(empty, { name: 'shop', files, code: { ...built, ...code } }, {});
-    return needs.flatMap(({ kind, names }) => (kind === 'unread' ? names : []));
-  };
-  expect(hiddenWith('getenv("CART_ADDR")')).toEqual(['pay → news']);
-  expect(hiddenWith('getenv(name + "_ADDR")')).toEqual([]);
-  expect(hiddenWith('getenv("CART_ADDR")', 'getenv("MAIL_ADDR")')).toEqual([]);
+it('finds the code of a workload by its image and not by its name, and takes its calls only for possible', () => {
+  const all = app('web').replace('acme/web', 'acme/other') + app('site').replace('acme/site', 'acme/web') + app('api');
+  const { cluster, needs } = imported({ 'k8s/all.yaml': all }, { 'web/Dockerfile': 'ENV API_HOST=api' });
+  expect(needs).toMatchObject([{ kind: 'calls', names: ['site → api'] }]);
+  expect([...doubtsOf(appMapOf(cluster)).doubtful]).toEqual(['Deployment/default/site>Service/default/api']);
 });
 
 it('reads the defaults on the continued lines of a Dockerfile', () => {
   const code = { 'web/Dockerfile': 'ENV API_HOST=api \\\n    MODE=live' };
   const { cluster } = imported({ 'k8s/all.yaml': app('web') + app('api') }, code);
   const { annotations } = cluster.get('Deployment', 'default', 'web')?.metadata ?? {};
-  expect(annotations?.['kube-orrery/found-calls']).toBe('api=web/Dockerfile');
+  expect(annotations?.['kube-orrery/found-calls']).toBe('api=web/Dockerfile#image');
 });
 
 it('gives the code in an inner folder to the program around it, and reads the kubelet’s variables there', () => {
@@ -235,7 +226,7 @@ it('installs a chart in the namespace in which one of its workloads looks for it
   expect([chosen.namespace, needs]).toEqual(['store', []]);
 });
 
-it('gives the routes in a ConfigMap that Spring reads by name to the gateway alone', () => {
+it('takes calls from a ConfigMap that Spring reads by name only if one program reads it', () => {
   const routes = `
 apiVersion: v1
 kind: ConfigMap
@@ -252,8 +243,10 @@ data:
     'gateway/bootstrap.yml': bootstrap,
     'pay/bootstrap.yml': bootstrap,
   };
-  const { needs } = planImport(empty, { name: 'shop', files, code: { 'gateway/pom.xml': '', 'pay/pom.xml': '' } }, {});
-  expect(needs.find(({ kind }) => kind === 'calls')?.names).toEqual(['gateway → cart']);
+  const callsWith = (code: Files): unknown =>
+    planImport(empty, { name: 'shop', files, code }, {}).needs.find(({ kind }) => kind === 'calls')?.names;
+  expect(callsWith({ 'pay/pom.xml': '' })).toEqual(['pay → mail', 'pay → cart']);
+  expect(callsWith({ 'gateway/pom.xml': '', 'pay/pom.xml': '' })).toBeUndefined();
 });
 
 it('takes an address in a manifest that a script builds for a guess', () => {

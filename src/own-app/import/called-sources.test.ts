@@ -22,3 +22,10 @@ it('a chart whose workloads no cluster accepts any more is not the default', () 
   };
   expect(planOf(files).chosen.sources).toEqual(['k8s']);
 });
+
+it('a workload counts as left out although the name of another ends like its own', () => {
+  const restWith = (name: string): unknown =>
+    planOf({ ...chart('shop', deployment(name)), 'k8s/api.yaml': deployment('api') }).rest;
+  expect(restWith('admin-api')).toEqual([{ path: 'k8s', workloads: ['api'] }]);
+  expect(restWith('shop-api')).toBeUndefined();
+});

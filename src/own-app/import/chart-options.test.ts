@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { entrancesIn } from '../../model/apps/app-map.ts';
-import { CHART_POLICIES, chartValuesOf } from '../../model/apps/chart-values.ts';
+import { CHART_POLICIES, chartValuesOf } from '../shared/chart-values.ts';
 import { chart, deployment, imported, object, planOf } from './test-repositories.ts';
 
 const service = (name: string) =>

@@ -1,7 +1,7 @@
 /** Finds out what a chart's values do, by rendering it again with some of them changed. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ChartField, ChartValues } from '../../model/apps/chart-values.ts';
+import type { ChartField, ChartValues } from '../../model/drill/survey.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { rulesOf } from '../../model/network/route-rules.ts';
 import { workDone } from '../../model/work.ts';

@@ -2,12 +2,12 @@
 
 import { outlineOf } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { ReplicaLimit } from '../../model/apps/replica-limits.ts';
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import { isUnbuilt, type Omission } from '../../model/import/protocol.ts';
-import { resolved } from '../../model/import/repository-files.ts';
 import { quoted } from '../../model/text/shell-word.ts';
 import { workDone } from '../../model/work.ts';
+import type { ReplicaLimit } from '../shared/replica-limits.ts';
+import { resolved } from '../shared/repository-files.ts';
 import { type Build, folderAtHome, isDeclined } from './build.ts';
 import { type ChartOptions, NO_OPTIONS, optionsOf } from './chart-options.ts';
 import { completed } from './dependencies.ts';
@@ -169,7 +169,9 @@ export function renderWithAny(
   const before = build.omissions.length;
   const plain = renderChart(build, release);
   if (build.omissions.slice(before).some(isUnbuilt) && !isRefusedForSettings(build, release))
-    for (const file of spare.toSorted((a, b) => oddness(a) - oddness(b)).slice(0, MOST_SPARE_VALUES)) {
+    for (const file of spare
+      .toSorted((a, b) => +ASIDE.test(a) - +ASIDE.test(b) || a.length - b.length)
+      .slice(0, MOST_SPARE_VALUES)) {
       const omissions: Omission[] = [];
       const other = renderChart({ ...build, omissions }, { ...release, values: [file] });
       if (other.objects.length === 0) continue;
@@ -186,10 +188,6 @@ const isRefusedForSettings = (build: Build, release: Release): boolean =>
   release.set.length > 0 &&
   renderChart({ ...build, omissions: [], lacking: structuredClone(build.lacking) }, { ...release, set: [] }).objects
     .length > 0;
-
-/** The fewer things a file's name announces, the closer it is to the chart's defaults. */
-const oddness = (path: string): number =>
-  (/minimal|simple|basic|standalone|default|quick/i.test(path) ? 0 : 100 + 50 * Number(ASIDE.test(path))) + path.length;
 
 const terminalOf = ({ copy }: Build): ReturnType<Build['copy']['terminal']> =>
   copy.terminal(TERMINAL, Number.MAX_SAFE_INTEGER);

@@ -11,7 +11,7 @@ import {
   README_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/import/repository-files.ts';
+} from '../shared/repository-files.ts';
 import { linesOfScript, OWN_FOLDER, scriptsOfMakefile } from './script-lines.ts';
 import { textOf } from './skim.ts';
 import { ASIDE, DEVELOPMENT } from './survey.ts';

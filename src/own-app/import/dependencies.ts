@@ -2,7 +2,7 @@
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, listAt } from '../../model/dump/dumped.ts';
 import { isInRange } from '../../model/helm/version-ranges.ts';
-import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../../model/import/repository-files.ts';
+import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../shared/repository-files.ts';
 import { type Build, isDeclined } from './build.ts';
 import { standInChart, versionFor } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';

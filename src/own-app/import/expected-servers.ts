@@ -1,45 +1,47 @@
 /** The databases and queues that an app expects and does not deploy. */
 
-import { roleOf } from '../../model/apps/app-roles.ts';
-import { serverOfChart } from '../../model/apps/known-images.ts';
+import { dataServerAt, type Software, serverOfChart, softwareOfImage } from '../../model/apps/known-images.ts';
 import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
 import { isOperated, operatedAt } from '../../model/apps/operated.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
-import { resolved } from '../../model/import/repository-files.ts';
 import { splitKey } from '../../model/objects/keys.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { resolved } from '../shared/repository-files.ts';
 import { foundIn } from './app-calls.ts';
 import type { App } from './needs.ts';
-import { isServer } from './stand-in-charts.ts';
+import { isServer, kindOf } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';
 
 export function expectedServers(app: App, { files }: Repository, sources: readonly string[]): ImportPlan['expected'] {
   const operated = app.objects.filter(isOperated);
-  const all = foundIn(app, ({ store, workloads, calls }): ImportPlan['expected'][number][] => [
-    ...calls
-      .filter((call) => isMissingStore(store, call) && !operatedAt(store, call.service, operated))
-      .map(({ service }) => ({ name: splitKey(service).name })),
-    ...workloads
-      .flatMap((one) => unsetServersOf(store, one))
-      .map(({ name, source }) => ({ name, variable: source.text })),
-  ]);
+  const all = foundIn(
+    app,
+    ({ store, workloads, calls }): (ImportPlan['expected'][number] & { software?: string })[] => [
+      ...calls
+        .filter((call) => isMissingStore(store, call) && !operatedAt(store, call.service, operated))
+        .map((call) => ({ name: splitKey(call.service).name, software: dataServerAt(call) })),
+      ...workloads
+        .flatMap((one) => unsetServersOf(store, one))
+        .map(({ name, source }) => ({ name, software: name, variable: source.text })),
+    ],
+  );
   const switches = sources.flatMap((path) => switchesOf(files, path));
-  const named = [...new Map(all.map((one) => [one.name, one])).values()].map((one) => ({
+  const named = [...new Map(all.map((one) => [one.name, one])).values()].map(({ software = '', ...one }) => ({
     ...one,
-    enabledBy: switches.find(({ chart }) => provides(chart, one.name))?.value,
+    enabledBy: switches.find(({ chart }) => provides(chart, serverOfChart(software)))?.value,
   }));
   // An app without a database by default most likely needs those that its chart brings.
-  const isSwitched = (name: string): boolean => switches.some(({ chart }) => name.includes(chart));
+  const running = foundIn(app, ({ workloads }) =>
+    workloads.flatMap((one) => softwareOfImage(podTemplateOf(one)?.spec?.containers[0]?.image) ?? []),
+  );
   const hasStore =
-    operated.length +
-      foundIn(app, ({ workloads }) =>
-        workloads.filter((one) => roleOf(one) === 'store' && !isSwitched(one.metadata.name)),
-      ).length >
-    0;
+    operated.length > 0 ||
+    running.some((one) => one.role === 'store' && !switches.some(({ chart }) => provides(chart, one)));
   const off = switches.filter(
     ({ chart, value }) =>
       isServer(chart) &&
-      !app.objects.some(({ kind, metadata }) => kind === 'Service' && provides(chart, String(metadata.name))) &&
+      !running.some((one) => provides(chart, one)) &&
       !named.some(({ enabledBy }) => enabledBy === value),
   );
   return [
@@ -66,7 +68,5 @@ function switchesOf(files: Repository['files'], folder: string): { chart: string
 }
 
 /** Servers with one port speak one protocol, as MySQL and MariaDB do. */
-const provides = (chart: string, server: string): boolean =>
-  server.includes(chart) ||
-  (serverOfChart(chart) !== undefined &&
-    server.split('-').some((word) => serverOfChart(word)?.port === serverOfChart(chart)?.port));
+const provides = (chart: string, server: Software | undefined): boolean =>
+  server?.port !== undefined && server.port === serverOfChart(kindOf(chart))?.port;

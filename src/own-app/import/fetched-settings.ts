@@ -7,8 +7,7 @@ import { type Entry, entriesOf } from '../../model/apps/setting-paths.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
-import { distinct } from './needs.ts';
-import type { SourceFile } from './unread-addresses.ts';
+import type { SourceFile } from './programs.ts';
 
 interface Fetched {
   readonly caller: KubernetesObject;
@@ -19,11 +18,10 @@ interface Fetched {
 }
 
 const NAMES_CONFIG_MAP = /^spring\.cloud\.kubernetes\.config\.(sources\.\d+\.)?name$/;
-const OF_ROUTES = /^(spring\.cloud\.gateway|zuul)\b.*\.routes\./;
 
 const entriesIn = (name: string, value: unknown): Entry[] => entriesOf({ name, value: String(value), in: 'file' });
 
-/** Of a ConfigMap that several programs read, only the routes can be attributed: they are the gateway's. */
+/** A ConfigMap that several programs read does not say which of them makes a call. */
 export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile[]): Fetched[] {
   const readers = files
     .filter(({ path }) => /(^|\/)(application|bootstrap)[^/]*\.(ya?ml|properties)$/.test(path))
@@ -34,12 +32,9 @@ export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile
     );
   return readers.flatMap(({ caller, path, name }) => {
     const { namespace = 'default' } = caller.metadata;
-    const all = distinct(readers.flatMap((one) => (one.name === name ? one.caller : [])));
-    const [gateway, another] = all.filter(({ metadata }) => /gateway|zuul/.test(metadata.name));
-    const isOwn = (entry: Entry): boolean =>
-      all.length === 1 || (caller === gateway && !another && OF_ROUTES.test(entry.path.join('.')));
+    if (readers.some((one) => one.name === name && one.caller !== caller)) return [];
     return Object.entries(fieldsAt(store.get('ConfigMap', namespace, name), 'data'))
-      .flatMap(([file, text]) => entriesIn(file, text).filter(isOwn))
+      .flatMap(([file, text]) => entriesIn(file, text))
       .flatMap(({ value, setting }) => [...mentionsIn(value, setting.name, 'file')])
       .flatMap(({ host, port }) => {
         const named = serviceNamed(store, host, namespace);

@@ -2,33 +2,22 @@
 
 import type { Secret, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { AppCall } from '../../model/apps/app-map.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
 import { FOUND_CALLS, serviceNamed } from '../../model/apps/calls.ts';
-import { BY_ORDER } from '../../model/apps/doubts.ts';
+import { BY_IMAGE, BY_ORDER } from '../../model/apps/doubts.ts';
 import { dataServerAt } from '../../model/apps/known-images.ts';
 import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
-import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
-import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../../model/import/repository-code.ts';
-import {
-  baseNameOf,
-  COMPOSE_NAME,
-  folderOf,
-  isWithin,
-  resolved,
-  YAML_NAME,
-} from '../../model/import/repository-files.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf, referencesOf } from '../../model/objects/references.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
 import { decodeBase64 } from '../../model/text/base64.ts';
-import { foundIn, type KnownApp } from './app-calls.ts';
+import { foundIn } from './app-calls.ts';
 import { inFetchedSettings } from './fetched-settings.ts';
-import { namesakesOf, stemOf } from './namesakes.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
-import { ASIDE, fieldsOf, textsAt } from './survey.ts';
-import { hiding, type SourceFile, unreadAddresses } from './unread-addresses.ts';
+import { type Composed, composedIn, type Search, type SourceFile, sourceFilesOf } from './programs.ts';
+import { textsAt } from './survey.ts';
 
 interface Found {
   readonly caller: KubernetesObject;
@@ -40,19 +29,17 @@ interface Found {
   readonly isOrder?: boolean;
 }
 
-type Search = KnownApp & { readonly repository: Repository };
-
 /** Each caller gets an annotation, once the app is there. */
-export function foundCalls(app: App, repository: Repository): Assumption[] {
-  const [{ found = [], unread = [] } = {}] = foundIn(app, (known) => {
+export function foundCalls(app: App, repository: Repository): Assumption {
+  const found = foundIn(app, (known) => {
     const search = { ...known, repository };
     const composed = composedIn(search);
     const files = sourceFilesOf(search, composed);
     const coded = [...inCode(search, files), ...inFetchedSettings(known.store, files)];
-    const isCoded = ({ from, service }: AppCall): boolean =>
-      coded.some((one) => keyIn(one.caller) === from && one.service === service);
-    const all = newAmong([...coded, ...inCompose(search, composed)], search).map((one) => withPort(one, search));
-    return [{ found: all, unread: unreadAddresses(known, files).filter((call) => !isCoded(call)) }];
+    const unsure = new Set(files.flatMap(({ path, isByImage }) => (isByImage ? path : [])));
+    const stated = [...coded.filter(({ path }) => !unsure.has(path)), ...inCompose(search, composed)];
+    const possible = coded.filter(({ path }) => unsure.has(path)).map((one) => ({ ...one, path: one.path + BY_IMAGE }));
+    return newAmong([...stated, ...possible], search).map((one) => withPort(one, search));
   });
   const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
     const { namespace = 'default' } = caller.metadata;
@@ -64,7 +51,7 @@ export function foundCalls(app: App, repository: Repository): Assumption[] {
     return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
-  return [{ kind: 'calls', names, objects: [], lastActs }, hiding(unread)];
+  return { kind: 'calls', names, objects: [], lastActs };
 }
 
 /**
@@ -103,38 +90,13 @@ function withPort(call: Found, { store }: Search): Found {
   return { ...call, port: call.port ?? usual?.port };
 }
 
-interface Composed {
-  readonly path: string;
-  readonly name: string;
-  readonly fields: Fields;
-  readonly workloads: readonly KubernetesObject[];
-}
-
-/** The services of the one Compose file that has most of the app. */
-function composedIn({ repository: { files }, workloads }: Search): Composed[] {
-  const countOf = (all: readonly Composed[]): number => all.filter((one) => one.workloads.length > 0).length;
-  const [best = []] = Object.keys(files)
-    .filter((path) => COMPOSE_NAME.test(path))
-    .sort((a, b) => +ASIDE.test(a) - +ASIDE.test(b) || a.length - b.length)
-    .map((path) =>
-      Object.entries(fieldsAt(fieldsOf(files[path]), 'services')).map(([name, given]): Composed => {
-        const fields = fieldsAt(given);
-        return { path, name, fields, workloads: namesakesOf(workloads, name, textsAt(fields, 'image')[0]) };
-      }),
-    )
-    .sort((a, b) => countOf(b) - countOf(a));
-  // Two databases of one kind cannot both be the app's only one.
-  const isSure = ({ name, workloads: [own] }: Composed): boolean =>
-    stemOf(name) === stemOf(own?.metadata.name ?? '') || best.filter((one) => one.workloads[0] === own).length === 1;
-  return best.filter(isSure);
-}
-
 function inCompose({ behind }: Search, composed: readonly Composed[]): Found[] {
   const serviceOf = (name: string): string | undefined => {
     const { workloads = [] } = composed.find((one) => [one.name, one.fields.container_name].includes(name)) ?? {};
-    return [...behind]
-      .flatMap(([key, selected]) => (selected.some((one) => workloads.includes(one)) ? key : []))
-      .sort((a, b) => a.length - b.length)[0];
+    const services = [...behind].flatMap(([key, selected]) =>
+      selected.some((one) => workloads.includes(one)) ? key : [],
+    );
+    return services.find((key) => splitKey(key).name === name) ?? services[0];
   };
   const entriesOf = (value: unknown): string[] =>
     Array.isArray(value) ? value.map(String) : Object.entries(fieldsAt(value)).map((pair) => pair.join('='));
@@ -173,46 +135,6 @@ const DAPR_INVOCATION =
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
 
-function sourceFilesOf({ repository, workloads }: Search, composed: readonly Composed[]): SourceFile[] {
-  const { name, files, code = {} } = repository;
-  const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
-  const settings = Object.entries(files).filter(
-    ([path, text]) =>
-      YAML_NAME.test(path) &&
-      text.length <= MOST_CODE_BYTES &&
-      /^(app|bootstrap|conf|default|envoy|ocelot|prod|settings)/i.test(baseNameOf(path)) &&
-      !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
-  );
-  const projectOf = projectsOf(Object.keys(code));
-  const callersIn = (project: string): readonly KubernetesObject[] => {
-    const [built, another] = composed.filter((one) => builtFrom(one, project));
-    const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
-    if (built && !another && isOnly) return built.workloads;
-    // `frontend/server` is a part of the front end, and not the workload `cache-server`.
-    const outer = projectOf(project) ?? '.';
-    if (outer !== '.' && /\/(server|client|app|src)$/.test(project)) return callersIn(outer);
-    return isOnly ? namesakesOf(workloads, project === '.' ? name : baseNameOf(project)) : [];
-  };
-  const mounts = composed.flatMap((one) =>
-    textsAt(one.fields, 'volumes').flatMap((volume) =>
-      /^\.\/\w/.test(volume) ? { ...one, mounted: resolved(folderOf(one.path), volume.replace(/\/?:.*/, '')) } : [],
-    ),
-  );
-  /** A file that Compose mounts into one service alone belongs to it. */
-  const mounting = (path: string): readonly KubernetesObject[] => {
-    const [first, ...others] = mounts.filter(({ mounted }) => isWithin(path, mounted));
-    return first && others.every((one) => one.name === first.name) ? first.workloads : [];
-  };
-  const callers = new Map<string, readonly KubernetesObject[]>();
-  return [...settings, ...Object.entries(code)].flatMap(([path, text]) => {
-    const project = projectOf(path);
-    if (project === undefined || BUILD_FILE.test(path)) return [];
-    if (!callers.has(project)) callers.set(project, callersIn(project));
-    const builders = callers.get(project) ?? [];
-    return { path, text, callers: builders.length > 0 ? builders : mounting(path) };
-  });
-}
-
 function inCode({ workloads, behind, store }: Search, files: readonly SourceFile[]): Found[] {
   const unmounted = unmountedSettingsIn({ store, workloads });
   return files.flatMap(({ path, text: whole, callers }) => {
@@ -247,17 +169,6 @@ function inCode({ workloads, behind, store }: Search, files: readonly SourceFile
       return [...addressed, ...discovered, ...invoked, ...read];
     });
   });
-}
-
-/** Where all services are built from the repository's root, the folder of its Dockerfile tells which program one is. */
-function builtFrom({ path, fields }: Composed, project: string): boolean {
-  const build = fieldsAt(fields, 'build');
-  const [given] = [...textsAt(fields, 'build'), ...textsAt(build, 'context')];
-  if (given === undefined) return false;
-  const context = resolved(folderOf(path), given);
-  return (
-    context === project || textsAt(build, 'dockerfile').some((one) => folderOf(resolved(context, one)) === project)
-  );
 }
 
 /** The addresses in Secrets that no pod uses, which a program gets from the API or from a sidecar. `key` finds the key in its code. */

@@ -1,7 +1,7 @@
 /** Which sources are parts of one app. Alternatives, such as editions and overlays, are never deployed together. */
 import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
-import { folderOf, isWithin, README_NAME } from '../../model/import/repository-files.ts';
+import { folderOf, isWithin, README_NAME } from '../shared/repository-files.ts';
 import type { Declaration, Target } from './declared.ts';
 import { type Candidate, isAside, NAMED, plain, type Survey } from './survey.ts';
 
@@ -25,12 +25,9 @@ const MOST_WRAPPERS = 40;
 /** A chart with so many workloads is an app by itself. */
 const WHOLE_APP = 4;
 
-const EDITION = /[-_](ce|ee|oss|community|enterprise|pro|lite|ha|standalone|distributed|legacy|operator|v\d+)$/;
-
 function areAlternatives(a: Candidate, b: Candidate): boolean {
   if (a.kind !== 'chart' || b.kind !== 'chart') return a.workloadNames.some((name) => b.workloadNames.includes(name));
-  const [one, other] = [a, b].map(({ workloadNames }) => String(workloadNames[0]).replace(EDITION, ''));
-  return one === other || Math.min(a.workloads, b.workloads) >= WHOLE_APP;
+  return a.workloadNames[0] === b.workloadNames[0] || Math.min(a.workloads, b.workloads) >= WHOLE_APP;
 }
 
 /** The workloads of the repository's other charts, for a chart that puts several of them together. */
@@ -45,7 +42,7 @@ export function underUmbrella(
 }
 
 /** A candidate, and those that deploy the other services of the same app in the same way. */
-export function groupOf(first: Candidate, all: readonly Candidate[], { name, files }: Repository): Group {
+export function groupOf(first: Candidate, all: readonly Candidate[], { files }: Repository): Group {
   const { kind, path } = first;
   const of = (some: readonly Candidate[]): Group => ({ parts: some.map((candidate) => ({ candidate, targets: [] })) });
   if (
@@ -56,16 +53,14 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
     isAside(first)
   )
     return of([first]);
-  const isMain = (one: Candidate): boolean =>
-    one.kind === 'chart' && one.workloadNames[0] === name && one.workloads >= WHOLE_APP;
-  // Charts that are published are installed one by one.
+  const isWholeBeside = (one: Candidate): boolean =>
+    one.kind === 'chart' && one.workloads >= WHOLE_APP && folderOf(one.path) === folderOf(path);
+  // Charts that are published, or beside a whole app, are installed one by one.
   const readme = (): string => files[Object.keys(files).find((one) => README_NAME.test(one)) ?? ''] ?? '';
   if (kind === 'chart' && !first.wraps)
     if (
       first.workloads + underUmbrella(first, all) >= WHOLE_APP ||
-      first.isAddOn ||
-      all.some(isMain) ||
-      /chart/i.test(name) ||
+      all.some(isWholeBeside) ||
       /helm repo add|oci:\/\/|artifacthub/.test(readme())
     )
       return of([first]);
@@ -77,7 +72,7 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { name, fil
   const group = [first];
   for (const other of all) {
     if (other === first || other.kind !== kind || other.isBase || other.isDeclared || other.workloads === 0) continue;
-    if (!(isLike(other.path) || isBeside(other.path)) || isAside(other) || (other.isAddOn && !first.wraps)) continue;
+    if (!(isLike(other.path) || isBeside(other.path)) || isAside(other)) continue;
     if (group.some((one) => areAlternatives(one, other))) continue;
     if (group.push(other) > (first.wraps ? MOST_WRAPPERS : MOST_TOGETHER[kind])) return of([first]);
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pathsToRead } from '../../model/import/repository-files.ts';
+import { pathsToRead } from '../shared/repository-files.ts';
 import { planImport } from './plan.ts';
 import {
   chart,
@@ -53,24 +53,19 @@ it.each<[string, Files, string[]]>([
     ['a/prod', 'b/prod'],
   ],
   [
-    'the plainest install, and none for development',
+    'the largest install, and none for development',
     Object.fromEntries(
       Object.entries({ install: 'a', 'install-with-b': 'ab', 'dev-tilt': 'abc', dev: 'ab' }).map(([name, all]) => [
         `k8s/${name}/app.yaml`,
         [...all].map((one) => deployment(one)).join('---\n'),
       ]),
     ),
-    ['k8s/install'],
+    ['k8s/install-with-b'],
   ],
   [
     'what the README applies after changing folder',
     { 'a/app.yaml': deployment('a'), 'b/app.yaml': deployment('a'), 'README.md': 'cd b\nkubectl apply -f .' },
     ['b'],
-  ],
-  [
-    'one edition',
-    { ...chart('charts/a-ce', deployment('a')), ...chart('charts/a-enterprise', deployment('a')) },
-    ['charts/a-ce'],
   ],
   [
     'the charts of all services',
@@ -237,10 +232,7 @@ it('takes a folder with variants of its files as one source, and warns when one 
   expect(commandsOf(plan)).toEqual([`kubectl apply ${[...'abcde'].map((name) => `-f k8s/${name}.yaml`).join(' ')}`]);
   expect(plan.omissions).toContainEqual({ why: 'variant', path: 'k8s/a-istio.yaml', detail: 'k8s/a.yaml' });
   expect(plan.rest).toBeUndefined();
-  expect(planOf(files, { sources: ['k8s/a.yaml'] }).rest).toEqual({
-    isMost: true,
-    sources: [{ path: 'k8s', workloads: [...'bcde'] }],
-  });
+  expect(planOf(files, { sources: ['k8s/a.yaml'] }).rest).toEqual([{ path: 'k8s', workloads: [...'bcde'] }]);
 });
 
 it('builds a kustomization that patches an object of a remote base', () => {
@@ -302,7 +294,7 @@ it('deploys the files that skaffold.yaml lists, and names the workloads that it 
   expect(commandsOf(plan)).toEqual(['kubectl apply -f shared/db-server.yaml -f web/k8s/web.yaml']);
   expect(plan).toMatchObject({
     declaredBy: 'skaffold.yaml',
-    rest: { isMost: false, sources: [{ workloads: ['load'] }] },
+    rest: [{ workloads: ['load'] }],
   });
 });
 

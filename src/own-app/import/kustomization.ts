@@ -6,6 +6,7 @@ import type { Invocation } from '../../engine/programs/laptop/program.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { isUnbuilt, type Omission } from '../../model/import/protocol.ts';
+import { WorkLimitError } from '../../model/work.ts';
 import {
   baseNameOf,
   exampleOf,
@@ -13,8 +14,7 @@ import {
   KUSTOMIZATION_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/import/repository-files.ts';
-import { WorkLimitError } from '../../model/work.ts';
+} from '../shared/repository-files.ts';
 import { type Build, type Entry, folderAtHome } from './build.ts';
 import { renderChart } from './chart.ts';
 import { textOf } from './skim.ts';

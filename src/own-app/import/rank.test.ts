@@ -36,19 +36,16 @@ it.each<[string, Files, string]>([
     'c/shop',
   ],
   [
-    'a chart before its extension',
-    { ...chart('c/core', several(4)), ...chart('c/graphs', several(5), 'description: An extension with graphs') },
-    'c/core',
+    'the larger chart, whatever the repository is called',
+    { ...chart('c/shop', several(4)), ...chart('c/pro', several(5)) },
+    'c/pro',
   ],
   [
-    'the chart that the README installs first',
-    {
-      ...chart('c/centre', several(3)),
-      ...chart('c/agent', several(4)),
-      'README.md': '## Install\nhelm install a repo/centre\n## Agents\nhelm install b repo/agent',
-    },
-    'c/centre',
+    'what the README installs, however small',
+    { ...chart('c/small', several(1)), 'k8s/all.yaml': several(30), 'README.md': 'helm install a repo/small' },
+    'c/small',
   ],
+  ['a chart before as many manifests', { ...chart('c/core', several(2)), 'a/all.yaml': several(2) }, 'c/core'],
   [
     'a chart that also supports old clusters',
     {
@@ -80,19 +77,9 @@ it.each<[string, Files, string]>([
     'b',
   ],
   [
-    'the script that the README runs',
-    {
-      ...VARIANTS,
-      'README.md': 'Run ./quickstart.sh',
-      'deploy.sh': 'kubectl apply -f a/web.yaml',
-      'quickstart.sh': 'kubectl apply -f b/web.yaml',
-    },
+    'what the README applies before what a script does',
+    { ...VARIANTS, 'README.md': 'kubectl apply -f b', 'deploy.sh': 'kubectl apply -f a' },
     'b',
-  ],
-  [
-    'the install file before the monitoring',
-    { 'monitoring/all.yaml': several(5), 'k8s/agents.yaml': several(4), 'k8s/shop-install.yaml': several(3) },
-    'k8s/shop-install.yaml',
   ],
 ])('the default is %s', (_what, files, path) => {
   const repository = { name: 'shop', files };

@@ -4,7 +4,6 @@ import { restore } from '../../engine/index.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { listedIn } from '../../model/apps/calls.ts';
-import { chartValuesOf } from '../../model/apps/chart-values.ts';
 import { pastJobsIn } from '../../model/apps/past-jobs.ts';
 import { isAssumed } from '../../model/import/assumed.ts';
 import { creatorNotedOn } from '../../model/import/creators.ts';
@@ -12,6 +11,7 @@ import { LEFT_OUT } from '../../model/import/left-out.ts';
 import { sample } from '../../server/test-released.ts';
 import { chartLimitsIn } from '../play/chart-limits.ts';
 import { tryChartPolicies } from '../play/policy-blocks.ts';
+import { chartValuesOf } from '../shared/chart-values.ts';
 
 const cluster = restore(JSON.parse(sample('17140cd0/more/imported.snapshot.json.gz')));
 cluster.advance(90_000);

@@ -6,7 +6,7 @@ import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import { BASIC_HELPERS, commonHelper, fullName, serverHelper } from './stand-in-helpers.ts';
 import { isLibrary, libraryHelper, libraryTemplates } from './stand-in-library.ts';
 
-const kindOf = (chart: string): string => chart.replace(/^eck-|-(ha|cluster|galera|sharded)$/g, '');
+export const kindOf = (chart: string): string => chart.replace(/^eck-|-(ha|cluster|galera|sharded)$/g, '');
 
 const imageFor = (chart: string): string | undefined =>
   serverOfChart(kindOf(chart))?.images.find((one) => one.includes(':'));

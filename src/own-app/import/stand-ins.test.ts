@@ -27,7 +27,7 @@ mongodb: {persistence: {existingClaim: own}}`,
   ]);
 });
 
-it('a dependency behind an Ingress gets a stand-in, with the settings that the parent writes for it', () => {
+it('a dependency behind an Ingress gets a stand-in, but no ConfigMap because of its name', () => {
   const route = 'spec: {defaultBackend: {service: {name: shop-nginx, port: {number: 8080}}}}';
   const all = [
     object('networking.k8s.io/v1', 'Ingress', 'shop', route),
@@ -35,7 +35,8 @@ it('a dependency behind an Ingress gets a stand-in, with the settings that the p
   ];
   const plan = planOf(chart('shop', all.join('---\n'), needing('nginx')));
   expect(plan).toMatchObject({ omissions: [], workloads: ['StatefulSet/default/shop-nginx'] });
-  expect(assumedIn(plan)).toMatch(/port: 8080.*configMap:\s+name: shop-nginx-routes/s);
+  expect(assumedIn(plan)).toContain('port: 8080');
+  expect(assumedIn(plan)).not.toContain('shop-nginx-routes');
 });
 
 it('says what would create a missing Secret, where the manifests tell', () => {
@@ -74,13 +75,9 @@ it('says what would create a missing Secret, where the manifests tell', () => {
   expect(assumedIn(plan)).toContain('kube-orrery/created-by: Job/keygen');
 });
 
-it('a dependency gets a stand-in if its parent writes routes to the app for it', () => {
-  const planWith = (host: string): ImportPlan => {
-    const service = object('v1', 'Service', 'web', 'spec: {selector: {app: web}, ports: [{port: 80}]}');
-    const routes = object('v1', 'ConfigMap', 'porter-routes', `data: {routes.yml: "host: ${host}"}`);
-    return planOf(chart('shop', [deployment('web'), service, routes].join('---\n'), needing('porter')));
-  };
-  expect(planWith('web').omissions).toEqual([]);
-  expect(assumedIn(planWith('web'))).toContain('name: porter-routes');
-  expect(planWith('elsewhere').omissions).toMatchObject([{ why: 'dependency', detail: 'porter' }]);
+it('a stand-in does not answer at a host that merely contains the name of its chart', () => {
+  const env = 'env: [{name: A_HOST, value: shop-redis-replicas}, {name: B_HOST, value: old-redis-proxy}]';
+  const assumed = assumedIn(planOf(chart('shop', deployment('web', env), needing('redis'))));
+  expect(assumed).toContain('shop-redis-replicas');
+  expect(assumed).not.toContain('old-redis-proxy');
 });

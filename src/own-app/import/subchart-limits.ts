@@ -1,8 +1,8 @@
 /** The limits that unpacked subcharts, at any depth, put on the replicas of their workloads. */
 
-import { type ReplicaLimit, replicaLimitsOf } from '../../model/apps/replica-limits.ts';
 import { listAt } from '../../model/dump/dumped.ts';
-import { folderOf, resolved } from '../../model/import/repository-files.ts';
+import { type ReplicaLimit, replicaLimitsOf } from '../shared/replica-limits.ts';
+import { folderOf, resolved } from '../shared/repository-files.ts';
 import { fieldsOf } from './survey.ts';
 
 export function subchartLimits(

@@ -11,7 +11,7 @@ import {
   KUSTOMIZATION_NAME,
   resolved,
   YAML_NAME,
-} from '../../model/import/repository-files.ts';
+} from '../shared/repository-files.ts';
 import { type Heading, isWorkload, skim, textOf } from './skim.ts';
 
 export interface Candidate extends Source {
@@ -26,9 +26,8 @@ export interface Candidate extends Source {
   readonly isDeclared?: boolean;
   /** For a chart without workloads of its own, the chart of this repository that provides them. */
   readonly wraps?: string;
-  /** A chart that describes itself as an addition to something else. */
-  readonly isAddOn?: boolean;
-  readonly isDeprecated?: boolean;
+  /** A chart that is deprecated, or whose workloads no cluster accepts any more. */
+  readonly isObsolete?: boolean;
   /** The names of the charts that a chart depends on. */
   readonly dependencies?: readonly string[];
   /** The files of its folder that it leaves out, each with the one that it has instead. */
@@ -61,12 +60,10 @@ export const isAside = (candidate: Candidate): boolean => ASIDE.test(placeOf(can
 export const nameIn = (key: string): string => key.replace(/^\w+\//, '');
 
 /** For work on the app, and not what its users run. */
-export const DEVELOPMENT = /(^|[/_.-])(dev|development|local|kind|minikube)([/_.-]|$)/i;
+export const DEVELOPMENT = /(^|[/_.-])(dev|development|staging|local|kind|minikube)([/_.-]|$)/i;
 
 /** Variants for other platforms, and the bundle that Operator SDK makes for its catalogue. */
 export const SPECIAL = /(^|[/_-])(openshift|olm|windows)([/_.-]|$)|^config\/manifests$/;
-
-const ADD_ON = /\b(extension|add-?on|plug-?in)\b/i;
 
 /** Tekton's kinds, which build an app. */
 const OF_PIPELINE = /^(Pipeline|Task)(Run)?$/;
@@ -141,6 +138,12 @@ const archive = (path: string, values: readonly string[]): Candidate => ({
 const isDeprecated = ({ deprecated, description }: Fields): boolean =>
   deprecated === true || /^\W*deprecated\b|\bis deprecated\b|\(deprecated\)/i.test(String(description));
 
+/** Removed versions are converted, except in a chart. Under a condition, one may be there only for old clusters. */
+function needsRemovedApi(template: string): boolean {
+  const at = template.search(/^apiVersion: *["']?(extensions|apps)\/v1beta/m);
+  return at >= 0 && !/\{\{-? *if\b/.test(template.slice(0, at));
+}
+
 function chartsIn(
   files: Repository['files'],
   outside: readonly string[],
@@ -190,8 +193,7 @@ function chartsIn(
         workloads: Math.max(count.length, subcharts.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
-        isDeprecated: isDeprecated(metadata),
-        isAddOn: ADD_ON.test(String(metadata.description)),
+        isObsolete: isDeprecated(metadata) || count.some(needsRemovedApi),
         wraps: count.length === 0 ? basesOf({ folder, metadata })[0] : undefined,
         values: others.filter((path) => named.includes(path) || isValues(path)),
       };

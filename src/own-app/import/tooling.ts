@@ -1,7 +1,7 @@
 /** Some manifests are not meant for a plain `kubectl apply`. This does what their authors' tools would do first. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { YAML_NAME } from '../../model/import/repository-files.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
+import { YAML_NAME } from '../shared/repository-files.ts';
 import { type Build, type Entry, isDeclined } from './build.ts';
 
 /** ko builds its images and fills in their names. An image that may never be pulled is loaded onto the nodes by hand. */

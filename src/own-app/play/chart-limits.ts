@@ -2,11 +2,11 @@
 import { gunzipSync, strFromU8 } from 'fflate/browser';
 import type { Release } from '../../engine/programs/helm/release.ts';
 import type { Secret } from '../../model/api/generated/types.ts';
-import { CHART_LIMIT, type ReplicaLimit, replicaLimitsOf } from '../../model/apps/replica-limits.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { base64Bytes, decodeBase64 } from '../../model/text/base64.ts';
+import { CHART_LIMIT, type ReplicaLimit, replicaLimitsOf } from '../shared/replica-limits.ts';
 
 const MOST_BYTES = 2 ** 24;
 

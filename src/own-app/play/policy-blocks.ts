@@ -7,11 +7,11 @@ import { portsOf } from '../../model/api/service-pods.ts';
 import type { AppMap } from '../../model/apps/app-map.ts';
 import { blockOfLookups, blockTo } from '../../model/apps/blocked-calls.ts';
 import { brokenCalls } from '../../model/apps/broken-calls.ts';
-import { CHART_POLICIES, chartValuesOf } from '../../model/apps/chart-values.ts';
 import type { Exposure, PolicyTrial } from '../../model/drill/exposure.ts';
 import { policiesOf, rulesOf, takes } from '../../model/network/network-policies.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
+import { CHART_POLICIES, chartValuesOf } from '../shared/chart-values.ts';
 import { Copy } from './copy.ts';
 import { appOf, objectAt } from './workloads.ts';
 

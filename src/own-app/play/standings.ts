@@ -3,13 +3,13 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf, unknownRoleOf } from '../../model/apps/app-roles.ts';
-import { chartValuesOf } from '../../model/apps/chart-values.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
 import type { Standing, Survey } from '../../model/drill/survey.ts';
 import { isAssumed } from '../../model/import/assumed.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
+import { chartValuesOf } from '../shared/chart-values.ts';
 import { webhooksIn } from './blind-spots.ts';
 import { chartLimitsIn } from './chart-limits.ts';
 import { isAutoscaled, knownRoleOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';

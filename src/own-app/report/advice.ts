@@ -1,8 +1,8 @@
 /** What to change. Where a field makes the usual advice wrong, it chooses another. */
-import type { ChartField } from '../../model/apps/chart-values.ts';
+
 import type { Cause } from '../../model/drill/rows.ts';
-import { budgetCaseOf } from '../../model/drill/second-replica.ts';
-import type { Survey } from '../../model/drill/survey.ts';
+import type { ChartField, Survey } from '../../model/drill/survey.ts';
+import { budgetCaseOf } from '../shared/second-replica.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';

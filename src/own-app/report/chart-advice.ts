@@ -1,8 +1,7 @@
 /** A change to a Helm release belongs in its values, because the next upgrade would undo a patch. */
 
-import type { ChartField } from '../../model/apps/chart-values.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { Survey } from '../../model/drill/survey.ts';
+import type { ChartField, Survey } from '../../model/drill/survey.ts';
 import type { Namer } from './names.ts';
 import { code, listOf, TEXT, when } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** The apps that a drill refuses at once, because it would wait for minutes for pods that can never run. */
 
-import type { PodExcess } from '../../model/apps/pod-excess.ts';
+import type { PodExcess } from '../../model/import/protocol.ts';
 import { TEXT } from './words.ts';
 
 export class DrillRefusal extends Error {}

@@ -2,12 +2,12 @@
 
 import type { Replay } from '../../export/replay.ts';
 import { workloadsIn } from '../../model/apps/app-map.ts';
-import { podExcessOf } from '../../model/apps/pod-excess.ts';
 import type { Change } from '../../model/drill/changes.ts';
 import type { DrillCallOf, DrillCalls, DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
 import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill/rows.ts';
 import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill/survey.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
+import { podExcessOf } from '../shared/pod-excess.ts';
 import { gainOf } from './gain.ts';
 import { refuseTooManyPods } from './limits.ts';
 import { tellingFirst } from './order.ts';

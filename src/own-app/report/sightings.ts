@@ -3,9 +3,9 @@
 import { isFragile } from '../../model/apps/workload-data.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import type { Cause, DrillRow } from '../../model/drill/rows.ts';
-import { budgetCaseOf, obstacleTo } from '../../model/drill/second-replica.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { crowdedOut } from '../../model/drill/survey.ts';
+import { budgetCaseOf, obstacleTo } from '../shared/second-replica.ts';
 import { isDrop } from './costs.ts';
 import { keysOf, type TEXT } from './words.ts';
 

@@ -62,5 +62,6 @@ it.each([
 ])('renaming an app in %s changes no verdict, number, arrow or exit code', { timeout: 240_000 }, async (_, filesOf) => {
   const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir', 'wood'], filesOf);
   expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#4']));
-  expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'monitoring'], filesOf)).toEqual(plain);
+  expect(plain).toContainEqual(expect.stringMatching(/ lostRequests [1-9]/));
+  expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'nginx-gateway'], filesOf)).toEqual(plain);
 });

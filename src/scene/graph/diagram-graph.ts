@@ -1,9 +1,7 @@
-/** The graph for a README. It depends on the objects' specs, never on what runs. */
-import { gatewayServedBy } from '../../model/api/gateway.ts';
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { isAddOn } from '../../model/apps/add-ons.ts';
 import { appMapOf, isPeoples, workloadsIn } from '../../model/apps/app-map.ts';
-import { ADD_ON } from '../../model/apps/app-roles.ts';
 import { listedIn } from '../../model/apps/calls.ts';
 import { pastJobsIn } from '../../model/apps/past-jobs.ts';
 import { releaseOf } from '../../model/helm/helm-release.ts';
@@ -28,8 +26,7 @@ import { WORDS } from './text.ts';
 
 const MOST_LISTED = 5;
 
-const isAddOn = (one: KubernetesObject): boolean =>
-  isSystemKey(keyIn(one)) || ADD_ON.test(one.metadata.namespace ?? '') || gatewayServedBy(one) !== undefined;
+const isOfCluster = (one: KubernetesObject): boolean => isSystemKey(keyIn(one)) || isAddOn(one);
 
 /** Dapr's Components are settings of the sidecars, whose calls are drawn. */
 const isExtra = (one: KubernetesObject): boolean =>
@@ -38,7 +35,7 @@ const isExtra = (one: KubernetesObject): boolean =>
 export function graphOf(state: ClusterState, hasSettings = true): Graph {
   const store = storeOf(state);
   const all = workloadsIn(store).filter(({ metadata }) => !metadata.annotations?.['helm.sh/hook']?.includes('test'));
-  const map = appMapOf(store, all.every(isAddOn) ? all : all.filter((one) => !isAddOn(one)));
+  const map = appMapOf(store, all.every(isOfCluster) ? all : all.filter((one) => !isOfCluster(one)));
   const customs = customResourcesIn(state).filter((one) => isPeoples(one) && !isCustomRoute(one));
   const graph = new GraphBuilder(store, map, customs);
   const past = pastJobsIn(store);

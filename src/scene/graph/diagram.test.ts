@@ -390,3 +390,10 @@ it('an image that most workloads run is named once', () => {
   expect(words.match(/nginx/g)).toHaveLength(1);
   expect(words).toContain('5 workloads run the image nginx.');
 });
+
+it('leaves out an add-on because of its image, and nothing because of its namespace', () => {
+  const text = JSON.stringify(callingApps([[], []], { namespaces: 2 }));
+  const drawn = (objects: string): string => textOf(draw(objectsAlone(JSON.parse(objects))).boxes);
+  expect(drawn(text.replaceAll('team-0', 'ingress-nginx'))).toContain('app-0');
+  expect(drawn(text.replace(/(?<="image":")[^"]+/, 'quay.io/metallb/speaker:v0.15.2'))).not.toContain('app-0');
+});

@@ -24,7 +24,7 @@ const custom = (kind: string, name: string, spec = {}): KubernetesObject[] =>
 const appsWith = (fields: string): KubernetesObject[] =>
   JSON.parse(JSON.stringify(callingApps([[1], [], [1], [1]])).replaceAll('"env":[]', fields));
 
-it('a Service belongs to the custom resource after which it is named, unless a workload is behind it', () => {
+it('a Service belongs to the custom resource whose operator creates it, unless a workload is behind it', () => {
   const servers = ['Cluster', 'Kafka', 'KafkaTopic', 'Elasticsearch', 'Kibana', 'Prometheus'].flatMap((kind) =>
     custom(kind, kind === 'Cluster' ? 'db' : kind.startsWith('Kafka') ? 'bus' : 'main'),
   );
@@ -34,8 +34,9 @@ it('a Service belongs to the custom resource after which it is named, unless a w
     'bus-kafka-bootstrap',
     'main-es-http',
     'main-kb-http',
-    'prometheus-main',
+    'prometheus-operated',
     'db-admin',
+    'db-console',
     'app-0',
   ];
   expect(names.map((name) => operatedAt(store, `Service/team-0/${name}`)?.kind)).toEqual([
@@ -44,6 +45,7 @@ it('a Service belongs to the custom resource after which it is named, unless a w
     'Elasticsearch',
     'Kibana',
     'Prometheus',
+    undefined,
     undefined,
     undefined,
   ]);

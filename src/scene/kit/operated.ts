@@ -52,9 +52,7 @@ export function calledByServer(server: KubernetesObject): string[] {
       named({ name: String(host).replace(/^[^.]*-\d+\.|\..*/g, '') }),
     ),
     ...named(spec.elasticsearchRef, '-es-http'),
-    ...Object.entries(spec).flatMap(([field, reference]) =>
-      field.endsWith('ClusterRef') ? named(reference, `-${field.replace('ClusterRef', '').toLowerCase()}`) : [],
-    ),
+    ...named(spec.keeperClusterRef, '-keeper-headless'),
     ...(server.kind === 'Pooler' ? named(spec.cluster, '-rw') : []),
   ];
 }

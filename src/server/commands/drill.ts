@@ -72,7 +72,7 @@ export async function run(given: DrillArguments): Promise<number> {
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       const mainNotes = [...headlinesOf(plan, result, wanted.shown), ...assumedOf(result)];
       const gaps = gapsIn(plan, result, wanted.shown);
-      const unchosen = given.source ? [] : plan.rest?.sources.map(({ path }) => path);
+      const unchosen = given.source ? [] : plan.rest?.map(({ path }) => path);
       const report = { ...drilled, survey: { ...drilled.survey, ...gaps, unchosen } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);

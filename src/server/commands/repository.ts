@@ -5,17 +5,17 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'nod
 import type { Corrections } from '../../headless/corrections.ts';
 import type { WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
-import { beginsAsList, HEAD_BYTES } from '../../model/dump/files.ts';
 import type { Omission, Repository } from '../../model/import/protocol.ts';
-import { codeToRead, MOST_CODE_BYTES } from '../../model/import/repository-code.ts';
+import { fromUtf8 } from '../../model/text/utf8.ts';
+import { beginsAsList, HEAD_BYTES } from '../../own-app/shared/dump-files.ts';
+import { codeToRead, MOST_CODE_BYTES } from '../../own-app/shared/repository-code.ts';
 import {
   isLitter,
   KUSTOMIZATION_NAME,
   MOST_FILE_BYTES,
   MOST_REPOSITORY_BYTES,
   pathsToRead,
-} from '../../model/import/repository-files.ts';
-import { fromUtf8 } from '../../model/text/utf8.ts';
+} from '../../own-app/shared/repository-files.ts';
 import { bytesAt, reportOf } from './files.ts';
 
 export interface ImportArguments extends Corrections {

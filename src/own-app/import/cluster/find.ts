@@ -1,7 +1,8 @@
 /** Finds the dumps of clusters among a repository's files. */
-import { beginsAsList, hasNodes, hasPods, isFromCluster, showsCluster } from '../../../model/dump/files.ts';
+
 import type { Repository } from '../../../model/import/protocol.ts';
-import { folderOf, isWithin, YAML_NAME } from '../../../model/import/repository-files.ts';
+import { beginsAsList, hasNodes, hasPods, isFromCluster, showsCluster } from '../../shared/dump-files.ts';
+import { folderOf, isWithin, YAML_NAME } from '../../shared/repository-files.ts';
 import { textOf } from '../skim.ts';
 import { NAMED } from '../survey.ts';
 

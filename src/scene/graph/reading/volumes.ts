@@ -22,7 +22,7 @@ export function volumesOf(store: ObjectStore, object: KubernetesObject): Row[] {
       const claim = claimName && store.get('PersistentVolumeClaim', object.metadata.namespace ?? '', claimName);
       const size = claim && !isAssumed(claim) ? sizeOf(claim as Api.PersistentVolumeClaim) : undefined;
       if (claimName) return { ...row(claimName, size), isObject: true };
-      if (ephemeral) return /te?mp/.test(name) ? [] : row(name, sizeOf(ephemeral.volumeClaimTemplate));
+      if (ephemeral) return row(name, sizeOf(ephemeral.volumeClaimTemplate));
       if (hostPath) return belongsToNode(hostPath.path) ? [] : row(hostPath.path, 'hostPath');
       return nfs || csi ? row(name, nfs ? 'NFS' : 'CSI') : [];
     }),

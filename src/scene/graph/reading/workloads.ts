@@ -47,10 +47,10 @@ export function workloadPart(
   // The card may lack the release's name, and so may the Service.
   const own =
     namesake ?? services.find(({ metadata, spec }) => name.endsWith(`-${metadata.name}`) && spec.ports?.length);
-  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new. Nor does one for metrics,
-  // or another name for the same ports.
+  // Charts give nearly every StatefulSet a headless twin of its Service, which says nothing new. Nor does
+  // another name for the same ports.
   const others = services
-    .filter((one) => one !== own && !one.metadata.name.endsWith('-metrics') && !(own && one.spec.clusterIP === 'None'))
+    .filter((one) => one !== own && !(own && one.spec.clusterIP === 'None'))
     .filter((one) => !own || portsAt(one) !== portsAt(own))
     .map((one): Row => ({ sign: 'service', name: one.metadata.name, note: portsAt(one) }));
   const named = (kind: string, sign: Row['sign']): Row[] =>

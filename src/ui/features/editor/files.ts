@@ -1,6 +1,6 @@
-import { beginsAsList, isFromCluster } from '../../../model/dump/files.ts';
-import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../model/import/repository-files.ts';
 import { decodeFile } from '../../../model/text/decode-text.ts';
+import { beginsAsList, isFromCluster } from '../../../own-app/shared/dump-files.ts';
+import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';

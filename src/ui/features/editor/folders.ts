@@ -1,5 +1,5 @@
 /** Lists the files that were chosen or dropped, with those in their folders. */
-import { isLitter } from '../../../model/import/repository-files.ts';
+import { isLitter } from '../../../own-app/shared/repository-files.ts';
 import type { FoundFile } from '../import/open.ts';
 
 /** The files of a file input. With `webkitdirectory` it lists everything in the folder. */

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
 import { type ImportChoice, type ImportPlan, isOfDump, RELEASE_NAME } from '../../../model/import/protocol.ts';
-import { baseNameOf, folderOf } from '../../../model/import/repository-files.ts';
+import { baseNameOf, folderOf } from '../../../own-app/shared/repository-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';

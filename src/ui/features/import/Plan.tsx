@@ -37,7 +37,7 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
   const { objects, workloads, namespaces, needs, omissions, steps, rest, declaredBy } = plan;
   const declined = choice.declined === 'all' ? needs.map(({ kind }) => kind) : (choice.declined ?? []);
   const lacksSome = omissions.some(({ why }) => !HARMLESS.includes(why));
-  const isPartial = workloads.length === 0 || lacksSome || rest?.isMost || plan.expected.length > 0;
+  const isPartial = workloads.length === 0 || lacksSome || rest !== undefined || plan.expected.length > 0;
   const tone = steps.length === 0 ? 'bad' : isPartial ? 'warn' : 'good';
   const isLackFirst = lacksSome || steps.length === 0;
   const { jobs, ...lasting } = countOf(workloads);

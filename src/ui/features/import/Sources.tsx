@@ -10,7 +10,7 @@ interface SourcesProps {
   onChosen(paths: string[]): void;
 }
 
-/** Of more sources than these, only the likely ones are listed, and a search finds the others. */
+/** Of more sources than these, only the first are listed, and a search finds the others. */
 const MOST_LISTED = 12;
 
 /** Asks which of a repository's sources are to be deployed. */
@@ -22,7 +22,7 @@ export function Sources({ sources, chosen, onChosen }: SourcesProps): ReactNode 
   const found = sources.filter(({ path }) => words?.every((word) => path.toLowerCase().includes(word)));
   const isLong = sources.length > MOST_LISTED;
   const isSuggested = ({ path }: Source): boolean => suggested.includes(path);
-  const usual = sources.filter((one) => !isLong || one.isLikely || isSuggested(one));
+  const usual = sources.filter((one, i) => i < MOST_LISTED || isSuggested(one));
   const offered = words ? found.slice(0, MOST_LISTED) : usual;
   const listed = sources
     .filter((one) => offered.includes(one) || chosen.includes(one.path))

@@ -1,11 +1,11 @@
 /** What the buttons of the import dialog do. */
 
-import { listsSecrets } from '../../../model/dump/files.ts';
 import type { ImportPlan, ImportResult, PlanRequest, Repository } from '../../../model/import/protocol.ts';
-import { MOST_FILE_BYTES } from '../../../model/import/repository-files.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { decodeFile } from '../../../model/text/decode-text.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { listsSecrets } from '../../../own-app/shared/dump-files.ts';
+import { MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
 import { attempt } from '../../session/cluster.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,15 +1,15 @@
 /** Reads the files that the user has brought, and opens the dialog for them. */
 
-import { HEAD_BYTES, mostBytesOf } from '../../../model/dump/files.ts';
 import type { Omission, Repository } from '../../../model/import/protocol.ts';
-import { codeToRead, MOST_CODE_BYTES } from '../../../model/import/repository-code.ts';
+import { HEAD_BYTES, mostBytesOf } from '../../../own-app/shared/dump-files.ts';
+import { codeToRead, MOST_CODE_BYTES } from '../../../own-app/shared/repository-code.ts';
 import {
   baseNameOf,
   KUSTOMIZATION_NAME,
   MOST_FILE_BYTES,
   MOST_REPOSITORY_BYTES,
   pathsToRead,
-} from '../../../model/import/repository-files.ts';
+} from '../../../own-app/shared/repository-files.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { readAnyFile } from '../../kit/read-any-file.ts';
 import { perSession } from '../../session/per-session.ts';

@@ -1,6 +1,5 @@
 /** The sentences of an import, for the dialog and for the commands. */
 import english from '../../../languages/en/import.json';
-import { MOST_COPIED } from '../../../model/dump/files.ts';
 import {
   type ImportPlan,
   isOfDump,
@@ -11,6 +10,7 @@ import {
   type Trouble,
 } from '../../../model/import/protocol.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { MOST_COPIED } from '../../../own-app/shared/dump-files.ts';
 import { catalogue } from '../../../words/catalogue.ts';
 import { allOf } from '../../../words/lists.ts';
 
@@ -69,12 +69,12 @@ export function condensed(omissions: readonly Omission[]): Omission[] {
   });
 }
 
-export function restOf({ sources, isMost }: NonNullable<ImportPlan['rest']>): string {
+export function restOf(sources: NonNullable<ImportPlan['rest']>): string {
   const named = sources.map(
     ({ path, workloads }) =>
       `${path === '.' ? TEXT.top : path}${workloads.length > 0 ? ` (${someOf(workloads)})` : ''}`,
   );
-  return `${isMost ? `${TEXT.smallPart} ` : ''}${TEXT.rest(someOf(named))}`;
+  return TEXT.rest(someOf(named));
 }
 
 export const shortageOf = ({ workers, requested, free, apart }: Shortage): string =>

@@ -1,5 +1,5 @@
 /** How the files of a dump are recognised, and how large a dump may be. */
-import { MOST_FILE_BYTES, MOST_REPOSITORY_BYTES } from '../import/repository-files.ts';
+import { MOST_FILE_BYTES, MOST_REPOSITORY_BYTES } from './repository-files.ts';
 
 export const MOST_COPIED = { nodes: 500, pods: 10_000, objects: 30_000 } as const;
 

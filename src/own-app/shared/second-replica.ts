@@ -1,7 +1,7 @@
 /** Which workloads may get a second replica or a looser budget. The drill's advice and its patches both ask here. */
 
-import type { Cause } from './rows.ts';
-import type { Survey } from './survey.ts';
+import type { Cause } from '../../model/drill/rows.ts';
+import type { Survey } from '../../model/drill/survey.ts';
 
 type Obstacle = 'standIn' | 'database' | 'bare' | 'pinned' | 'deliberate' | 'volume' | 'stateful';
 

@@ -1,14 +1,8 @@
-import type { Deployment, Node } from '../api/generated/types.ts';
-import type { KubernetesObject } from '../api/object.ts';
-import { keyIn } from '../objects/keys.ts';
-import type { ObjectStore } from '../objects/object-store.ts';
-
-export interface PodExcess {
-  readonly pods: number;
-  readonly room: number;
-  /** The key of the workload with the most replicas. */
-  readonly name: string;
-}
+import type { Deployment, Node } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { PodExcess } from '../../model/import/protocol.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import type { ObjectStore } from '../../model/objects/object-store.ts';
 
 /** Undefined unless the workloads ask for more pods than the nodes can hold. */
 export function podExcessOf(store: ObjectStore, workloads: readonly KubernetesObject[]): PodExcess | undefined {

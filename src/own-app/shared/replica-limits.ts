@@ -1,6 +1,6 @@
 /** Reads from a chart's templates and schema which of its workloads may have only one replica. */
-import { valueAt } from '../dump/dumped.ts';
-import { keyOf } from '../objects/keys.ts';
+import { valueAt } from '../../model/dump/dumped.ts';
+import { keyOf } from '../../model/objects/keys.ts';
 
 /** A release's Secret has no subcharts, so an import notes their limits in this annotation. */
 export const CHART_LIMIT = 'kube-orrery/chart-limit';
