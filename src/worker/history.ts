@@ -108,6 +108,8 @@ export class History {
   /** Does what the user asks for, in a new branch when this is the past; says whether it began one. Undefined: it was refused, and nothing has happened. */
   input(input: Input, reply: (outcome: Outcome) => void, joins?: boolean): boolean | undefined {
     const position = this.cluster.position;
+    // An act at this same instant may have left a request or a fault due, which a replay runs before the next act.
+    this.cluster.advanceToPosition(position);
     const take = this.hasRoomFor(input) ? perform(this.cluster, input) : FULL;
     if (typeof take !== 'function') {
       reply(take);

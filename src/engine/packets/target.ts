@@ -123,8 +123,7 @@ function readTo({ to }: Pick<UsersSpec, 'to'>): Wanted {
  * so while it has no power or does not report, they use the next one.
  */
 function entryOf({ kernel, get }: Site): string {
-  const names = entries.get(kernel) ?? chooseEntries(kernel);
-  entries.set(kernel, names);
+  const names = entriesIn(kernel);
   const isOn = (name: string): boolean => kernel.machines.get(name)?.powered === true;
   const isSilent = (name: string): boolean =>
     (get('Node', '', name) as Node | undefined)?.status?.conditions?.some(({ status }) => status === 'Unknown') ===
@@ -132,9 +131,19 @@ function entryOf({ kernel, get }: Site): string {
   return names.find((name) => isOn(name) && !isSilent(name)) ?? names.find(isOn) ?? names[0] ?? '';
 }
 
-const entries = new WeakMap<Kernel, readonly string[]>();
+/** With the number of machines among which they were chosen. */
+const entries = new WeakMap<Kernel, { readonly size: number; readonly names: readonly string[] }>();
 
 export const forgetEntry = (kernel: Kernel): boolean => entries.delete(kernel);
+
+function entriesIn(kernel: Kernel): readonly string[] {
+  const { size } = kernel.machines;
+  const known = entries.get(kernel);
+  if (known?.size === size) return known.names;
+  const names = chooseEntries(kernel);
+  entries.set(kernel, { size, names });
+  return names;
+}
 
 function chooseEntries(kernel: Kernel): string[] {
   const machines = [...kernel.machines.values()].map(({ config }) => config as MachineConfig);
