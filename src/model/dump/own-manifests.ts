@@ -9,6 +9,7 @@ import { FIRST_KINDS } from './clean.ts';
 import { withoutDefaults } from './defaults.ts';
 import { type Fields, fieldsAt, listAt, remove, valueAt } from './dumped.ts';
 import { stripped } from './fields.ts';
+import { isGeneratedSecret, isWrittenBy, programsOf, removeGeneratedKeys } from './generated-keys.ts';
 import { isStandIn, ownObjectsOf } from './own-objects.ts';
 import { lastApplied } from './written.ts';
 
@@ -52,12 +53,25 @@ const ORDER = [
   ...LAST_KINDS,
 ];
 
-/** The objects as they are now, without what the API server and the controllers have added to them. */
-export function ownManifestsOf(state: ClusterState): OwnManifests {
-  const own = ownObjectsOf(state).sort((a, b) => rankOf(a) - rankOf(b) || (keyIn(a) < keyIn(b) ? -1 : 1));
+/**
+ * The objects as they are now, without what the API server and the controllers have added to them. Of `appliedJobs`,
+ * those are added that have set something up and then expired, because they have to run in the other cluster too.
+ */
+export function ownManifestsOf(state: ClusterState, appliedJobs: readonly KubernetesObject[] = []): OwnManifests {
+  const present = ownObjectsOf(state);
+  const expired = appliedJobs.filter(
+    (job) => state.object(keyIn(job)) === undefined && present.some((object) => isWrittenBy(object, programsOf(job))),
+  );
+  const all = [...present, ...expired];
+  const programs = all.flatMap(programsOf);
+  const own = all
+    .filter((object) => !isGeneratedSecret(object, programs))
+    .sort((a, b) => rankOf(a) - rankOf(b) || (keyIn(a) < keyIn(b) ? -1 : 1));
   const keys = new Set(own.map(keyIn));
   const isOfThisCluster = (key: string): boolean => state.object(key) !== undefined && !keys.has(key);
-  const objects = own.filter((object) => !isStandIn(object)).map((object) => manifestOf(object, isOfThisCluster));
+  const objects = own
+    .filter((object) => !isStandIn(object))
+    .map((object) => manifestOf(object, programs, isOfThisCluster));
   const images = objects.flatMap((object) => podTemplateOf(object) ?? []).flatMap(containersOf);
   return {
     objects,
@@ -71,10 +85,15 @@ function rankOf(object: KubernetesObject): number {
   return ORDER.indexOf(ORDER.includes(object.kind) ? object.kind : OTHER_KINDS);
 }
 
-function manifestOf(live: KubernetesObject, isOfThisCluster: (key: string) => boolean): KubernetesObject {
+function manifestOf(
+  live: KubernetesObject,
+  programs: readonly string[],
+  isOfThisCluster: (key: string) => boolean,
+): KubernetesObject {
   // A reference to something that is missing stays, because that is how the user wrote it.
   const object = stripped(live, () => true);
   if (isBuiltIn(object)) removeAssigned(object, live, isOfThisCluster);
+  removeGeneratedKeys(object, live, programs);
   const metadata = fieldsAt(object, 'metadata');
   const annotations = fieldsAt(metadata, 'annotations');
   remove(annotations, ...Object.keys(annotations).filter((name) => ADDED_ANNOTATIONS.test(name)));

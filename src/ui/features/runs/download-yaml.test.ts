@@ -164,11 +164,10 @@ describe('the YAML of a cluster', () => {
 
 describe('downloading it', () => {
   async function download(cluster: SimulatedCluster, options: ClusterOptions = {}): Promise<string | undefined> {
-    const session = createTestSession({ query: async () => ({ options }) as never });
+    const session = createTestSession({ query: async () => ({ options, inputs: [] }) as never });
     cluster.observe((frame) => session.mirror.apply(frame));
     cluster.publish();
-    downloadYaml(session);
-    await new Promise((resolve) => setTimeout(resolve));
+    await downloadYaml(session);
     return session.said.getState().text;
   }
 

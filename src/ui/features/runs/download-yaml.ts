@@ -3,23 +3,23 @@ import { type OwnManifests, ownManifestsOf } from '../../../model/dump/own-manif
 import { saveFile } from '../../kit/files.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { expiringJobsIn } from './expiring-jobs.ts';
 import { TEXT } from './later-text.ts';
 import { mayShare } from './sharing.ts';
 
 const FILE = 'orrery.yaml';
 
 /** Hands the reader what they have put in the cluster, as manifests for a real one. */
-export function downloadYaml(session: Session): void {
-  const manifests = ownManifestsOf(session.mirror);
+export async function downloadYaml(session: Session): Promise<void> {
+  const run = await session.source.query({ ask: 'run', isQuick: true });
+  const manifests = ownManifestsOf(session.mirror, expiringJobsIn(run?.inputs.map(({ input }) => input) ?? []));
   if (manifests.objects.length === 0) {
     say(session, TEXT.nothingToDownload);
     return;
   }
-  void session.source.query({ ask: 'run', isQuick: true }).then((run) => {
-    if (run && !mayShare(run)) return;
-    saveFile(FILE, new Blob([yamlOf(manifests)], { type: 'application/yaml' }));
-    say(session, [TEXT.downloaded(manifests.objects.length, FILE), ...imageWarning(manifests)].join(' '));
-  });
+  if (run && !mayShare(run)) return;
+  saveFile(FILE, new Blob([yamlOf(manifests)], { type: 'application/yaml' }));
+  say(session, [TEXT.downloaded(manifests.objects.length, FILE), ...imageWarning(manifests)].join(' '));
 }
 
 /** One document for each object, after comments that say what a real cluster needs. */

@@ -7,8 +7,19 @@ import { fieldsAt } from '../../../model/dump/dumped.ts';
 import { ownManifestsOf } from '../../../model/dump/own-manifests.ts';
 import { anyTiers, appManifest } from '../../../scene/testing/random-apps.ts';
 import { yamlOf } from './download-yaml.ts';
+import { expiringJobsIn } from './expiring-jobs.ts';
 
-const APPS = ['bookshop', 'aks-store', 'broken-pods', 'online-boutique', 'podinfo', 'wordpress-mysql', 'filebeat'];
+const APPS = [
+  'bookshop',
+  'aks-store',
+  'broken-pods',
+  'online-boutique',
+  'podinfo',
+  'wordpress-mysql',
+  'filebeat',
+  'metallb-native',
+  'ingress-nginx',
+];
 const ADDED_BY_CLUSTER =
   /^ *(status|uid|resourceVersion|creationTimestamp|clusterIPs|volumeName|terminationMessagePath):/m;
 
@@ -19,7 +30,8 @@ function clusterWith(text: string, seed: number): SimulatedCluster {
   return cluster;
 }
 
-const textOf = (cluster: SimulatedCluster): string => yamlOf(ownManifestsOf(watchCluster(cluster).state));
+const textOf = (cluster: SimulatedCluster, applied: string): string =>
+  yamlOf(ownManifestsOf(watchCluster(cluster).state, expiringJobsIn([{ act: 'apply', text: applied }])));
 
 /** Other kinds of specs hold allocated values, which differ between clusters. */
 const workloadSpecsOf = (cluster: SimulatedCluster): unknown[] =>
@@ -27,12 +39,16 @@ const workloadSpecsOf = (cluster: SimulatedCluster): unknown[] =>
 
 function expectRoundTrip(manifest: string): void {
   const first = clusterWith(manifest, 1);
-  const text = textOf(first);
-  expect(text).not.toMatch(ADDED_BY_CLUSTER);
+  const text = textOf(first, manifest);
+  // The schema of a custom resource has properties with such names.
+  const documents = text.split(/^---$/m).filter((one) => !one.includes('kind: CustomResourceDefinition'));
+  expect(documents.join('')).not.toMatch(ADDED_BY_CLUSTER);
+  for (const key of ['caBundle:', 'tls.key:'])
+    expect(text.split(key).length).toBeLessThanOrEqual(manifest.split(key).length);
   const read = first.parse(manifest);
   expect(text.match(/^kind: /gm)).toHaveLength('objects' in read ? read.objects.length : 0);
   const second = clusterWith(text, 2);
-  expect(textOf(second)).toBe(text);
+  expect(textOf(second, text)).toBe(text);
   expect(workloadSpecsOf(second)).toEqual(workloadSpecsOf(first));
 }
 
