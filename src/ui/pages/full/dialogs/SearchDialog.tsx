@@ -1,14 +1,20 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, use, useEffect, useId, useRef, useState } from 'react';
 import { groupBy } from '../../../../scene/kit/group-by.ts';
+import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import { useFaultKinds } from '../../../features/faults/kinds.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';
+import { loadPhrases } from '../../../kit/language.ts';
 import { useSession } from '../../../session/context.ts';
 import styles from './search.module.css';
 import { type Entry, find, TEXT } from './search-entries.ts';
 
+const { script } = PAGE_TRANSLATION;
+const lessonTitles = script === undefined ? undefined : loadPhrases(script, 'index');
+
 /** One box that finds objects, actions, faults, close-ups and lessons. */
 export default function SearchDialog(): ReactNode {
+  if (lessonTitles !== undefined) use(lessonTitles);
   const session = useSession();
   const input = useRef<HTMLInputElement>(null);
   const list = useId();

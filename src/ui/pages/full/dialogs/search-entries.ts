@@ -1,6 +1,7 @@
 /** Everything that the search box finds. */
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course.ts?titles';
+import { phrase } from '../../../../lessons/overlay.ts';
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { search } from '../../../../model/objects/search.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';
@@ -105,7 +106,7 @@ const courses = (): Entry[] =>
   lessons.map(({ id, title, tagline }) => ({
     id: `learn/${id}`,
     group: 'lessons',
-    label: title,
-    hint: tagline,
+    label: phrase(title),
+    hint: tagline && phrase(tagline),
     run: () => location.assign(`learn/${id}.html`),
   }));
