@@ -2,19 +2,12 @@ import english from '../languages/en/cluster/steps.json';
 import type { BeatFact, BeatFacts, Obstacle } from './beat-facts.ts';
 import { blindnessOf } from './blindness.ts';
 import { catalogue, type Translation } from './catalogue.ts';
+import { clipped } from './clipped.ts';
 import type { Fact, FaultName } from './facts.ts';
 import { speakersIn } from './faults.ts';
 import type { BeatText, Language } from './language.ts';
-import { type Names, selectKey, unknownKindIn, withoutStop } from './names.ts';
+import { type Names, selectKey, unknownKindIn } from './names.ts';
 import { type MessagesOf, pick, sayWith, type Values } from './values.ts';
-
-/** What Kubernetes says is cut after so many words, so that a step fits its two lines. */
-const MOST_WORDS = 12;
-
-function clipped(message: string): string {
-  const words = withoutStop(message).split(/\s+/);
-  return words.length > MOST_WORDS ? `${words.slice(0, MOST_WORDS).join(' ')} …` : `${words.join(' ')}.`;
-}
 
 /** Causes of lost requests that share a sentence once they are over. */
 export const ALIKE: Readonly<Record<string, string>> = {

@@ -6,6 +6,7 @@ import { hueOf } from '../../../scene/kit/colours.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../scene/kit/scene.ts';
 import { type Sentence, whileMoving } from '../../../scene/kit/sentence.ts';
+import { unclipped } from '../../../words/clipped.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -36,7 +37,7 @@ export interface BandProps {
   readonly children?: ReactNode;
 }
 
-/** The one place of the story's sentence. It is there even when it is empty, so nothing moves for it. */
+/** The one place of the story's sentence. It is there even when it is empty, and grows only for a text that does not fit. */
 export function Band({ isEmbedded = false, isInert, controls, AtRest, children }: BandProps): ReactNode {
   const session = useSession();
   const sentence = useSentence();
@@ -75,7 +76,7 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
 }
 
 const stated = ({ lead, rest }: Situation): ReactNode => (
-  <p className={styles.idle}>
+  <p className={styles.idle} data-long={`${lead} ${rest}`.length > LONG}>
     <b>{lead}</b> <span>{rest}</span>
   </p>
 );
@@ -99,10 +100,11 @@ function useHasEnded(): boolean {
 /** Longer sentences than this are set in smaller type. */
 const LONG = 150;
 
-function Lines({ sentence: { lines, numbered } }: { readonly sentence: Sentence }): ReactNode {
+function Lines({ sentence: { beat, lines: short, numbered } }: { readonly sentence: Sentence }): ReactNode {
   const view = useDrawnView();
   // The map and the pictures of ideas have no such numbers, or have their own.
   const isNumbered = !isMap(view) && !view.startsWith('idea/');
+  const lines = short.map((line) => (beat ? { ...line, text: unclipped(line.text, beat.fact) } : line));
   const all = lines.map(({ text }) => text).join(' ');
   return (
     <p key={all} className={styles.sentence} data-long={all.length > LONG}>
