@@ -1,5 +1,5 @@
-/** The bar below the map. It offers what fits the selection, or else the cluster, and never changes its place or size. */
-import { lazy, type ReactNode } from 'react';
+/** The bar below the map. It offers what fits the selection, or else the cluster, and never changes its size. */
+import { lazy, type MouseEvent, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { beatText } from '../../../words/first-words.ts';
@@ -8,6 +8,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { minuteText } from '../../kit/time.ts';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useIsOpening, useIsReady, useMirror, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
@@ -32,8 +33,9 @@ export function ActionBar(): ReactNode {
   const hasSelection = selected !== '';
   const isTelling = useStore(session.story, (state) => hasNextBeat(state) || state.told?.isShown === false);
   const hasSteps = useStore(session.story, ({ list }) => list.length > 0);
+  const guardClick = useDoubleClickGuard();
   return (
-    <section className={styles.bar} aria-label={TEXT.bar}>
+    <section className={styles.bar} aria-label={TEXT.bar} onClickCapture={guardClick}>
       <div key={selected} className={styles.choices}>
         {!isOpening && isEmpty && !hasSelection && !isTelling && <Beginnings />}
         <Boundary isFloating>{!isOpening && (isRunning || hasSelection) && <Choices />}</Boundary>
@@ -53,10 +55,21 @@ export function ActionBar(): ReactNode {
   );
 }
 
-/** These are there before the engine is. */
+/** A click changes what the bar offers. The rest of a double click must not press the button that has taken its place. */
+function useDoubleClickGuard(): (click: MouseEvent) => void {
+  const first = useRef<Element>(null);
+  return (click) => {
+    const button = (click.target as Element).closest('button');
+    if (click.detail <= 1) first.current = button;
+    else if (button !== first.current) click.stopPropagation();
+  };
+}
+
+/** These are there before the engine is. A phone has room for one, and the others are in the header's menus. */
 function Beginnings(): ReactNode {
   const session = useSession();
   const isReady = useIsReady();
+  const isPhone = useMedia(PHONE);
   const deploy = (): void => void import('./web-app.ts').then(({ deployWebApp }) => deployWebApp(session));
   return (
     <>
@@ -64,8 +77,8 @@ function Beginnings(): ReactNode {
       <Button look="primary" disabled={!isReady} onClick={deploy}>
         {TEXT.deploy}
       </Button>
-      <Button onClick={() => runAction(session, 'import')}>{TEXT.import}</Button>
-      <ActionButton id="tour" />
+      {!isPhone && <Button onClick={() => runAction(session, 'import')}>{TEXT.import}</Button>}
+      {!isPhone && <ActionButton id="tour" />}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { groupBy } from '../../../scene/kit/group-by.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
+import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useFaults, usePlayback, useView } from '../../session/selectors.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
@@ -30,7 +31,9 @@ export default function Choices(): ReactNode {
   const connecting = useView((state) => state.connecting);
   const choices = useChoices(selection, connecting);
   const [pointed, setPointed] = useState<string>();
-  const buttons = choices.filter(({ menu }) => menu === undefined);
+  // A suggestion is a whole phrase, and a phone has no room for two of them in a row.
+  const isFolded = useMedia(PHONE) && connecting === null && selection === null;
+  const buttons = isFolded ? [] : choices.filter(({ menu }) => menu === undefined);
   const menus = [...groupBy(choices, ({ menu }) => menu)];
   const isSelection = connecting === null && selection !== null;
   return (
@@ -67,6 +70,9 @@ export default function Choices(): ReactNode {
           {icon ? undefined : label}
         </Button>
       ))}
+      {isFolded && choices.length > 0 && (
+        <Menu label={TEXT.suggestions} items={choices.map((choice) => ({ ...choice, effect: undefined }))} />
+      )}
       {menus.map(([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={items} />)}
       {isSelection && selection.type === 'object' && (
         <Button onClick={() => showDetails(session, true)}>{TEXT.why}</Button>
