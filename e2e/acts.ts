@@ -7,7 +7,9 @@ import { pattern, say } from './words.ts';
 
 export const manifestEditor = (page: Page): Locator => page.getByRole('textbox', { name: say('editor.manifest') });
 
-export const pause = (page: Page): Promise<void> => button(page, pattern`^${say('app.pause')}`).click();
+const pauseButton = (page: Page): Locator => button(page, pattern`^${say('app.pause')}`);
+
+export const pause = (page: Page): Promise<void> => pauseButton(page).click();
 
 export const play = (page: Page): Promise<void> => button(page, pattern`^${say('app.play')}`).click();
 
@@ -16,7 +18,7 @@ export async function deployAndPause(page: Page): Promise<void> {
   const skip = button(page, say('free-play.hurry'));
   await button(page, say('free-play.deploy')).click();
   await expect(skip).toBeVisible();
-  await pause(page);
+  if (await pauseButton(page).isVisible()) await pause(page);
   await skip.click();
   await expect(webService(page)).toBeVisible();
   await expect(skip).toBeHidden();
@@ -30,7 +32,7 @@ export async function applyAndAdvance(page: Page, text: string, seconds: number)
   await advance(page, seconds);
 }
 
-/** Types a line in the open terminal, which starts the clock. Then it pauses, and lets so many seconds pass. */
+/** Types a line in the open terminal. Then it pauses, and lets so many seconds pass. */
 export async function typeAndAdvance(page: Page, line: string, seconds: number): Promise<void> {
   await typeLine(page, line);
   await expect(terminalOutput(page)).toContainText(line);

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { cutPower } from './acts.ts';
+import { cutPower, play } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { apiServer, button, node, openCluster, service } from './locators.ts';
 import { advance } from './time.ts';
@@ -60,6 +60,7 @@ test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
 });
 
 test('Tab still comes to the diagram when the part that it came to is gone', { tag: '@long' }, async ({ page }) => {
+  await play(page);
   await button(page, say('free-play.deploy')).click();
   await button(page, say('free-play.hurry')).click();
   const web = service(page, 'web');

@@ -35,7 +35,7 @@ test('the map has a table, prints a node’s rules, and keeps its layers through
 test('a story opens the layers that it needs, and a long map scrolls under its nodes', { tag: '@long' }, async ({
   page,
 }) => {
-  await page.goto('index.html?view=map&paused');
+  await page.goto('index.html?view=map');
   await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
   await button(page, say('free-play.deploy')).click();
   await expect(apiServer(page)).toBeVisible();

@@ -77,7 +77,7 @@ test('one controller tells about itself, and leads to all of them', { tag: '@lon
 });
 
 test('what a button does can be read as a command', { tag: '@long' }, async ({ page }) => {
-  await openCluster(page);
+  await openCluster(page, 'seed=1');
   await button(page, say('free-play.deploy')).click();
   await button(page, say('free-play.hurry')).click();
   await expect(service(page, 'web', 3)).toBeVisible();

@@ -109,6 +109,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     query: (query) => request((id) => ({ type: 'query', id, query })),
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
+    answerCommand: (terminal) => send({ type: 'answerCommand', terminal }),
     speed: (speed) => send({ type: 'speed', speed }),
     step: (component) => send({ type: 'step', component }),
     runUntilIdle: () => send({ type: 'runUntilIdle' }),

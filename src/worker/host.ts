@@ -120,10 +120,15 @@ export class Host {
         break;
       case 'play':
         player.play();
+        // Between two steps of a story no tick follows, and the page has to know that it may ask for the next one.
+        if (history !== undefined && !player.isGoing(history)) shown.publish();
         break;
       case 'pause':
         player.pause();
         shown.publish();
+        break;
+      case 'answerCommand':
+        if (history !== undefined) player.answerCommand(history, message.terminal);
         break;
       case 'speed':
         player.setSpeed(message.speed, history);

@@ -20,6 +20,14 @@ const COMMAND_WAITS_MS = 300;
 /** An act that takes longer than this, in virtual time, is waiting for something that its story should tell. */
 const INTERRUPTION_MS = 250;
 
+/** In a paused cluster a command gets this much virtual time to answer. One that needs more waits for Play. */
+const ANSWER_MS = 3_000;
+
+interface TypedCommand {
+  readonly terminal: string;
+  readonly at: number;
+}
+
 /** How virtual time goes on: beat by beat, at a speed, or in steps. */
 export class Player {
   playing = false;
@@ -32,6 +40,8 @@ export class Player {
   private lookedMs = 0;
   /** While a step is made: where it began. */
   private steppedFrom: number | undefined;
+  /** The command for which a paused cluster runs. */
+  private command: TypedCommand | undefined;
 
   constructor(tell: (part: StoryPart) => void) {
     this.story = new Storyteller(tell);
@@ -40,6 +50,7 @@ export class Player {
   /** Whether time moves, or is going to. */
   isGoing(history: History): boolean {
     if (this.isVisited()) return this.story.isBusy;
+    if (this.command !== undefined) return true;
     return this.story.isBusy || (this.playing && (this.speed !== 'story' || this.isWaitedFor(history)));
   }
 
@@ -69,19 +80,42 @@ export class Player {
 
   /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
   findStory(history: History): void {
+    this.command = undefined;
     if (this.speed === 'story' || !history.isLarge) this.story.find(history);
     else this.story.leave(undefined);
   }
 
   play(): void {
     this.playing = true;
+    this.command = undefined;
     // At a fixed speed, the rest of a story must not carry the clock minutes ahead.
     if (this.speed === 'story') this.story.release();
   }
 
   pause(): void {
     this.playing = false;
+    this.command = undefined;
     this.story.hold();
+  }
+
+  /** Lets a paused cluster run until the command that was just typed has answered. It stays paused. */
+  answerCommand(history: History, terminal: string): void {
+    if (this.playing || this.isVisited()) return;
+    // The first step of the story may be minutes away, so it is not told unasked.
+    if (this.speed === 'story') this.story.find(history);
+    this.command = { terminal, at: history.cluster.now };
+  }
+
+  private advanceCommand(history: History, { terminal, at }: TypedCommand, realMs: number, stop: () => boolean): void {
+    const { cluster } = history;
+    const latest = at + ANSWER_MS;
+    const waitsForReader = (): boolean => {
+      const { waitsFor, download } = cluster.terminal(terminal, Number.MAX_SAFE_INTEGER);
+      return waitsFor === 'editor' || waitsFor === 'line' || download !== undefined;
+    };
+    const hasAnswered = (): boolean => cluster.now > at && (!cluster.isTypedIn || waitsForReader());
+    history.advanceTo(Math.min(cluster.now + realMs, latest), () => hasAnswered() || stop());
+    if (hasAnswered() || cluster.now >= latest) this.command = undefined;
   }
 
   /** The user did something; with `still` the first beat of what follows is told at once. */
@@ -111,7 +145,11 @@ export class Player {
 
   /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */
   advance(history: History, realMs: number, stop: () => boolean): void {
-    const { story } = this;
+    const { story, command } = this;
+    if (command !== undefined) {
+      this.advanceCommand(history, command, realMs, stop);
+      return;
+    }
     const wasBusy = story.isBusy;
     this.lookedMs =
       wasBusy && !story.isMoving && this.playing && history.cluster.isTypedIn ? this.lookedMs + realMs : 0;

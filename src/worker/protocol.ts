@@ -39,6 +39,7 @@ export type ToWorker =
   | { readonly type: 'undo' }
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
+  | { readonly type: 'answerCommand'; readonly terminal: string }
   | { readonly type: 'speed'; readonly speed: Speed }
   /** Deliver up to the next visible message, or up to the next one from or to that component. */
   | { readonly type: 'step'; readonly component?: string }

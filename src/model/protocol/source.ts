@@ -39,6 +39,8 @@ export interface ClusterSource {
   query<Q extends Query>(query: Q): Promise<QueryAnswers[Q['ask']]>;
   play(): void;
   pause(): void;
+  /** Lets a paused cluster run until what was just typed has been answered, for a few seconds at most. */
+  answerCommand?(terminal: string): void;
   speed(speed: Speed): void;
   /** Delivers the next message, or the next one of that component. */
   step(component?: string): void;

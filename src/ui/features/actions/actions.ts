@@ -12,6 +12,7 @@ import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../sess
 import { openBreak, openView, showTab } from '../../session/view.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { type Action, connected } from './action.ts';
+import { toggleClock } from './clock.ts';
 import { LABELS } from './labels.ts';
 import { hasLesson, LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
 import { FAULT_ACTIONS, OBJECT_ACTIONS } from './target-actions.ts';
@@ -30,7 +31,7 @@ const TIME: readonly Action[] = [
     keys: [' '],
     group: 'time',
     enabled: connected,
-    run: (session) => (session.playback.getState().playing ? session.source.pause() : session.source.play()),
+    run: toggleClock,
   },
   {
     id: 'step',

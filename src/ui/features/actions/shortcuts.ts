@@ -71,7 +71,8 @@ function isScroller(target: EventTarget | null): boolean {
   return target.scrollHeight > target.clientHeight + 1 && getComputedStyle(target).overflowY !== 'visible';
 }
 
-/** Whether Space presses it. */
+/** Whether Space presses it. The button that has started a lesson's stop keeps the focus, and leaves Space to the clock. */
 export function isPressable(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && target.closest('button, a, summary, [role="button"], [role="tab"]') !== null;
+  if (!(target instanceof HTMLElement) || target.dataset.spacePauses === 'true') return false;
+  return target.closest('button, a, summary, [role="button"], [role="tab"]') !== null;
 }

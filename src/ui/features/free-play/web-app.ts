@@ -9,6 +9,5 @@ export async function deployWebApp(session: Session): Promise<void> {
   const stop = lesson.stops.find((one) => one.do !== undefined) as Stop;
   const stopData = { stop, names: {}, files: lesson.files ?? {} };
   const done = call(session, 'act', { stopData, isStill: prefersReducedMotion() });
-  session.source.play();
   await done.catch(({ message }: Error) => session.view.setState({ refusal: { act: 'apply', message } }));
 }

@@ -46,6 +46,7 @@ export function Onward({ onFinish }: { onFinish(): void }) {
         className={styles.press}
         data-quiet={isPlaying || isSkipping}
         data-focus=""
+        data-space-pauses={isPlaying}
         onClick={isLast ? onFinish : () => void (isPlaying && !hasBeats ? skip : next)(session)}
       >
         {label}

@@ -7,6 +7,7 @@ import { useSession } from '../../session/context.ts';
 import { CommandLine } from './command-line.ts';
 import { DownloadBar } from './DownloadBar.tsx';
 import { NextWords } from './NextWords.tsx';
+import { PausedBar } from './PausedBar.tsx';
 import { plain } from './paint.ts';
 import { Screen } from './screen.ts';
 import styles from './Terminal.module.css';
@@ -57,6 +58,7 @@ export function Terminal({ marked, takesFocus = true, turn, old, below }: Termin
           )}
         </Boundary>
         <DownloadBar />
+        <PausedBar />
         {below}
       </div>
       <Bar />

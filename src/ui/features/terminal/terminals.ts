@@ -4,6 +4,7 @@ import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
+import { type LessonState, lessonStore } from '../lesson/store.ts';
 
 /** Characters that are kept of the terminal; the engine remembers more. */
 const MOST = 200_000;
@@ -40,11 +41,16 @@ export const terminalsStore = perSession(() =>
   }),
 );
 
-/** Does something at a terminal; no answer would come while time stands still. */
-export async function act(session: Session, input: Input): Promise<void> {
+/** A lesson stops the clock by itself while it waits for the reader. Any other pause is the reader's own. */
+const lessonOwnsPause = ({ lesson, phase, auto }: LessonState): boolean =>
+  lesson !== undefined && !(phase === 'playing' && auto === 'nothing');
+
+/** Does something at a terminal, and sees to it that an answer comes although the clock is paused. */
+export async function act(session: Session, input: Extract<Input, { terminal: string }>): Promise<void> {
   if (!session.source.isConnected()) return;
   const done = attempt(session, input);
-  if (!session.playback.getState().playing) session.source.play();
+  if (!lessonOwnsPause(lessonStore(session).getState())) session.source.answerCommand?.(input.terminal);
+  else if (!session.playback.getState().playing) session.source.play();
   await done;
   readerOf(session).ownEpoch = session.mirror.epoch;
   terminalsStore(session).setState({ isOwn: true });

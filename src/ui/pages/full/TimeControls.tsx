@@ -1,13 +1,18 @@
+import { useStore } from 'zustand';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
+import { movesClock } from '../../features/actions/clock.ts';
+import { lessonStore } from '../../features/lesson/store.ts';
 import { clockText } from '../../kit/time.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
+import { useSession } from '../../session/context.ts';
 import { useNow, usePlayback } from '../../session/selectors.ts';
 import { TEXT } from './parts/text.ts';
 import { TellMenu } from './TellMenu.tsx';
 import styles from './TopBar.module.css';
 
 export function TimeControls() {
-  const isPlaying = usePlayback((state) => state.playing);
+  const isLessonPlaying = useStore(lessonStore(useSession()), movesClock);
+  const isPlaying = usePlayback((state) => state.playing) || isLessonPlaying;
   return (
     <fieldset className={styles.time}>
       <legend className="visually-hidden">{TEXT.time}</legend>

@@ -170,12 +170,10 @@ export function watchSkipping(session: Session): () => void {
   };
 }
 
-/** Within a stop it is the lesson that lets the beats go on. */
+/** A lesson that was paused and then stepped to the end of a stop goes on by itself again, without starting the clock. */
 export function playOrPause(session: Session): void {
   const { phase, auto } = lessonStore(session).getState();
   const { playing } = session.playback.getState();
-  // What the teacher does beside the lesson starts the clock, also while the lesson is paused.
-  if (playing && auto === 'nothing') session.source.pause();
-  else if (phase === 'playing' || auto === 'nothing') setAuto(session, auto === 'nothing' ? 'beats' : 'nothing');
+  if (!playing && phase !== 'playing' && auto === 'nothing') setAuto(session, 'beats');
   else runAction(session, 'play-pause');
 }

@@ -1,0 +1,66 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { manifestEditor } from './acts.ts';
+import { typeLine, webService } from './free-play.ts';
+import { builtIn, stopAt, translated } from './lesson-text.ts';
+import { button, openCluster, terminalOutput } from './locators.ts';
+import { like, say } from './words.ts';
+
+const clockButton = (page: Page, does: 'play' | 'pause'): Locator =>
+  page.getByRole('group', { name: say('app.time') }).getByRole('button', { name: say(`app.${does}`), exact: true });
+
+test('a pause outlasts a deployment and a command, and a double click pulls no plug', async ({ page }, info) => {
+  await openCluster(page);
+  await button(page, say('free-play.deploy')).click();
+  await button(page, say('free-play.hurry')).click();
+  await expect(webService(page)).toBeVisible();
+  const plug = button(page.getByRole('region', { name: say('free-play.bar') }), like('free-play.suggest.powerOff'));
+  await plug.dispatchEvent('click', { detail: 2 });
+  await page.keyboard.press('`');
+  await typeLine(page, 'kubectl scale deployment web --replicas=4');
+  await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
+  await expect(clockButton(page, 'play')).toBeVisible();
+  await page.screenshot({ path: info.outputPath('paused.png') });
+  await expect(button(page, say('free-play.suggest.heal'))).toBeHidden();
+  await button(page, say('terminal.play')).click();
+  await expect(clockButton(page, 'pause')).toBeVisible();
+});
+
+test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?lesson=kubectl');
+  const { name, button: label = '' } = stopAt(builtIn('kubectl'), 3);
+  await button(page, name).click();
+  await button(page, label).click();
+  for (const does of ['pause', 'play', 'pause'] as const) {
+    await expect(clockButton(page, does)).toBeVisible();
+    await page.keyboard.press('Space');
+  }
+  await expect(clockButton(page, 'play')).toBeVisible();
+});
+
+test("search finds a lesson by its title in the page's language", { tag: '@long' }, async ({ page }) => {
+  const title = translated('node-dies', builtIn('node-dies').title, 'de');
+  await page.goto('index.html?seed=1&lang=de');
+  await expect(button(page, say('free-play.deploy', {}, 'de'))).toBeEnabled();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(title);
+  await expect(page.getByRole('group', { name: say('search.groups.lessons', {}, 'de') })).toContainText(title);
+});
+
+test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }, async ({ page }, info) => {
+  await page.goto('index.html?shop&paused');
+  await expect(button(page, like('free-play.suggest.release'))).toBeVisible();
+  await page.keyboard.press('y');
+  await manifestEditor(page).fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_Valid}}');
+  await manifestEditor(page).press('Control+Enter');
+  const refusal = page.locator('[data-stage] p:not([aria-live])').filter({ hasText: 'regex used for validation' });
+  await expect(refusal).toBeInViewport({ ratio: 0.99 });
+  await page.screenshot({ path: info.outputPath('wide.png') });
+  await manifestEditor(page).blur();
+  await page.keyboard.press('d');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(refusal).toBeInViewport({ ratio: 0.99 });
+  await page.screenshot({ path: info.outputPath('refusal.png') });
+  await button(page, say('free-play.suggestions')).press('Enter');
+  await expect(page.getByRole('menuitem', { name: like('free-play.suggest.release') })).toBeInViewport({ ratio: 1 });
+  await page.screenshot({ path: info.outputPath('suggestions.png') });
+});

@@ -1,0 +1,15 @@
+import type { Session } from '../../session/session.ts';
+import { type LessonState, lessonStore } from '../lesson/store.ts';
+
+/** While a stop plays, its lesson moves the clock, although the engine itself is paused. */
+export const movesClock = ({ phase, auto }: LessonState): boolean => phase === 'playing' && auto !== 'nothing';
+
+/** Pauses whatever moves the clock, or lets it go on. */
+export function toggleClock(session: Session): void {
+  const lesson = lessonStore(session).getState();
+  const isRunning = session.playback.getState().playing || movesClock(lesson);
+  if (isRunning) session.source.pause();
+  if (lesson.phase === 'playing')
+    void import('../lesson/runner.ts').then(({ setAuto }) => setAuto(session, isRunning ? 'nothing' : 'beats'));
+  else if (!isRunning) session.source.play();
+}

@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
+import { usePlayback } from '../../session/selectors.ts';
+import { lessonStore } from '../lesson/store.ts';
+import styles from './Terminal.module.css';
+import { terminalsStore } from './terminals.ts';
+import { TEXT } from './text.ts';
+
+/** Tells a reader who has typed in free play why a command, or what follows from it, does not go on. */
+export function PausedBar(): ReactNode {
+  const session = useSession();
+  const isPlaying = usePlayback(({ playing }) => playing);
+  const hasTyped = useStore(terminalsStore(session), ({ isOwn }) => isOwn);
+  const hasLesson = useStore(lessonStore(session), ({ lesson }) => lesson !== undefined);
+  if (isPlaying || !hasTyped || hasLesson) return null;
+  return (
+    <p aria-live="polite" className={styles.toolbar}>
+      <span className={styles.request}>{TEXT.paused}</span>
+      <Button small onClick={() => session.source.play()}>
+        {TEXT.play}
+      </Button>
+    </p>
+  );
+}
