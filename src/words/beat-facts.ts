@@ -78,7 +78,7 @@ export interface PodFacts {
   'pods-gone': { pods: number };
   'pods-done': { pods: number; hasFailed: boolean; reason?: string };
 
-  'image-missing': { image: string; pods: number };
+  'image-missing': { image: string; pods: number; isInvalid?: true };
   'probe-failed': { app: string; probe: string };
   'container-crashed': { app: string; exitCode: number; why?: 'memory' | 'probe'; isRestarted: boolean };
   /** After their machine was down. */
@@ -127,6 +127,7 @@ export interface Obstacle {
     | 'missing'
     | 'missing-key'
     | 'image'
+    | 'image-name'
     | 'exit'
     | 'memory'
     | 'cannot-start'

@@ -131,7 +131,7 @@ export interface AppFacts extends WorkloadAppFacts {
   'room-awaited': { pod: string; node: string };
   'volume-missing': { message: string };
   'pod-fits-nowhere': { pod: string; refusals: readonly NodeRefusal[] };
-  'image-missing': { image: string };
+  'image-missing': { image: string; isInvalid?: true };
   'container-ends': { container: string; exitCode?: number; reason?: string };
   'container-unmade': { container: string; message: string };
   'container-unready': { container: string; hasProbe: boolean };

@@ -21,7 +21,7 @@ export type PodWait =
   | ({ readonly because: 'unschedulable'; readonly message: string } & Refusals)
   | { readonly because: 'node-not-ready'; readonly node: string }
   | { readonly because: 'mount'; readonly message: string }
-  | { readonly because: 'image'; readonly image: string }
+  | { readonly because: 'image'; readonly image: string; readonly isInvalid?: true }
   | { readonly because: 'cannot-start'; readonly container: string; readonly message: string }
   | { readonly because: 'exits'; readonly container: string; readonly exitCode?: number; readonly reason?: string }
   | { readonly because: 'init'; readonly container: string }
@@ -122,6 +122,7 @@ function whyUnplaced({ status }: Pod, { hasScheduler }: PodSurroundings): PodWai
 
 function whyContainerFails({ name, image, state, lastState, restartCount }: ContainerStatus): PodWait | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {};
+  if (reason === 'InvalidImageName') return { because: 'image', image, isInvalid: true };
   if (IMAGE_FAILURES.has(reason)) return { because: 'image', image };
   if (START_FAILURES.has(reason)) return { because: 'cannot-start', container: name, message };
   const ended = state?.terminated ?? lastState?.terminated;

@@ -10,6 +10,7 @@ import { isServing, serverAt, withOomKill } from '../../packets/servers.ts';
 import type { Target } from '../../packets/target.ts';
 import { trackAlong } from '../../packets/tracking.ts';
 import { endpointOf, machineOf, openAgain, openWay, travel } from '../../packets/way.ts';
+import { OUTSIDE } from '../../packets/wires.ts';
 import { keepConnection, usableConnection } from './connections.ts';
 import { countEndpoint } from './counting.ts';
 import { clientOf, later, lose, refuse, unlost, usersOf } from './delays.ts';
@@ -64,8 +65,18 @@ export function send(runner: Runner, request: Request): void {
       ? changed(request, { way })
       : named(runner, changed(request, { way }));
   if (way.obstacle === undefined) connect(runner, went, ms);
-  else if (way.obstacle.because === 'rejected' && !way.obstacle.isUntold) refuse(runner, went, way.obstacle, ms);
+  else if (way.obstacle.because === 'rejected' && (!way.obstacle.isUntold || isBesideUsers(runner, went)))
+    refuse(runner, went, way.obstacle, ms);
   else lose(runner, went, way.obstacle);
+}
+
+/**
+ * Whether the laptop asks while users outside do. They have its address only in the model, so they must not use up the
+ * refusals that a node may send to it.
+ */
+function isBesideUsers(runner: Runner, request: Request): boolean {
+  if (request.target.from !== OUTSIDE || usersOf(runner, request) !== undefined) return false;
+  return runner.usersState.users.some(({ isAsking, spec }) => isAsking && (spec.from ?? OUTSIDE) === OUTSIDE);
 }
 
 /** Notes who is to answer, once that is known. */

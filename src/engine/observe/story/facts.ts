@@ -146,8 +146,10 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- what goes wrong with them ---
   image: ({ list }) => {
-    const images = list.flatMap(({ object }) => waitingIn(object as Pod).map(({ image }) => image));
-    return { say: 'image-missing', image: images[0] ?? '', pods: distinct(list, ({ key }) => key).length };
+    const [first] = list.flatMap(({ object }) => waitingIn(object as Pod));
+    const isInvalid = first?.state?.waiting?.reason === 'InvalidImageName';
+    const pods = distinct(list, ({ key }) => key).length;
+    return { say: 'image-missing', image: first?.image ?? '', pods, ...(isInvalid && { isInvalid }) };
   },
   probe: ({ list }, scene) => {
     const { object, detail = '' } = list[0] as Happening;

@@ -35,7 +35,7 @@ export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefin
     case 'mount':
       return missingIn(wait.message) ?? { because: 'mount', message: wait.message };
     case 'image':
-      return { because: 'image', name: wait.image };
+      return { because: wait.isInvalid ? 'image-name' : 'image', name: wait.image };
     case 'cannot-start':
       return missingIn(wait.message) ?? { because: 'cannot-start', name: wait.container, message: wait.message };
     case 'exits':

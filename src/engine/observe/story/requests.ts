@@ -1,7 +1,9 @@
+import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { isIdle } from '../../../model/network/service-workloads.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import type { EndpointTally, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
+import type { EndpointTally, Failure, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
 
 /** What has to be asked of a cluster to tell how its users fare. */
@@ -11,6 +13,7 @@ export interface Asked {
   users(): readonly UsersView[];
   usersTotal(names?: readonly string[]): Tally;
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
+  list(kind: string, namespace?: string): readonly KubernetesObject[];
   follow(which: { readonly isBad: boolean }): FollowedRequest | undefined;
 }
 
@@ -125,8 +128,17 @@ export class RequestWatch {
     // An address that no pod has any more is that of one which has stopped, unless a fault has frozen the rules.
     const isGone = failure?.because === 'nobody-there' && about === undefined;
     const isStopping = isGone || (isOfPod && (pod === undefined || pod.metadata.deletionTimestamp !== undefined));
-    this.cause = { because: isStopping ? 'pod-stopping' : causeOfFailure(failure), status };
+    const because = this.selectsNothing(failure) ? 'no-match' : causeOfFailure(failure);
+    this.cause = { because: isStopping ? 'pod-stopping' : because, status };
     this.causeAt = at;
+  }
+
+  /** Whether it failed at a Service that selects no pod, ready or not, and none that is about to be created. */
+  private selectsNothing(failure: Failure | undefined): boolean {
+    if (failure?.because !== 'rejected' && failure?.because !== 'no-backend') return false;
+    const [namespace = '', name = ''] = failure.service?.split('/') ?? [];
+    const service = this.cluster.get('Service', namespace, name) as Service | undefined;
+    return service !== undefined && isIdle(this.cluster, service);
   }
 
   private sample(): Sample {

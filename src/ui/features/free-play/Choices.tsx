@@ -10,12 +10,12 @@ import { Icon } from '../../kit/icons.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
-import { useFaults, usePlayback, useView } from '../../session/selectors.ts';
+import { useFaults, useMirror, usePlayback, useView } from '../../session/selectors.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
 import { openEditorWith, select, showDetails } from '../../session/view.ts';
 import styles from './ActionBar.module.css';
 import type { Choice } from './choice.ts';
-import { choicesFor, targets } from './choices.ts';
+import { choicesFor, isMissing, targets } from './choices.ts';
 import { USERS } from './connect.ts';
 import { lastActStore, show } from './last-act.ts';
 import { suggestionsFor } from './suggestions.ts';
@@ -30,6 +30,7 @@ export default function Choices(): ReactNode {
   const selection = useView((state) => state.selection);
   const connecting = useView((state) => state.connecting);
   const choices = useChoices(selection, connecting);
+  const isGone = useMirror('revision', () => isMissing(session, selection));
   const [pointed, setPointed] = useState<string>();
   // A suggestion is a whole phrase, and a phone has no room for two of them in a row.
   const isFolded = useMedia(PHONE) && connecting === null && selection === null;
@@ -47,6 +48,7 @@ export default function Choices(): ReactNode {
         <>
           <Button look="plain" icon="close" label={TEXT.deselect} onClick={() => select(session, null)} />
           <b className={styles.name}>{nameOf(selection)}</b>
+          {isGone && <span className={styles.title}>{TEXT.gone}</span>}
         </>
       )}
       {connecting === null && selection === null && buttons.length > 0 && (
@@ -74,7 +76,7 @@ export default function Choices(): ReactNode {
         <Menu label={TEXT.suggestions} items={choices.map((choice) => ({ ...choice, effect: undefined }))} />
       )}
       {menus.map(([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={items} />)}
-      {isSelection && selection.type === 'object' && (
+      {isSelection && selection.type === 'object' && !isGone && (
         <Button onClick={() => showDetails(session, true)}>{TEXT.why}</Button>
       )}
       {isSelection && <Button onClick={() => showDetails(session)}>{TEXT.details}</Button>}
@@ -93,7 +95,9 @@ function useChoices(selection: Selection | null, connecting: string | null): rea
   const { mirror } = session;
   const revision = useSlowMirror('revision', () => `${mirror.epoch} ${mirror.etcdRevision}`);
   const users = useSlowMirror('users', () =>
-    mirror.users.map(({ isAsking, spec }) => isAsking && spec.to + spec.perSecond).join(),
+    mirror.users
+      .map(({ isAsking, spec, served }) => isAsking && [spec.to, spec.perSecond, served?.percent === 100])
+      .join(),
   );
   const faults = useFaults();
   const speed = usePlayback((state) => state.speed);

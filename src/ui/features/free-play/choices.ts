@@ -20,6 +20,7 @@ import { exposure, releases, serviceTypes, settings } from './changes.ts';
 import { type Choice, choiceOf } from './choice.ts';
 import { asking, connect, USERS } from './connect.ts';
 import { carryOut } from './last-act.ts';
+import { selectorRepairs } from './selectors.ts';
 import { TEXT } from './text.ts';
 import { LONG_RUNNING, othersThan, type Workload } from './workloads.ts';
 
@@ -39,13 +40,20 @@ export function choicesFor(session: Session, selection: Selection): Choice[] {
   ];
 }
 
+/** A selection outlives its object, which may come back under the same name. */
+export const isMissing = ({ mirror }: Session, selection: Selection | null): boolean =>
+  selection?.type === 'object' && mirror.object(selection.key) === undefined;
+
 function ofObject(session: Session, object: KubernetesObject): Choice[] {
   const isWorkload = LONG_RUNNING.includes(object.kind);
+  const hasMenu = isWorkload || object.kind === 'Service';
   const offers = offersFor(keyIn(object), session.mirror).map((offer) =>
-    choiceOf(session, offer, isWorkload && offer.id !== 'undo' ? 'change' : undefined),
+    choiceOf(session, offer, hasMenu && offer.id !== 'undo' ? 'change' : undefined),
   );
   if (isWorkload) return [...ofWorkload(session, object as Workload), ...offers];
-  return object.kind === 'Service' ? [...ofService(session, object as Service), ...offers] : offers;
+  if (object.kind !== 'Service') return offers;
+  const repairs = selectorRepairs(session.mirror, object as Service).map((offer) => choiceOf(session, offer));
+  return [...repairs, ...ofService(session, object as Service), ...offers];
 }
 
 function ofWorkload(session: Session, workload: Workload): Choice[] {

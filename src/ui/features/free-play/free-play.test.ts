@@ -2,15 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import { Mirror } from '../../../mirror/mirror.ts';
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { appsOf } from '../health/apps/apps.ts';
+import { diagnosisOf } from '../health/apps/diagnosis.ts';
 import { calmOf, troubleOf } from '../health/at-rest.ts';
 import { offersFor } from '../inspector/offers/offers.ts';
 import { releases, settings } from './changes.ts';
 import { type Change, connecting, USERS } from './connect.ts';
+import { selectorRepairs } from './selectors.ts';
 import { adding, type Thing } from './things.ts';
 import type { Workload } from './workloads.ts';
 
@@ -80,13 +82,14 @@ it.each([
   ['web', WEB],
   ['agent', 'DaemonSet/default/agent'],
 ] as const)('%s gets a good version, a broken one, and a rollback', (thing, key) => {
-  const { doing, pods, offer, trouble } = built(thing);
+  const { state, doing, pods, offer, trouble } = built(thing);
   const before = pods().map(({ metadata }) => metadata.name);
   doing(offer(key, 'release'), 90_000);
   expect(pods().filter(({ metadata }) => before.includes(metadata.name))).toEqual([]);
   expect(trouble()).toBeUndefined();
   doing(offer(key, 'broken'));
   expect(trouble()?.rest).toContain('no-such-tag');
+  expect(diagnosisOf(key, appsOf(state), state)?.say).toBe('image-missing');
   doing(offer(key, 'undo'), 60_000);
   expect(trouble()).toBeUndefined();
 });
@@ -103,4 +106,20 @@ it('an autoscaler brings its metrics, and a probe can be added and removed', () 
     'cpu',
   );
   expect(offer(WEB, 'autoscale')).toBeUndefined();
+});
+
+it('repairs a selector that matches no pod, by a click or by its command', () => {
+  const { cluster, state, doing, trouble } = built('web');
+  const repairs = () => selectorRepairs(state, state.object<Service>('Service/default/web')!);
+  doing(connecting(state, USERS, WEB) as Change, 2_000);
+  for (const isTyped of [false, true]) {
+    expect(repairs()).toEqual([]);
+    cluster.run('kubectl set selector svc web ap=web');
+    doing({ acts: [] }, 2_000);
+    const repair = repairs()[0]!;
+    expect(repair.label).toBe('Select the pods of web');
+    if (isTyped) cluster.run(repair.line);
+    doing(isTyped ? { acts: [] } : repair, 15_000);
+    expect(trouble()).toBeUndefined();
+  }
 });

@@ -1,6 +1,6 @@
 /** What is worth trying in the cluster as it is now. */
 
-import type { Deployment } from '../../../model/api/generated/types.ts';
+import type { Deployment, Service } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
 import { roleOf } from '../../../model/apps/app-roles.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
@@ -8,12 +8,15 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { Apps } from '../../../scene/kit/apps.ts';
 import type { Session } from '../../session/session.ts';
-import { openView } from '../../session/view.ts';
+import { openView, selectObject, showDetails } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
+import { appsOf } from '../health/apps/apps.ts';
+import type { AppLine } from '../health/apps/line.ts';
 import { offersFor } from '../inspector/offers/offers.ts';
 import { isBroken, releases } from './changes.ts';
 import { type Choice, choiceOf } from './choice.ts';
 import { connect, USERS } from './connect.ts';
+import { selectorRepairs } from './selectors.ts';
 import { TEXT } from './text.ts';
 import { longWait } from './waits.ts';
 import { ownWorkloads, type Workload } from './workloads.ts';
@@ -24,12 +27,14 @@ const MANY_WORKLOADS = 4;
 
 export function suggestionsFor(session: Session): Choice[] {
   const workloads = ownWorkloads(session.mirror);
+  const failure = appsOf(session.mirror).lines.find(({ state }) => state === 'fails');
   const all = [
     longWait(session),
     repair(session),
+    failure && reselecting(session, failure),
     ...workloads.filter(isStuck).map((one) => offered(session, one, 'undo', TEXT.suggest.rollBack)),
     ...building(session, workloads),
-    ...breaking(session, workloads),
+    ...(failure ? [explaining(session, failure)] : breaking(session, workloads)),
   ];
   return all.filter((one) => one !== undefined).slice(0, MOST);
 }
@@ -65,6 +70,21 @@ function offered(
 function repair(session: Session): Choice | undefined {
   if (session.mirror.faults.length === 0) return undefined;
   return { id: 'heal', label: TEXT.suggest.heal, run: () => runAction(session, 'heal-all') };
+}
+
+function reselecting(session: Session, { of }: AppLine): Choice | undefined {
+  const service = of.startsWith('Service/') ? session.mirror.object<Service>(of) : undefined;
+  const [offer, other] = service ? selectorRepairs(session.mirror, service) : [];
+  return offer && !other ? choiceOf(session, offer) : undefined;
+}
+
+function explaining(session: Session, { to }: AppLine): Choice | undefined {
+  if (to === '') return undefined;
+  const run = (): void => {
+    selectObject(session, to);
+    showDetails(session, true);
+  };
+  return { id: 'why', label: TEXT.suggest.why, run };
 }
 
 function* building(session: Session, workloads: readonly Workload[]): Generator<Choice> {

@@ -21,11 +21,16 @@ const AppLines = lazy(() => import('./AppLines.tsx'));
 /** Whether the user's apps are as they asked for; nothing as long as there are none. */
 export function AppsHealth() {
   const { count, lines } = useApps();
+  const { mirror } = useSession();
+  // Ready pods do not prove that the users get through.
+  const isUnproven = useMirror('users', () =>
+    mirror.users.some(({ isAsking, isScript, served }) => isAsking && !isScript && served === undefined),
+  );
   const [first] = lines;
   if (first === undefined) {
     if (count === 0) return null;
     return (
-      <HealthButton tone="good" text={TEXT.appsWork} title={TEXT.apps}>
+      <HealthButton tone="good" text={isUnproven ? TEXT.podsReady : TEXT.appsWork} title={TEXT.apps}>
         {() => <p>{TEXT.allApps}</p>}
       </HealthButton>
     );

@@ -4,7 +4,7 @@ import type { AtRestProps } from '../../stage/Diagram.tsx';
 import { useApps } from './Apps.tsx';
 import { calmOf, troubleOf } from './at-rest.ts';
 
-/** The band's sentence once a story has ended. Its last step stays while nothing is wrong. */
+/** The band's sentence once a story has ended, or while a step takes long. The step stays while nothing is wrong. */
 export default function AtRest({ lastStep, render }: AtRestProps): ReactNode {
   const apps = useApps();
   const trouble = troubleOf(useHealth(), apps);

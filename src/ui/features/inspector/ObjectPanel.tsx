@@ -12,6 +12,7 @@ import { Chips, Facts, Folded, Head, Lead, Note, ObjectLink, ObjectList, Section
 import { TEXT } from '../panel/text.ts';
 import { Why } from '../panel/Why.tsx';
 import { Preemptor } from '../preemption/Preemption.tsx';
+import { Diagnosis } from './Diagnosis.tsx';
 import { ObjectEvents } from './Events.tsx';
 import { Offers } from './offers/Offers.tsx';
 import { RelatedObjects } from './RelatedObjects.tsx';
@@ -40,7 +41,7 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
           {Body !== undefined && <Body of={objectKey} />}
           <Offers objectKey={objectKey} />
           <RelatedObjects objectKey={objectKey} />
-          <ShownWhenAsked>
+          <ShownWhenAsked objectKey={objectKey}>
             <Why target={ref} version={object.metadata.resourceVersion} />
           </ShownWhenAsked>
           <Effects target={ref} version={object.metadata.resourceVersion} />
@@ -55,14 +56,19 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
   );
 }
 
-/** Scrolls to the causes when the reader has asked why. */
-function ShownWhenAsked({ children }: { readonly children: ReactNode }) {
+/** When the reader has asked why, scrolls to the causes and puts what is wrong now before them. */
+function ShownWhenAsked({ objectKey, children }: { readonly objectKey: string; readonly children: ReactNode }) {
   const element = useRef<HTMLDivElement>(null);
   const asked = useView(({ whyAsked }) => whyAsked);
   useEffect(() => {
-    if (asked > 0) element.current?.scrollIntoView({ block: 'center' });
+    if (asked > 0) element.current?.scrollIntoView({ block: 'start' });
   }, [asked]);
-  return <div ref={element}>{children}</div>;
+  return (
+    <div ref={element}>
+      {asked > 0 && <Diagnosis objectKey={objectKey} />}
+      {children}
+    </div>
+  );
 }
 
 /** A machine can be there although its Node is not. */

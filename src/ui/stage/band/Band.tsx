@@ -47,6 +47,7 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   const { lead, rest = '' } = useStore(situationStore(session));
   const outdated = useStore(session.story, ({ told, story }) => told?.isOutdated && story?.beats[told.beat]);
   const hasEnded = useHasEnded();
+  const isSlow = useIsSlow();
   const isOpening = useIsOpening();
   const isSilent = !sentence && !isTelling;
   const told = sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />;
@@ -55,6 +56,7 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   function words(): ReactNode {
     if (lead !== undefined && (isSilent || isAtRest)) return stated({ lead, rest });
     if (isAtRest) return <AtRest lastStep={told} render={stated} />;
+    if (AtRest && isSlow && sentence?.beat) return <AtRest lastStep={told} render={stated} />;
     if (told) return told;
     if (outdated) return stated({ lead: TEXT.earlier(beatText(outdated.fact).title), rest: TEXT.movedOn });
     return isSilent && !isEmbedded && stated({ lead: TEXT.idleLead, rest: TEXT.idleRest });
@@ -95,6 +97,23 @@ function useHasEnded(): boolean {
     return () => clearTimeout(timer);
   }, [step, isPlaying, standsMs]);
   return step !== undefined && (read === step || standsMs === 0);
+}
+
+/** After so long, what is wrong in the cluster says more than where to look. */
+const SLOW_STEP_MS = 2_500;
+
+/** Whether the current step has been on its way to its result for long. */
+function useIsSlow(): boolean {
+  const { story } = useSession();
+  const step = useStore(story, ({ told }) => (told?.isShown === false ? `${told.story} ${told.beat}` : undefined));
+  const isPlaying = usePlayback(({ playing }) => playing);
+  const [slow, setSlow] = useState<string>();
+  useEffect(() => {
+    if (step === undefined || !isPlaying) return;
+    const timer = setTimeout(() => setSlow(step), SLOW_STEP_MS);
+    return () => clearTimeout(timer);
+  }, [step, isPlaying]);
+  return step !== undefined && slow === step;
 }
 
 /** Longer sentences than this are set in smaller type. */

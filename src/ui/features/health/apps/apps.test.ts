@@ -48,6 +48,10 @@ function seenIn(seconds: number, text: string): readonly (readonly string[])[] {
 }
 
 describe('the apps', () => {
+  it('tell an invalid image name from an image that cannot be pulled', () => {
+    expect(seenIn(10, app('web', 'image: $PREFIX/x'))[0]?.[2]).toBe('$PREFIX/x is not a valid image name.');
+  });
+
   it('do not fail because of a chart’s Service without pods, until one of them calls it', () => {
     const spare = service('spare', 'app: none').replace(
       'name: spare',
@@ -251,7 +255,7 @@ describe('the apps', () => {
     const lines = seenIn(50, '');
     expect(lines).toContainEqual([
       'waits',
-      'web has 2 of 3 pods',
+      'web has 2 of 3 pods ready',
       'kind-worker does not report, so what runs there does not count.',
     ]);
     expect(appsOf(mirror).lines[0]?.to).toBe('Node//kind-worker');
@@ -270,7 +274,7 @@ describe('the apps', () => {
   it('are refused by a quota, in the API server’s words', () => {
     const quota = 'apiVersion: v1\nkind: ResourceQuota\nmetadata: { name: few }\nspec: { hard: { pods: 1 } }\n---\n';
     expect(seenIn(30, quota + app('web', 'image: nginx', 2))).toEqual([
-      ['waits', 'web has 1 of 2 pods', 'The quota few allows 1 for pods, and 1 is used.'],
+      ['waits', 'web has 1 of 2 pods ready', 'The quota few allows 1 for pods, and 1 is used.'],
     ]);
   });
 

@@ -25,7 +25,7 @@ export function whyPod(pod: Pod, around: PodSurroundings): AppFact | undefined {
     case 'mount':
       return { say: 'volume-missing', message: wait.message };
     case 'image':
-      return { say: 'image-missing', image: wait.image };
+      return { say: 'image-missing', image: wait.image, isInvalid: wait.isInvalid };
     case 'cannot-start':
       return { say: 'container-unmade', container: wait.container, message: wait.message };
     case 'exits':
