@@ -39,12 +39,18 @@ export async function openOverloaded(page, base, view) {
 }
 
 /** Opens a run at one of its seconds, and lets it go on at 1×. */
-export async function playRun(page, base, view, { options, inputs }, second) {
+export async function playRun(page, base, view, run, second) {
+  const clock = await openRun(page, new URL(`index.html?speed=1&view=${view}`, base), run, second);
+  await page.getByRole('button', { name: /^Play/ }).first().click();
+  await clock.waitFor({ state: 'hidden', timeout: 120_000 });
+}
+
+/** Opens a run, paused at one of its seconds, and returns the clock that shows that time. */
+export async function openRun(page, address, { options, inputs }, second) {
   const run = { format: 'orrery-run', version: 2, options, inputs, until: { at: second * 1_000, after: 0 } };
   const clock = `T+${new Date(second * 1_000).toISOString().slice(11, 19)}`;
   const link = deflateRawSync(JSON.stringify(run)).toString('base64url');
-  await page.goto(new URL(`index.html?speed=1&view=${view}#run=${link}`, base).href);
+  await page.goto(`${address}#run=${link}`);
   await page.getByText(clock).waitFor({ timeout: 120_000 });
-  await page.getByRole('button', { name: /^Play/ }).first().click();
-  await page.getByText(clock).waitFor({ state: 'hidden', timeout: 120_000 });
+  return page.getByText(clock);
 }

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
+import { timesOfClicks } from './bench-clicks.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
 import { framesOfPictures, frameTime } from './bench-frames.mjs';
 import { framesOfMap } from './bench-map.mjs';
@@ -19,6 +20,8 @@ const FIGURES = {
   'page-first-act': (page) => firstStep(page, server),
   'page-lesson': (page) => lessonOpening(page, base),
   'page-open-run': (page) => openingOfRun(page, base),
+  'page-click': async () => (await timesOfClicks(await pageOnline(), base)).acknowledged,
+  'page-click-story': async () => (await timesOfClicks(await pageOnline(), base)).story,
   'page-load-task': taskOfLoading,
   'gallery-memory': (page) => memoryOfGallery(page, base),
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
@@ -60,6 +63,11 @@ try {
 } finally {
   await browser.close();
   server.close();
+}
+
+/** A page that does not keep the files for offline use. */
+function pageOnline() {
+  return browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
 }
 
 /** All that its browser does is for this page, which does not keep the files for offline use. */
@@ -132,7 +140,7 @@ async function taskOfFirstStory(page) {
 async function tasksOfOverload() {
   const figures = {};
   for (const view of OVERLOADED_VIEWS) {
-    const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
+    const page = await pageOnline();
     await openOverloaded(page, base, view);
     const { events, tasks } = await traceTasks(page, () => page.waitForTimeout(WATCHED_MS));
     const workers = events.filter(({ name, args }) => name === 'thread_name' && /Worker thread/.test(args.name));

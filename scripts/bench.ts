@@ -143,6 +143,8 @@ const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-first-act': { unit: 'ms on a slow line', target: 2700 },
   'page-lesson': { unit: 'ms', target: 1000 },
   'page-open-run': { unit: 'times as long as an empty run', target: 1.7 },
+  'page-click': { unit: 'ms', target: 100 },
+  'page-click-story': { unit: 'ms', target: 500 },
   'page-load-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'gallery-memory': { unit: 'MB', target: 150 },
   'page-frames-1x': { unit: 'ms, 95 % of frames', target: 17 },

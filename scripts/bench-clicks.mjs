@@ -1,0 +1,69 @@
+// `npm run bench -- page-click page-click-story`: how soon free play answers a click while Online Boutique has users.
+import { runnerImport } from 'vite';
+import { openRun } from './bench-overload.mjs';
+import { median } from './bench-visits.mjs';
+
+const CLICKS = 5;
+const PATIENCE_MS = 120_000;
+/** Between two clicks the cluster serves its users for so long. */
+const REST_MS = 2_000;
+
+/** The median ms from a click that adds a pod until its command is painted, and until the first step of its story is. */
+export async function timesOfClicks(page, base) {
+  await openRun(page, new URL('index.html?view=map', base), await boutiqueRun(), 115);
+  await page.getByRole('button', { name: /^Play/ }).first().click();
+  await page.locator('[data-part="Deployment/default/frontend"]').click();
+  const more = page.getByRole('region', { name: 'Action bar' }).getByRole('button', { name: 'One more pod' });
+  const skip = page.getByRole('button', { name: 'Skip to the result' });
+  const times = [];
+  for (let click = 0; click < CLICKS; click++) {
+    await page.waitForTimeout(REST_MS);
+    await more.evaluate(watchClick, `--replicas=${click + 2}`);
+    await more.click();
+    const measured = await page.waitForFunction(() => globalThis.times, null, { polling: 500, timeout: PATIENCE_MS });
+    times.push(await measured.jsonValue());
+    await skip.click();
+    await skip.waitFor({ state: 'hidden', timeout: PATIENCE_MS });
+  }
+  if (process.env.EACH) console.error(times);
+  return {
+    acknowledged: median(times.map(({ acknowledged }) => acknowledged)),
+    story: median(times.map(({ story }) => story)),
+  };
+}
+
+async function boutiqueRun() {
+  const { module } = await runnerImport('./scripts/bench-apps.ts');
+  const documents = module.boutique('default').map((manifest) => JSON.stringify(manifest));
+  const users = { to: 'Service/default/frontend', from: '*', perSecond: 10, followsCalls: true };
+  return {
+    options: { seed: 1, workers: 3 },
+    inputs: [
+      { at: 1_000, after: 0, input: { act: 'apply', text: documents.join('\n---\n') } },
+      { at: 110_000, after: 0, input: { act: 'ask', users } },
+    ],
+  };
+}
+
+/** Runs in the page. The clock starts when the browser gets the click, so the time in its queue counts too. */
+function watchClick(button, command) {
+  const bar = button.closest('section');
+  const stage = document.querySelector('[data-stage]');
+  const paintedAt = async (isShown) => {
+    do await new Promise(requestAnimationFrame);
+    while (!isShown());
+    await new Promise((resolve) => setTimeout(resolve));
+    return performance.now();
+  };
+  const isFirstStep = () => /Step 1(?!\d)/.test(stage.textContent) && bar.textContent.includes('Skip to the result');
+  if (isFirstStep()) throw new Error('Another story has just begun.');
+  const measure = async ({ timeStamp }) => {
+    const [acknowledgedAt, storyAt] = await Promise.all([
+      paintedAt(() => bar.querySelector('[role="status"]')?.textContent.includes(command)),
+      paintedAt(isFirstStep),
+    ]);
+    globalThis.times = { acknowledged: acknowledgedAt - timeStamp, story: storyAt - timeStamp };
+  };
+  globalThis.times = undefined;
+  button.addEventListener('click', measure, { once: true });
+}
