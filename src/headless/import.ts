@@ -31,6 +31,7 @@ import {
   unreadyOf,
   whyNothing,
 } from '../ui/features/import/text.ts';
+import { allOf } from '../words/lists.ts';
 import { type Corrections, correct } from './corrections.ts';
 import { PictureError } from './picture-error.ts';
 
@@ -95,7 +96,7 @@ export async function importInto(
   if (plan.steps.length === 0) {
     const lines = plan.omissions.map((one) => lineOf(one, shown));
     const last = plan.sources.length === 0 ? `${shown('.')}: ${TEXT.nothing}` : whyNothing(plan);
-    throw new PictureError([...lines, last, ...othersOf(plan)].map((what) => ({ what })));
+    throw new PictureError([...lines, last, ...othersOf(plan, allOf)].map((what) => ({ what })));
   }
   check?.(plan);
   if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed });
@@ -119,13 +120,13 @@ function withGivenNames(omission: Omission, { renamed = new Map() }: WantedImpor
   return { ...omission, detail: omission.detail?.replace(/[\w.-]+/g, (word) => renamed.get(word) ?? word) };
 }
 
-function othersOf({ sources, chosen }: ImportPlan): string[] {
+function othersOf({ sources, chosen }: ImportPlan, listOf: typeof someOf): string[] {
   const others = sources
     .flatMap(({ kind, path, workloads, isIncluded }) =>
       (workloads > 0 || kind !== 'manifests') && !isIncluded ? path : [],
     )
     .filter((path) => path !== '-' && !chosen.sources.includes(path));
-  return others.length > 0 ? [`Left out: ${someOf(others)}. Choose with --source, which can be repeated.`] : [];
+  return others.length > 0 ? [`Left out: ${listOf(others)}. Choose with --source, which can be repeated.`] : [];
 }
 
 /** In the form that editors and CI systems link to the line. */
@@ -143,13 +144,14 @@ export function headlinesOf(
   plan: ImportPlan,
   { differences = [] }: ImportResult,
   shown = (path: string): string => path,
+  listOf = someOf,
 ): string[] {
   const taken = plan.sources
     .filter(({ path }) => path !== '-' && plan.chosen.sources.includes(path))
     .map(({ kind, path, isDeclared }) => TEXT.sourceOf[isDeclared ? 'declared' : kind](shown(path)));
   const choice = [
-    ...(taken.length > 0 ? [`${plan.copy ? 'Opened' : 'Deployed'} ${someOf(taken)}.`] : []),
-    ...othersOf(plan),
+    ...(taken.length > 0 ? [`${plan.copy ? 'Opened' : 'Deployed'} ${listOf(taken)}.`] : []),
+    ...othersOf(plan, listOf),
   ];
   if (plan.copy === undefined) return choice;
   const more = differences.length - MOST_DIFFERENCES;
@@ -169,7 +171,7 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
   const grouped = [...variants, ...(hooks.length > 1 ? hooks : [])];
   const variables = Object.entries(chosen.variables).map((pair) => pair.join('='));
   return [
-    ...headlinesOf(plan, result, shown),
+    ...headlinesOf(plan, result, shown, allOf),
     ...(plan.copy
       ? [COPY_TEXT.programs, ...plan.copy.notes.filter((one) => topicOf(one) === 'replaced').map(noteOf)]
       : []),

@@ -1,8 +1,7 @@
 /** Operators and controllers name no address. Their roles show that they work through the Kubernetes API, and on what. */
 
-import type { Role, RoleBinding, Service } from '../api/generated/types.ts';
+import type { Role, RoleBinding } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { splitKey } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { aggregatedServicesIn, webhookServicesIn } from '../objects/webhooks.ts';
@@ -58,27 +57,16 @@ export function apiClientsAmong(store: ObjectStore, workloads: readonly Kubernet
 export interface ApiServerCall {
   readonly service: string;
   readonly purpose: 'admission' | 'aggregated';
-  /** No webhook configuration names it, but its workload may write one and serves HTTPS. */
-  readonly isLikely?: boolean;
 }
 
 /** The Services of these workloads that the API server calls. */
-export function apiServerCallsTo(store: ObjectStore, { workloads, behind }: Known): ApiServerCall[] {
+export function apiServerCallsTo(store: ObjectStore, { behind }: Known): ApiServerCall[] {
   const hooks = webhookServicesIn(store);
   const aggregated = aggregatedServicesIn(store);
-  const registrars = apiClientsAmong(store, workloads).flatMap(({ workload, resources }) =>
-    resources.some(({ name }) => name.endsWith('webhookconfigurations')) ? workload : [],
-  );
   return [...behind].flatMap(([service, [workload]]): ApiServerCall | [] => {
     if (workload === undefined) return [];
     if (hooks.includes(service)) return { service, purpose: 'admission' };
-    if (aggregated.includes(service)) return { service, purpose: 'aggregated' };
-    const { namespace, name } = splitKey(service);
-    if (!registrars.includes(workload) || hooks.some((key) => splitKey(key).namespace === namespace)) return [];
-    const { type, ports = [] } = (store.get('Service', namespace, name) as Service).spec;
-    const numbers = ports.map(({ port }) => port);
-    const isLikely = type !== 'LoadBalancer' && numbers.includes(443) && !numbers.includes(80);
-    return isLikely ? { service, purpose: 'admission', isLikely } : [];
+    return aggregated.includes(service) ? { service, purpose: 'aggregated' } : [];
   });
 }
 

@@ -330,21 +330,6 @@ it.each([
   expect(unsetServersOf(storeWith(objects), objects[0] as KubernetesObject).map(({ name }) => name)).toEqual(wanted);
 });
 
-it.each([
-  [{}, ['postgresql']],
-  [{ command: ['chown', 'app', '/data'] }, []],
-  [{ restartPolicy: 'Always' }, []],
-])('a file’s database at localhost is missing only if an init container waits for it: %j', (init, wanted) => {
-  const data = { 'app.yaml': 'database:\n  postgres:\n    host: 127.0.0.1' };
-  const file = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'f', namespace: 'default' }, data };
-  const mounting = { volumes: [{ name: 'f', configMap: { name: 'f' } }], container: { volumeMounts: [{ name: 'f' }] } };
-  const waiting = JSON.stringify({ name: 'wait', command: ['until pg_isready -h 127.0.0.1 -p 5432'], ...init });
-  const api = JSON.parse(
-    JSON.stringify(app('api', mounting)[0]).replace('"containers"', `"initContainers":[${waiting}],$&`),
-  );
-  expect(unsetServersOf(storeWith([api, file]), api).map(({ name }) => name)).toEqual(wanted);
-});
-
 it('a Dapr Component names the server that is missing, or leads to the one in its Secret', () => {
   const [api] = app('api') as [KubernetesObject];
   const annotations = '"annotations":{"dapr.io/enabled":"true"},"labels"';

@@ -6,9 +6,6 @@ import { podTemplateOf } from '../objects/references.ts';
 import type { AppRole, Software } from './known-images.ts';
 import { softwareOfImage } from './known-images.ts';
 
-/** The namespaces of controllers that belong to the cluster, and not to an app. */
-export const ADD_ON = /^(ingress-nginx|(envoy-)?gateway-system|metallb-system|nginx-gateway)$/;
-
 /** Envoy's usual port. Above it, servers mostly speak a protocol of their own. */
 export const HIGHEST_WEB_PORT = 10_000;
 

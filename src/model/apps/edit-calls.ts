@@ -59,7 +59,6 @@ export function usersIn(store: ObjectStore, edits: CallEdits): Pick<Caller, 'cal
   const evidence = {
     chosen: ENTRANCE,
     declared: FOUND_ENTRANCE,
-    guess: undefined,
     LoadBalancer: 'type: LoadBalancer',
     NodePort: 'type: NodePort',
   };

@@ -1,7 +1,6 @@
 /** The databases and queues that a workload expects, and that nothing provides. */
 
 import type { KubernetesObject } from '../api/object.ts';
-import type { Template } from '../api/pod-template.ts';
 import { splitKey } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
@@ -57,10 +56,8 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
     if (name && !listedIn(workload, HIDDEN_CALLS).includes(name))
       found.set(name, { name, source: { text: variable.name, in: 'env' } });
   }
-  const awaited = portAwaitedLocally(template);
   for (const { path, value, setting } of entriesIn(store, workload)) {
-    const isAwaited = awaited !== undefined && setting.in === 'file' && isLocalHostOf(awaited, path, value);
-    const [, host = '', port = ''] = isAwaited ? ['', value, awaited] : (PLACEHOLDER.exec(value) ?? []);
+    const [, host = '', port = ''] = PLACEHOLDER.exec(value) ?? [];
     const name = dataServerAt({ port: Number(port) });
     const source = { text: setting.in === 'env' ? setting.name : path.join('.'), in: setting.in };
     if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
@@ -79,24 +76,6 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   }
   return [...found.values()];
 });
-
-const LOOPBACK = /\b(?:localhost|127\.0\.0\.1)\b/;
-
-/** A file may have defaults for databases that are not used. One that an init container waits for is needed, and cannot be in the pod. */
-function portAwaitedLocally({ spec }: Template): string | undefined {
-  const { initContainers = [], hostNetwork } = spec ?? {};
-  if (hostNetwork || initContainers.some(({ restartPolicy }) => restartPolicy)) return undefined;
-  return initContainers
-    .map(({ command = [], args = [] }) => [...command, ...args].join(' '))
-    .filter((line) => LOOPBACK.test(line) && /\b(?:until|while|wait)/.test(line))
-    .flatMap((line) => line.match(/\d+/g) ?? [])
-    .find((port) => dataServerAt({ port: Number(port) }));
-}
-
-const isLocalHostOf = (port: string, path: readonly string[], value: string): boolean =>
-  LOOPBACK.test(value) &&
-  /host$/.test(path.at(-1) ?? '') &&
-  path.some((one) => /^(?:db|database)\b/.test(one) || dataServerAt({ port: Number(port) })?.startsWith(one));
 
 const isProvided = (store: ObjectStore, workload: KubernetesObject, product: string, { text }: CallSource): boolean =>
   [...callsOf(store, workload), ...outsideHostsOf(store, workload)].some(

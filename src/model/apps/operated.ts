@@ -20,50 +20,61 @@ export const operatedIn = (store: ObjectStore): KubernetesObject[] =>
     return RUNS_SERVER.test(kind) ? store.list(kind).filter(isOperated) : [];
   });
 
-/**
- * The Services that an operator creates for a resource, by its kind. Any other kind has one of its own name. Sources:
- * - `-rw`, `-ro`, `-r`: cloudnative-pg.io/documentation/current/service_management
- * - `-primary`, `-replicas`, `-ha`, `-pods`: CrunchyData/postgres-operator, docs/content/tutorial/connect-cluster.md
- * - `-haproxy`, `-proxysql`, `-pxc`: docs.percona.com/percona-operator-for-xtradb-cluster/1.20.0/services.html
- * - `-mongos`: docs.percona.com/percona-operator-for-mongodb/expose.html
- * - `rfs-`, `rfr-`, `rfrm-`, `rfrs-`: spotahome/redis-operator, operator/redisfailover/service/constants.go
- * - `-console`, and `minio` for any Tenant: MinIO's reference for `kubectl minio tenant info`
- * - `-es-http`, `-kb-http`: ECK's guide, "Accessing services"
- * The others have not been checked against their operators.
- */
+/** The Services that an operator creates by default, by kind and with their sources. Any other kind is matched by its own name. */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
-  Alertmanager: ['alertmanager-operated'],
-  CassandraDatacenter: ['CLUSTER-NAME-service', 'CLUSTER-NAME-all-pods-service'],
-  ClickHouseCluster: ['NAME-clickhouse-headless'],
+  // Altinity/clickhouse-operator, docs/quick_start.md
   ClickHouseInstallation: ['clickhouse-NAME'],
+  // cass-operator, GetDatacenterServiceName and GetAllPodsServiceName
+  CassandraDatacenter: ['CLUSTER-NAME-service', 'CLUSTER-NAME-all-pods-service'],
+  // ClickHouse's own operator, HeadlessServiceName
+  ClickHouseCluster: ['NAME-clickhouse-headless'],
+  KeeperCluster: ['NAME-keeper-headless'],
+  // cloudnative-pg/cloudnative-pg, docs/src/service_management.md
   Cluster: ['NAME-rw', 'NAME-ro', 'NAME-r'],
+  // CrunchyData/postgres-operator, internal/naming/names.go
+  PostgresCluster: ['NAME-primary', 'NAME-replicas', 'NAME-ha', 'NAME-pods', 'NAME-pgbouncer'],
+  // elastic/cloud-on-k8s, pkg/apis/elasticsearch/v1/name.go and the quickstart
   Elasticsearch: ['NAME-es-http', 'NAME-es-internal-http'],
+  Kibana: ['NAME-kb-http'],
+  // grafana/grafana-operator, controllers/model/grafana_resources.go
   Grafana: ['NAME-service'],
+  // jaeger-operator, GetNameForCollectorService, GetNameForQueryService and NewAgentService
   Jaeger: ['NAME-collector', 'NAME-query', 'NAME-agent'],
+  // Keycloak's operator, KEYCLOAK_SERVICE_SUFFIX
+  Keycloak: ['NAME-service'],
+  // mariadb-operator, "Kubernetes Services" in its documentation
+  MariaDB: ['NAME', 'NAME-primary', 'NAME-secondary'],
+  // minio/operator, pkg/apis/minio.min.io/v2/names.go
+  Tenant: ['minio', 'NAME-console', 'NAME-hl'],
+  // MongoDB's operator, MongoDBCommunity.ServiceName
+  MongoDBCommunity: ['NAME-svc'],
+  // open-telemetry/opentelemetry-operator, internal/naming/main.go
+  OpenTelemetryCollector: ['NAME-collector', 'NAME-collector-headless'],
+  // Opstree's redis-operator, CreateRedisLeaderService, CreateRedisFollowerService and MasterService
+  RedisCluster: ['NAME-leader', 'NAME-follower'],
+  RedisReplication: ['NAME', 'NAME-master', 'NAME-replica'],
+  // Percona's guides to exposing a cluster, in which the replica set is called rs0
+  PerconaServerMongoDB: ['NAME-mongos', 'NAME-rs0'],
+  PerconaXtraDBCluster: ['NAME-haproxy', 'NAME-haproxy-replicas', 'NAME-proxysql', 'NAME-pxc'],
+  // prometheus-operator, governingServiceName
+  Alertmanager: ['alertmanager-operated'],
+  Prometheus: ['prometheus-operated'],
+  ThanosRuler: ['thanos-ruler-operated'],
+  // rabbitmq/cluster-operator, headlessServiceSuffix
+  RabbitmqCluster: ['NAME', 'NAME-nodes'],
+  // spotahome/redis-operator, operator/redisfailover/service/constants.go
+  RedisFailover: ['rfs-NAME', 'rfr-NAME', 'rfrm-NAME', 'rfrs-NAME'],
+  // Strimzi, the methods of its API that name Services, such as brokersServiceName
   Kafka: ['NAME-kafka-bootstrap', 'NAME-kafka-brokers'],
   KafkaBridge: ['NAME-bridge-service'],
   KafkaConnect: ['NAME-connect-api'],
-  KeeperCluster: ['NAME-keeper-headless'],
-  Keycloak: ['NAME-service'],
-  Kibana: ['NAME-kb-http'],
-  MariaDB: ['NAME', 'NAME-primary', 'NAME-secondary'],
-  MongoDBCommunity: ['NAME-svc'],
-  OpenTelemetryCollector: ['NAME-collector', 'NAME-collector-headless'],
-  PerconaServerMongoDB: ['NAME-mongos', 'NAME-rs0'],
-  PerconaXtraDBCluster: ['NAME-haproxy', 'NAME-haproxy-replicas', 'NAME-proxysql', 'NAME-pxc'],
-  PostgresCluster: ['NAME-primary', 'NAME-replicas', 'NAME-ha', 'NAME-pods', 'NAME-pgbouncer'],
-  postgresql: ['NAME', 'NAME-repl', 'NAME-pooler'],
-  Prometheus: ['prometheus-operated'],
-  RabbitmqCluster: ['NAME', 'NAME-nodes'],
-  RedisCluster: ['NAME-leader', 'NAME-follower'],
-  RedisFailover: ['rfs-NAME', 'rfr-NAME', 'rfrm-NAME', 'rfrs-NAME'],
-  RedisReplication: ['NAME', 'NAME-master', 'NAME-replica'],
-  Tenant: ['minio', 'NAME-console', 'NAME-hl'],
-  ThanosRuler: ['thanos-ruler-operated'],
+  // VictoriaMetrics/operator, docs/quick-start.md and PrefixedName
   VMAgent: ['vmagent-NAME'],
   VMAlert: ['vmalert-NAME'],
   VMCluster: ['vminsert-NAME', 'vmselect-NAME', 'vmstorage-NAME'],
   VMSingle: ['vmsingle-NAME'],
+  // zalando/postgres-operator, serviceName and connectionPoolerName
+  postgresql: ['NAME', 'NAME-repl', 'NAME-pooler'],
 };
 
 const servicesOf = (server: KubernetesObject): string[] =>

@@ -8,7 +8,7 @@ import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { remembered } from '../objects/remembered.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
-import { entriesIn, isTurnedOff } from './idle-addresses.ts';
+import { isTurnedOff } from './idle-addresses.ts';
 import { dataServerAt } from './known-images.ts';
 
 export interface OutsideHost {
@@ -30,10 +30,6 @@ const NAMES_NO_CALL =
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.local)$/;
 
-/** Stands for a bucket whose address is in settings that the manifests lack. */
-const OBJECT_STORAGE = 'object-storage';
-const FOR_OBJECT_STORAGE = /(?:^|-)obj(?:ect)?-?stor(?:e|age)-config(?:-file)?$/;
-
 /** A setting for the address of a server that holds the workload's `s3://` buckets. */
 const SPEAKS_S3 = /minio|(?:s3|aws)\w*endpoint/i;
 
@@ -41,7 +37,7 @@ const isBucket = (host: string): boolean => host.includes('://');
 
 /** A database, a queue or a bucket is a part of the architecture, wherever it runs. */
 export const keepsData = ({ host, port }: OutsideHost): boolean =>
-  isBucket(host) || host === OBJECT_STORAGE || dataServerAt({ port }) !== undefined;
+  isBucket(host) || dataServerAt({ port }) !== undefined;
 
 const [MOST_CALLS, MOST_CALLERS] = [16, 2];
 
@@ -81,15 +77,8 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     if (hidden.includes(hostIn(host)) || hidden.includes(one.host) || found.has(one.host)) continue;
     if (source.in === 'annotation' || !isOfApp(store, { host, port, source })) found.set(one.host, one);
   }
-  const hasAddress = named.some(({ host, source }) => isBucket(host) || /s3|minio|obj\w*stor/i.test(source.text));
-  return [...found.values(), ...(hasAddress || hidden.includes(OBJECT_STORAGE) ? [] : unnamedStorage(store, workload))];
+  return [...found.values()];
 });
-
-function unnamedStorage(store: ObjectStore, workload: KubernetesObject): OutsideHost[] {
-  const { path, setting } =
-    entriesIn(store, workload).find(({ path, value }) => value && FOR_OBJECT_STORAGE.test(path.join('-'))) ?? {};
-  return path && setting ? [{ host: OBJECT_STORAGE, source: { text: path.join('.'), in: setting.in } }] : [];
-}
 
 const saysOwnAddress = ({ host, port, source }: OutsideHost): boolean =>
   source.in === 'env' &&

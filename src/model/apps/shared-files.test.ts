@@ -85,8 +85,7 @@ it.each([
   expect(calls.length + outside.length).toBe(count);
 });
 
-it('an SRV record names its port, and settings for a bucket show object storage', () => {
-  const args = ['--endpoint=dnssrv+_grpc._tcp.index', '--objstore.config=$(FROM_A_SECRET)'];
-  const { calls, outside } = appMapOf(storeWith('', ...reader('api', { args }), service('index')));
-  expect([calls[0]?.port, outside[0]?.host]).toEqual([9095, 'object-storage']);
+it('an SRV record names its port', () => {
+  const args = ['--endpoint=dnssrv+_grpc._tcp.index'];
+  expect(appMapOf(storeWith('', ...reader('api', { args }), service('index'))).calls[0]?.port).toBe(9095);
 });

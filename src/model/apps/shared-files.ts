@@ -61,8 +61,7 @@ export const ringsIn = (store: ObjectStore, { behind }: Pick<Known, 'behind'>): 
   [...behind].flatMap(([key, members]) => {
     if (members.length < 2) return [];
     const { namespace, name } = splitKey(key);
-    const { ports = [], clusterIP } = (store.get('Service', namespace, name) as Service).spec;
+    const { ports = [] } = (store.get('Service', namespace, name) as Service).spec;
     const isOnlyGossip = ports.length > 0 && ports.every(({ port }) => GOSSIP_PORTS.includes(port));
-    const hasSeeds = clusterIP === 'None' && members.length > 2 && ports.some(({ protocol }) => protocol === 'UDP');
-    return isOnlyGossip || hasSeeds ? key : [];
+    return isOnlyGossip ? key : [];
   });

@@ -199,8 +199,6 @@ export interface Survey {
   /** The published Services that can get no requests, because they have no TCP port or no running workload. */
   readonly unserved: readonly string[];
   readonly activeFaults: number;
-  /** The workloads that are not ready, or whose pods `kubectl rollout restart` would not all replace. */
-  readonly notRolledOut: readonly string[];
   /** Those that have a Service and no readiness probe. */
   readonly unprobed: readonly string[];
   /** The Deployments whose rollout starts a second pod on a ReadWriteOnce volume. */

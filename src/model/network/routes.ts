@@ -26,7 +26,7 @@ export function backendsOf(route: KubernetesObject): Backend[] {
   });
 }
 
-const runsIngressNginx = (workload: KubernetesObject): boolean =>
+export const runsIngressNginx = (workload: KubernetesObject): boolean =>
   podTemplateOf(workload)?.spec?.containers.some(({ image }) => image?.includes('ingress-nginx/controller')) === true;
 
 /** Whether a workload is there to pass on the requests of Ingresses or of a Gateway. */

@@ -71,20 +71,18 @@ it('finds calls in code and in a Compose file, and keeps the code out of the run
   expect(JSON.stringify(steps)).not.toContain('secret-word');
 });
 
-it('follows a proxy’s file, Dapr’s app ids, and the keys of a Secret that a program reads by itself', () => {
+it('follows a proxy’s file and Dapr’s app ids', () => {
   const cart = app('cart').replace('template: {metadata: {', '$&annotations: {dapr.io/app-id: basket}, ');
-  const secret = `
-{apiVersion: v1, kind: Secret, metadata: {name: all}, stringData: {ConnectionStrings__Shop: "Server=db;User Id=sa"}}`;
   const files = {
-    'k8s/all.yaml': app('edge') + app('api') + app('db') + cart + secret,
+    'k8s/all.yaml': app('edge') + app('api') + cart,
     'compose.yaml': 'services: {edge: {build: {context: ., dockerfile: proxy/Dockerfile}}}',
     'proxy/envoy.yaml': 'prefix_rewrite: /v1.0/invoke/basket/method/\nsocket_address:\n  address: api\n',
   };
-  const code = { 'proxy/Dockerfile': '', 'api/Dockerfile': '', 'api/Main.cs': 'GetConnectionString("Shop")' };
+  const code = { 'proxy/Dockerfile': '' };
   const { cluster } = imported(files, code);
   const found = (name: string): unknown =>
     cluster.get('Deployment', 'default', name)?.metadata.annotations?.['kube-orrery/found-calls'];
-  expect([found('edge'), found('api')]).toEqual(['api=proxy/envoy.yaml,cart=proxy/envoy.yaml', 'db=api/Main.cs#image']);
+  expect(found('edge')).toBe('api=proxy/envoy.yaml,cart=proxy/envoy.yaml');
 });
 
 it('finds the code of a workload by its image and not by its name, and takes its calls only for possible', () => {

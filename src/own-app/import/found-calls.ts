@@ -1,6 +1,6 @@
 /** The calls that the manifests do not name, but the repository does: in a program's code and settings, or in a Compose file. */
 
-import type { Secret, Service } from '../../model/api/generated/types.ts';
+import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
 import { FOUND_CALLS, serviceNamed } from '../../model/apps/calls.ts';
@@ -10,9 +10,8 @@ import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
-import { podTemplateOf, referencesOf } from '../../model/objects/references.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
-import { decodeBase64 } from '../../model/text/base64.ts';
 import { foundIn } from './app-calls.ts';
 import { inFetchedSettings } from './fetched-settings.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
@@ -135,8 +134,7 @@ const DAPR_INVOCATION =
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
 
-function inCode({ workloads, behind, store }: Search, files: readonly SourceFile[]): Found[] {
-  const unmounted = unmountedSettingsIn({ store, workloads });
+function inCode({ behind, store }: Search, files: readonly SourceFile[]): Found[] {
   return files.flatMap(({ path, text: whole, callers }) => {
     return callers.flatMap((caller): Found[] => {
       const { namespace = 'default' } = caller.metadata;
@@ -163,34 +161,7 @@ function inCode({ workloads, behind, store }: Search, files: readonly SourceFile
             : [],
         ),
       );
-      const read = unmounted.flatMap(({ key, service }) =>
-        splitKey(service).namespace === namespace && key.test(text) ? { caller, service, path } : [],
-      );
-      return [...addressed, ...discovered, ...invoked, ...read];
+      return [...addressed, ...discovered, ...invoked];
     });
   });
-}
-
-/** The addresses in Secrets that no pod uses, which a program gets from the API or from a sidecar. `key` finds the key in its code. */
-function unmountedSettingsIn({
-  store,
-  workloads,
-}: Pick<Search, 'store' | 'workloads'>): { key: RegExp; service: string }[] {
-  const used = new Set(
-    workloads.flatMap(referencesOf).map(({ kind, namespace, name }) => keyOf(kind, namespace, name)),
-  );
-  return (store.list('Secret') as readonly Secret[])
-    .filter((one) => !used.has(keyIn(one)))
-    .flatMap(({ metadata: { namespace = 'default' }, data = {} }) =>
-      Object.entries(data).flatMap(([name, value]) => {
-        // .NET reads `ConnectionStrings__Shop` as `ConnectionStrings:Shop`, or with `GetConnectionString("Shop")`.
-        const [, section, rest = ''] = /^(?:(\w+?)s?__)?(\w+)$/.exec(name) ?? [];
-        if (!section && !/[a-z\d][A-Z]|_/.test(rest)) return [];
-        const key = new RegExp(section ? `${section}s?(?:__|:|\\(")${rest}\\b` : `["']${rest}["']`);
-        return [...mentionsIn(decodeBase64(value ?? ''), name, 'env')].flatMap(({ host }) => {
-          const named = serviceNamed(store, host, namespace);
-          return named && store.get('Service', ...named) ? { key, service: keyOf('Service', ...named) } : [];
-        });
-      }),
-    );
 }

@@ -3,6 +3,7 @@ import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { folderOf, isWithin, README_NAME } from '../shared/repository-files.ts';
 import type { Declaration, Target } from './declared.ts';
+import { areEditions } from './editions.ts';
 import { type Candidate, isAside, NAMED, plain, type Survey } from './survey.ts';
 
 export interface DeclaredCandidate {
@@ -74,6 +75,7 @@ export function groupOf(first: Candidate, all: readonly Candidate[], { files }: 
     if (other === first || other.kind !== kind || other.isBase || other.isDeclared || other.workloads === 0) continue;
     if (!(isLike(other.path) || isBeside(other.path)) || isAside(other)) continue;
     if (group.some((one) => areAlternatives(one, other))) continue;
+    if (kind === 'chart' && group.some((one) => areEditions(one, other, files))) continue;
     if (group.push(other) > (first.wraps ? MOST_WRAPPERS : MOST_TOGETHER[kind])) return of([first]);
   }
   return of(group);

@@ -1,5 +1,6 @@
 /** The Secrets and ConfigMaps that an app expects. */
 
+import { imageNameOf, softwareOfImage } from '../../model/apps/known-images.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { CREATED_BY } from '../../model/import/creators.ts';
 import { creatorOf } from './creators.ts';
@@ -13,12 +14,6 @@ import {
   placeholders,
   podSpecOf,
 } from './needs.ts';
-
-/** What the images of databases refuse to start without. */
-const PASSWORDS: readonly (readonly [image: RegExp, key: string])[] = [
-  [/postgres|postgis/, 'POSTGRES_PASSWORD'],
-  [/mysql|mariadb/, 'MYSQL_ROOT_PASSWORD'],
-];
 
 /** With a placeholder for every key that a pod or the object's maker names. */
 export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {
@@ -55,4 +50,8 @@ const passwordsFrom = (spec: Fields, name: string): string[] =>
   ['initContainers', 'containers']
     .flatMap((list) => listAt(spec, list))
     .filter((one) => JSON.stringify(listAt(one, 'envFrom')).includes(JSON.stringify(name)))
-    .flatMap((one) => PASSWORDS.flatMap(([image, key]) => (image.test(String(one.image)) ? key : [])));
+    .flatMap(({ image }) => passwordOf(String(image)) ?? []);
+
+/** A mirror of the image needs it too, and a spare key in a placeholder does no harm. */
+const passwordOf = (image: string): string | undefined =>
+  (softwareOfImage(image) ?? softwareOfImage(imageNameOf(image)))?.password;

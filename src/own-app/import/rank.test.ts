@@ -45,6 +45,20 @@ it.each<[string, Files, string]>([
     { ...chart('c/small', several(1)), 'k8s/all.yaml': several(30), 'README.md': 'helm install a repo/small' },
     'c/small',
   ],
+  [
+    'one of two charts that define the same workload',
+    { ...chart('c/one', several(1)), ...chart('c/two', several(2)) },
+    'c/two',
+  ],
+  [
+    'one of two charts that run the same image of their own',
+    {
+      ...chart('c/one', deployment('{{ .Release.Name }}', '', '', 'acme/shop:1')),
+      ...chart('c/other', deployment('{{ .Release.Name }}', '', '', '{{ .Values.image.repository }}')),
+      'c/other/values.yaml': 'image: {repository: acme/shop}',
+    },
+    'c/one',
+  ],
   ['a chart before as many manifests', { ...chart('c/core', several(2)), 'a/all.yaml': several(2) }, 'c/core'],
   [
     'a chart that also supports old clusters',

@@ -9,6 +9,7 @@ import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { isWithin } from '../shared/repository-files.ts';
 import { type Declaration, declarationsIn } from './declared.ts';
+import { IMAGE } from './editions.ts';
 import { type Group, groupOf, groupsOf, underUmbrella, wholesOf } from './groups.ts';
 import type { Heading } from './skim.ts';
 import { ASIDE, type Candidate, DEVELOPMENT, isAside, NAMED, nameIn, placeOf, SPECIAL, type Survey } from './survey.ts';
@@ -28,8 +29,6 @@ const TOOLS: readonly (Declaration['tool'] | undefined)[] = [
   'script',
   undefined,
 ];
-
-const IMAGE = /(?<=\bimage"?: *["']?)\w[^\s"',}]*/g;
 
 export function ranked(repository: Repository, survey: Survey): Ranked[] {
   const { files, within = ['.'] } = repository;

@@ -92,7 +92,6 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     fit: fitOf(cluster, workloads, nodes),
     unreached: workloads.filter((key) => !reached.has(key)),
     activeFaults: cluster.faults.length,
-    notRolledOut: controlled.filter((key) => !rolled.includes(key)),
     unprobed: unprobedAmong(cluster, workloads).filter((key) => !standings[key]?.isStandIn),
     sharingVolumes: workloads.filter((key) => sharesVolume(cluster, key)),
     storage: storageIn(cluster),

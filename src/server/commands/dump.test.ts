@@ -70,6 +70,12 @@ it('render writes nothing for a folder whose only workload is refused', async ()
   expect(existsSync(at('a.mmd'))).toBe(false);
 });
 
+it('render names every source that it has left out', async () => {
+  const at = folderWith(Object.fromEntries([...'abcdefgh'].map((name) => [`${name}/web.yaml`, manifest('web')])));
+  const { out, err } = await printedBy(() => render({ files: [at()], view: 'diagram', out: at('a.mmd') }));
+  expect(out + err).toMatch(/Left out: b, c, d, e, f, g,? and h\./);
+});
+
 it('an error names a values file as it was given', async () => {
   const at = folderWith({ ...chart('web', manifest('web')), 'web/values.yaml': '', 'values.yaml': 'a:\n\tb: 1' });
   const { err } = await printedBy(() => render({ files: [at('web')], values: [at('values.yaml')] }));

@@ -104,7 +104,7 @@ function evidenceFor({ from, to, type, doubt }: Arrow, { service, source }: Link
   if (type === 'relation')
     return [from.kind, to.kind].includes('RoleBinding') ? '' : WORDS.owns(spokenName(from.id), spokenName(to.id));
   if (from.type === 'users') return doubt ? `${WORDS.call.entrance} (${doubt})` : WORDS.call.entrance;
-  if (service) return WORDS.call.byApiServer(doubt ? 'likely' : from.id, splitKey(service).name);
+  if (service) return WORDS.call.byApiServer(from.id, splitKey(service).name);
   if (source === undefined) return type === 'call' ? WORDS.call.toPods(to.name, POD_CALLS) : '';
   if (to.type === 'api') return WORDS.call.api(source.text);
   return to.type === 'outside' ? WORDS.call.outside(sourceText({ source })) : WORDS.call.unset(to.name, source.text);

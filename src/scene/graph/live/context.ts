@@ -9,6 +9,8 @@ import { isNamed } from '../../../model/lessons/lesson.ts';
 import { CUSTOM_ROUTE_KINDS } from '../../../model/network/custom-routes.ts';
 import { isGateway } from '../../../model/network/gateways.ts';
 import { rulesOf } from '../../../model/network/route-rules.ts';
+import { runsIngressNginx } from '../../../model/network/routes.ts';
+import { workloadsBehind } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { type ObjectStore, storeOf } from '../../../model/objects/object-store.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
@@ -104,8 +106,6 @@ function frontOf(
     );
 }
 
-export const INGRESS_CONTROLLER = 'ingress-nginx';
-
 /** What users really call; or else a Gateway, a route that a controller serves, or the Service at the front. */
 function entranceOf({ state, users }: Context, ways: readonly Entrance[]): string | undefined {
   const routes = objectsOf<Ingress>(state, state.keysOfKind('Ingress')).filter(isServed);
@@ -121,11 +121,16 @@ function entranceOf({ state, users }: Context, ways: readonly Entrance[]): strin
   const gateway = gateways.find((one) => isCalled(state, one, users));
   if (gateway !== undefined) return keyIn(gateway);
   if (users.route?.startsWith('Ingress/')) return users.route;
-  if (users.service !== undefined && splitKey(users.service).namespace !== INGRESS_CONTROLLER) return users.service;
+  if (users.service !== undefined && !leadsToIngressController(state, users.service)) return users.service;
   const host = users.spec.host || /^http:\/\/([^/:]*)/.exec(users.spec.to)?.[1];
   const isAsked = ({ spec }: Ingress): boolean =>
     (spec?.rules ?? [{}]).some((rule: IngressRule) => rule.host === undefined || rule.host === host);
   return routes.filter(isAsked).map(keyIn)[0] ?? users.service;
+}
+
+function leadsToIngressController(state: ClusterState, key: string): boolean {
+  const service = state.object(key) as Service | undefined;
+  return service !== undefined && workloadsBehind(storeOf(state), service).some(runsIngressNginx);
 }
 
 /** By its name, by the Service of its proxy, or by its address. */

@@ -210,3 +210,13 @@ it('an assumed ingress controller without routes is not the entrance', () => {
     expect.stringContaining('team-0/app-0'),
   ]);
 });
+
+it('the namespace of an add-on is folded for its images, and not for its name', () => {
+  const isDrawn = (namespace: string, image: string): boolean => {
+    const other = manifestsOf({ name: 'other', namespace, image, replicas: 1, service: 'none' }) as KubernetesObject[];
+    const { boxes } = appsView(objectsAlone([...callingApps([[1], []]), ...other]), {}, STAGE);
+    return boxes.some(({ id }) => id === `Deployment/${namespace}/other`);
+  };
+  expect(isDrawn('metallb-system', 'nginx:1.27')).toBe(true);
+  expect(isDrawn('edge', 'quay.io/metallb/controller:v0.15.2')).toBe(false);
+});

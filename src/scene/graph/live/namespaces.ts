@@ -1,16 +1,19 @@
 /** Which namespaces are frames and which are folded to their names, and what stands in a frame. */
+
+import { gatewayServedBy } from '../../../model/api/gateway.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { isControlledBy, type KubernetesObject } from '../../../model/api/object.ts';
-import { ADD_ON } from '../../../model/apps/app-roles.ts';
+import { isAddOn } from '../../../model/apps/add-ons.ts';
 import { isOperated } from '../../../model/apps/operated.ts';
 import { isCustomRoute } from '../../../model/network/route-rules.ts';
+import { runsIngressNginx } from '../../../model/network/routes.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import type { App } from '../../kit/apps.ts';
 import { customResourcesIn, EXTRA, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
-import { type AppsContext, INGRESS_CONTROLLER, isWanted } from './context.ts';
+import { type AppsContext, isWanted } from './context.ts';
 import { guardsOf, isDrawnAsParent, isGiven } from './notes.ts';
 import { selectsApp } from './selectors.ts';
 
@@ -36,8 +39,13 @@ export const ROUTING_KINDS = ['Ingress', 'Gateway', 'HTTPRoute'];
 const [FEW_LOOSE, MOST_LOOSE] = [3, 100];
 const [MOST_PARENTS, MOST_CHILDREN] = [12, 24];
 
+/** A namespace that has only the proxy of a Gateway belongs to whoever made that Gateway. */
+const isOfAddOn = ({ apps }: Namespace): boolean =>
+  apps.every(({ object }) => isAddOn(object)) && apps.some(({ object }) => gatewayServedBy(object) === undefined);
+
 /** These are folded as soon as there are apps to look at. Requests are seen to pass the ingress controller. */
-const isFoldedAddOn = (namespace = ''): boolean => ADD_ON.test(namespace) && namespace !== INGRESS_CONTROLLER;
+const isFoldedAddOn = (namespace: Namespace): boolean =>
+  isOfAddOn(namespace) && !namespace.apps.some(({ object }) => runsIngressNginx(object));
 
 /** Whether a custom resource that nothing acts on gets a card. */
 const isPart = ({ isLarge }: AppsContext, object: KubernetesObject): boolean =>
@@ -47,7 +55,8 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
   const { focus, entrance, selected, apps } = context;
   const wanted = [selected, entrance].map((key) => key && namespaceOf(key));
   const isBare = !apps.all.some(isOwn);
-  const hasApps = apps.all.some((app) => isOwn(app) && !isFoldedAddOn(app.object.metadata.namespace));
+  const all = allNamespaces(context);
+  const hasApps = all.some((one) => one.apps.some(isOwn) && !isFoldedAddOn(one));
   const selectedApp = apps.of(selected);
   const unattended = customResourcesIn(context.state).filter((one) => isUnattended(context.state, one));
   const parts = unattended.filter((one) => isPart(context, one));
@@ -55,14 +64,14 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
   const open: OpenNamespace[] = [];
   const folded: Namespace[] = [];
   let [workloads, frames] = [0, 0];
-  for (const whole of allNamespaces(context)) {
+  for (const whole of all) {
     const choice = focus.choices?.[`namespace/${whole.name}`];
     const own = isSystemNamespace(whole.name) ? installedIn(whole) : whole;
     const hasRoutes = ROUTING_KINDS.some((kind) => context.store.list(kind, whole.name).length > 0);
     const isEmpty = own.apps.length + own.services.length === 0 && !hasRoutes && !withCustom.has(whole.name);
     const fits = workloads === 0 || (workloads + own.apps.length <= MOST_WORKLOADS && frames < MOST_FRAMES);
-    const isAddOn = context.isLarge ? ADD_ON.test(whole.name) : isFoldedAddOn(whole.name);
-    const isAside = isAddOn || (focus.isNarrowed === true && isSystemNamespace(whole.name));
+    const isForCluster = context.isLarge ? isOfAddOn(whole) : isFoldedAddOn(whole);
+    const isAside = isForCluster || (focus.isNarrowed === true && isSystemNamespace(whole.name));
     const hasRoom = fits && !(hasApps && isAside);
     const opensUnasked = isEmpty ? isBare && whole.name === 'default' : hasRoom;
     if (opensUnasked) [workloads, frames] = [workloads + own.apps.length, frames + 1];

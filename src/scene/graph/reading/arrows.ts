@@ -76,9 +76,9 @@ function addCalls(graph: GraphBuilder): string[] {
 }
 
 function addCallsOfApiServer(graph: GraphBuilder): void {
-  for (const { service, purpose: id, isLikely } of apiServerCallsTo(graph.store, graph.map)) {
+  for (const { service, purpose: id } of apiServerCallsTo(graph.store, graph.map)) {
     const server = graph.add({ id, type: 'entrance', name: WORDS[id], kind: WORDS.api.from, rows: [] });
-    graph.call(server, service, 'entrance', isLikely ? { doubt: WORDS.way.registered } : {});
+    graph.call(server, service, 'entrance');
   }
 }
 

@@ -1,7 +1,7 @@
 /** The reader's workloads that keep running, and their Services. */
 import type { Container, Deployment, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
-import { ADD_ON } from '../../../model/apps/app-roles.ts';
+import { isAddOn } from '../../../model/apps/add-ons.ts';
 import { softwareOfImage } from '../../../model/apps/known-images.ts';
 import { tcpPortsOf } from '../../../model/apps/users-port.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
@@ -21,9 +21,7 @@ export const ownWorkloads = (state: ClusterState): Workload[] =>
     state,
     LONG_RUNNING.flatMap((kind) => state.keysOfKind(kind)).filter((key) => !isSystemKey(key)),
   )
-    .filter(
-      (one) => !LONG_RUNNING.includes(controllerOf(one)?.kind ?? '') && !ADD_ON.test(one.metadata.namespace ?? ''),
-    )
+    .filter((one) => !LONG_RUNNING.includes(controllerOf(one)?.kind ?? '') && !isAddOn(one))
     .sort(byAge);
 
 export const mainContainer = ({ spec }: Workload): Container | undefined => spec.template?.spec?.containers[0];

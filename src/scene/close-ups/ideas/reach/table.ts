@@ -1,5 +1,5 @@
+import { isAddOn } from '../../../../model/apps/add-ons.ts';
 import { knownOf, workloadsIn } from '../../../../model/apps/app-map.ts';
-import { ADD_ON } from '../../../../model/apps/app-roles.ts';
 import { callId } from '../../../../model/apps/calls.ts';
 import { doubtsOf } from '../../../../model/apps/doubts.ts';
 import { otherPoliciesIn } from '../../../../model/apps/other-policies.ts';
@@ -172,7 +172,7 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     unguarded.length === servers.length &&
     !hasEgress &&
     !pairs.some(({ pair }) => pair.passage.egress.policies.length > 0);
-  const own = servers.filter(({ namespace }) => namespace === target.namespace || !ADD_ON.test(namespace));
+  const own = servers.filter(({ namespace, app }) => namespace === target.namespace || !isAddOn(app.object));
   const open = own.filter((one) => unguarded.includes(one) || openPorts.get(one.key)?.length);
   const broken = pairs.filter(({ look }) => look === 'broken').length;
   const idle = idlePoliciesIn(storeOf(sheet.state), target.namespace).map(({ metadata }) => metadata.name);
