@@ -140,6 +140,13 @@ test('on a phone two taps connect, and a refusal stands where it was tried', { t
     say('free-play.connect.callsAlready', { from: 'shop', to: 'api' }),
   );
   expect((await textBelow(page, 14)).filter((text) => !text.endsWith('React Flow'))).toEqual([]);
+
+  await ready(page, 'api', 2).press('Enter');
+  const actions = button(bar(page), say('free-play.actions'));
+  await expect(actions).toBeInViewport({ ratio: 0.99 });
+  await actions.click();
+  await page.getByRole('menuitem', { name: say('free-play.changes.broken') }).click();
+  await expect(bar(page)).toContainText('kubectl set image deployment/api');
 });
 
 test('after Learn the home page has the shop, also after a reload', { tag: '@long' }, async ({ page }) => {

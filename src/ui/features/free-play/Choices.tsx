@@ -7,10 +7,11 @@ import { componentName } from '../../../scene/kit/components.ts';
 import { groupBy } from '../../../scene/kit/group-by.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
-import { MenuButton } from '../../kit/Menu.tsx';
+import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
 import { PHONE, useMedia } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useFaults, useMirror, usePlayback, useView } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
 import { openEditorWith, select, showDetails } from '../../session/view.ts';
 import styles from './ActionBar.module.css';
@@ -29,14 +30,19 @@ export default function Choices(): ReactNode {
   const session = useSession();
   const selection = useView((state) => state.selection);
   const connecting = useView((state) => state.connecting);
-  const choices = useChoices(selection, connecting);
+  const offered = useChoices(selection, connecting);
   const isGone = useMirror('revision', () => isMissing(session, selection));
   const [pointed, setPointed] = useState<string>();
-  // A suggestion is a whole phrase, and a phone has no room for two of them in a row.
-  const isFolded = useMedia(PHONE) && connecting === null && selection === null;
-  const buttons = isFolded ? [] : choices.filter(({ menu }) => menu === undefined);
-  const menus = [...groupBy(choices, ({ menu }) => menu)];
   const isSelection = connecting === null && selection !== null;
+  const questions = isSelection ? questionsFor(session, selection.type === 'object' && !isGone) : [];
+  // A phone has no room for a row of buttons, so one menu holds them all.
+  const isFolded = useMedia(PHONE) && connecting === null;
+  const direct = offered.filter(({ menu }) => menu === undefined);
+  const menus = [...groupBy(offered, ({ menu }) => menu)];
+  const buttons = isFolded ? [] : direct;
+  const folded: MenuItem[] = [...questions, ...direct, ...menus.flatMap(([menu, items]) => (menu ? items : []))].map(
+    (choice) => ({ ...itemOf(choice), hint: undefined, group: choice.menu && TEXT.menus[choice.menu] }),
+  );
   return (
     <>
       {connecting !== null && (
@@ -47,7 +53,7 @@ export default function Choices(): ReactNode {
       {isSelection && (
         <>
           <Button look="plain" icon="close" label={TEXT.deselect} onClick={() => select(session, null)} />
-          <b className={styles.name}>{nameOf(selection)}</b>
+          <b className={styles.name}>{nameOf(selection, isFolded)}</b>
           {isGone && <span className={styles.title}>{TEXT.gone}</span>}
         </>
       )}
@@ -72,14 +78,17 @@ export default function Choices(): ReactNode {
           {icon ? undefined : label}
         </Button>
       ))}
-      {isFolded && choices.length > 0 && (
-        <Menu label={TEXT.suggestions} items={choices.map((choice) => ({ ...choice, effect: undefined }))} />
+      {isFolded && folded.length > 0 && <Menu label={isSelection ? TEXT.actions : TEXT.suggestions} items={folded} />}
+      {!isFolded && (
+        <>
+          {menus.map(([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={items.map(itemOf)} />)}
+          {questions.map(({ id, label, run }) => (
+            <Button key={id} onClick={run}>
+              {label}
+            </Button>
+          ))}
+        </>
       )}
-      {menus.map(([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={items} />)}
-      {isSelection && selection.type === 'object' && !isGone && (
-        <Button onClick={() => showDetails(session, true)}>{TEXT.why}</Button>
-      )}
-      {isSelection && <Button onClick={() => showDetails(session)}>{TEXT.details}</Button>}
       {connecting !== null && (
         <Button look="plain" onClick={() => session.view.setState({ connecting: null })}>
           {TEXT.cancel}
@@ -111,11 +120,16 @@ function useChoices(selection: Selection | null, connecting: string | null): rea
   }, [session, selection, connecting, revision, users, faults, speed, time]);
 }
 
-function nameOf(selection: Selection): string {
+function questionsFor(session: Session, hasCause: boolean): Choice[] {
+  const details: Choice = { id: 'details', label: TEXT.details, run: () => showDetails(session) };
+  return hasCause ? [{ id: 'why', label: TEXT.why, run: () => showDetails(session, true) }, details] : [details];
+}
+
+function nameOf(selection: Selection, isShort: boolean): string {
   switch (selection.type) {
     case 'object': {
       const { kind, name } = splitKey(selection.key);
-      return `${kind} ${name}`;
+      return isShort ? name : `${kind} ${name}`;
     }
     case 'component':
       return componentName(componentOf(selection.address));
@@ -128,22 +142,17 @@ function nameOf(selection: Selection): string {
   }
 }
 
-function Menu({ label, items }: { readonly label: string; readonly items: readonly Choice[] }): ReactNode {
+const itemOf = ({ id, label, effect, isDanger, run }: Choice): MenuItem => ({
+  id,
+  label,
+  hint: effect,
+  danger: isDanger,
+  run,
+});
+
+function Menu({ label, items }: { readonly label: string; readonly items: readonly MenuItem[] }): ReactNode {
   return (
-    <MenuButton
-      label={label}
-      className={styles.menu}
-      up
-      items={() =>
-        items.map(({ id, label: own, effect, isDanger, run }) => ({
-          id,
-          label: own,
-          hint: effect,
-          danger: isDanger,
-          run,
-        }))
-      }
-    >
+    <MenuButton label={label} className={styles.menu} up items={() => items}>
       {label}
       <Icon name="chevronUp" size={12} />
     </MenuButton>

@@ -92,5 +92,5 @@ export function copyToTerminal(session: Session, repository: Repository, { chose
   closeImport(session);
   showTab(session, 'terminal');
   void attempt(session, { act: 'copyFiles', terminal: '1', files: Object.fromEntries(copied) });
-  if (!session.playback.getState().playing) session.source.play();
+  session.source.answerCommand?.('1');
 }
