@@ -24,7 +24,7 @@ it('the plan names what an operator would run, and calls to it are not broken', 
   const result = imported({
     'app.yaml': [
       deployment('web', 'env: [{name: QUERY_URL, value: "http://prometheus-main:5001"}]'),
-      service('prometheus-main'),
+      object('v1', 'Service', 'prometheus-main', 'spec: {selector: {prometheus: main}, ports: [{port: 5001}]}'),
       object('monitoring.coreos.com/v1', 'Prometheus', 'main'),
     ].join('---\n'),
   });
