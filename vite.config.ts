@@ -159,6 +159,7 @@ export default defineConfig(({ command }) => ({
         name: isolate ? 'isolated' : 'shared',
         include: unitTests().filter((file) => needsIsolation(file) === isolate),
         isolate,
+        env: { ISOLATED: String(isolate) },
         ...LOADED_BY_NODE,
       },
     })),

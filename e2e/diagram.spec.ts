@@ -45,7 +45,7 @@ test('the CNI plugin of each node is drawn when a lesson names it', { tag: '@lon
   for (const host of WORKERS.slice(0, 2)) await expect(partOn(page, 'CNI', host)).toBeVisible();
 });
 
-test('arrow keys follow the architecture, Enter selects', async ({ page }) => {
+test('arrow keys follow the architecture, Enter selects', { tag: '@long' }, async ({ page }) => {
   await button(page, pattern`^${say('scene.controllers.title')},`).focus();
   await page.keyboard.press('ArrowDown');
   await expect(button(page, pattern`^${say('scene.scheduler.title')},`)).toBeFocused();
@@ -72,7 +72,9 @@ test('Tab still comes to the diagram when the part that it came to is gone', { t
   await expect(apiServer(page)).toHaveAttribute('tabindex', '0');
 });
 
-test('a node whose power is cut looks dead at once, whatever the API still says', async ({ page }) => {
+test('a node whose power is cut looks dead at once, whatever the API still says', { tag: '@long' }, async ({
+  page,
+}) => {
   await cutPower(page, 'kind-worker2');
   const state = `${say('scene.node.noPower')}, ${say('scene.node.apiSays', { status: 'Ready' })}`;
   await expect(node(page, 'kind-worker2', state)).toBeVisible();

@@ -40,6 +40,8 @@ const sentencesIn = (heard: readonly Record<string, unknown>[]): string => heard
 /** Starts an embed, and takes it back to its first step, however far it has played by then. */
 async function startAndHold(embed: FrameLocator): Promise<void> {
   await button(embed, FRAME_WORDS.en.play).click();
+  // A pause before the first step would hold it there, where the slider is at 0 already.
+  await expect(embed.locator('[data-part="Deployment/default/web"]')).toBeAttached();
   await button(embed, say('figure-player.pause')).click();
   await embed.getByRole('slider', { name: say('figure-player.position') }).fill('0');
   await expect(embed.locator('[data-stage]')).toContainText(APPLIED);

@@ -229,21 +229,25 @@ test('a picture is copied as a figure, which the playground accepts', { tag: '@l
   await expect(page.locator('#verdict')).toHaveText(say('gallery.checked'), SLOW);
 });
 
-test('a lesson inside the element seeks to the end of a stop, and reports its tasks', async ({ page }, info) => {
-  await page.goto(`${docs.url}lesson.html`);
-  const frame = page.frameLocator('iframe');
-  await expect(frame.getByText('kind-worker2', { exact: true })).toBeVisible();
-  await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
-  await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
-  await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
-  await expect.poll(async () => (await heard(page)).map(({ name }) => name)).toEqual(['more']);
-  await expect(button(frame, pattern`^${say('scene.apiServer.title')}`)).toHaveCount(0);
-  await page.evaluate("document.querySelector('kube-orrery').seek('yours')");
-  await commandLine(frame).fill('kubectl run mine --image=nginx:1.27');
-  await page.keyboard.press('Enter');
-  await expect.poll(() => heard(page), SLOW).toContainEqual(expect.objectContaining({ event: 'task', place: 1 }));
-  await page.screenshot({ path: info.outputPath('tasks.png') });
-});
+test(
+  'a lesson inside the element seeks to the end of a stop, and reports its tasks',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    await page.goto(`${docs.url}lesson.html`);
+    const frame = page.frameLocator('iframe');
+    await expect(frame.getByText('kind-worker2', { exact: true })).toBeVisible();
+    await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
+    await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
+    await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
+    await expect.poll(async () => (await heard(page)).map(({ name }) => name)).toEqual(['more']);
+    await expect(button(frame, pattern`^${say('scene.apiServer.title')}`)).toHaveCount(0);
+    await page.evaluate("document.querySelector('kube-orrery').seek('yours')");
+    await commandLine(frame).fill('kubectl run mine --image=nginx:1.27');
+    await page.keyboard.press('Enter');
+    await expect.poll(() => heard(page), SLOW).toContainEqual(expect.objectContaining({ event: 'task', place: 1 }));
+    await page.screenshot({ path: info.outputPath('tasks.png') });
+  },
+);
 
 test('a goal is played in an embed, and reported', { tag: '@long' }, async ({ page }, info) => {
   await page.goto(`${docs.url}goal.html`);

@@ -5,7 +5,7 @@ import { findings } from './findings.ts';
 import { button, node, plug } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
-test('a cluster beyond the limit is refused, and a large one can be cancelled', async ({ page }) => {
+test('a cluster beyond the limit is refused, and a large one can be cancelled', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?paused&seed=1');
   await chooseInMainMenu(page, say('commands.large-cluster'));
   await page.getByLabel(say('app/new-cluster.workers')).fill('1001');

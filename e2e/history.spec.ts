@@ -107,7 +107,10 @@ test('an act in the past begins a branch; both futures stay, side by side too', 
   await expect(dialog.getByRole('textbox')).toHaveCount(1);
 });
 
-test('a link and a file replay the run; a damaged one leaves the present run alone', async ({ page, context }) => {
+test('a link and a file replay the run; a damaged one leaves the present run alone', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page);
   await loseWorker(page);

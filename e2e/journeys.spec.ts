@@ -6,7 +6,7 @@ import { pattern, say } from './words.ts';
 
 const skip = (page: Page) => button(page, say('free-play.hurry'));
 
-test('free play, by keyboard alone: a web app, and back to one of its steps', async ({ page }) => {
+test('free play, by keyboard alone: a web app, and back to one of its steps', { tag: '@long' }, async ({ page }) => {
   await openCluster(page, 'seed=1');
   await button(page, say('free-play.deploy')).press('Enter');
   await skip(page).press('Enter');

@@ -29,7 +29,7 @@ async function solve(page: Page): Promise<void> {
   await kept(page, '"phase":"reached"');
 }
 
-test('the cluster of free play survives a trip to Learn and to a lesson', async ({ page }) => {
+test('the cluster of free play survives a trip to Learn and to a lesson', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=7');
   await deployWeb(page);
   await page

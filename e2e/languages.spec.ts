@@ -7,7 +7,7 @@ const FIRST_STEP = translated('kubectl', stopAt(builtIn('kubectl'), 1).name, 'de
 const applying = (language: string): string =>
   firstSentence(say('cluster/steps.copies-wanted.text', { app: 'web', copies: 3 }, language));
 
-test('the chosen language tells the story, and is remembered by Learn', async ({ page }) => {
+test('the chosen language tells the story, and is remembered by Learn', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
   await page.getByRole('button', { name: say('app.product') }).click();
   await page.getByRole('menuitemradio', { name: pattern`Deutsch.*${say('app.machineTranslated')}` }).click();

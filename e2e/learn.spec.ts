@@ -65,7 +65,7 @@ test('the scheduler answers the handle of the request', { tag: '@long' }, async 
   expect(await findings(page)).toEqual([]);
 });
 
-test('a broken cluster is fixed in the terminal, and looking is free', async ({ page }) => {
+test('a broken cluster is fixed in the terminal, and looking is free', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/no-answer.html?seed=1#1');
   await page.getByRole('button', { name: say('lesson.goal.levels.solution') }).click();
   const way = await page.getByText(/^kubectl set selector/).textContent();
@@ -105,7 +105,7 @@ test('a chapter is read without JavaScript', async ({ browser, baseURL }) => {
   await page.close();
 });
 
-test('a lesson that cannot be had is a sentence', async ({ page }) => {
+test('a lesson that cannot be had is a sentence', { tag: '@long' }, async ({ page }) => {
   await page.route('**/learn/silent.yaml', (route) => route.abort());
   await page.route('**/learn/huge.yaml', (route) => route.fulfill({ body: '#'.repeat(1e7) }));
   await page.route('**/learn/wrong.yaml', (route) => route.fulfill({ body: EXAMPLE.replace('Each', '<b>Each') }));

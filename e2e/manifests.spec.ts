@@ -30,7 +30,9 @@ test('a text that cannot be read is refused at its line while the clock stands s
   expect(await etcd(page).getAttribute('aria-label')).toBe(before);
 });
 
-test("markup for a name is refused in the API server's words, and the text stays", async ({ page }) => {
+test("markup for a name is refused in the API server's words, and the text stays", { tag: '@long' }, async ({
+  page,
+}) => {
   const name = '<img src=x onerror=alert(1)>';
   const text = POD.replace('name: web', `name: ${name}`);
   const dialogs: string[] = [];

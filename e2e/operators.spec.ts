@@ -42,7 +42,9 @@ async function install(page: Page): Promise<void> {
   );
 }
 
-test('an operator is written in the page, which shows its log and its mistakes at their lines', async ({ page }) => {
+test('an operator is written in the page, which shows its log and its mistakes at their lines', {
+  tag: '@long',
+}, async ({ page }) => {
   test.slow();
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));

@@ -17,7 +17,7 @@ async function apply(page: Page, objects: readonly object[]): Promise<string[]> 
   return scripts;
 }
 
-test("a container's script has the shell's tools without the terminal", async ({ page }) => {
+test("a container's script has the shell's tools without the terminal", { tag: '@long' }, async ({ page }) => {
   // A program that the model does not know is assumed to succeed, and this pod would then end.
   const command = ['sh', '-c', 'echo yes | grep -q no || sleep 3600'];
   const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command }] };

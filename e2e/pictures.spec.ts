@@ -60,7 +60,9 @@ test('a story brings in one part of the cluster at a time and leaves a trail, in
   await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(14);
 });
 
-test('a label is dragged by pointer and by keyboard, and the command is one click away', async ({ page }) => {
+test('a label is dragged by pointer and by keyboard, and the command is one click away', { tag: '@long' }, async ({
+  page,
+}) => {
   await openExample(page, 'labels');
   await expect(stage(page).getByText(like('ideas/labels.lead', { count: 2, all: 4 }))).toBeAttached({
     timeout: 60_000,

@@ -120,7 +120,7 @@ test.describe('from the back row', () => {
     await isReadable(page);
   });
 
-  test('a clicker does the task of a chapter, and stays for its result', async ({ page }) => {
+  test('a clicker does the task of a chapter, and stays for its result', { tag: '@long' }, async ({ page }) => {
     await page.goto('index.html?seed=1&lesson=controller-manager');
     const chapter = builtIn('controller-manager');
     const stop = stopAt(chapter, 1);

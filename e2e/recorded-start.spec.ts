@@ -50,7 +50,9 @@ test('without the recording the page waits for the engine', { tag: '@long' }, as
   await expect(apiServer(page)).toBeVisible();
 });
 
-test('the cluster is shown before the engine is there, and commands wait for it', async ({ page }) => {
+test('the cluster is shown before the engine is there, and commands wait for it', { tag: '@long' }, async ({
+  page,
+}) => {
   const { asked, release } = await hold(page, /engine\.worker/);
   await page.goto('index.html');
   await expect(apiServer(page)).toBeVisible();

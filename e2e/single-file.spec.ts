@@ -31,7 +31,9 @@ async function choose(page: Page, name: string, role: 'menuitem' | 'menuitemradi
   await page.getByRole(role, { name }).click();
 }
 
-test('the full page works from a file: the terminal, a reload, a link and another language', async ({ page }) => {
+test('the full page works from a file: the terminal, a reload, a link and another language', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.goto(`${alone()}?seed=1&speed=1&paused`);
   await page.getByRole('button', { name: say('app.tabs.terminal'), exact: true }).click();
   await typeLine(page, 'kubectl run typed --image=nginx');

@@ -56,7 +56,10 @@ test('two tabs keep their lessons, and a full storage warns', async ({ page, con
   await expect(page.getByText(say('learn.own.kept'))).toBeHidden();
 });
 
-test('a manifest that a second tab writes over is offered among the other drafts', async ({ page, context }) => {
+test('a manifest that a second tab writes over is offered among the other drafts', { tag: '@long' }, async ({
+  page,
+  context,
+}) => {
   await writeManifest(page, 'first-tab');
   await untilStored(page, 'first-tab');
   const second = await context.newPage();
@@ -69,7 +72,9 @@ test('a manifest that a second tab writes over is offered among the other drafts
   await expect(second.getByRole('menuitem')).toHaveText(['Pod second-tab']);
 });
 
-test('without any storage, a lesson and the editor work, and say what will be lost', async ({ page }) => {
+test('without any storage, a lesson and the editor work, and say what will be lost', { tag: '@long' }, async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const get = (): never => {
       throw new DOMException('Access is denied for this document.', 'SecurityError');

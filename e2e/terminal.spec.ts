@@ -60,7 +60,7 @@ test('what is typed is answered, completed and edited, in two terminals', { tag:
   await expect(line).not.toBeFocused();
 });
 
-test('an address is fetched once, and the past shows what it showed', async ({ page }) => {
+test('an address is fetched once, and the past shows what it showed', { tag: '@long' }, async ({ page }) => {
   const url = 'https://files.invalid/map.yaml';
   let fetched = 0;
   await page.context().route(url, (route) => {
@@ -100,7 +100,7 @@ test('the line that a button shows runs with one click', { tag: '@long' }, async
   await expect(terminalOutput(page)).toContainText('node/kind-worker2 cordoned');
 });
 
-test("a node's tools are loaded on first use, and its files decide what runs", async ({ page }) => {
+test("a node's tools are loaded on first use, and its files decide what runs", { tag: '@long' }, async ({ page }) => {
   const { run, complaints } = await openTerminal(page);
   await run('ssh kind-control-plane kubeadm version -o short', 'v1.35');
   await run('ssh kind-control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; echo moved $?', 'moved 0');
