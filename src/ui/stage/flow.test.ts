@@ -70,6 +70,15 @@ test('boxes that wait to be removed keep their places, but none outlives its vie
   expect(idsOf(elements).filter((id) => id.startsWith('b'))).toEqual([]);
 });
 
+test.each([
+  [60, undefined],
+  [300, 'none'],
+])('%i pods move in the same way as their row', (count, transition) => {
+  const elements = new FlowElements();
+  for (const y of [0, 50]) show(elements, [box('row', { layer: 'frame', y }), ...boxes(count, { y })]);
+  expect(new Set(elements.nodes.map(({ style }) => style?.transition))).toEqual(new Set([transition]));
+});
+
 test('pods travel unless time has jumped or many are under way', () => {
   const arrival = { place: 'scheduler', via: [{ x: 100, y: 0 }] };
   const elements = new FlowElements();

@@ -33,6 +33,8 @@ const MOST_PORTIONS = 10;
 const BUSY_TRAVELLERS = 4;
 /** With more new or moved boxes than this in one view, the small ones take their places at once. */
 const MOST_GLIDING = 40;
+/** When rows or columns move, their pods must stay in them. Up to so many boxes then glide together, and beyond it none. */
+const MOST_GLIDING_TOGETHER = 150;
 
 /** Each animated box is a layer of its own. Above all others, a traveller does not split them into layers too. */
 const DEPTHS: Readonly<Record<Layer | 'wire' | 'traveller', number>> = {
@@ -101,6 +103,8 @@ export class FlowElements {
     const moved = changed.filter(({ box, old }) => box.x !== old?.box.x || box.y !== old.box.y);
     const isBusy = this.nodes.filter(({ data }) => data.arrivesAt > now).length >= BUSY_TRAVELLERS;
     const isCrowded = succession !== 'view' && (isBusy || moved.length > MOST_GLIDING);
+    const isRearranged = moved.some(({ box, old }) => old !== undefined && box.layer === 'frame');
+    const jumps = ({ layer }: Box): boolean => (isRearranged ? moved.length > MOST_GLIDING_TOGETHER : layer === 'item');
     let travellers = 0;
     return changed.map(({ box, old }) => {
       const possible = succession === 'next' && !isBusy ? wayOf(old?.box, box) : undefined;
@@ -109,11 +113,7 @@ export class FlowElements {
       const isTravelling = arrivesAt > now;
       const { id, x, y, width, height, layer, marks } = box;
       const isAtOnce =
-        succession === 'first' ||
-        succession === 'swap' ||
-        isTravelling ||
-        box.isFixed ||
-        (isCrowded && layer === 'item');
+        succession === 'first' || succession === 'swap' || isTravelling || box.isFixed || (isCrowded && jumps(box));
       const element: FlowNode = {
         ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
