@@ -44,10 +44,10 @@ export const ROLES: Readonly<Record<TrailEntry['what'], Pick<Card, 'writer' | 'r
 
 /** `width` is the room for a card's words. The first entry is the cause of the others, so it stays where not all fit. */
 export function cardsOf(sheet: Sheet, entries: readonly TrailEntry[], most: number, width: number): Card[] {
-  return entries.toSpliced(most > 1 ? 1 : 0, entries.length - most).map((entry, i) => {
+  return entries.toSpliced(most > 1 ? 1 : 0, entries.length - most).map((entry, i, shown) => {
     const roles = ROLES[entry.what];
     // The workloads of a manifest have a card of their own.
-    const isRest = entry.what === 'applied' && entry.count > 1 && entries.some(({ what }) => what === 'wanted');
+    const isRest = entry.what === 'applied' && entry.count > 1 && shown[i - 1]?.what === 'wanted';
     const words = isRest ? TEXT.cards.othersApplied(entry.count) : fittingWords(sheet, entry, width);
     const from = TEXT.cards.from(entry.program ?? TEXT.writers[roles.writer]);
     const number = most > 1 ? i + 1 : entries.length;

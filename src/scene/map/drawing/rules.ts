@@ -29,6 +29,13 @@ interface RuleLine extends Note {
 /** A change is pointed out for this long. */
 const FRESH_MS = 15_000;
 
+/** All lines of a node are written alike, in the longest of these forms that fits. */
+const FORMS: readonly ((share: string, ip: string) => string)[] = [
+  (share, ip) => `${share} → ${ip}`,
+  (share, ip) => `${share} ${ip}`,
+  (_share, ip) => `→ ${ip}`,
+];
+
 export function addRules(map: MapDrawing, service: Service): RulePlaces {
   const { sheet, layout } = map;
   const places = new Map<string, Point>();
@@ -126,14 +133,16 @@ function linesOf(
   const isStale = (rule: EndpointRule): boolean => isOff(state, rule.node) || !listed.has(ipOf(rule));
   const room = most - (all.length > most || now.size === 0 ? 1 : 0);
   const shown = fewOf(all, room, (rule) => isStale(rule) || now.has(rule.address) !== then.has(rule.address));
+  const shareOf = ({ address }: EndpointRule): string => {
+    const percent = 100 / (now.has(address) ? now : then).size;
+    return TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
+  };
+  const form = FORMS.find((one) =>
+    shown.every((rule) => textWidth(one(shareOf(rule), ipOf(rule)), { size: SMALL }) <= width),
+  );
   const lines = shown.map((rule): RuleLine => {
     const { address } = rule;
-    const percent = 100 / (now.has(address) ? now : then).size;
-    const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
-    const words =
-      [`${share} → `, `${share} `, '→ ']
-        .map((start) => start + ipOf(rule))
-        .find((one) => textWidth(one, { size: SMALL }) <= width) ?? ipOf(rule);
+    const words = form?.(shareOf(rule), ipOf(rule)) ?? ipOf(rule);
     if (!now.has(address)) return { words, colour: FAINT, change: 'removed' };
     return { words, address, colour: isStale(rule) ? BAD : INK, change: then.has(address) ? undefined : 'added' };
   });
