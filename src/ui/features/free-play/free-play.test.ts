@@ -117,7 +117,7 @@ it('repairs a selector that matches no pod, by a click or by its command', () =>
     cluster.run('kubectl set selector svc web ap=web');
     doing({ acts: [] }, 2_000);
     const repair = repairs()[0]!;
-    expect(repair.label).toBe('Select the pods of web');
+    expect(repair.label).toBe('Point Service web at the pods of web');
     if (isTyped) cluster.run(repair.line);
     doing(isTyped ? { acts: [] } : repair, 15_000);
     expect(trouble()).toBeUndefined();

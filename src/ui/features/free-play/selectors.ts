@@ -1,7 +1,7 @@
 /** The repair of a Service whose selector matches nothing. */
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
-import { keyIn } from '../../../model/objects/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { whyAlone } from '../health/apps/services.ts';
 import type { Offer } from '../inspector/offers/offer.ts';
@@ -10,14 +10,15 @@ import { ownWorkloads, servicesOf, type Workload } from './workloads.ts';
 
 const MOST = 3;
 
-/** It was meant for the workload of its own name, or else for one that has no Service. */
+/** It offers the workloads that have no Service, or else the others. */
 export function selectorRepairs(mirror: Mirror, service: Service): Offer[] {
   if (whyAlone(service, mirror)?.say !== 'selector-meets-none') return [];
-  const { name, namespace } = service.metadata;
+  const { namespace } = service.metadata;
   const neighbours = ownWorkloads(mirror).filter(({ metadata }) => metadata.namespace === namespace);
-  const namesake = neighbours.find(({ metadata }) => metadata.name === name);
-  const meant = namesake ? [namesake] : neighbours.filter((one) => servicesOf(mirror, one).length === 0);
-  return meant.slice(0, MOST).flatMap((workload) => selecting(keyIn(service), workload) ?? []);
+  const unexposed = neighbours.filter((one) => servicesOf(mirror, one).length === 0);
+  return (unexposed.length > 0 ? unexposed : neighbours)
+    .slice(0, MOST)
+    .flatMap((workload) => selecting(keyIn(service), workload) ?? []);
 }
 
 function selecting(service: string, workload: Workload): Offer | undefined {
@@ -28,7 +29,7 @@ function selecting(service: string, workload: Workload): Offer | undefined {
   const line = `kubectl set selector ${targetOf(refOf(service))} ${pairs.join(',')}`;
   return {
     id: `select ${service} ${keyIn(workload)}`,
-    label: TEXT.changes.select(metadata.name),
+    label: TEXT.changes.select(splitKey(service).name, metadata.name),
     effect: '',
     line,
     // A merge would keep a misspelt key.
