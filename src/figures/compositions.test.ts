@@ -71,7 +71,8 @@ run: kubectl label ns default team=red`,
   expect(textOf(wide[0]?.scene.boxes ?? [])).not.toContain('team');
   expect(textOf(last.boxes)).toMatch(/team: red.*type: ClusterIP Ours.*app: web/);
   expect(last.boxes[0]?.layer).toBe('frame');
-  expect(last.tints).toEqual({ 'service/web': 'var(--hue-kube-proxy)' });
+  expect(last.tints).toEqual({ 'service/web': 'var(--app-aqua)' });
+  expect(JSON.stringify(last.boxes.find(({ id }) => id === 'Service/default/web')?.marks)).toContain('var(--app-aqua)');
   expect(warnings).toEqual([expect.stringContaining('"wbe"'), expect.stringContaining('"colour"')]);
 });
 
