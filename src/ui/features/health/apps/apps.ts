@@ -66,7 +66,7 @@ export function appsOf(mirror: Mirror): Apps {
       count += 1;
       const [wanted, ready] = countsOf(object, mirror);
       if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
-      else if (isChanging(object, wanted)) lines.push(changeOf(key, podsOf(object, mirror), around));
+      else if (isChanging(object, wanted, mirror)) lines.push(changeOf(key, podsOf(object, mirror), around));
       else lines.push(...restartsOf(key, podsOf(object, mirror), mirror.now));
     }
   }
@@ -198,8 +198,13 @@ function restartsOf(key: string, pods: Pods, now: number): AppLine[] {
 }
 
 /** Whether pods of another version are to take the place of those that are there. */
-const isChanging = ({ kind, status }: KubernetesObject & Counted, wanted: number): boolean =>
-  kind === 'Deployment' && wanted > 0 && ((status?.updatedReplicas ?? 0) < wanted || (status?.replicas ?? 0) > wanted);
+function isChanging({ kind, metadata, status }: KubernetesObject & Counted, wanted: number, mirror: Mirror): boolean {
+  if (kind !== 'Deployment' || wanted === 0) return false;
+  if ((status?.updatedReplicas ?? 0) < wanted || (status?.replicas ?? 0) > wanted) return true;
+  // The first new pod may be stuck before the status has counted it.
+  const sets = objectsOf<KubernetesObject & Counted>(mirror, mirror.ownedBy(metadata.uid ?? ''));
+  return sets.filter(({ spec }) => (spec?.replicas ?? 0) > 0).length > 1;
+}
 
 /** An app that answers as before while its next version comes, or does not. */
 function changeOf(key: string, pods: Pods, around: Surroundings): AppLine {
