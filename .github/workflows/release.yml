@@ -12,7 +12,7 @@ jobs:
   pack:
     name: test and pack
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # ci.yml says why this needs a container.
     container:
       image: node:22-bookworm
