@@ -45,10 +45,11 @@ export class Checkpoints {
     return kept[kept.length - 1] as Kept;
   }
 
-  isDue(branch: Branch): boolean {
+  isDue(branch: Branch, fewer = 1): boolean {
     const messages = branch.end.after - this.last(branch).after;
     const every = this.isLarge ? LARGE : { workPerCost: WORK_PER_COST, messages: KEPT_EVERY_MESSAGES };
-    return this.work >= Math.max(KEPT_EVERY_MS, this.cost * every.workPerCost) || messages >= every.messages;
+    const workMs = Math.max(KEPT_EVERY_MS, this.cost * every.workPerCost);
+    return this.work >= fewer * workMs || messages >= fewer * every.messages;
   }
 
   /** Keeps the newest moment of the branch that is shown, unless it has been kept already. */

@@ -16,6 +16,9 @@ import { isBefore, Playhead, type RecordedInput, type Script } from './playhead.
 import type { BranchView, HistoryView, Input } from './protocol.ts';
 import { FULL, MAX_INPUT_CHARS, sizeOf, sizeUpTo } from './runs/room.ts';
 
+/** Going back in a run that was opened may take so many times as long as in one that was played. */
+const FEWER_WHILE_LOADING = 10;
+
 /**
  * The past of a run and its other futures. A run is its first moment and its inputs; kept moments make any time of it
  * quick to reach. Acting in the past begins a new branch.
@@ -134,18 +137,37 @@ export class History {
 
   /** Goes through a run that was recorded elsewhere as if it happened now; false when it is at its end. */
   load(script: Script, stop: () => boolean): boolean {
+    this.loadUntil(script, script.end.at, stop);
+    if (this.checkpoints.isDue(this.current)) this.keep();
+    return this.head.isIn(script);
+  }
+
+  /** The same for a reader who waits for the end of the run: fewer moments are kept on the way. */
+  loadQuickly(script: Script, stop: () => boolean): boolean {
+    if (this.isLarge) return this.load(script, stop);
+    const hasEnteredAll = (): boolean => this.head.entered === script.inputs.length;
+    const last = script.inputs.at(-1);
+    if (last !== undefined && !hasEnteredAll()) {
+      this.loadUntil(script, last.at, stop);
+      // The story of the last act is looked for as soon as the run is shown.
+      if (hasEnteredAll()) this.keep();
+    }
+    if (hasEnteredAll()) this.loadUntil(script, script.end.at, stop);
+    if (this.checkpoints.isDue(this.current, FEWER_WHILE_LOADING)) this.keep();
+    return this.head.isIn(script);
+  }
+
+  private loadUntil(script: Script, at: number, stop: () => boolean): void {
     const from = this.now();
     const { head, current } = this;
     head.onEnter = (entered) => current.inputs.push(entered);
     try {
-      head.replayTo(script, script.end.at, stop);
+      head.replayTo(script, at, stop);
     } finally {
       head.onEnter = undefined;
       this.markEnd();
     }
     this.checkpoints.work += this.now() - from;
-    if (this.checkpoints.isDue(this.current)) this.keep();
-    return head.isIn(script);
   }
 
   /** Where a loaded run did not go as it was recorded. */

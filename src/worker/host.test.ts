@@ -3,7 +3,7 @@ import type { WatchEvents } from '../engine/api/client/messages.ts';
 import { definitions } from '../engine/components.ts';
 import type { ComponentDefinition } from '../engine/kernel/types.ts';
 import { Host } from './host.ts';
-import type { FromWorker, ToWorker } from './protocol.ts';
+import type { FromWorker, Run, ToWorker } from './protocol.ts';
 import { TestHost } from './test-host.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -115,4 +115,23 @@ describe('a step', () => {
     expect(now).toBeLessThan(100);
     expect(arrived.some(({ from, to }) => `${from} ${to}`.includes('etcd@kind-control-plane'))).toBe(true);
   });
+});
+
+it('goes back in a run that was opened to the same cluster as in the run that was played', () => {
+  const played = new TestHost({ seed: 5, workers: 1 }, { speed: 5 });
+  for (const unschedulable of [true, false]) {
+    played.input({ act: 'cordon', node: 'kind-worker', unschedulable });
+    played.send({ type: 'advance', ms: 10_000 });
+    played.pass();
+  }
+  const opened = new TestHost({ seed: 6, workers: 1 });
+  opened.send({ type: 'load', run: played.ask({ ask: 'run' }) as Run });
+  opened.pass();
+  expect(opened.said.find(({ type }) => type === 'loaded')).toEqual({ type: 'loaded', name: 'main' });
+  for (const at of [5_000, 10_000, 15_000]) {
+    for (const host of [played, opened]) host.send({ type: 'seek', at });
+    expect(opened.now).toBe(at);
+    expect(opened.frame.frame.objects.length).toBeGreaterThan(0);
+    expect(opened.frame.frame.objects).toEqual(played.frame.frame.objects);
+  }
 });

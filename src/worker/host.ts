@@ -307,8 +307,9 @@ export class Host {
 
   private tick(realMs: number): void {
     const { longTasks, opening, comparison, follower, player } = this;
-    // A large cluster needs all the time there is, so it works through its rest, while the next tick is planned already.
-    const hasNoRest = longTasks.isBusy || opening.isLoading || this.shown.history?.isLarge;
+    // These need all the time there is, so they work through the rest, while the next tick is planned already.
+    const isAwaited = longTasks.isBusy || opening.isLoading || player.story.keepsReaderWaiting;
+    const hasNoRest = isAwaited || this.shown.history?.isLarge;
     if (hasNoRest) this.ticks.plan();
     const run = (stop: Stop): void => {
       if (longTasks.isBusy) longTasks.goOn(stop);

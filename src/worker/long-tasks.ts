@@ -11,7 +11,7 @@ export interface LongTask {
 /** Any other message waits for the task, as it would if the task blocked the worker. */
 const HEARD_MEANWHILE: ReadonlySet<ToWorker['type']> = new Set(['create', 'load', 'cancel', 'visible']);
 /** Real time before the first report of progress, and between two. */
-const PROGRESS_MS = 200;
+export const PROGRESS_MS = 200;
 
 /** Runs one long task at a time, and reports its progress. */
 export class LongTasks {

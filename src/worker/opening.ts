@@ -3,7 +3,7 @@ import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
 import { History } from './history.ts';
-import type { LongTasks } from './long-tasks.ts';
+import { type LongTasks, PROGRESS_MS } from './long-tasks.ts';
 import { type ClusterOrder, Making } from './making.ts';
 import type { FromWorker, Run, RunRecord, Speed } from './protocol.ts';
 import type { Clock } from './real-time.ts';
@@ -31,6 +31,7 @@ export class Opening {
   /** The saved run that was asked for, and its replay once its cluster is made. */
   private run: Run | undefined;
   private loading: { readonly replay: Loading; readonly record: Recorder } | undefined;
+  private reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(host: Opener) {
     this.host = host;
@@ -67,7 +68,7 @@ export class Opening {
     try {
       const done = replay.goOn(stop);
       if (done !== undefined) {
-        host.post({ type: 'loading', done });
+        this.reportProgress(done);
         return;
       }
     } catch (error) {
@@ -84,6 +85,13 @@ export class Opening {
     };
     if (run.shown === undefined) show();
     else host.longTasks.seek(history, run.shown, undefined, show);
+  }
+
+  private reportProgress(done: number): void {
+    const now = this.host.clock.now();
+    if (now - this.reportedAt < PROGRESS_MS) return;
+    this.reportedAt = now;
+    this.host.post({ type: 'loading', done });
   }
 
   /** Whoever waits for the run is told that it will not come. */

@@ -222,6 +222,11 @@ export class Storyteller {
     return this.isLooking || (this.motion !== undefined && !this.isHeld) || this.canGoOn;
   }
 
+  /** Whether the reader has asked for a beat that is not known yet. */
+  get keepsReaderWaiting(): boolean {
+    return this.canGoOn && this.isLooking && this.line?.beats[this.place + 1] === undefined;
+  }
+
   /** Whether a beat is under way. */
   get isMoving(): boolean {
     return this.motion !== undefined;

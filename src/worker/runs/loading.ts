@@ -33,7 +33,7 @@ export class Loading {
   /** Goes on until `stop` says true. Returns how much is done, from 0 to 1, or undefined at the end. */
   goOn(stop: () => boolean): number | undefined {
     const { history, run } = this;
-    if (!history.load(this.script, stop)) return undefined;
+    if (!history.loadQuickly(this.script, stop)) return undefined;
     return run.until.at > 0 ? Math.min(1, history.cluster.now / run.until.at) : 1;
   }
 
