@@ -20,6 +20,7 @@ import { recordedStart } from './scripts/recorded-start.ts';
 import { releasedLessonScripts } from './scripts/released-lessons.ts';
 import { writeSingleFile } from './scripts/single-file.ts';
 import { resultsOf, unitTests } from './scripts/suites.ts';
+import { LESS_BACKGROUND_WORK } from './scripts/v8-flags.mjs';
 
 /**
  * In a sandboxed frame WebKit matches nothing with 'self' (its bug 316847), and the build does not know where it will be
@@ -51,26 +52,10 @@ const needsIsolation = (file: string): boolean =>
     readFileSync(file, 'utf8'),
   );
 
-/** Most of what the engine allocates is short-lived, and with more room it dies before it is copied. */
-const LARGE_NURSERY = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
-
-/**
- * The tests keep every core busy, so V8's compiler and garbage collector take their time from them. They run much code
- * briefly: it pays to optimise later, to inline less, and to keep what has been compiled.
- */
-const LESS_BACKGROUND_WORK = [
-  '--single-threaded-gc',
-  '--no-flush-bytecode',
-  '--max-inlined-bytecode-size-cumulative=200',
-  // Node refuses a flag that it does not know, and later versions of V8 count differently.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
-];
-
 /** A third quicker; but Vitest counts coverage, and watches for changes, only in what it loads itself. */
 const LOADED_BY_NODE = process.argv.includes('run') &&
   !process.argv.includes('--coverage') && {
     execArgv: [
-      ...LARGE_NURSERY,
       ...LESS_BACKGROUND_WORK,
       '--enable-source-maps',
       '--import',

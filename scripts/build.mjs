@@ -6,7 +6,9 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { runnerImport } from 'vite';
+import { LESS_BACKGROUND_WORK, LESS_OPTIMISING } from './v8-flags.mjs';
 
 /** The manual and the recordings of its figures wait here, because Vite empties dist/. */
 const STAGED = 'node_modules/.cache/site';
@@ -21,7 +23,8 @@ const env = { ...process.env };
 const load = async (name) => (await runnerImport(`./scripts/${name}.ts`, { configFile: false })).module;
 
 async function run(script, ...args) {
-  const [status] = await once(spawn(process.execPath, [script, ...args], { stdio: 'inherit', env }), 'close');
+  const child = spawn(process.execPath, [...LESS_BACKGROUND_WORK, script, ...args], { stdio: 'inherit', env });
+  const [status] = await once(child, 'close');
   if (status !== 0) throw new Error(`${script} has failed.`);
 }
 
@@ -33,6 +36,7 @@ async function buildLibraryAndManual() {
   await writeManual(`${STAGED}/manual`, (md) => figures.default(md, { folder: STAGED, cache: `${FILMS}/manual` }));
 }
 
+for (const flag of LESS_OPTIMISING) setFlagsFromString(flag);
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 try {
   const { siteAddress, announcePages } = await load('site/previews');

@@ -30,7 +30,9 @@ export async function galleryPage(folder: string, isSample: boolean): Promise<Re
   const cache = { folder, version: versionOf([code]) };
   const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const shares = await Promise.all(
-    Array.from({ length: THREADS }, () => call('drawShare', files, taken, cache, isSample ? SAMPLE : undefined)),
+    Array.from({ length: isSample ? 1 : THREADS }, () =>
+      call('drawShare', files, taken, cache, isSample ? SAMPLE : undefined),
+    ),
   );
   const { html, css, scripts } = await call('galleryPage', files, shares.flat(), CONTENT_SECURITY_POLICY);
   const styles = read('scene/kit/tokens.css') + read('ui/pages/gallery/gallery.css') + css;

@@ -14,6 +14,8 @@ export type Suite = (typeof SUITES)[number];
 /** Tests that need whole clusters or real programs, and are too slow for `npm test`. */
 export const CI: readonly string[] = [
   // Large tables of cases for one tool or feature.
+  'src/engine/testing/transcripts.test.ts',
+  'src/engine/components/apiserver/openapi/schemas.test.ts',
   'src/engine/components/controllers/operator/',
   'src/engine/programs/helm/',
   'src/engine/os/shell/',
@@ -28,17 +30,16 @@ export const CI: readonly string[] = [
   'src/ui/features/editor/yaml-syntax.test.ts',
   'src/ui/features/lesson/source.test.ts',
   'src/worker/teaching/',
+  // These parse every source file.
+  'src/borders/',
   // Many seeds, or random inputs.
   'src/engine/testing/simulation/',
-  'src/scene/map/situations.test.ts',
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
   'src/worker/runs/corrections.test.ts',
   'src/engine/testing/invisible-shortcuts.test.ts',
   'src/ui/features/examples/examples.test.ts',
-  'src/ui/features/lesson/runner.test.ts',
   'src/worker/lessons/proof.test.ts',
-  'src/manual-examples.test.ts',
   'src/headless/lesson-sweep/',
   'src/worker/lessons/outage-proof.test.ts',
   // Saved runs, replayed in full.
@@ -55,8 +56,10 @@ export const CI: readonly string[] = [
   'src/engine/testing/real-network/',
   'src/engine/testing/traffic-cases.test.ts',
   'src/engine/testing/workload-cases.test.ts',
-  'src/server/bridge/client-node.test.ts',
   // Whole clusters, over many simulated minutes.
+  'src/scene/map/plain/story.test.ts',
+  'src/export/svg.test.ts',
+  'src/ui/session/create-session.test.ts',
   'src/scene/close-ups/ideas/beside-task.test.ts',
   'src/ui/features/caption/after-a-jump.test.ts',
   'src/worker/bridge-clients.test.ts',
@@ -77,7 +80,6 @@ export const CI: readonly string[] = [
   'src/engine/inputs/users/app-calls.test.ts',
   'src/engine/inputs/users/clients.test.ts',
   'src/engine/inputs/users/scripts.test.ts',
-  'src/engine/inputs/users/users.test.ts',
   'src/engine/observe/health.test.ts',
   'src/engine/observe/pictures/workloads.test.ts',
   'src/engine/programs/kubectl/recorded.test.ts',
@@ -113,6 +115,7 @@ export const CI: readonly string[] = [
 /** What does not fit into CI. This list outranks the folders above. */
 export const LONG: readonly string[] = [
   // Random runs and further seeds.
+  'src/scene/map/situations.test.ts',
   'src/engine/os/shell/random.test.ts',
   'src/engine/testing/simulation/simulation-ha-1.test.ts',
   'src/engine/testing/simulation/simulation-cloud.test.ts',
@@ -136,6 +139,7 @@ export const LONG: readonly string[] = [
   'src/worker/history.test.ts',
   'src/worker/parts.test.ts',
   // Sweeps over stories, lessons and figures.
+  'src/manual-examples.test.ts',
   'src/engine/observe/story/agreement.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/field-stories.test.ts',
@@ -151,6 +155,9 @@ export const LONG: readonly string[] = [
   'src/worker/teaching/review.test.ts',
   'src/worker/teaching/shortcuts.test.ts',
   // Further cases of what the lessons or the journeys in CI use too.
+  'src/ui/features/lesson/runner.test.ts',
+  'src/engine/inputs/users/users.test.ts',
+  'src/server/bridge/client-node.test.ts',
   'src/engine/inputs/faults/faults.test.ts',
   'src/headless/lesson-sweep/broken.test.ts',
   'src/figures/film.test.ts',
