@@ -12,7 +12,7 @@ import type { InputState } from './inputs/state.ts';
 import { isForBenchmark } from './inputs/users/request.ts';
 import { RequestRunner } from './inputs/users/request-runner.ts';
 import { newUsersState } from './inputs/users/state.ts';
-import { secondsOf } from './inputs/users/viewing.ts';
+import { talliesOf } from './inputs/users/tallies.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Moment, returnTo, takeMoment } from './kernel/moment.ts';
 import { part, stopIfPartMissed } from './kernel/parts.ts';
@@ -24,7 +24,7 @@ import { forgetNetworks } from './packets/machine-network.ts';
 import type { Site } from './packets/site.ts';
 import { resumeProbesOn } from './packets/steady-probes.ts';
 import type { TypedRequest } from './packets/target.ts';
-import type { MachineLayout } from './setup/machines.ts';
+import { LAPTOP, type MachineLayout } from './setup/machines.ts';
 
 declare module './os/node/administration.ts' {
   interface Administration {
@@ -34,15 +34,19 @@ declare module './os/node/administration.ts' {
 }
 
 /** The part of a frame that says what has happened since the one before. */
-interface ClusterEvents extends Pick<Frame, 'happened' | 'captions' | 'marks'> {
+interface ClusterEvents extends Pick<Frame, 'happened' | 'captions' | 'marks' | 'failedMarks'> {
   readonly users: readonly Pick<UsersView, 'name' | 'seconds'>[];
 }
 
 interface Observer {
   readonly builder: FrameBuilder;
   readonly marks: Mark[];
-  report(builder: FrameBuilder, marks: readonly Mark[]): void;
+  readonly failed: Mark[];
+  report(builder: FrameBuilder, marks: readonly Mark[], failures: Pick<Frame, 'failedMarks'>): void;
 }
+
+/** Whether a command has failed; undefined while it is under way. */
+export type HasFailed = (delivered: KernelMessage) => boolean | undefined;
 
 /** A request that is not answered by then never will be: every client gives up before. */
 const MAX_WAIT_MS = 120_000;
@@ -60,6 +64,8 @@ export class ClusterClock extends ClusterQueries {
   /** True during a replay after a crash, whose messages the observers have seen already. */
   private isReplaying = false;
   private readonly observers = new Set<Observer>();
+  /** The commands that are under way. They concern only observers, and are no part of the cluster's state. */
+  private readonly commands = new Map<Mark, HasFailed>();
 
   constructor(kernel: Kernel, _layout: MachineLayout, inputs: InputState) {
     super(kernel, inputs);
@@ -175,8 +181,8 @@ export class ClusterClock extends ClusterQueries {
 
   observe(listener: (frame: Frame) => void, inspected?: Inspected): () => void {
     const users = (since: number): Frame['users'] => (this.inputs.users === undefined ? undefined : this.users(since));
-    return this.addObserver(inspected, (builder, marks) =>
-      listener(builder.take(marks, this.inputs.faults, this.inputs.planned, users)),
+    return this.addObserver(inspected, (builder, marks, failures) =>
+      listener(Object.assign(builder.take(marks, this.inputs.faults, this.inputs.planned, users), failures)),
     );
   }
 
@@ -184,15 +190,21 @@ export class ClusterClock extends ClusterQueries {
   observeEvents(listener: (events: ClusterEvents) => void): () => void {
     return this.addObserver(
       () => [],
-      (builder, marks) => {
-        const users = (this.inputs.users?.users ?? []).map((one) => ({ name: one.name, seconds: secondsOf(one) }));
-        listener({ ...builder.takeEvents(), marks, users });
+      (builder, marks, failures) => {
+        const state = this.inputs.users;
+        const users = state?.users.map((one) => ({ name: one.name, seconds: talliesOf(one, state).seconds })) ?? [];
+        listener({ ...builder.takeEvents(), marks, ...failures, users });
       },
     );
   }
 
   private addObserver(inspected: Inspected | undefined, report: Observer['report']): () => void {
-    const observer = { builder: new FrameBuilder(this.kernel, () => this.store(), inspected), report, marks: [] };
+    const observer = {
+      builder: new FrameBuilder(this.kernel, () => this.store(), inspected),
+      report,
+      marks: [],
+      failed: [],
+    };
     this.observers.add(observer);
     return () => this.observers.delete(observer);
   }
@@ -200,7 +212,8 @@ export class ClusterClock extends ClusterQueries {
   /** Gives every observer a frame with what changed since its last. */
   publish(): void {
     this.calls.timePassed();
-    for (const { builder, marks, report } of this.observers) report(builder, marks.splice(0));
+    for (const { builder, marks, failed, report } of this.observers)
+      report(builder, marks.splice(0), failed.length > 0 ? { failedMarks: failed.splice(0) } : {});
   }
 
   private delivered(message: KernelMessage): void {
@@ -227,6 +240,15 @@ export class ClusterClock extends ClusterQueries {
     if (this.isReplaying) return;
     if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);
+    if (this.commands.size > 0 && hostOf(message.to) === LAPTOP) this.endCommands(message);
+  }
+
+  private endCommands(delivered: KernelMessage): void {
+    for (const [mark, hasFailed] of this.commands) {
+      const isFailure = hasFailed(delivered);
+      if (isFailure !== undefined) this.commands.delete(mark);
+      if (isFailure) for (const { failed } of this.observers) failed.push({ ...mark, failedAt: this.now });
+    }
   }
 
   /** Faults, users and deferred Events end with the machines that they were about. */
@@ -247,8 +269,9 @@ export class ClusterClock extends ClusterQueries {
   }
 
   /** @internal */
-  protected mark(mark: Mark): void {
+  protected mark(mark: Mark, hasFailed?: HasFailed): void {
     if (this.isReplaying) return;
+    if (hasFailed) this.commands.set(mark, hasFailed);
     for (const { marks } of this.observers) marks.push(mark);
   }
 }

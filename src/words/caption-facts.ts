@@ -26,6 +26,7 @@ export interface WriteFacts {
   'container-backs-off': { container: string; pod: string; wait?: string };
   'container-restarted': { container: string; pod: string; restarts: number; exitCode?: number; reason?: string };
   'container-misconfigured': { container: string; pod: string; message: string };
+  'image-name-invalid': { container: string; pod: string; image: string };
   'image-unpullable': { container: string; pod: string; image: string };
   'image-pull-backs-off': { container: string; pod: string; image: string };
 

@@ -82,6 +82,7 @@ export interface AppFacts extends WorkloadAppFacts {
   'app-cut-off': { app?: string; service: string };
   'route-unready': { kind: string; name: string };
   /** Its pods are ready now, but not for long. */
+  'app-unpowered': { app: string; pods: number };
   'app-restarts': { app: string };
   /** Of all manifests, as long as no later one has put them right. */
   'objects-refused': { count: number };
@@ -135,6 +136,7 @@ export interface AppFacts extends WorkloadAppFacts {
   'container-ends': { container: string; exitCode?: number; reason?: string };
   'container-unmade': { container: string; message: string };
   'container-unready': { container: string; hasProbe: boolean };
+  'node-off-unnoticed': { node: string };
   'node-unheard': { node: string };
   /** `near`: labels of pods that are there, one of which may have been meant. */
   'selector-meets-none': { selector: string; near?: { readonly label: string; readonly namespace?: string } };

@@ -189,7 +189,7 @@ export interface Check {
 
 /** Why a check is not met. `name` is that of a pod or a Service, and `detail` is the value that is at fault. */
 export interface Cause {
-  readonly why: 'unplaced' | 'image' | 'waiting' | 'selector' | 'unready' | 'inside' | 'policy' | 'port';
+  readonly why: 'unplaced' | 'image' | 'imageName' | 'waiting' | 'selector' | 'unready' | 'inside' | 'policy' | 'port';
   readonly name: string;
   readonly detail: string;
   /** The object was there when the stop began, so finding this cause may be the task. */

@@ -85,7 +85,7 @@ const isNamed = ({ metadata }: KubernetesObject, { namespace, name }: { namespac
   metadata.name === name && (metadata.namespace ?? '') === namespace;
 
 /** A ReplicaSet or a Job that another workload owns is left out: its owner stands for it. */
-function isSelectedBy(object: KubernetesObject, selector: KubernetesObject): boolean {
+export function isSelectedBy(object: KubernetesObject, selector: KubernetesObject): boolean {
   const { kind, metadata } = object;
   if (metadata.namespace !== selector.metadata.namespace) return false;
   if (kind !== 'Pod' && metadata.ownerReferences?.some((owner) => WORKLOAD_KINDS.includes(owner.kind))) return false;

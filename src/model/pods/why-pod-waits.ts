@@ -120,7 +120,14 @@ function whyUnplaced({ status }: Pod, { hasScheduler }: PodSurroundings): PodWai
   return /not found$|preemption: 0/.test(message) ? undefined : { because: 'preempting', node };
 }
 
-function whyContainerFails({ name, image, state, lastState, restartCount }: ContainerStatus): PodWait | undefined {
+/** The part of the diagnosis that a container's own status gives. */
+export function whyContainerFails({
+  name,
+  image,
+  state,
+  lastState,
+  restartCount,
+}: ContainerStatus): PodWait | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {};
   if (reason === 'InvalidImageName') return { because: 'image', image, isInvalid: true };
   if (IMAGE_FAILURES.has(reason)) return { because: 'image', image };

@@ -5,7 +5,7 @@ import { Apps } from './apps.ts';
 import { APP_COLOURS } from './colours.ts';
 import { workload } from './sheet/examples.ts';
 
-it('the shop keeps its colour among older apps and in every namespace, and the others differ', () => {
+it('the shop keeps its colour among older apps, and the others differ, as does its namesake in another namespace', () => {
   const { cluster, state } = watch(createCluster({ seed: 1 }));
   cluster.apply([
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'prod' } },
@@ -16,6 +16,6 @@ it('the shop keeps its colour among older apps and in every namespace, and the o
   cluster.publish();
   const own = new Apps(state).all.filter(({ isSystem }) => !isSystem);
   const shops = own.filter(({ object }) => object.metadata.name === 'shop');
-  expect(shops.map(({ colour }) => colour)).toEqual([APP_COLOURS[0], APP_COLOURS[0]]);
+  expect(shops.map(({ colour }) => colour === APP_COLOURS[0])).toEqual([true, false]);
   expect(new Set(own.map(({ colour }) => colour)).size).toBe(6);
 });

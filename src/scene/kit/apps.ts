@@ -86,12 +86,12 @@ export class Apps {
       else if (groups.get(root)?.push(pods) === undefined) groups.set(root, [pods]);
     }
     const roots = [...groups.keys()].sort(byAge);
-    const colours = coloursFor(roots.flatMap((one) => (isSystemKey(keyIn(one)) ? [] : one.metadata.name)));
+    const colours = coloursFor(roots.filter((one) => !isSystemKey(keyIn(one))));
     this.all = roots.map((object) => {
       const key = keyIn(object);
       const own = groups.get(object) ?? [];
       const isSystem = isSystemKey(key);
-      const colour = isSystem ? SYSTEM_COLOUR : (colourOf?.(object) ?? (colours.get(object.metadata.name) as Colour));
+      const colour = isSystem ? SYSTEM_COLOUR : (colourOf?.(object) ?? (colours.get(fullName(object)) as Colour));
       const pods = joined(own);
       const leaving = own.reduce((sum, group) => sum + countOf(group, 'terminating'), 0);
       const sample = pods.length > MOST_SORTED ? own.flatMap(sampleOf) : pods;
@@ -178,18 +178,31 @@ const usualPlace = (name: string): number => USUAL.findIndex((names) => names.sp
 /** For each place in `APP_COLOURS`, that of the colour which is most easily taken for it. */
 const LOOK_ALIKES = [0, 4, 2, 5, 1, 3];
 
-/** A colour follows from the name, so it is the same in every cluster and namespace; the next free one avoids twins. */
-function coloursFor(names: readonly string[]): Map<string, Colour> {
+const fullName = ({ metadata }: KubernetesObject): string => `${metadata.namespace}/${metadata.name}`;
+
+/**
+ * A colour follows from the name, so it is the same in every cluster; the next free one avoids twins. Of namesakes in
+ * several namespaces, the oldest keeps it.
+ */
+function coloursFor(workloads: readonly KubernetesObject[]): Map<string, Colour> {
   const [colours, taken] = [new Map<string, Colour>(), new Set<number>()];
-  for (const name of new Set([...names.filter((one) => usualPlace(one) >= 0), ...names])) {
+  const oldest = new Map(workloads.toReversed().map((one) => [one.metadata.name, one]));
+  const isUsual = (one: KubernetesObject): boolean =>
+    usualPlace(one.metadata.name) >= 0 && oldest.get(one.metadata.name) === one;
+  for (const workload of [...workloads.filter(isUsual), ...workloads]) {
+    if (colours.has(fullName(workload))) continue;
+    const { name } = workload.metadata;
+    const ofNamesake = colours.get(fullName(oldest.get(name) ?? workload));
     if (taken.size === APP_COLOURS.length) taken.clear();
     let place = usualPlace(name);
     if (place < 0) place = [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % APP_COLOURS.length;
-    const free = APP_COLOURS.map((_, i) => (place + i) % APP_COLOURS.length).filter((one) => !taken.has(one));
-    const distinct = usualPlace(name) < 0 ? free.find((one) => !taken.has(LOOK_ALIKES[one] ?? one)) : undefined;
-    place = distinct ?? (free[0] as number);
+    const free = APP_COLOURS.map((_, i) => (place + i) % APP_COLOURS.length).filter(
+      (one) => !taken.has(one) && APP_COLOURS[one] !== ofNamesake,
+    );
+    const distinct = !isUsual(workload) ? free.find((one) => !taken.has(LOOK_ALIKES[one] ?? one)) : undefined;
+    place = distinct ?? free[0] ?? APP_COLOURS.findIndex((one) => one !== ofNamesake);
     taken.add(place);
-    colours.set(name, APP_COLOURS[place] as Colour);
+    colours.set(fullName(workload), APP_COLOURS[place] as Colour);
   }
   return colours;
 }

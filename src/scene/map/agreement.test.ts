@@ -11,7 +11,14 @@ import type { Scene } from '../kit/scene.ts';
 import type { Watched } from '../testing/clusters.ts';
 import { claimsOfHealth, percentOnMap } from '../testing/health-claims.ts';
 import { appManifest, THREE_TIERS } from '../testing/random-apps.ts';
-import { anySituation, bringAbout, type Incident, momentsOf, type RandomSituation } from '../testing/situations.ts';
+import {
+  anySituation,
+  bringAbout,
+  type Incident,
+  MISTAKES,
+  momentsOf,
+  type RandomSituation,
+} from '../testing/situations.ts';
 import { claimsOnScene } from '../testing/step-claims.ts';
 import { loadView } from '../views.ts';
 
@@ -82,7 +89,21 @@ function claimsAt(step: Beat, watched: Watched): Claim[] {
     say === 'requests-healed' || say === 'requests-fail'
       ? [[`all are served: ${say === 'requests-healed'}`, areServed]]
       : [];
-  return [...ofUsers, ...claimsOnScene(step, watched.cluster, 'map', scene), ...claimsOfHealth(watched.state, scene)];
+  return [
+    ...ofUsers,
+    ...claimsOfCards(scene),
+    ...claimsOnScene(step, watched.cluster, 'map', scene),
+    ...claimsOfHealth(watched.state, scene),
+  ];
+}
+
+/** The numbered cards read as one chain, in which no more pods start than were created. */
+function claimsOfCards({ boxes }: Scene): Claim[] {
+  const cards = boxes.flatMap(({ id, label = '' }) => (id.startsWith('card/') ? label : [])).join('; ');
+  const created = /(?:(\d+) pods|Pod \S+) created/.exec(cards);
+  if (created === null) return [];
+  const later = [...cards.matchAll(/(\d+) pods (?:got a node|ready)/g)];
+  return later.map(([, count]) => [cards, Number(count) <= Number(created[1] ?? 1) ? cards : 'a chain that adds up']);
 }
 
 const silentNodes = ({ cluster }: Watched): string[] =>
@@ -90,11 +111,20 @@ const silentNodes = ({ cluster }: Watched): string[] =>
     .filter(({ status }) => status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'Unknown'))
     .map(({ metadata }) => metadata.name);
 
+/** Every other situation begins with a mistake. */
+function withMistake(situation: RandomSituation, i: number): RandomSituation {
+  const names = Object.keys(MISTAKES) as Incident['name'][];
+  const name = i % 2 === 0 ? names[(i / 2) % names.length] : undefined;
+  return name ? { ...situation, incidents: [{ name, pick: i, thenMs: 4_000 }, ...situation.incidents] } : situation;
+}
+
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more. */
-const situations = fc.sample(anySituation, {
-  seed: Number(process.env.SCENE_SEED ?? SEED),
-  numRuns: Number(process.env.SCENE_CLUSTERS ?? 5),
-});
+const situations = fc
+  .sample(anySituation, {
+    seed: Number(process.env.SCENE_SEED ?? SEED),
+    numRuns: Number(process.env.SCENE_CLUSTERS ?? 5),
+  })
+  .map(withMistake);
 
 it.each(situations.map((one, i) => [i, one.incidents.map(({ name }) => name), one] as const))(
   'the steps, the health and the map agree in situation %i: %j',

@@ -90,10 +90,15 @@ function placeOnBar({ state }: Sheet, row: ShownRow, barWidth: number, isFailing
   return fits ? { width: withKind, kind } : { width: alone, kind: '' };
 }
 
-/** Why pods fail, where their cells are too narrow to say it beside two small tiles. */
+/** Why pods fail, where their cells are too narrow to say it beside two small tiles. During a rollout, it names their revision. */
 function longReasons({ shown, folded }: ShownRow, cellWidth: number): Note[] {
-  const reasons = new Set(shown.flatMap(({ tile, word }) => (!folded && tile.state === 'failing' && word) || []));
-  return [...reasons].filter((words) => widestOf([words]) + 104 > cellWidth).map((words) => ({ words, colour: BAD }));
+  const failing = folded ? [] : shown.filter(({ tile }) => tile.state === 'failing');
+  const reasons = new Map(
+    failing.flatMap(({ tag, word }) => (word ? [[tag ? `${tag}: ${word}` : word, word] as const] : [])),
+  );
+  return [...reasons]
+    .filter(([, short]) => widestOf([short]) + 104 > cellWidth)
+    .map(([words, short]) => ({ words, short, colour: BAD }));
 }
 
 /** A row does not unfold for one of its pods, which would move from under the pointer. */

@@ -57,7 +57,9 @@ describe('scheduling', () => {
     const { text } = look(watched, 'capacity', { step });
     expect(text('node/kind-worker')).toContain('node is cordoned');
     for (const node of WORKERS.slice(1))
-      expect(text(`node/${node}`)).toContain(state.podsOnNode(node).includes(pod) ? 'chosen' : 'pod fits');
+      expect(text(`node/${node}`)).toContain(
+        state.podsOnNode(node).includes(pod) ? `chosen for …${pod.slice(-5)}` : 'pod fits',
+      );
   });
 
   it('a pod that fits nowhere says why', () => {
@@ -317,7 +319,8 @@ describe('the cluster', () => {
     expect(look(watched).text('band//0')).not.toContain('unhealthy');
     watched.cluster.inject({ kind: 'component-crash', target: 'apiserver', stay: true });
     watched.cluster.advance(1_000);
-    expect(look(watched).text('band//0')).toMatch(/1 of \d+ unhealthy/);
+    const ofSystem = watched.state.keysOfKind('Pod').filter((key) => !key.startsWith('Pod/default/'));
+    expect(look(watched).text('band//0')).toContain(`1 of ${ofSystem.length} unhealthy`);
   });
 
   it('a lost quorum is seen with and without the components', () => {

@@ -5,6 +5,7 @@ import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { disagreements } from '../../engine/testing/story-agreement.ts';
 import { answered, watchCluster } from '../../headless/scene.ts';
+import { scale } from '../kit/sheet/acts.ts';
 import {
   type AppPlan,
   anyStory,
@@ -38,6 +39,19 @@ describe('the sentence and the picture agree', () => {
     const { words, wrong } = told(STORIES.apply as StoryToTell);
     expect(words[1]).toMatch(/creates 3 pods.* still wait/);
     expect(wrong).toEqual([]);
+  });
+
+  it('when a workload is scaled twice at once', () => {
+    const { words, wrong } = told({
+      title: '',
+      act(cluster) {
+        cluster.run('kubectl create deployment web --image=nginx --replicas=3');
+        cluster.advance(30_000);
+        for (const replicas of [4, 5]) perform(cluster, scale('Deployment/default/web', replicas));
+      },
+    });
+    expect(words[0]).toMatch(/You scale.* 3 to [45]/);
+    expect(wrong, words.join('\n')).toEqual([]);
   });
 
   // STORY_RUNS=200 STORY_SEED=7 tries more of them.

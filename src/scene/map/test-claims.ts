@@ -37,9 +37,19 @@ function* misplacedPods(scene: Scene, { state }: Watched): Generator<string> {
     if (node && !isInHeading && !trays.some((tray) => isInColumn(box, tray))) yield `${key} is not on ${node}.`;
     const row = scene.boxes.find(({ id }) => id === `ground/${ownersOf(key).at(-1)}`);
     if (row && !isInRow(box, row)) yield `${key} is not in its owner's row.`;
-    if (box.pods?.length !== 1 && !textOf([box]).replace(/[,.]/g, '').includes(String(box.pods?.length)))
+    const count = countedBy(box, scene);
+    if (count !== 1 && !textOf([box]).replace(/[,.]/g, '').includes(String(count)))
       yield `${box.id} does not say how many pods it stands for.`;
   }
+}
+
+const hasRedText = ({ marks }: Box): boolean =>
+  marks.some((mark) => mark.type === 'text' && mark.colour === 'var(--bad)');
+
+/** A band's heading that reports trouble speaks for its whole row. */
+function countedBy(box: Box, { boxes }: Scene): number {
+  const row = box.id.startsWith('band/') && hasRedText(box) && boxes.find(({ id }) => id === `ground/${box.id}`);
+  return (row ? boxes.filter((one) => isInRow(one, row)) : [box]).flatMap(({ pods = [] }) => pods).length;
 }
 
 /** A row's drops belong to the bar that they touch. Without any, one of its Services must have no ready pod in it. */
@@ -80,10 +90,7 @@ function* wrongRules(scene: Scene, { cluster }: Watched): Generator<string> {
 }
 
 function* hiddenFaults({ boxes }: Scene, { state }: Watched): Generator<string> {
-  const isRed = (id: string): boolean =>
-    boxes.some(
-      (box) => box.id === id && box.marks.some((mark) => mark.type === 'text' && mark.colour === 'var(--bad)'),
-    );
+  const isRed = (id: string): boolean => boxes.some((box) => box.id === id && hasRedText(box));
   for (const { id, fault } of state.faults)
     if (!isRed(fault.kind === 'node-power-off' ? `node/${fault.target}` : '') && !isRed(`fault/${id}`))
       yield `The fault ${fault.kind} cannot be seen.`;

@@ -1,4 +1,4 @@
-/** What the health of the apps says, beside what the map draws at the same moment. */
+/** What the health of the apps, the sentence at rest, the captions and the counters say, beside what the map draws at the same moment. */
 import type { Claim } from '../../engine/testing/story-agreement.ts';
 import type { Mirror } from '../../mirror/mirror.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
@@ -6,8 +6,11 @@ import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
 import { hasCondition } from '../../model/pods/pod-status.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
-import { appsOf } from '../../ui/features/health/apps/apps.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
+import { type Apps, appsOf } from '../../ui/features/health/apps/apps.ts';
 import type { AppLine } from '../../ui/features/health/apps/line.ts';
+import { calmOf, troubleOf } from '../../ui/features/health/at-rest.ts';
+import { say } from '../../words/index.ts';
 import type { Scene } from '../kit/scene.ts';
 import { textOf } from './flaws.ts';
 
@@ -17,6 +20,7 @@ interface DrawnPod {
   /** The pod's own key, and those of the controllers above it. */
   readonly owners: readonly string[];
   readonly label: string;
+  readonly isOff: boolean;
 }
 
 /** The share that the users' corner shows, if it shows one. */
@@ -26,15 +30,19 @@ export function percentOnMap({ boxes }: Scene): number | undefined {
 }
 
 export function claimsOfHealth(state: Mirror, scene: Scene): Claim[] {
-  const { lines } = appsOf(state);
+  const apps = appsOf(state);
+  const { lines } = apps;
   const pods = drawnPods(state, scene);
   const ofUsers = lines.find(({ of }) => of === `users ${mainUsers(state.users)?.name}`)?.brief;
   const percent = ofUsers?.say === 'app-answers' ? ofUsers.percent : 100;
   const isMentioned = ({ owners }: DrawnPod): boolean => lines.some(({ of }) => owners.includes(of));
-  const unmentioned = pods.filter((one) => lacksSomething(one.pod) && !isMentioned(one));
+  const unmentioned = pods.filter((one) => (lacksSomething(one.pod) || seemsReady(one)) && !isMentioned(one));
   return [
     claim('the share of answered requests', percent, percentOnMap(scene) ?? 100),
     claim('stuck pods of healthy apps', '', unmentioned.map(({ key }) => key).join()),
+    ...claimsAtRest(apps, pods, state, scene),
+    ...claimsOfCounters(state, scene),
+    ...claimsOfCaptions(state, pods),
     ...lines.flatMap((line) => [...claimsOfCount(line, pods), ...claimsOfCause(line, pods, state)]),
   ];
 }
@@ -50,7 +58,16 @@ function drawnPods(state: Mirror, { boxes }: Scene): DrawnPod[] {
   return boxes.flatMap(({ pods = [], label = '' }) =>
     pods
       .filter((key) => !isSystemKey(key))
-      .map((key) => ({ key, pod: state.object<Pod>(key) as Pod, owners: ownersOf(key), label })),
+      .map((key) => {
+        const pod = state.object<Pod>(key) as Pod;
+        return {
+          key,
+          pod,
+          owners: ownersOf(key),
+          label,
+          isOff: state.machine(pod.spec.nodeName ?? '')?.powered === false,
+        };
+      }),
   );
 }
 
@@ -58,9 +75,61 @@ function drawnPods(state: Mirror, { boxes }: Scene): DrawnPod[] {
 const lacksSomething = ({ metadata, spec, status }: Pod): boolean =>
   metadata.deletionTimestamp === undefined &&
   spec.restartPolicy === 'Always' &&
-  /Unschedulable|BackOff|ErrImagePull/.test(JSON.stringify(status));
+  /Unschedulable|BackOff|ErrImagePull|InvalidImageName/.test(JSON.stringify(status));
+
+const seemsReady = ({ pod, isOff }: DrawnPod): boolean =>
+  isOff && hasCondition(pod, 'Ready') && !pod.metadata.deletionTimestamp;
+
+function claimsAtRest(apps: Apps, pods: readonly DrawnPod[], state: Mirror, scene: Scene): Claim[] {
+  const trouble = troubleOf(state.health, apps);
+  const areFailing = (percentOnMap(scene) ?? 100) < 100;
+  if (!trouble) return [claim(`trouble beside "${calmOf(apps).lead}"`, false, areFailing || pods.some(seemsReady))];
+  const [first] = apps.lines;
+  if (!areFailing || first === undefined) return [];
+  const { service, served, calls = [] } = mainUsers(state.users) ?? {};
+  const called = [service, served?.failingCall, ...calls.map(({ to }) => to)];
+  return [
+    claim('the reason at rest', trouble.rest, say(first.why)),
+    claim(`failing users depend on ${first.of}`, true, !first.of.startsWith('Service/') || called.includes(first.of)),
+  ];
+}
+
+function claimsOfCounters(state: Mirror, scene: Scene): Claim[] {
+  const users = mainUsers(state.users);
+  if (users === undefined) return [];
+  const failed = unansweredOf(users.total);
+  const charted = users.seconds.reduce((sum, second) => sum + unansweredOf(second), 0);
+  const isAllCharted = users.seconds.reduce((sum, { sent }) => sum + sent, 0) === users.total.sent;
+  const [, drawn, when] =
+    /([\d,]+)\sfailed\s(so\sfar|earlier)/.exec(textOf(scene.boxes.filter(({ id }) => id.startsWith('users')))) ?? [];
+  const areFailing = (percentOnMap(scene) ?? 100) < 100 && users.served?.errorStatus === undefined;
+  return [
+    ...(drawn ? [claim('failed requests', failed, drawn.replaceAll(',', ''))] : []),
+    ...(drawn ? [claim('the failures are over', when === 'earlier', (percentOnMap(scene) ?? 100) === 100)] : []),
+    ...(isAllCharted ? [claim('failed requests in the chart', charted, failed)] : []),
+    ...(areFailing ? [claim('some requests have failed', charted > 0, true)] : []),
+  ];
+}
+
+function claimsOfCaptions({ captions }: Mirror, pods: readonly DrawnPod[]): Claim[] {
+  return captions.flatMap(({ fact }) => {
+    if (fact.say !== 'image-unpullable' && fact.say !== 'image-name-invalid') return [];
+    const { label } =
+      pods.find(({ pod }) => pod.metadata.name === fact.pod && pod.spec.containers[0]?.image === fact.image) ?? {};
+    if (!label?.includes('Image')) return [];
+    return [claim(`${fact.image} is invalid`, fact.say === 'image-name-invalid', label.includes('InvalidImageName'))];
+  });
+}
 
 function claimsOfCount({ of, brief }: AppLine, pods: readonly DrawnPod[]): Claim[] {
+  if (brief.say === 'app-unpowered')
+    return [
+      claim(
+        `pods of ${of} without power`,
+        brief.pods,
+        pods.filter((one) => one.owners.includes(of) && seemsReady(one)).length,
+      ),
+    ];
   if (brief.say !== 'app-starts' && brief.say !== 'app-waits' && brief.say !== 'app-short') return [];
   const ready = pods.filter(
     ({ owners, pod }) => owners.includes(of) && hasCondition(pod, 'Ready') && !pod.metadata.deletionTimestamp,
@@ -78,7 +147,7 @@ const REFUSALS: Readonly<Partial<Record<string, string>>> = {
 };
 
 function claimsOfCause({ of, to, why }: AppLine, pods: readonly DrawnPod[], state: Mirror): Claim[] {
-  const label = pods.find(({ key }) => key === to)?.label ?? '';
+  const { label = '' } = pods.find(({ key }) => key === to) ?? {};
   const saysOnMap = (words: string): Claim[] => [
     claim(`the words at ${to}`, words, label.includes(words) ? words : label),
   ];
@@ -88,7 +157,7 @@ function claimsOfCause({ of, to, why }: AppLine, pods: readonly DrawnPod[], stat
     case 'pods-left':
       return why.by === 'scheduling' ? saysOnMap('no scheduler') : [];
     case 'image-missing':
-      return saysOnMap('Image');
+      return saysOnMap(why.isInvalid ? 'InvalidImageName' : 'ImagePull');
     case 'node-unheard': {
       const ready = state.object<Node>(`Node//${why.node}`)?.status?.conditions?.find(({ type }) => type === 'Ready');
       return [claim(`${why.node} is ready`, false, ready?.status === 'True')];

@@ -73,8 +73,21 @@ const INCIDENTS = {
   secondApp: () => ({ act: 'apply', text: appManifest([{ name: 'blog', service: 'NodePort' }, { name: 'comments' }]) }),
 } satisfies Record<string, (targets: Targets) => Act | Act[] | undefined>;
 
+/** What people get wrong when they build by hand. */
+export const MISTAKES = {
+  unusedService: () => ({
+    act: 'apply',
+    text: '{ apiVersion: v1, kind: Service, metadata: { name: unused }, spec: { selector: { app: none }, ports: [{ port: 80 }] } }',
+  }),
+  invalidImage: release({ image: 'Nginx:1.28' }),
+  wrongSelector: ({ state }) => {
+    const service = state.users[0]?.service;
+    return service === undefined ? undefined : patch(service, { spec: { selector: { app: 'typo' } } });
+  },
+} satisfies Record<string, (targets: Targets) => Act | undefined>;
+
 export interface Incident {
-  readonly name: keyof typeof INCIDENTS;
+  readonly name: keyof typeof INCIDENTS | keyof typeof MISTAKES;
   /** Chooses its target. */
   readonly pick: number;
   /** The time until the next incident, or until the end. */
@@ -144,7 +157,7 @@ export function bringAbout({ name, pick }: Incident, { cluster, state }: Watched
   const oneOf = (all: readonly string[]): string => all[pick % all.length] ?? '';
   const own = (kind: string): string[] => ownKeys(state.keysOfKind(kind));
   const withRole = (role: string): string[] => state.machineNames().filter((one) => state.machine(one)?.role === role);
-  const acts = INCIDENTS[name]({
+  const acts = { ...INCIDENTS, ...MISTAKES }[name]({
     state,
     node: oneOf(withRole('worker')) || oneOf(withRole('control-plane')),
     deployment: state.object<Deployment>(oneOf(own('Deployment'))),

@@ -33,7 +33,7 @@ export function LookInside({ scene }: { readonly scene: Scene }): ReactNode {
       type="button"
       data-look-inside=""
       className={`nopan ${styles.lookInside}`}
-      style={{ left: Math.min(x, scene.width), top: y }}
+      style={{ left: x, top: y }}
       aria-label={TEXT.lookInside}
       title={TEXT.lookInside}
       // The keyboard goes in with Enter.

@@ -7,16 +7,24 @@ const SIZE = 24;
 const WITH_WORDS = 124;
 
 /** Where a box's button covers no text: the button's top right corner, and whether it has room for its words. */
-export function freeCorner(box: Box, { boxes }: Scene, wantsWords: boolean): Point & { readonly hasWords: boolean } {
+export function freeCorner(
+  box: Box,
+  { boxes, width }: Scene,
+  wantsWords: boolean,
+): Point & { readonly hasWords: boolean } {
   const corners = [
     { x: right(box) + 12, y: box.y - 17 },
     { x: right(box) + 12, y: bottom(box) - 12 },
     { x: right(box) - 2, y: bottom(box) - SIZE - 2 },
     { x: right(box) + SIZE - 4, y: box.y + box.height / 2 - 12 },
+  ].map(({ x, y }) => ({ x: Math.min(x, width), y }));
+  const alongEdges = Array.from({ length: Math.ceil(box.width / SIZE) }, (_, i) =>
+    [box.y - SIZE + 2, bottom(box) - 2].map((y) => ({ x: right(box) - i * SIZE, y })),
+  ).flat();
+  const places = [
+    ...(wantsWords ? corners : []).map((corner) => ({ ...corner, hasWords: true })),
+    ...[...corners, ...alongEdges].map((corner) => ({ ...corner, hasWords: false })),
   ];
-  const places = (wantsWords ? [true, false] : [false]).flatMap((hasWords) =>
-    corners.map((corner) => ({ ...corner, hasWords })),
-  );
   const isFree = ({ x, y, hasWords }: (typeof places)[number]): boolean =>
     boxes.every((other) =>
       other.marks.every((mark) => {

@@ -3,6 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { Cause } from '../../model/lessons/calls.ts';
 import type { Condition } from '../../model/lessons/lesson.ts';
+import { whyContainerFails } from '../../model/pods/why-pod-waits.ts';
 import { appsOf, endpointsOf, objectsOf, podsOf } from '../lessons/counting.ts';
 import { testRequestsOf } from '../lessons/probes.ts';
 import { isCountedBy } from './subjects.ts';
@@ -32,11 +33,15 @@ function ofPods(cluster: SimulatedCluster, which: string, namespace?: string): C
   return podsOf(cluster, which, { namespace, are: 'unready' }).flatMap(({ metadata: { name }, status }): Cause[] => {
     const unplaced = status?.conditions?.find(({ reason }) => reason === 'Unschedulable');
     if (unplaced) return [{ why: 'unplaced', name, detail: unplaced.message?.split(' preemption:')[0] ?? '' }];
-    return (status?.containerStatuses ?? []).flatMap(({ image, state }): Cause[] => {
-      const { reason = '', message } = state?.waiting ?? {};
-      if (/Image/.test(reason)) return [{ why: 'image', name, detail: image }];
-      return message ? [{ why: 'waiting', name, detail: message }] : [];
-    });
+    return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(
+      (container): Cause[] => {
+        const wait = whyContainerFails(container);
+        if (wait?.because === 'image')
+          return [{ why: wait.isInvalid ? 'imageName' : 'image', name, detail: wait.image }];
+        const message = container.state?.waiting?.message;
+        return message ? [{ why: 'waiting', name, detail: message }] : [];
+      },
+    );
   })[0];
 }
 

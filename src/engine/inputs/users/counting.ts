@@ -59,7 +59,7 @@ export function countEndpoint(users: Users, request: Request, what: keyof Count,
   (second.byEndpoint[endpoint.address] as Count)[what] += by;
 }
 
-const askedAt = ({ attempt, sentAt }: Request): number => attempt?.firstAt ?? sentAt;
+export const askedAt = ({ attempt, sentAt }: Request): number => attempt?.firstAt ?? sentAt;
 
 const secondOf = ({ seconds }: Users, time: number): Second | undefined => seconds.findLast(({ at }) => at <= time);
 

@@ -6,31 +6,22 @@ import { type Backends, type JudgedRequest, MOST_JUDGED, servedOf } from '../../
 import type { Served } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import type { Request, Users, UsersState } from './state.ts';
+import type { Tallies } from './tallies.ts';
 
 export function servedNow(
   users: Users,
+  { seconds, hanging }: Tallies,
   { over, underWay }: UsersState,
   site: Site,
   faults: readonly ActiveFault[],
 ): Served | undefined {
   const isOwn = (request: Request): boolean =>
     request.users === users.id && request.outer === undefined && request.call === undefined;
-  const open = [...underWay.values()];
-  const lostCalls = new Map(
-    open.flatMap(({ call, isLost }) => (call && isLost ? [[call.root, call.to] as const] : [])),
-  );
-  // These are counted only when their senders give up, but they get no answer from now on.
-  const hanging = open.filter((request) => isOwn(request) && !request.isLost && lostCalls.has(request.id));
-  const lost = open.filter((request) => isOwn(request) && request.isLost);
-  const latest = [...[...over.values()].filter(isOwn), ...lost, ...hanging]
+  const lost = [...underWay.values()].filter((request) => isOwn(request) && request.isLost);
+  const latest = [...[...over.values()].filter(isOwn), ...lost, ...hanging.keys()]
     .sort((one, other) => one.id - other.id)
     .slice(-MOST_JUDGED)
-    .map((request) => judged(request, lostCalls.get(request.id)));
-  const seconds = users.seconds.map(({ at, all }) => ({
-    ...all,
-    at,
-    lost: all.lost + hanging.filter(({ sentAt }) => sentAt >= at && sentAt < at + 1_000).length,
-  }));
+    .map((request) => judged(request, hanging.get(request)));
   return servedOf(seconds, latest, backendsIn(site, faults));
 }
 

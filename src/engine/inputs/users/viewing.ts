@@ -1,7 +1,7 @@
 import type { ActiveFault } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import type { EndpointTally, Failure, Flight, SecondTally, UsersView } from '../../../model/views/users.ts';
+import type { EndpointTally, Failure, Flight, UsersView } from '../../../model/views/users.ts';
 import type { Site } from '../../packets/site.ts';
 import { addressOfUsers, firstMachineOf, wantedBy } from '../../packets/target.ts';
 import { talliesOfCalls } from './app-calls.ts';
@@ -11,6 +11,7 @@ import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
 import { servedNow } from './served.ts';
 import type { Count, Request, Users, UsersState } from './state.ts';
+import { talliesOf } from './tallies.ts';
 import { stopsOf } from './times.ts';
 
 /** What "lately" is. */
@@ -38,7 +39,8 @@ function viewOf(
   since: number,
 ): UsersView {
   const { underWay, over } = usersState;
-  const { id, name, spec, script, total, seconds } = of;
+  const { id, name, spec, script, seconds } = of;
+  const tallies = talliesOf(of, usersState);
   const { kernel } = site;
   const service = script ? script.service : wantedBy(spec).service?.join('/');
   const endpoints = endpointsOf(of, kernel.now);
@@ -53,7 +55,7 @@ function viewOf(
   const bad = isFailing ? newestLike(usersState, { users: name, isBad: true }) : undefined;
   const failure = bad?.inner?.failure ?? bad?.failure;
   const hasSender = !hasLostSender(of, site);
-  const served = hasSender ? servedNow(of, usersState, site, faults) : undefined;
+  const served = hasSender ? servedNow(of, tallies, usersState, site, faults) : undefined;
   return {
     name,
     spec,
@@ -64,10 +66,10 @@ function viewOf(
     ...(service && { service: `Service/${service}` }),
     ...(of.route !== undefined && { route: of.route }),
     ...(entry && { entry }),
-    total: { ...total },
+    total: tallies.total,
     ...(served && { served }),
     ...(of.retries && { retries: of.retries }),
-    seconds: secondsOf(of),
+    seconds: tallies.seconds,
     endpoints,
     nodes,
     ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
@@ -100,15 +102,6 @@ function endpointsOf({ endpoints, seconds }: Users, now: number): EndpointTally[
   // What an Ingress controller has handed on is its pod's no more.
   return tallies.filter(({ sent }) => sent > 0).sort((a, b) => (a.address < b.address ? -1 : 1));
 }
-
-/** The tallies of the last minute. */
-export const secondsOf = ({ seconds }: Users): SecondTally[] =>
-  seconds.map(({ at, all, tookMs, retries }) => ({
-    at,
-    ...all,
-    ...(retries && { retries }),
-    ...(tookMs > 0 && { meanMs: tookMs / (all.answered + all.failed) }),
-  }));
 
 /** Where and when a request comes by: there within the time until it is served, and back until its end. */
 function flightOf(request: Request): Flight {

@@ -1,5 +1,6 @@
 import type { ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import { IMAGE_FAILURES } from '../../../model/pods/pod-status.ts';
+import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { Fact, Speaker, UnreadyPod } from '../../../words/facts.ts';
 import { condition, startsDeletion, statusesOf } from './statuses.ts';
 import { type Meaning, QUIET, type Write } from './write.ts';
@@ -79,11 +80,14 @@ function ofContainers(old: Pod, object: Pod): Meaning | undefined {
   return undefined;
 }
 
-function waits(pod: string, { name: container, image, state }: ContainerStatus): Fact {
+function waits(pod: string, status: ContainerStatus): Fact {
+  const { name: container, image, state } = status;
   const { reason = '', message } = state?.waiting ?? {};
   if (reason === 'CrashLoopBackOff')
     return { say: 'container-backs-off', container, pod, wait: message?.split(' restarting')[0] };
   if (reason === 'ImagePullBackOff') return { say: 'image-pull-backs-off', container, pod, image };
-  if (IMAGE_FAILURES.has(reason)) return { say: 'image-unpullable', container, pod, image };
+  const wait = whyContainerFails(status);
+  if (wait?.because === 'image')
+    return { say: wait.isInvalid ? 'image-name-invalid' : 'image-unpullable', container, pod, image };
   return { say: 'container-misconfigured', container, pod, message: message ?? reason };
 }

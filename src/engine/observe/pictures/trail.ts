@@ -38,7 +38,14 @@ export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt
     startOfLast(changes, /back/, ONE_OUTAGE_MS),
     ...cuts.map((one) => one.since),
   );
-  return merged(withoutOtherJobs(changes.filter(({ at }) => at >= start)));
+  return merged(withoutEarlierPods(withoutOtherJobs(changes.filter(({ at }) => at >= start))));
+}
+
+/** A chain that creates pods follows those, and not others that an earlier change has left on their way. */
+function withoutEarlierPods(changes: readonly Change[]): readonly Change[] {
+  if (!changes.some(({ what }) => what === 'created')) return changes;
+  const own = new Set(changes.filter(({ what }) => what === 'created' || what === 'applied').map(({ key }) => key));
+  return changes.filter(({ what, key }) => (what !== 'placed' && what !== 'running') || own.has(key));
 }
 
 /** The pods of Jobs come and go by themselves, and do not follow from what a person has done to something else. */

@@ -1,15 +1,7 @@
-import type {
-  ContainerStatus,
-  DaemonSet,
-  Deployment,
-  Event,
-  Lease,
-  Node,
-  Pod,
-  Service,
-} from '../../../model/api/generated/types.ts';
+import type { DaemonSet, Deployment, Event, Lease, Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
+import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
 import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
@@ -146,10 +138,10 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- what goes wrong with them ---
   image: ({ list }) => {
-    const [first] = list.flatMap(({ object }) => waitingIn(object as Pod));
-    const isInvalid = first?.state?.waiting?.reason === 'InvalidImageName';
+    const waits = list.flatMap(({ object }) => statusesOf(object as Pod).map(whyContainerFails));
+    const { image = '', isInvalid } = waits.find((wait) => wait?.because === 'image') ?? {};
     const pods = distinct(list, ({ key }) => key).length;
-    return { say: 'image-missing', image: first?.image ?? '', pods, ...(isInvalid && { isInvalid }) };
+    return { say: 'image-missing', image, pods, ...(isInvalid && { isInvalid }) };
   },
   probe: ({ list }, scene) => {
     const { object, detail = '' } = list[0] as Happening;
@@ -267,7 +259,15 @@ const whyFetched = (asked: readonly Happening[], scene: StoryContext): 'again' |
 
 // --- desired state ---------------------------------------------------------------------------------------------------
 
-function workloadsApplied(list: readonly Happening[], scene: StoryContext): BeatFact {
+/** Several writes to one object are one change, from its first state to its last. */
+function netChanges(writes: readonly Happening[]): Happening[] {
+  const byKey = new Map<string | undefined, Happening>();
+  for (const write of writes) byKey.set(write.key, { ...(byKey.get(write.key) ?? write), object: write.object });
+  return [...byKey.values()];
+}
+
+function workloadsApplied(writes: readonly Happening[], scene: StoryContext): BeatFact {
+  const list = writes.every(({ before }) => before !== undefined) ? netChanges(writes) : writes;
   const [first] = list as [Happening];
   const { before, object, key = '' } = first;
   if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);
@@ -371,9 +371,6 @@ function addressOf(service: Service | undefined): string | undefined {
 
 /** They may act only as long as they hold a lease. */
 const LEASED: ReadonlySet<string> = new Set(['scheduler', 'controller-manager']);
-
-const waitingIn = (pod: Pod): readonly ContainerStatus[] =>
-  statusesOf(pod).filter(({ state }) => state?.waiting !== undefined);
 
 const endedIn = (pod: Pod | undefined): readonly { readonly exitCode: number; readonly reason?: string }[] =>
   (pod === undefined ? [] : statusesOf(pod)).flatMap(

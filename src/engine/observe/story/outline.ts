@@ -189,7 +189,10 @@ export class Outline {
 
   private get isLarge(): boolean {
     const controllers = this.workloads.filter(({ object }) => object?.kind !== 'Pod');
-    return controllers.length > 1 || (this.writes.length > FEW_OBJECTS && this.workloads.length < this.writes.length);
+    const objects = (list: readonly Happening[]): number => distinct(list, ({ key }) => key).length;
+    return (
+      objects(controllers) > 1 || (objects(this.writes) > FEW_OBJECTS && this.workloads.length < this.writes.length)
+    );
   }
 
   private planOfWrites(): Plan | undefined {

@@ -3,8 +3,10 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { becauseOf } from '../../../model/machines/node-refusals.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { podSurroundingsIn, whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';
@@ -27,10 +29,12 @@ export function judgedPod({ state, focus: { step, selection } }: Sheet): Pod | u
 
 export type Verdict = Pick<Note, 'words' | 'short'>;
 
-export function verdictOn(decision: SchedulingDecision, { node, nodes }: Column): Verdict | undefined {
+export function verdictOn(pod: Pod, decision: SchedulingDecision, { node, nodes }: Column): Verdict | undefined {
   const judged = decision.nodes.filter((one) => nodes.includes(one.node));
   if (judged[0] === undefined) return undefined;
-  if (nodes.includes(decision.node ?? '')) return { words: TEXT.verdicts.chosen };
+  const name = shortPodName(keyIn(pod));
+  if (nodes.includes(decision.node ?? ''))
+    return { words: TEXT.verdicts.chosenFor(name), short: TEXT.verdicts.gets(name) };
   if (node === undefined) return { words: TEXT.verdicts.fitsOn(judged.filter(({ filter }) => filter.ok).length) };
   const refusal = refusalOf(judged[0]);
   return refusal === undefined ? { words: TEXT.verdicts.fits } : { words: refusal, short: TEXT.verdicts.refused };

@@ -151,10 +151,12 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   );
   const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
   const room = area.width - widestOf([name]) - 48;
-  const troubled = elsewhere.filter(({ tone }) => tone === BAD).length;
+  const unhealthy = row.shown.filter(({ tone }) => tone === BAD);
+  // Trouble that no column shows is told here, where a count reads as that of the whole row.
+  const troubled = elsewhere.some(({ tone }) => tone === BAD) ? unhealthy.length : 0;
   const count =
     troubled > 0
-      ? fitting(room, TEXT.pod.troubled(troubled, elsewhere.length), TEXT.pod.troubledShort(troubled, elsewhere.length))
+      ? fitting(room, TEXT.pod.troubled(troubled, pods.length), TEXT.pod.troubledShort(troubled, pods.length))
       : elsewhere.length > 0
         ? fitting(room, sheet.by(TEXT.elsewhere, SHARED.pods)(elsewhere.length), `+${elsewhere.length}`)
         : '';

@@ -52,7 +52,7 @@ export function addNodes(map: MapDrawing): void {
     );
     const head = { ...area, height: bottom(ground) - area.y };
     const bar = { ...area, y: layout.hasBarsBelow ? bottom(area) - NODE_HEAD : area.y, height: NODE_HEAD };
-    const verdict = decision && verdictOn(decision, column);
+    const verdict = pod && decision && verdictOn(pod, decision, column);
     const hasPlug = node !== undefined && addPlug(map, node, bar, isPinned);
     const title =
       node === undefined

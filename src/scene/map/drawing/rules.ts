@@ -42,7 +42,10 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
   const hasOthers = layout.rows.some(({ services }) => services.some((one) => one !== service));
   const port = portAmongSeveral(service, map.contents.users);
   const { name, namespace } = service.metadata;
-  const title = port ? `${name}:${port.port}` : name;
+  const hasNamesake = sheet.state
+    .keysOfKind('Service')
+    .some((key) => key !== keyIn(service) && key.endsWith(`/${name}`));
+  const title = `${hasNamesake ? `${namespace}/` : ''}${name}${port ? `:${port.port}` : ''}`;
   for (const { node, area: column } of layout.columns) {
     if (node === undefined || !sheet.state.machine(node)?.powered) continue;
     const area = inset(partOf(column, layout.rules), 0, 3);
@@ -60,7 +63,7 @@ export function addRules(map: MapDrawing, service: Service): RulePlaces {
       `rules/${node}`,
       [
         box(area, { radius: 9, fill: SURFACE, stroke: OUTLINE, strokeWidth: 1.5 }),
-        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers ? title : mode, {
+        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers || hasNamesake ? title : mode, {
           width,
           size: SMALL,
           align: 'start',

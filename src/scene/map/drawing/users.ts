@@ -31,11 +31,14 @@ export function addUsers(map: MapDrawing): void {
   const isBad = percent < 100;
   const failed = isBad ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const lost = users ? unansweredOf(users.total) : 0;
+  const hasRecovered = lost > 0 && !isBad;
+  const share = TEXT.users.served(percent);
   const title: Note = front
-    ? { words: TEXT.users.served(percent), colour: isBad ? BAD : GOOD }
+    ? { words: hasRecovered ? TEXT.users.servedNow(percent) : share, short: share, colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? TEXT.users.waiting : TEXT.users.none, colour: SOFT };
   const cause = failed && { words: causeOf(failed), colour: BAD };
-  const total = lost > 0 ? { words: TEXT.users.lost(lost), colour: SOFT } : undefined;
+  const total =
+    lost > 0 ? { words: (hasRecovered ? TEXT.users.lostEarlier : TEXT.users.lost)(lost), colour: SOFT } : undefined;
   const control = controlOf(map, isBad);
   const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
   const origin = isInside ? { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT } : undefined;

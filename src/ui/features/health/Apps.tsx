@@ -6,6 +6,7 @@ import { useMirror } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
 import { type Apps, appsOf } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';
+import { machinesOff } from './apps/power.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
 import { sentence, TEXT } from './text.ts';
 
@@ -59,10 +60,16 @@ export function useApps(): Apps {
   const health = useSlowMirror('health', () => mirror.health);
   const refused = useSlowMirror('health', () => mirror.refused);
   const listeners = useSlowMirror('health', () => mirror.listeners);
+  const off = useSlowMirror('any-machine', () => machinesOff(mirror).join());
   // The map shows the same share, so this one is not held back.
   const answers = useMirror('users', () =>
-    JSON.stringify(mirror.users.map(({ isAsking, served }) => isAsking && served)),
+    JSON.stringify(
+      mirror.users.map(
+        ({ isAsking, served, failure, calls }) =>
+          isAsking && [served, failure?.because, calls?.map(({ lately }) => lately.failed > 0)],
+      ),
+    ),
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, listeners, answers]);
+  return useMemo(() => appsOf(mirror), [mirror, revision, epoch, health, refused, listeners, off, answers]);
 }

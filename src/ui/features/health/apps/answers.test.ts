@@ -43,6 +43,9 @@ it('does not wait for the timeout of requests that hang on a lost call', () => {
   expect(saidAfter(watched, 3_000)).toEqual([]);
   watched.cluster.inject({ kind: 'node-power-off', target: nodeOf(watched, 'db') });
   expect(saidAfter(watched, 2_000)).toEqual([expect.stringMatching(/^web answers \d?\d %/), 'Its calls to db fail.']);
+  const { total, seconds } = watched.state.users[0]!;
+  expect(total.lost).toBeGreaterThan(15);
+  expect(seconds.reduce((sum, { lost }) => sum + lost, 0)).toBe(total.lost);
 });
 
 it('says that nobody is served as soon as the last pod is gone', () => {

@@ -251,7 +251,9 @@ describe('the apps', () => {
   it('are short of what runs on a node that is not heard of, and lead there', () => {
     seenIn(30, app('web', 'image: nginx', 3));
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
-    expect(seenIn(10, '')).toEqual([]);
+    expect(seenIn(10, '')).toEqual([
+      ['waits', 'web has 1 pod without power', 'kind-worker is off, but the API still reports its pods as ready.'],
+    ]);
     const lines = seenIn(50, '');
     expect(lines).toContainEqual([
       'waits',

@@ -17,6 +17,8 @@ import { conditionOf, isReady } from './conditions.ts';
 import type { AppFact, AppLine } from './line.ts';
 import { oldRules } from './old-rules.ts';
 import { operatorLines } from './operators.ts';
+import { mostImportantFirst } from './order.ts';
+import { machinesOff, powerLine } from './power.ts';
 import { whyAlone } from './services.ts';
 import { type Surroundings, surroundingsIn } from './surroundings.ts';
 import { whyPod, whyRestarting } from './why-pod.ts';
@@ -32,11 +34,17 @@ export interface Apps {
 const LONG_RUNNING = kindsWhere(({ pods }) => pods === 'replicas' || pods === 'per-node');
 const FINISHING = kindsWhere(({ pods }) => pods === 'to-completion');
 
+function podGroupsOf(workload: KubernetesObject, mirror: Mirror): (readonly Pod[])[] {
+  const { kind, metadata } = workload;
+  const owners =
+    kind === 'Deployment' || kind === 'CronJob' ? objectsOf(mirror, mirror.ownedBy(metadata.uid ?? '')) : [workload];
+  return owners.map((owner) => podsOwnedBy(mirror, owner));
+}
+
 /** The pods are counted, as on the map: a workload's status lags behind them, and stands still without its controller. */
 function countsOf(workload: KubernetesObject & Counted, mirror: Mirror): readonly [wanted: number, ready: number] {
-  const { kind, metadata, spec, status } = workload;
-  const owners = kind === 'Deployment' ? objectsOf(mirror, mirror.ownedBy(metadata.uid ?? '')) : [workload];
-  const ready = owners.reduce((sum, owner) => sum + countOf(podsOwnedBy(mirror, owner), 'running'), 0);
+  const { kind, spec, status } = workload;
+  const ready = podGroupsOf(workload, mirror).reduce((sum, pods) => sum + countOf(pods, 'running'), 0);
   return [traitsOf(kind).pods === 'per-node' ? (status?.desiredNumberScheduled ?? 0) : (spec?.replicas ?? 1), ready];
 }
 
@@ -58,6 +66,7 @@ export function appsOf(mirror: Mirror): Apps {
   const around = surroundingsIn(mirror);
   // What keeps an operator from its work is the cause of what its children lack, so it comes first.
   const lines: AppLine[] = operatorLines(mirror);
+  const off = new Set(machinesOff(mirror));
   let count = 0;
   for (const kind of LONG_RUNNING) {
     for (const key of mirror.keysOfKind(kind)) {
@@ -65,7 +74,9 @@ export function appsOf(mirror: Mirror): Apps {
       if (isSystemKey(key) || isMade(object)) continue;
       count += 1;
       const [wanted, ready] = countsOf(object, mirror);
-      if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
+      const unpowered = powerLine(key, nameOf(key), podGroupsOf(object, mirror), off);
+      if (unpowered) lines.push(unpowered);
+      else if (ready < wanted) lines.push(lineOf(key, [wanted, ready], podsOf(object, mirror), around, object));
       else if (isChanging(object, wanted, mirror)) lines.push(changeOf(key, podsOf(object, mirror), around));
       else lines.push(...restartsOf(key, podsOf(object, mirror), mirror.now));
     }
@@ -74,13 +85,22 @@ export function appsOf(mirror: Mirror): Apps {
     mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !isMade(mirror.object(key) as KubernetesObject));
   const jobs = FINISHING.flatMap(own);
   count += jobs.length;
-  lines.push(...jobs.flatMap((key) => jobLine(key, nameOf(key), mirror, around) ?? []));
+  lines.push(
+    ...jobs.flatMap(
+      (key) =>
+        jobLine(key, nameOf(key), mirror, around) ??
+        powerLine(key, nameOf(key), podGroupsOf(mirror.object(key) as KubernetesObject, mirror), off) ??
+        [],
+    ),
+  );
   lines.push(...own('HorizontalPodAutoscaler').flatMap((key) => autoscalerLine(key, mirror) ?? []));
   for (const [key, pod] of keyed(mirror.podsBy('owner').get('') ?? [])) {
     if (isSystemKey(key)) continue;
     count += 1;
     const isOver = pod.status?.phase === 'Succeeded' || pod.metadata.deletionTimestamp !== undefined;
-    if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
+    const unpowered = powerLine(key, nameOf(key), [[pod]], off);
+    if (unpowered) lines.push(unpowered);
+    else if (!isOver && !isReady(pod)) lines.push(lineOf(key, [1, 0], [[key, pod]], around));
     else if (!isOver) lines.push(...restartsOf(key, [[key, pod]], mirror.now));
   }
   const isOfRelease = (key: string): boolean => releaseOf(mirror.object(key)?.metadata) !== undefined;
@@ -123,8 +143,7 @@ export function appsOf(mirror: Mirror): Apps {
     lines.push({ of: 'refused', to: '', state: 'waits', brief, why: { say: 'object-refused', message } });
   }
   if (count > 0) lines.push(...unanswered(mirror), ...oldRules(mirror));
-  const order = { fails: 0, waits: 1, starts: 2, blocked: 3 };
-  return { count, lines: lines.sort((a, b) => order[a.state] - order[b.state]) };
+  return { count, lines: mostImportantFirst(lines, mirror) };
 }
 
 /** A built-in owner speaks for what it makes. A custom resource cannot, so its children count as apps. */
