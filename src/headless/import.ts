@@ -21,7 +21,6 @@ import {
   assumptionOf,
   condensed,
   expectedOf,
-  lookalikeOf,
   nameOf,
   reasonOf,
   restOf,
@@ -182,7 +181,6 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
     ...(plan.expected.length > 0 ? [expectedOf(plan.expected)] : []),
     ...(plan.operated.length > 0 ? [TEXT.operated(someOf(plan.operated))] : []),
     ...plan.swaps.map((one) => TEXT.swapped({ ...one, path: shown(one.path) })),
-    ...plan.lookalikes.map(lookalikeOf),
     // Of scripts, only those are named that have failed.
     ...needs
       .filter(({ kind }) => kind !== 'scripts')

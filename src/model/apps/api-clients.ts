@@ -22,8 +22,6 @@ export const API_HOST = 'kubernetes';
 /** Ordinary apps write these too, to elect a leader or to check a token. */
 const ROUTINE = /^(events|leases|endpoints|configmaps|\w+reviews)$|\//;
 const WRITES = ['create', 'update', 'patch', 'delete', '*'];
-/** An account that more workloads share does not say which of them needs its roles. */
-const MOST_SHARING = 2;
 
 const isCustomGroup = (group: string): boolean => group === '*' || (group.includes('.') && !group.endsWith('.k8s.io'));
 
@@ -46,9 +44,9 @@ export function apiClientsAmong(store: ObjectStore, workloads: readonly Kubernet
     }
   return [...users].flatMap(([id, all]) => {
     const resources = granted.get(id) ?? [];
-    if (resources.length === 0 || all.length > MOST_SHARING) return [];
+    // A shared account does not say which workload needs its roles.
+    if (resources.length === 0 || all.length > 1) return [];
     return all
-
       .filter((one) => !/store|queue/.test(roleOf(one) ?? '') && !listedIn(one, HIDDEN_CALLS).includes(API_HOST))
       .map((workload) => ({ workload, account: accountOf(workload), resources }));
   });

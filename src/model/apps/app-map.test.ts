@@ -373,3 +373,14 @@ it.each([
   const container = { ports: [{ containerPort: 80, hostPort: 80 }, { containerPort: 8443 }] };
   expect(mapOf(app('edge', { container, port: { port } })).entrances).toHaveLength(count);
 });
+
+it.each([
+  ['ash', 'birch'],
+  ['birch', 'ash'],
+])('of two equal entrances, the older %s comes before %s', (older, newer) => {
+  const objects = ['ash', 'birch'].flatMap((name) => {
+    const metadata = { name, namespace: 'default', creationTimestamp: `2025-01-0${name === older ? 1 : 2}T00:00:00Z` };
+    return app(name, { type: 'NodePort' }).map((one) => ({ ...one, metadata }));
+  });
+  expect(mapOf(objects).entrances.map(({ service }) => service.split('/')[2])).toEqual([older, newer]);
+});

@@ -1,5 +1,6 @@
 /** The shape of the apps in a cluster: which workload calls what, how that is known, and where users come in. */
 
+import { oldestFirst } from '../api/age.ts';
 import type { Service } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
 import { isAssumed } from '../import/assumed.ts';
@@ -13,18 +14,18 @@ import { podTemplateOf } from '../objects/references.ts';
 import { remembered } from '../objects/remembered.ts';
 import { roleOf } from './app-roles.ts';
 import { callId, type InferredCall, inferCalls } from './calls.ts';
+import { ringsIn } from './gossip-rings.ts';
 import { guessesIn } from './guessed-calls.ts';
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import type { Guess, Known } from './known-calls.ts';
 import { type OutsideHost, outsideHostsOf } from './outside-calls.ts';
-import { bySections } from './shared-files.ts';
 import { tcpPortsOf, usersPortOf } from './users-port.ts';
 
 export interface AppMap extends Known {
   /** Calls that a NetworkPolicy allows, and that no address confirms. Requests do not follow them. */
   readonly guesses: readonly Guess[];
   readonly outside: readonly OutsideCall[];
-  /** Those that the reader has chosen come first, and then the routes. */
+  /** Those that the reader has chosen come first, and then the routes. Of equal ones, the older is first. */
   readonly entrances: readonly Entrance[];
   /** The keys of the Services that collect telemetry from several workloads. */
   readonly hubs: readonly string[];
@@ -96,11 +97,12 @@ export function knownOf(store: ObjectStore, workloads: readonly KubernetesObject
   const calls = workloads.flatMap((one) => callsOf(store, one).map((call) => ({ ...call, from: keyIn(one) })));
   const behind = workloadsBySelector(servicesIn(store), workloads);
   const entered = entrancesIn(store, { behind }).flatMap(({ service }) => behind.get(service) ?? []);
-  const known = { workloads, behind, calls, entered: new Set(entered.map(keyIn)) };
-  return { ...known, calls: bySections(store, known) };
+  const rings = ringsIn(store, { behind });
+  const made = calls.filter(({ service, source }) => source.in === 'annotation' || !rings.includes(service));
+  return { workloads, behind, calls: made, entered: new Set(entered.map(keyIn)) };
 }
 
-/** The `callId`s of the addresses that are no calls: of a feature that is off, of another role, or of a gossip ring. */
+/** The `callId`s of the addresses that are no calls: of a feature that is off, or of a gossip ring. */
 export function idleCallsOf(store: ObjectStore, { workloads, calls }: Known): ReadonlySet<string> {
   const idle = new Set(
     workloads.flatMap((one) => addressesOf(store, one).map(({ service }) => callId(keyIn(one), service))),
@@ -144,15 +146,21 @@ export function entrancesIn(
   store: ObjectStore,
   { behind }: Pick<Known, 'behind'> = knownOf(store, workloadsIn(store)),
 ): Entrance[] {
-  const services = new Map(servicesIn(store).map((one) => [keyIn(one), one]));
-  const choiceAt = (key: string): string | undefined => services.get(key)?.metadata.annotations?.[ENTRANCE];
-  const routed = routesIn(store).flatMap((route) =>
-    rulesOf(route).map(({ port, ...rule }): Entrance => {
-      const { ports } = services.get(rule.service)?.spec ?? {};
-      const number = typeof port === 'string' ? ports?.find(({ name }) => name === port)?.port : port;
-      return { key: keyIn(route), ...rule, port: number, how: 'route' };
-    }),
+  const services = new Map(
+    servicesIn(store)
+      .sort(oldestFirst)
+      .map((one) => [keyIn(one), one]),
   );
+  const choiceAt = (key: string): string | undefined => services.get(key)?.metadata.annotations?.[ENTRANCE];
+  const routed = routesIn(store)
+    .toSorted(oldestFirst)
+    .flatMap((route) =>
+      rulesOf(route).map(({ port, ...rule }): Entrance => {
+        const { ports } = services.get(rule.service)?.spec ?? {};
+        const number = typeof port === 'string' ? ports?.find(({ name }) => name === port)?.port : port;
+        return { key: keyIn(route), ...rule, port: number, how: 'route' };
+      }),
+    );
   const direct = [...services].flatMap(([key, service]): Entrance | [] => {
     const { annotations } = service.metadata;
     const how = wayInto(service, behind.get(key) ?? []);

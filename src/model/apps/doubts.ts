@@ -63,9 +63,9 @@ function sharedAmong({ workloads, calls }: Known): Call[] {
   );
   const byHolder = new Map<string, Call[]>();
   for (const call of calls) {
-    const { from, source, isInOwnSection } = call;
+    const { from, source } = call;
     const isPicked = variables.get(from)?.some(({ name }) => source.text.startsWith(`${name}=`));
-    if (holderOf(source) === undefined || isInOwnSection || isPicked) continue;
+    if (holderOf(source) === undefined || isPicked) continue;
     const id = `${splitKey(from).namespace} ${source.in === 'file' ? source.text : holderOf(source)}`;
     if (byHolder.get(id)?.push(call) === undefined) byHolder.set(id, [call]);
   }

@@ -27,9 +27,6 @@ export function guessesIn(store: ObjectStore, known: Known): Guess[] {
   });
 }
 
-/** A selector that matches more workloads than this names a whole app, and says nothing about who calls whom. */
-const MOST_SELECTED = 2;
-
 function allowedIn(store: ObjectStore, { workloads, behind }: Known): Found[] {
   return (store.list('NetworkPolicy') as readonly NetworkPolicy[]).flatMap((policy) => {
     const { name, namespace } = policy.metadata;
@@ -42,7 +39,8 @@ function allowedIn(store: ObjectStore, { workloads, behind }: Known): Found[] {
       const all = workloads.filter(
         (one) => selects(podSelector, podTemplateOf(one)?.metadata?.labels) && isInReach(one.metadata.namespace),
       );
-      return all.length > MOST_SELECTED ? [] : all;
+      // A selector of several workloads does not say which of them calls or is called.
+      return all.length > 1 ? [] : all;
     };
     const between = (callers: KubernetesObject[], callees: KubernetesObject[], rule: PolicyRule): Found[] =>
       callees.flatMap((callee) => {

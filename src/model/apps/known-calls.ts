@@ -15,8 +15,6 @@ export interface Known {
 interface KnownCall extends InferredCall {
   /** The key of a workload. */
   readonly from: string;
-  /** Other workloads read the same file, but the address stands in the section for this one. */
-  readonly isInOwnSection?: boolean;
 }
 
 export interface Guess {

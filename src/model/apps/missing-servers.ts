@@ -34,8 +34,6 @@ export interface UnsetServer {
   readonly source: CallSource;
 }
 
-const LOCAL_DATABASE = /(POSTGRES(QL)?|MYSQL|DB|DATABASE)_HOST=localhost$/;
-
 /** A host that the user has to fill in, as in `_HOST_:3306`. One that a variable or a script fills in looks different. */
 const PLACEHOLDER = /(?:^["']?|@|\/\/)(_[A-Z]+_|<[\w -]+>|change[-_]?me|CHANGE[-_]?ME):(\d+)/;
 
@@ -46,11 +44,8 @@ export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   const variables = settingsOf(store, workload, template).filter((one) => one.in === 'env');
   const found = new Map<string, UnsetServer>();
   for (const variable of variables) {
-    // Without a sidecar, nothing in the pod is a database.
-    const isDefault =
-      template.spec?.containers.length === 1 && LOCAL_DATABASE.test(`${variable.name}=${variable.value}`);
     const name = serverWithoutHost(
-      isDefault ? { ...variable, value: '' } : variable,
+      variable,
       variables.filter((one) => one !== variable),
     );
     if (name && !listedIn(workload, HIDDEN_CALLS).includes(name))

@@ -16,7 +16,7 @@ export function entriesOf(setting: Setting): Entry[] {
   return found.map((one) => ({ ...one, setting }));
 }
 
-export const pathOf = (key: string): string[] =>
+const pathOf = (key: string): string[] =>
   key
     .replace(/(?<=[a-z])(?=[A-Z])|_+/g, '-')
     .toLowerCase()

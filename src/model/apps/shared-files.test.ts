@@ -22,10 +22,10 @@ const service = (name: string, selector: object = { app: name }): object =>
     },
   });
 
-function reader(name: string, container: object = {}): object[] {
-  const containers = [{ args: [`-target=${name}`], volumeMounts: [{ name: 'all' }], ...container }];
+function reader(name: string, container: object = {}, gossip = 'yes'): object[] {
+  const containers = [{ volumeMounts: [{ name: 'all' }], ...container }];
   const spec = { containers, volumes: [{ name: 'all', configMap: { name: 'all' } }] };
-  const template = { metadata: { labels: { app: name, gossip: 'yes' } }, spec };
+  const template = { metadata: { labels: { app: name, gossip } }, spec };
   return [object('Deployment', name, { spec: { template } }), service(name)];
 }
 
@@ -38,7 +38,7 @@ function storeWith(file: string, ...objects: object[]): ObjectStore {
 const pairsOf = (calls: readonly { from: string; service: string }[]): string[] =>
   calls.map(({ from, service }) => `${from}>${service}`.replace(/\w+\/default\//g, ''));
 
-it('the section of a shared file says who calls, and a ring is no call', () => {
+it('each reader of a shared file may call, and a ring is no call', () => {
   const file = `
 memberlist:
   join_members:
@@ -47,23 +47,19 @@ reader:
   archive_address: archive:9095
 router:
   check_writers: true`;
-  const roles = ['reader', 'writer', 'archive', 'router'].flatMap((name) => reader(name));
+  const roles = ['reader', 'writer', 'archive', 'router'].flatMap((name) =>
+    reader(name, {}, name === 'writer' ? 'no' : 'yes'),
+  );
   const store = storeWith(
     file,
     ...roles,
     object('Service', 'gossip', { spec: { selector: { gossip: 'yes' }, ports: [{ name: 'memberlist', port: 7946 }] } }),
   );
   const map = appMapOf(store);
-  expect(pairsOf(map.calls)).toEqual(['reader>archive']);
-  expect(doubtsOf(map).doubtful.size).toBe(0);
+  expect(pairsOf(map.calls)).toEqual(['reader>archive', 'writer>archive', 'router>archive']);
+  expect(doubtsOf(map).likely.size).toBe(3);
 
-  expect(idleCallsOf(store, map)).toContain('Deployment/default/writer>Service/default/archive');
-});
-
-it('a section that is named after the callee belongs to every reader', () => {
-  const roles = ['auth', 'api', 'worker'].flatMap((name) => reader(name));
-  const { calls } = appMapOf(storeWith('[auth]\nurl = http://auth:80', ...roles));
-  expect(pairsOf(calls)).toEqual(['api>auth', 'worker>auth']);
+  expect(idleCallsOf(store, map)).toContain('Deployment/default/writer>Service/default/gossip');
 });
 
 it.each([
@@ -88,4 +84,10 @@ it.each([
 it('an SRV record names its port', () => {
   const args = ['--endpoint=dnssrv+_grpc._tcp.index'];
   expect(appMapOf(storeWith('', ...reader('api', { args }), service('index'))).calls[0]?.port).toBe(9095);
+});
+
+it('every host of a long list is a call', () => {
+  const names = Array.from({ length: 20 }, (_, i) => `peer${i}`);
+  const file = names.map((name) => `${name}:\n  host: ${name}`).join('\n');
+  expect(appMapOf(storeWith(file, ...reader('api'), ...names.map((name) => service(name)))).calls).toHaveLength(20);
 });

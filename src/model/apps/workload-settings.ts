@@ -45,23 +45,17 @@ function dataIn(store: ObjectStore, namespace: string, { configMap, secret }: Ho
   return decoded.get(data) ?? data;
 }
 
-/** A file that lists more bare hosts describes the whole app, and not the program that reads it. */
-const MOST_HOSTS = 12;
-
 function filesIn(data: Data, holder: Holder): readonly Setting[] {
   const files =
     knownFiles.get(data) ??
-    Object.entries(data).map(([name, value]) => {
-      const all = [...mentionsIn(withoutComments(value), name, 'file')];
-      const bare = all.filter(({ port, scheme }) => !port && !scheme);
-      const isDirectory = new Set(bare.map(({ host }) => host)).size > MOST_HOSTS;
-      return {
+    Object.entries(data).map(
+      ([name, value]): Setting => ({
         name,
         value,
         in: 'file',
-        mentions: isDirectory ? all.filter((one) => !bare.includes(one)) : all,
-      } as const;
-    });
+        mentions: [...mentionsIn(withoutComments(value), name, 'file')],
+      }),
+    );
   knownFiles.set(data, files);
   return files.map((file) => ({ ...file, ...holder }));
 }

@@ -209,14 +209,14 @@ export interface Survey {
   readonly hasOtherClasses: boolean;
   /** Custom resources, as `Kind name`, that seem to stand for pods which no operator creates here. */
   readonly operated: readonly string[];
-  /** The workloads whose roles show that they do their work through the Kubernetes API. */
-  readonly controllers: readonly string[];
   /** A line for each part of the app that its import has left out, or that the cluster has refused. */
   readonly undeployed?: readonly string[];
   /** What the input lacks and the import has assumed in its place, in sentences. */
   readonly madeUp?: readonly string[];
   /** The paths of sources with further workloads, if the user has not said which sources make up the app. */
   readonly unchosen?: readonly string[];
+  /** The keys of the custom resources of which nothing says whether an operator would run pods for them. */
+  readonly unknownResources?: readonly string[];
   readonly isCopy?: boolean;
   /** The dump has no PodDisruptionBudget, but its cluster may. */
   readonly mayLackBudgets?: boolean;

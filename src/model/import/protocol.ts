@@ -106,15 +106,6 @@ export interface Need {
   readonly isAssumed: boolean;
 }
 
-/** A name that the app uses and lacks, and a similar one that it defines. */
-export interface Lookalike {
-  readonly kind: string;
-  /** If the names are keys, the name of their Secret or ConfigMap. */
-  readonly holder?: string;
-  readonly missing: string;
-  readonly defined: string;
-}
-
 /** Something of the repository that does not get into the cluster. */
 export interface Omission {
   readonly why:
@@ -247,7 +238,7 @@ export interface ImportPlan {
     readonly isOff?: boolean;
     readonly enabledBy?: string;
   }[];
-  /** The file of the repository that names the chosen sources, such as its README or skaffold.yaml. */
+  /** The file of the repository that names the chosen sources, such as skaffold.yaml. */
   readonly declaredBy?: string;
   /** The sources with other workloads, whose names are not known for a chart. */
   readonly rest?: readonly { readonly path: string; readonly workloads: readonly string[] }[];
@@ -256,7 +247,6 @@ export interface ImportPlan {
   readonly shortage?: Shortage;
   readonly podExcess?: PodExcess;
   readonly swaps: readonly Swap[];
-  readonly lookalikes: readonly Lookalike[];
   readonly needs: readonly Need[];
   readonly omissions: readonly Omission[];
   /** Empty if there is nothing to deploy. */

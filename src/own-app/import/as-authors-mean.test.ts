@@ -31,21 +31,12 @@ it('takes the namespace in which the app looks for its own Services', () => {
   expect(planOf({ 'k8s/all.yaml': web }).chosen.namespace).toBe('default');
 });
 
-it('does not install a subchart beside its parent, although the README shows both', () => {
+it('does not install a subchart beside its parent', () => {
   const files = {
     ...chart('charts/api', deployment('api')),
     ...chart('charts/all', '', 'dependencies: [{name: api, version: 1.0.0, repository: "file://../api"}]'),
-    'README.md': 'helm install api ./charts/api\nhelm install all ./charts/all\n',
   };
   expect(planOf(files).chosen.sources).toEqual(['charts/all']);
-});
-
-it('finds the entrance by the port that the notes of a chart forward', () => {
-  const files = {
-    ...chart('shop', together(deployment('one'), service('one'), deployment('two'), service('two', 9000))),
-    'shop/templates/NOTES.txt': 'kubectl port-forward $POD 8080:9000',
-  };
-  expect(assumed(files, 'entrances')).toEqual(['two (NOTES.txt)']);
 });
 
 it('gives a stand-in the Service that the stringData of a Secret names', () => {
@@ -81,9 +72,9 @@ it('counts a Job as done that has failed once, and has succeeded after it was as
   expect(imported({ 'job.yaml': job })).toMatchObject({ unready: [], assumed: [{ containers: ['c'] }] });
 });
 
-it('names the databases that a chart has turned off, and does not take localhost for one', () => {
+it('names the databases that a chart has turned off', () => {
   const off = (name: string) => `{name: ${name}, version: 1.0.0, condition: ${name}.enabled}`;
-  const web = deployment('web', 'env: [{name: DB_HOST, value: localhost}, {name: DB_PORT, value: "5432"}]');
+  const web = deployment('web', 'env: [{name: DB_HOST, value: ""}, {name: DB_PORT, value: "5432"}]');
   const files = {
     ...chart('shop', web, `dependencies: [${['postgresql', 'redis'].map(off)}]`),
     'shop/values.yaml': 'postgresql: {enabled: false}\nredis: {enabled: false}',

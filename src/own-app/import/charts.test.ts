@@ -136,7 +136,10 @@ it('sets what a chart asks for with `fail`, and otherwise says what it lacks and
   expect(planOf(chart('shop', asking)).needs).toMatchObject([{ kind: 'values', names: ['domain=example.com'] }]);
   const other = chart('other', deployment('other'));
   const failing = (template: string): ImportPlan =>
-    planOf({ ...other, ...chart('shop', template, 'dependencies: [{name: lib, version: 1.0.0}]') });
+    planOf(
+      { ...other, ...chart('shop', template, 'dependencies: [{name: lib, version: 1.0.0}]') },
+      { sources: ['shop'] },
+    );
   expect(failing('{{ include "lib.all" . }}')).toMatchObject({
     steps: [],
     omissions: [{ why: 'needs-charts', names: ['lib'] }],

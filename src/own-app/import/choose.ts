@@ -1,23 +1,16 @@
 /** The sources that are offered, and those that a choice stands for. */
 
-import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Omission, Repository, Source } from '../../model/import/protocol.ts';
 import { countOf, isJobKey } from '../../model/objects/workload-count.ts';
 import { folderOf, isWithin, NOT_DEPLOYED, YAML_NAME } from '../shared/repository-files.ts';
-import { calledSources } from './called-sources.ts';
 import type { Target } from './declared.ts';
 import type { DeclaredCandidate, Group } from './groups.ts';
 import { distinct } from './needs.ts';
 import type { Ranked } from './rank.ts';
 import { ASIDE, type Candidate, isAside, NAMED } from './survey.ts';
 
-/** By default, what was named together with the first source of the folders beside it, and what that calls. */
-export function chosenOf(
-  cluster: SimulatedCluster,
-  repository: Repository,
-  all: readonly Ranked[],
-  paths?: readonly string[],
-): Group {
+/** By default, what was named together with the first source of the folders beside it. */
+export function chosenOf(repository: Repository, all: readonly Ranked[], paths?: readonly string[]): Group {
   const { named = [] } = repository;
   const isNamed = ({ candidate: { path } }: Ranked): boolean => path === NAMED || named.includes(path);
   const firstOf = ({ group }: Ranked): DeclaredCandidate[] => group.parts.slice(0, 1);
@@ -25,9 +18,6 @@ export function chosenOf(
   const turnOf = ({ targets }: DeclaredCandidate): number =>
     usual.declaration?.targets.indexOf(targets[0] as Target) ?? 0;
   const parts = [...all.filter(isNamed).flatMap(firstOf), ...usual.parts.toSorted((a, b) => turnOf(a) - turnOf(b))];
-  const candidateOf = ({ candidate }: { candidate: Candidate }): Candidate => candidate;
-  const called = calledSources(cluster, repository, parts.map(candidateOf), all.map(candidateOf));
-  parts.push(...all.filter(({ candidate }) => called.includes(candidate)).flatMap(firstOf));
   if (paths === undefined || String(paths) === String(parts.map(({ candidate }) => candidate.path)))
     return { ...usual, parts };
   return { parts: paths.flatMap((path) => all.filter(({ candidate }) => candidate.path === path)).flatMap(firstOf) };

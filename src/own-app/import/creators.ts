@@ -27,26 +27,24 @@ export function creatorOf(app: App, wanted: Wanted): Creator | undefined {
   return chart === undefined ? undefined : { kind: 'chart', name: chart };
 }
 
-/** Its commands, its variables, and the ConfigMaps that it reads, which may hold scripts. */
+/** Its commands, and the ConfigMaps that it reads, which may hold scripts. */
 function instructionsOf({ objects }: App, job: KubernetesObject): string {
   const containers = ['initContainers', 'containers'].flatMap((list) => listAt(podSpecOf(job), list));
   const read = validReferences(job).flatMap(({ kind, name }) => (kind === 'ConfigMap' ? name : []));
   return [
     ...containers.map(({ command, args }) => [command, args].flat().join(' ')),
-    ...containers.flatMap((one) => listAt(one, 'env')).map(({ name, value = '' }) => `${name}=${value}`),
     ...objects
       .filter(({ kind, metadata }) => kind === 'ConfigMap' && read.includes(metadata.name))
       .flatMap((one) => Object.entries(fieldsAt(one, 'data')).map((pair) => pair.join('='))),
   ].join('\n');
 }
 
-/** They create an object of the kind, and have its name in that command or in a variable for such a name. */
+/** They have a `kubectl create` with its very name. */
 function creates(instructions: string, { kind, name }: Wanted): boolean {
-  const command = `create +${kind}\\b|\\bkind"?: *"?${kind}\\b|create_?namespaced_?${kind}|\\bcreate\\b.*--${kind}-name`;
-  const itsName = `(?<![\\w.-])${String(name).replace(/\W/g, '\\$&')}(?![\\w.-])`;
-  const naming = `(create +${kind} +(generic +|tls +|docker-registry +)?(-n +\\S+ +)?|\\bkind"?: *"?${kind}\\b[^]{0,200}?\\bname"?: *|${kind}[\\w-]*=|--${kind}-name +)["']?${itsName}`;
-  const text = instructions.replaceAll('\\\n', ' ');
-  return new RegExp(command, 'i').test(text) && new RegExp(naming, 'i').test(text);
+  const commands = instructions.matchAll(
+    /\bcreate +(secret|configmap) +(?:(?:generic|tls|docker-registry) +)?["']?([\w.-]+)/g,
+  );
+  return [...commands].some(([, type, created]) => type === kind.toLowerCase() && created === name);
 }
 
 /** Source: cert-manager.io/docs/usage/ingress */

@@ -1,20 +1,11 @@
-/** What a repository itself says is to be deployed: in its README or a script, and to Skaffold, Tilt, Helmfile, Argo CD or Flux. */
+/** What a repository itself says is to be deployed: in a script, or to Skaffold, Tilt, Helmfile, Argo CD or Flux. */
 
 import { parseYaml } from '../../engine/cluster.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
-import {
-  baseNameOf,
-  DEPLOY_SCRIPT_NAME,
-  folderOf,
-  isWithin,
-  README_NAME,
-  resolved,
-  YAML_NAME,
-} from '../shared/repository-files.ts';
+import { baseNameOf, DEPLOY_SCRIPT_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../shared/repository-files.ts';
 import { linesOfScript, OWN_FOLDER, scriptsOfMakefile } from './script-lines.ts';
 import { textOf } from './skim.ts';
-import { ASIDE, DEVELOPMENT } from './survey.ts';
 
 /** A file, a folder, a kustomization or a chart. */
 export interface Target {
@@ -31,14 +22,10 @@ export interface Target {
 /** Things that are deployed together. */
 export interface Declaration {
   readonly by: string;
-  readonly tool: 'readme' | 'script' | 'gitops' | 'helmfile' | 'development';
   readonly targets: readonly Target[];
 }
 
 type Files = Repository['files'];
-
-/** A script with such a name deploys what is around the app, or a variant of it. */
-const FOR_SURROUNDINGS = /(dependenc|deps|prereq|infra|monitor|logging|addon|istio|linkerd|canary|load)[^/]*$/;
 
 export function declarationsIn(files: Files): Declaration[] {
   const gitOps = new Map<string, Declaration>();
@@ -46,24 +33,18 @@ export function declarationsIn(files: Files): Declaration[] {
   const sorted = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1));
   const others = sorted.flatMap(([by, file]): Declaration[] => {
     const name = baseNameOf(by);
-    if (README_NAME.test(by)) return ofReadme(files, textOf(file)).map((targets) => ({ by, tool: 'readme', targets }));
     if (DEPLOY_SCRIPT_NAME.test(by)) {
-      if (
-        [ASIDE, DEVELOPMENT, FOR_SURROUNDINGS].some((one) => one.test(by)) ||
-        file.length > 100_000 ||
-        !/kubectl|helm/i.test(file)
-      )
-        return [];
+      if (file.length > 100_000 || !/kubectl/i.test(file)) return [];
       const scripts = name === 'Makefile' ? scriptsOfMakefile(textOf(file)) : [textOf(file)];
-      return scripts.map((one) => ({ by, tool: 'script', targets: ofScript(Object.keys(files), folderOf(by), one) }));
+      return scripts.map((one) => ({ by, targets: ofScript(Object.keys(files), folderOf(by), one) }));
     }
-    if (/^skaffold\.ya?ml$/.test(name)) return [{ by, tool: 'development', targets: ofSkaffold(files, by) }];
-    if (name === 'Tiltfile') return [{ by, tool: 'development', targets: ofTiltfile(folderOf(by), file) }];
+    if (/^skaffold\.ya?ml$/.test(name)) return [{ by, targets: ofSkaffold(files, by) }];
+    if (name === 'Tiltfile') return [{ by, targets: ofTiltfile(folderOf(by), file) }];
     if (/^helmfile\.ya?ml(\.gotmpl)?$/.test(name))
-      return [{ by, tool: 'helmfile', targets: releasesIn(documentsIn(file), folderOf(by)) }];
+      return [{ by, targets: releasesIn(documentsIn(file), folderOf(by)) }];
     if (!/^apiVersion: *["']?(argoproj\.io|\w+\.toolkit\.fluxcd\.io)/m.test(file) || file.length > 100_000) return [];
     // The files of one folder describe one cluster.
-    const { targets = [], ...first } = gitOps.get(folderOf(by)) ?? { by, tool: 'gitops' as const };
+    const { targets = [], ...first } = gitOps.get(folderOf(by)) ?? { by };
     const own = documentsIn(file).flatMap(ofGitOps);
     if (own.length > 0) gitOps.set(folderOf(by), { ...first, targets: [...targets, ...own] });
     return [];
@@ -149,77 +130,9 @@ function ofGitOps(object: Fields): Target[] {
   );
 }
 
-const COMMAND =
-  /\b(kubectl .*\b(apply|create|kustomize)\b|kustomize build|helm (install|upgrade)|cd (?=[\w.]))[^\n`]*/g;
-/** What stands before the path in the address of a file or a kustomization on GitHub. */
-const ON_GITHUB =
-  /^https:\/\/raw\.([^/]*\/){3}(refs\/\w+\/)?[^/]*\/|^.*[^:]\/\/|^(https:\/\/)?github\.com(\/[^/]*){2}\//;
+const COMMAND = /\bkubectl .*\b(apply|create)\b/;
 const NAMESPACE = /\s(?:-n|--namespace)[ =]([a-z0-9][a-z0-9-]*)(\s|$)/;
-const BEFORE_PATH = /^(-[fkR]+|--filename|--values|build|kustomize)$/;
-/** Any other flag has a value. */
-const BEFORE_CHART = /^[^-]|^-i$|^--(install|create-namespace|wait|atomic|devel|debug)$/;
-
-/** The release and the chart. */
-const helmArgumentsIn = (line: string): string[] =>
-  line
-    .replace(/^.*?\bhelm /, 'helm ')
-    .split(/\s+/)
-    .filter((word, i, all) => word[0] !== '-' && (BEFORE_CHART.test(all[i - 1] ?? word) || all[i - 1]?.includes('=')))
-    .slice(2);
-
-/** A README's name for a release is often only an example. It counts if a chart's values rely on it, as in `base-kafka:9092`. */
-const isReliedOn = (files: Files, release: string): boolean =>
-  /^[a-z][a-z\d-]*$/.test(release) &&
-  Object.entries(files).some(
-    ([path, text]) =>
-      baseNameOf(path) === 'values.yaml' &&
-      new RegExp(
-        `^[^#\\n]*(: +["']?|//|@)${release}-[\\w.-]+:\\d+(?![\\w.-])|^ *\\w*(host|server)\\w*: +["']?${release}-`,
-        'im',
-      ).test(text),
-  );
-
-/** The commands under one heading belong together. A path may be meant from the top, from above the clone, or from the last `cd`. */
-function ofReadme(files: Files, readme: string): Target[][] {
-  let folder = '.';
-  const [, clone] = /git clone .*\/([\w.-]+?)(?:\.git)?\s/.exec(readme) ?? [];
-  const inClone = (path: string): string[] =>
-    path.startsWith(`${clone}/`) ? [path, path.replace(`${clone}/`, '')] : [path];
-  const pathsOf = (word: string): string[] => [
-    ...new Set(
-      ['.', folder].map((from) => resolved(from, word.replace(ON_GITHUB, '').replace(/\?ref$/, ''))).flatMap(inClone),
-    ),
-  ];
-  const targetsOf = (line: string): Target[] => {
-    folder = /^cd (\S+)/.exec(line)?.[1] ?? folder;
-    const namespace = NAMESPACE.exec(line)?.[1];
-    const words = line.replace(/^cd [^&;]*|["']/g, '').split(/[\s=]+/);
-    const after = (before: RegExp): string[] => words.filter((_, i) => before.test(words[i - 1] ?? ''));
-    const given = after(BEFORE_PATH).flatMap(pathsOf);
-    if (!/\bhelm /.test(line)) return given.map((path) => ({ path, namespace }));
-    const [name = '', chart] = helmArgumentsIn(line.trim());
-    const release = chart && isReliedOn(files, name) ? name : undefined;
-    return after(BEFORE_CHART)
-      .filter((word) => /^\.|\//.test(word) || line.includes('--repo '))
-      .flatMap((word) =>
-        pathsOf(word).map((path) => ({ ...chartAt('.', word), path, release, namespace, valuesFiles: given })),
-      );
-  };
-  return readme
-    .replaceAll('\\\n', ' ')
-    .replace(/```.*?```/gs, (block) => block.replace(/^#/gm, ' #'))
-    .split(/^#+ /m)
-    .map((section) => (section.match(COMMAND) ?? []).flatMap(targetsOf));
-}
-
-/** The namespace into which the README beside a chart first installs it, unless that is a placeholder. */
-export function namespaceInReadme(files: Files, folder: string, name: string): string | undefined {
-  const { namespace = '' } =
-    ofReadme(files, textOf(files[resolved(folder, 'README.md')] ?? ''))
-      .flat()
-      .find(({ chart, path }) => chart === name || [folder, name, '.'].includes(path ?? '')) ?? {};
-  return /^$|^(my|your)-|namespace/.test(namespace) ? undefined : namespace;
-}
+const BEFORE_PATH = /^(-[fR]+|--filename)$/;
 
 /** Nothing if a path depends on something unknown, because the rest would be only a part of the app. */
 function ofScript(paths: readonly string[], own: string, script: string): Target[] {
@@ -237,15 +150,11 @@ function ofScript(paths: readonly string[], own: string, script: string): Target
     if (words[0] === 'cd') folder = pathOf(words[1] ?? '.');
     if (words[0] === 'cd' || !line.match(COMMAND)) return [];
     const namespace = NAMESPACE.exec(line)?.[1];
-    const given = words.filter((word, i) => BEFORE_PATH.test(words[i - 1] ?? '') && !/:\/\/|^build$|^-./.test(word));
-    if (!/\bhelm (install|upgrade)/.test(line))
-      return given
-        .flatMap((word) => (word === '-' ? words.filter((one) => YAML_NAME.test(one)) : word))
-        .map((word) => ({ path: pathOf(word), namespace }));
-    const [release = '', chart = ''] = helmArgumentsIn(line);
-    const target = { ...chartAt('.', chart), path: pathOf(chart), namespace, valuesFiles: given.map(pathOf) };
-    return chart ? [{ ...target, release: release.includes('$') ? undefined : release }] : [];
+    const given = words.filter((word, i) => BEFORE_PATH.test(words[i - 1] ?? '') && !/:\/\/|^-./.test(word));
+    return given
+      .flatMap((word) => (word === '-' ? words.filter((one) => YAML_NAME.test(one)) : word))
+      .map((word) => ({ path: pathOf(word), namespace }));
   });
   if (targets.some(({ path }) => path?.includes('$'))) return [];
-  return [...new Map(targets.map((one) => [`${one.path} ${one.release}`, one])).values()];
+  return [...new Map(targets.map((one) => [one.path, one])).values()];
 }

@@ -1,4 +1,4 @@
-/** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README or its notes say. */
+/** Where a repository sends its users although nothing is published: to a chart's optional Ingress, or as its README says. */
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
@@ -32,21 +32,6 @@ function inReadmes({ store }: KnownApp, { files }: Repository, sources: readonly
   );
 }
 
-/** The notes of a chart have templates for names, so the port and the end of a name have to tell which Service they mean. */
-function inNotes({ store, behind }: KnownApp, { files }: Repository, sources: readonly string[]): Found[] {
-  const notes = sources.map((folder) => files[resolved(folder, 'templates/NOTES.txt')] ?? '').join('\n');
-  return [...notes.matchAll(/port-forward\b.*\s\d+:(\d+)/g)].flatMap(([line, wanted]) => {
-    const [, end = ''] = /\}\}(-[a-z-]+)/.exec(line) ?? [];
-    const all = (store.list('Service') as readonly Service[]).flatMap((one) => {
-      const { port } =
-        one.spec.ports?.find(({ port, targetPort }) => [port, targetPort].includes(Number(wanted))) ?? {};
-      const service = keyIn(one);
-      return port && service.endsWith(end) && behind.get(service)?.length ? { service, port, by: 'NOTES.txt' } : [];
-    });
-    return all.length === 1 ? all : [];
-  });
-}
-
 export function foundEntrances(
   app: App,
   repository: Repository,
@@ -66,8 +51,7 @@ export function foundEntrances(
       .flatMap((route) => rulesOf(asStored(route)).map((rule): Found => ({ ...rule, by: route.kind })))
       .filter(({ service }) => behind.get(service)?.length);
     // A README also shows how to reach the dashboards and the database.
-    const told = [inReadmes(known, repository, sources).filter(isOfApp), inNotes(known, repository, sources)];
-    const all = [routed, ...(published.length > 0 ? [] : told)].find(({ length }) => length > 0) ?? [];
+    const all = routed.length + published.length > 0 ? routed : inReadmes(known, repository, sources).filter(isOfApp);
     return (all.some(isOfApp) || published.length > 0 ? all.filter(isOfApp) : all)
       .filter(isNew)
       .filter(({ service }, i, some) => some.findIndex((one) => one.service === service) === i)

@@ -1,17 +1,7 @@
 import { expect, it } from 'vitest';
 import { pathsToRead } from '../shared/repository-files.ts';
 import { planImport } from './plan.ts';
-import {
-  chart,
-  commandsOf,
-  deployment,
-  FAILING,
-  type Files,
-  imported,
-  object,
-  omitted,
-  planOf,
-} from './test-repositories.ts';
+import { commandsOf, deployment, FAILING, type Files, imported, object, omitted, planOf } from './test-repositories.ts';
 
 const OVERLAYS = {
   'k8s/base/kustomization.yaml': 'resources: [web.yaml]',
@@ -30,11 +20,6 @@ it('reads what a deployment may need, and no source code or settings of tools', 
 
 it.each<[string, Files, string[]]>([
   ['the production overlay', OVERLAYS, ['k8s/overlays/prod']],
-  [
-    'what the README applies',
-    { ...OVERLAYS, 'README.md': 'kubectl apply -k ./k8s/overlays/dev/' },
-    ['k8s/overlays/dev'],
-  ],
   ['a folder with those in it', { 'k8s/a/a.yaml': deployment('a'), 'k8s/b/b.yaml': deployment('b') }, ['k8s']],
   ['one of two alternatives', { 'k8s/dev/a.yaml': deployment('a'), 'k8s/prod/a.yaml': deployment('a') }, ['k8s/prod']],
   [
@@ -43,43 +28,14 @@ it.each<[string, Files, string[]]>([
     ['k8s'],
   ],
   [
-    'the same overlay of every service',
-    Object.fromEntries(
-      ['a', 'b'].flatMap((name) => [
-        [`${name}/prod/kustomization.yaml`, 'resources: [app.yaml]'],
-        [`${name}/prod/app.yaml`, deployment(name)],
-      ]),
-    ),
-    ['a/prod', 'b/prod'],
-  ],
-  [
     'the largest install, and none for development',
     Object.fromEntries(
-      Object.entries({ install: 'a', 'install-with-b': 'ab', 'dev-tilt': 'abc', dev: 'ab' }).map(([name, all]) => [
+      Object.entries({ install: 'a', 'install-with-b': 'ab', dev: 'ab' }).map(([name, all]) => [
         `k8s/${name}/app.yaml`,
         [...all].map((one) => deployment(one)).join('---\n'),
       ]),
     ),
     ['k8s/install-with-b'],
-  ],
-  [
-    'what the README applies after changing folder',
-    { 'a/app.yaml': deployment('a'), 'b/app.yaml': deployment('a'), 'README.md': 'cd b\nkubectl apply -f .' },
-    ['b'],
-  ],
-  [
-    'the charts of all services',
-    { ...chart('charts/a-api', deployment('a')), ...chart('charts/a-web', deployment('b')) },
-    ['charts/a-api', 'charts/a-web'],
-  ],
-  [
-    'the published chart that the README installs',
-    {
-      ...chart('charts/a', deployment('a')),
-      ...chart('charts/b', deployment('b')),
-      'README.md': 'helm install x acme/b',
-    },
-    ['charts/b'],
   ],
   [
     'what Argo CD deploys',
@@ -88,15 +44,6 @@ it.each<[string, Files, string[]]>([
       'argo/app.yaml': object('argoproj.io/v1alpha1', 'Application', 'a', 'spec: {source: {path: k8s/overlays/dev}}'),
     },
     ['k8s/overlays/dev'],
-  ],
-  [
-    'all that the README applies under several headings',
-    {
-      'k8s/a/a.yaml': deployment('a'),
-      'k8s/b/b.yaml': deployment('b'),
-      'README.md': '# A\nkubectl apply -f k8s/a\n# B\nkubectl apply -f k8s/b/b.yaml',
-    },
-    ['k8s'],
   ],
   [
     'what Tilt deploys',
@@ -348,14 +295,4 @@ it('keeps the rest of a kustomization whose files are broken or missing, and rea
   );
   expect(omitted(done).sort()).toEqual(['not-built base/bad.yaml', 'not-built prod/gone.yaml']);
   expect(done.cluster.list('ConfigMap', 'default')).toContainEqual(expect.objectContaining({ data: { MODE: 'demo' } }));
-});
-
-it('follows a README to an app whose pods an operator would create', () => {
-  const plan = planOf({
-    'README.md': 'kubectl apply -k app',
-    'app/kustomization.yaml': 'resources: [shop.yaml]',
-    'app/shop.yaml': object('example.com/v1', 'Shop', 'main'),
-    'git/server.yaml': deployment('git'),
-  });
-  expect(plan.chosen.sources).toEqual(['app']);
 });

@@ -19,22 +19,13 @@ it.each([
     'NS ?= shop\ndata:\n\tcd k8s && kubectl apply -n $(NS) -f db.yaml\ndeploy: data\n\t@$(KUBECTL) apply -n $(NS) -f k8s/api.yaml -f k8s/web.yaml\ncanary:\n\tkubectl apply -f k8s/canary.yaml',
   ],
 ])('%s says which files are applied, and where', (path, script) => {
-  const { declaredBy, workloads } = planOf({ ...MANIFESTS, [path]: script });
-  expect(declaredBy).toBe(path);
+  const { workloads } = planOf({ ...MANIFESTS, [path]: script }, { sources: [path] });
   expect(workloads.toSorted()).toEqual(['api', 'db', 'web'].map((name) => `Deployment/shop/${name}`));
 });
 
 it.each(['-f k8s/db.yaml', '-f k8s/db.yaml -f k8s/api.yaml -f k8s/web.yaml -f $MORE'])(
   'a script is not followed for a small or an unknown part: %s',
   (flags) => expect(planOf({ ...MANIFESTS, 'deploy.sh': `kubectl apply ${flags}` }).workloads).toHaveLength(4),
-);
-
-it.each([
-  ['charts/blog/README.md', 'helm upgrade blog \\\n --install acme/blog \\\n --namespace press', 'press'],
-  ['charts/blog/README.md', 'helm install blog acme/blog -n my-namespace', 'default'],
-  ['install.sh', 'helm upgrade -i --set a=b --timeout=5m blog ./charts/blog -n press', 'press'],
-])('%s gives a chart its namespace: %s', (path, text, namespace) =>
-  expect(planOf({ ...chart('charts/blog', deployment('web')), [path]: text }).namespaces).toEqual([namespace]),
 );
 
 it('the plan names the servers that are expected, and the value that deploys one', () => {
@@ -61,18 +52,13 @@ it("leaves out another platform's folder and a pipeline, and is not misled by a 
   expect([manifests, chosen.namespace]).toEqual([['k8s/home.yaml', 'k8s/web.yaml'], 'shop']);
 });
 
-it('keeps a folder whole that a kustomization uses in part, and reads a quoted address in the README', () => {
+it('keeps a folder whole that a kustomization uses in part', () => {
   const files = {
     'k8s/web.yaml': deployment('web'),
     'k8s/api.yaml': deployment('api'),
     'small/kustomization.yaml': 'resources: [../k8s/web.yaml]',
   };
   expect(planOf(files, { sources: ['k8s'] }).workloads).toHaveLength(2);
-  const readme = 'kubectl apply -k "github.com/acme/shop.git/small?ref=v1"';
-  expect(planOf({ ...files, 'README.md': readme })).toMatchObject({
-    declaredBy: 'README.md',
-    chosen: { sources: ['small'] },
-  });
 });
 
 it('does not call a kustomization left out whose manifests a script applies', () => {

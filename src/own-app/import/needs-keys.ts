@@ -3,7 +3,6 @@
 import { fieldsAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { quoted } from '../../model/text/shell-word.ts';
-import { looksLike } from './lookalikes.ts';
 import { type App, type Assumption, allOf, distinct, keysNamedIn, placeholders, podSpecOf } from './needs.ts';
 
 export function missingKeys(app: App): Assumption {
@@ -26,18 +25,12 @@ export function missingKeys(app: App): Assumption {
     const present = ['data', 'stringData', 'binaryData'].flatMap((field) => Object.keys(fieldsAt(holder, field)));
     const own = wanted.filter((one) => one.kind === kind && one.name === name && one.namespace === namespace);
     const keys = distinct(own.map(({ key }) => key)).filter((key) => !present.includes(key));
-    return keys.length > 0 ? { kind, name, namespace, keys, present } : [];
+    return keys.length > 0 ? { kind, name, namespace, keys } : [];
   });
   return {
     kind: 'keys',
     names: distinct(found.flatMap(({ name, keys }) => keys.map((key) => `${key} (${name})`))),
     objects: [],
-    lookalikes: found.flatMap(({ kind, name, keys, present }) =>
-      keys.flatMap((missing) => {
-        const defined = present.find((one) => looksLike(one, missing));
-        return defined ? { kind, holder: name, missing, defined } : [];
-      }),
-    ),
     patches: found.map(({ kind, name, namespace, keys }) => {
       const patch = placeholders(kind, keys);
       const line = `kubectl patch ${kind.toLowerCase()} ${quoted(name)} -n ${quoted(namespace)} -p ${quoted(JSON.stringify(patch))}`;

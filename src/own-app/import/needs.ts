@@ -5,7 +5,7 @@ import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import type { Lookalike, Need } from '../../model/import/protocol.ts';
+import type { Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/objects/references.ts';
 import type { Act } from '../../model/protocol/act.ts';
@@ -24,7 +24,6 @@ export interface Assumption extends Omit<Need, 'isAssumed'> {
   readonly acts?: readonly Extract<Act, { act: 'patch' }>[];
   /** These change objects of the app, as soon as they exist. */
   readonly patches?: readonly Extract<Act, { act: 'patch' }>[];
-  readonly lookalikes?: readonly Lookalike[];
   /** These follow the app. They only concern Orrery, so the equivalent commands leave them out. */
   readonly lastActs?: readonly Act[];
 }
@@ -134,10 +133,23 @@ export const placeholders = (kind: string, keys: readonly string[]): Record<stri
   [kind === 'Secret' ? 'stringData' : 'data']: Object.fromEntries(keys.map((key) => [key, 'placeholder'])),
 });
 
+/** The kinds of External Secrets, Sealed Secrets, cert-manager, trust-manager, the Secrets Store driver, Vault and 1Password. */
+const MAKERS = [
+  'ExternalSecret',
+  'ClusterExternalSecret',
+  'SealedSecret',
+  'Certificate',
+  'Bundle',
+  'SecretProviderClass',
+  'VaultStaticSecret',
+  'VaultDynamicSecret',
+  'OnePasswordItem',
+];
+
 /** The custom resources from which an operator would make the Secret or ConfigMap of this name. */
 export const makersOf = ({ objects }: App, name: string): KubernetesObject[] =>
   objects
-    .filter((one) => /Secret|Certificate|Bundle|Item$/.test(one.kind) && one.kind !== 'Secret')
+    .filter((one) => MAKERS.includes(one.kind))
     .filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
 
 /** The keys of Secrets and ConfigMaps that a pod's variables and volumes require. */

@@ -12,13 +12,11 @@ import { type Build, isDeclined, newBuild } from './build.ts';
 import { chosenOf, sourceOf, unreadOf } from './choose.ts';
 import { dumpsIn } from './cluster/find.ts';
 import { planCopy } from './cluster/plan.ts';
-import { namespaceInReadme } from './declared.ts';
 import { expectedServers } from './expected-servers.ts';
 import { shortageOf } from './fit.ts';
 import { foundEntrances } from './found-entrances.ts';
 import { notingGaps } from './gaps.ts';
 import type { DeclaredCandidate } from './groups.ts';
-import { lookalikesOf } from './lookalikes.ts';
 import { entriesOfFile } from './manifests.ts';
 import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import { type App, distinct } from './needs.ts';
@@ -57,7 +55,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
 function planApp(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   const survey = surveyOf(repository);
   const all = ranked(repository, survey);
-  const group = chosenOf(cluster, repository, all, choice.sources);
+  const group = chosenOf(repository, all, choice.sources);
   const candidates = group.parts.map(({ candidate }) => candidate);
   const by = group.declaration?.by ?? '';
   const { remote = [] } = group;
@@ -105,11 +103,7 @@ function planOf(
   const targets = chosen.flatMap((one) => one.targets);
   const { set = [], components = [] } = choice;
   const read = candidates.filter(({ kind }) => kind !== 'chart').map((one) => builtOf(build, survey, one, components));
-  const [documented] = candidates.flatMap(({ kind, path, workloadNames: [name = ''] }) =>
-    kind === 'chart' && candidates.length === 1 ? (namespaceInReadme(repository.files, path, name) ?? []) : [],
-  );
-  const namespace =
-    choice.namespace || (targets.find((one) => one.namespace)?.namespace ?? documented ?? usualNamespaceOf(read));
+  const namespace = choice.namespace || (targets.find((one) => one.namespace)?.namespace ?? usualNamespaceOf(read));
   const { rendered, values, releaseName, optionalRoutes } = releasesOf(build, chosen, standIns, namespace);
   const appOf = (some: readonly Built[], usual = namespace): App => ({
     cluster,
@@ -176,7 +170,6 @@ function planOf(
       .filter(({ names }) => names.length > 0)
       .map(({ kind, names, creators }) => ({ kind, names, creators, isAssumed: !isDeclined(choice, kind) })),
     swaps: [...build.swaps.values()],
-    lookalikes: lookalikesOf(app, [...assumptions, standInServices]),
     shortage: shortageOf(app),
     podExcess: podExcessOf(cluster, app.objects.filter(isLasting)),
     steps: built.length === 0 ? [] : stepsOf(build, app, built, assumed, namespace, gaps),

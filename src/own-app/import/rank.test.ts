@@ -1,14 +1,9 @@
 import { expect, it } from 'vitest';
 import { ranked } from './rank.ts';
 import { surveyOf } from './survey.ts';
-import { chart, deployment, type Files } from './test-repositories.ts';
+import { chart, deployment, type Files, planOf } from './test-repositories.ts';
 
 const several = (count: number): string => Array.from({ length: count }, (_, i) => deployment(`w${i}`)).join('---\n');
-const VARIANTS = {
-  'db/mysql.yaml': deployment('orders', '', '', 'mysql:8.4'),
-  'a/web.yaml': deployment('web'),
-  'b/web.yaml': deployment('web'),
-};
 
 it.each<[string, Files, string]>([
   [
@@ -41,23 +36,9 @@ it.each<[string, Files, string]>([
     'c/pro',
   ],
   [
-    'what the README installs, however small',
-    { ...chart('c/small', several(1)), 'k8s/all.yaml': several(30), 'README.md': 'helm install a repo/small' },
-    'c/small',
-  ],
-  [
-    'one of two charts that define the same workload',
-    { ...chart('c/one', several(1)), ...chart('c/two', several(2)) },
-    'c/two',
-  ],
-  [
-    'one of two charts that run the same image of their own',
-    {
-      ...chart('c/one', deployment('{{ .Release.Name }}', '', '', 'acme/shop:1')),
-      ...chart('c/other', deployment('{{ .Release.Name }}', '', '', '{{ .Values.image.repository }}')),
-      'c/other/values.yaml': 'image: {repository: acme/shop}',
-    },
-    'c/one',
+    'the larger chart, whatever words its name has',
+    { ...chart('c/speed-test', several(2)), ...chart('c/a', several(1)) },
+    'c/speed-test',
   ],
   ['a chart before as many manifests', { ...chart('c/core', several(2)), 'a/all.yaml': several(2) }, 'c/core'],
   [
@@ -76,26 +57,33 @@ it.each<[string, Files, string]>([
     {
       ...chart('c/core', several(5)),
       ...chart('c/other', several(4)),
-      ...chart('c/core-example', '', 'dependencies: [{name: core}]'),
-      ...chart('c/full', several(6), 'description: DEPRECATED, use core\ndependencies: [{name: core}]'),
+      ...chart('examples/demo', '', 'dependencies: [{name: core}]'),
+      ...chart('c/full', several(6), 'deprecated: true\ndependencies: [{name: core}]'),
     },
     'c/core',
-  ],
-  [
-    'the app before its database',
-    {
-      ...VARIANTS,
-      'README.md':
-        'git clone https://example.com/shop.git\n## First\nkubectl apply -f db/mysql.yaml\n## Then\nkubectl apply -f shop/b/web.yaml',
-    },
-    'b',
-  ],
-  [
-    'what the README applies before what a script does',
-    { ...VARIANTS, 'README.md': 'kubectl apply -f b', 'deploy.sh': 'kubectl apply -f a' },
-    'b',
   ],
 ])('the default is %s', (_what, files, path) => {
   const repository = { name: 'shop', files };
   expect(ranked(repository, surveyOf(repository))[0]?.group.parts.map((one) => one.candidate.path)).toEqual([path]);
+});
+
+it('a chart whose workloads no cluster accepts any more is not the default', () => {
+  const files = {
+    ...chart('shop', deployment('web').replace('apps/v1', 'apps/v1beta2')),
+    'k8s/web.yaml': deployment('web'),
+  };
+  expect(planOf(files).chosen.sources).toEqual(['k8s']);
+});
+
+it('a workload counts as left out although the name of another ends like its own', () => {
+  const restWith = (name: string): unknown =>
+    planOf({ ...chart('shop', deployment(name)), 'k8s/api.yaml': deployment('api') }).rest;
+  expect(restWith('admin-api')).toEqual([{ path: 'k8s', workloads: ['api'] }]);
+  expect(restWith('shop-api')).toBeUndefined();
+});
+
+it('charts side by side are deployed together only if the user chooses them', () => {
+  const files = { ...chart('c/api', several(2)), ...chart('c/web', deployment('web')) };
+  expect(planOf(files)).toMatchObject({ chosen: { sources: ['c/api'] }, rest: [{ path: 'c/web' }] });
+  expect(planOf(files, { sources: ['c/api', 'c/web'] }).workloads).toHaveLength(3);
 });

@@ -44,7 +44,6 @@ export function releasesOf(
   const candidates = chosen.map(({ candidate }) => candidate);
   const offered = candidates.flatMap((one) => one.values ?? []);
   const named = offered.filter((path) => repository.named?.includes(path));
-  // A README's `-f values.yaml` means a file that the reader is to write.
   const declaredIn = ({ valuesFiles = [] }: Target): string[] =>
     valuesFiles.filter(
       (path) =>

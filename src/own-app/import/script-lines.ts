@@ -11,11 +11,7 @@ const LOOP = /^for (\w+) in (.*)\n([\s\S]*?)^done\b/gm;
 
 /** Variables without a known value keep their `$`. A branch that tests a variable is taken for an option, and left out. */
 export function linesOfScript(script: string): string[] {
-  const known = new Map([
-    ['KUBECTL', 'kubectl'],
-    ['HELM', 'helm'],
-    ['KUSTOMIZE', 'kustomize'],
-  ]);
+  const known = new Map([['KUBECTL', 'kubectl']]);
   const skips: boolean[] = [];
   return statementsOf(script).flatMap((statement) => {
     if (/^(if|case) /.test(statement)) skips.push(/^case |^if (\[|test).*\$/.test(statement));

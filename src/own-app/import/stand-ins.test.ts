@@ -69,7 +69,6 @@ it('says what would create a missing Secret, where the manifests tell', () => {
     'shop-mysql': 'mysql',
     'shop-sso': 'sso',
     key: 'keygen',
-    token: 'token',
     tls: 'cert-manager',
   });
   expect(assumedIn(plan)).toContain('kube-orrery/created-by: Job/keygen');

@@ -24,8 +24,6 @@ export interface Candidate extends Source {
   readonly isBase?: boolean;
   /** It consists of the manifests that the file at its path names. */
   readonly isDeclared?: boolean;
-  /** For a chart without workloads of its own, the chart of this repository that provides them. */
-  readonly wraps?: string;
   /** A chart that is deprecated, or whose workloads no cluster accepts any more. */
   readonly isObsolete?: boolean;
   /** The names of the charts that a chart depends on. */
@@ -44,9 +42,9 @@ export interface Survey {
 /** The path of the source that stands for the files which were named one by one. */
 export const NAMED = '-';
 
-/** Folders whose content is seldom the app itself. */
+/** Only the whole name of a folder counts. A source in one of these is offered, but is suggested last. */
 export const ASIDE =
-  /(^|[/_.-])(tests?|testdata\d*|testing|e2e|fixtures?|fakes?(?=\/)|examples?|samples?|docs?|hack|extras?|contrib|third[_-]party|devbox|ci|archived?|old|deprecated|legacy|experimental|tilt|debug|devcontainer|benchmarks?|tutorials?)([/_.-]|$)|^\.git(hub|lab)\//i;
+  /(^|\/)(tests?|testdata|e2e|examples?|samples?|docs?|hack|extras|contrib|third_party|ci|deprecated|legacy|openshift)(\/|$)/;
 
 /** A source's path without the folders and files that are named after its workloads, which say nothing about its purpose. */
 export function placeOf({ kind, path, workloadNames }: Candidate): string {
@@ -59,11 +57,8 @@ export const isAside = (candidate: Candidate): boolean => ASIDE.test(placeOf(can
 /** Of one of a candidate's `workloadNames`. */
 export const nameIn = (key: string): string => key.replace(/^\w+\//, '');
 
-/** For work on the app, and not what its users run. */
-export const DEVELOPMENT = /(^|[/_.-])(dev|development|staging|local|kind|minikube)([/_.-]|$)/i;
-
-/** Variants for other platforms, and the bundle that Operator SDK makes for its catalogue. */
-export const SPECIAL = /(^|[/_-])(openshift|olm|windows)([/_.-]|$)|^config\/manifests$/;
+/** The overlays that yield to an equally large one. */
+export const DEVELOPMENT = /(^|\/)(dev|development|staging|local)(\/|$)/;
 
 /** Tekton's kinds, which build an app. */
 const OF_PIPELINE = /^(Pipeline|Task)(Run)?$/;
@@ -135,9 +130,6 @@ const archive = (path: string, values: readonly string[]): Candidate => ({
   workloads: 1,
 });
 
-const isDeprecated = ({ deprecated, description }: Fields): boolean =>
-  deprecated === true || /^\W*deprecated\b|\bis deprecated\b|\(deprecated\)/i.test(String(description));
-
 /** Removed versions are converted, except in a chart. Under a condition, one may be there only for old clusters. */
 function needsRemovedApi(template: string): boolean {
   const at = template.search(/^apiVersion: *["']?(extensions|apps)\/v1beta/m);
@@ -158,7 +150,7 @@ function chartsIn(
       .map(({ repository }) => resolved(folder, String(repository).replace('file://', '')))
       .filter((path) => all.some((other) => other.folder === path));
   // A chart stands by itself although a demo or a deprecated chart builds on it.
-  const current = all.filter(({ folder, metadata }) => !ASIDE.test(folder) && !isDeprecated(metadata));
+  const current = all.filter(({ folder, metadata }) => !ASIDE.test(folder) && metadata.deprecated !== true);
   const bases = current.flatMap(basesOf);
   const needed = current.flatMap(({ metadata }) =>
     listAt(metadata, 'dependencies').flatMap(({ name }) => (name === metadata.name ? [] : name)),
@@ -178,7 +170,7 @@ function chartsIn(
       const subcharts = Object.keys(files).filter(
         (path) => baseNameOf(path) === 'Chart.yaml' && isWithin(path, resolved(folder, 'charts')),
       );
-      const mayBorrow = listAt(metadata, 'dependencies').length > 0 && !/(^|-)crds?$/.test(String(metadata.name));
+      const mayBorrow = listAt(metadata, 'dependencies').length > 0;
       const isValues = (path: string): boolean =>
         path !== resolved(folder, 'values.yaml') &&
         !/\.json$|_test\.ya?ml$|(^|\/)\./.test(path) &&
@@ -193,8 +185,7 @@ function chartsIn(
         workloads: Math.max(count.length, subcharts.length, mayBorrow ? 1 : 0),
         workloadNames: [String(metadata.name)],
         dependencies: listAt(metadata, 'dependencies').map(({ name }) => String(name)),
-        isObsolete: isDeprecated(metadata) || count.some(needsRemovedApi),
-        wraps: count.length === 0 ? basesOf({ folder, metadata })[0] : undefined,
+        isObsolete: metadata.deprecated === true || count.some(needsRemovedApi),
         values: others.filter((path) => named.includes(path) || isValues(path)),
       };
     });
@@ -227,11 +218,9 @@ function kustomizationsIn(
   };
   const isComponent = (folder: string): boolean => all.get(folder)?.kind === 'Component';
   const folders = [...all.keys()];
-  // `install` stands by itself, although `install-with-tracing` builds on it.
+  // Operator SDK builds its catalogue's bundle in config/manifests.
   const bases = new Set(
-    folders
-      .filter((folder) => !ASIDE.test(folder) && !SPECIAL.test(folder))
-      .flatMap((folder) => entriesOf(folder).filter((entry) => !folder.startsWith(`${entry}-`))),
+    folders.filter((folder) => !ASIDE.test(folder) && folder !== 'config/manifests').flatMap(entriesOf),
   );
   const kustomizations = folders
     .filter((folder) => !isComponent(folder))
@@ -275,7 +264,7 @@ function manifestsIn(
   if (new Set(keys).size < (keys.length * 2) / 3)
     return { found: [...withoutVariants(folder, own, context), ...single, ...found] };
   const isOfApp = (inner: string): boolean =>
-    ![ASIDE, SPECIAL].some((one) => one.test(placeOf(plain(baseNameOf(inner), below.get(inner) ?? [], namesIn)))) &&
+    !isAside(plain(baseNameOf(inner), below.get(inner) ?? [], namesIn)) &&
     !below.get(inner)?.every((path) => headings.get(path)?.some(({ kind }) => OF_PIPELINE.test(kind)));
   const parts = [own, ...inners.filter(({ inner }) => isOfApp(inner)).map(({ whole }) => whole)];
   const names = parts.flatMap((part) => [...new Set(namesIn(part ?? []))]);
@@ -299,7 +288,7 @@ function manifestsIn(
 function withoutVariants(folder: string, files: readonly string[], { headings, namesIn }: Context): Candidate[] {
   const definers = new Map<string, string>();
   const variants = new Map<string, string>();
-  for (const path of files.toSorted((a, b) => Number(isUnusual(a)) - Number(isUnusual(b)) || a.length - b.length)) {
+  for (const path of files.toSorted((a, b) => a.length - b.length)) {
     const all = headings.get(path) ?? [];
     // Files of different workloads may well repeat their namespace or a ConfigMap.
     const keys = (all.some(isWorkload) ? all.filter(isWorkload) : all).map(({ kind, name }) => `${kind}/${name}`);
@@ -311,5 +300,3 @@ function withoutVariants(folder: string, files: readonly string[], { headings, n
   const isOffered = kept.filter((path) => namesIn([path]).length > 0).length > 1;
   return isOffered ? [{ ...plain(folder, kept, namesIn), variants: [...variants] }] : [];
 }
-
-const isUnusual = (path: string): boolean => [ASIDE, SPECIAL, DEVELOPMENT].some((one) => one.test(baseNameOf(path)));

@@ -1,32 +1,54 @@
-/** Custom resources that seem to stand for pods, which no operator creates here. */
+/** Custom resources that may stand for pods, which no operator creates here. */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { KubernetesObject } from '../../model/api/object.ts';
+import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
-import { apiClientsAmong } from '../../model/apps/api-clients.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { isOperated } from '../../model/apps/operated.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
+import { keyIn } from '../../model/objects/keys.ts';
 import type { Requests } from '../../model/pods/resource-requests.ts';
 import { customObjects } from './blind-spots.ts';
-import { appOf } from './workloads.ts';
 
 const OF_PODS =
   /"(replicas|instances|numberOfInstances|members|nodeSets|containers|imageName|chart|chartRef)":|"resources":\{"(limits|requests)":\{"(cpu|memory)"/;
 const COUNTS = ['replicas', 'replicaCount', 'instances', 'numberOfInstances', 'members', 'count', 'size'];
 export const MOST_REPLICAS = 1000;
 
-/** Its spec describes pods, or a workload of the app may both watch its API group and create pods. */
-function operatedObjects(cluster: SimulatedCluster): KubernetesObject[] {
-  const groups = apiClientsAmong(cluster, appOf(cluster))
-    .filter(({ resources }) => resources.some(({ name }) => /^(deployments|statefulsets|daemonsets|pods)$/.test(name)))
-    .flatMap(({ resources }) => resources.map(({ group }) => group));
-  const standsForPods = (one: KubernetesObject): boolean =>
-    isOperated(one) ||
-    groups.some((group) => one.apiVersion.startsWith(`${group}/`)) ||
-    OF_PODS.test(JSON.stringify(fieldsAt(one, 'spec')));
-  return customObjects(cluster).filter((one) => declaredRoleOf(one) !== 'tool' && standsForPods(one));
-}
+/** The API groups whose resources only configure something, apart from the servers that `isOperated` knows. */
+const OF_SETTINGS = [
+  'bitnami.com',
+  'cert-manager.io',
+  'cilium.io',
+  'cloud.google.com',
+  'dapr.io',
+  'external-secrets.io',
+  'gateway.networking.k8s.io',
+  'metallb.io',
+  'monitoring.coreos.com',
+  'networking.gke.io',
+  'networking.istio.io',
+  'projectcontour.io',
+  'route.openshift.io',
+  'secrets-store.csi.x-k8s.io',
+  'security.istio.io',
+  'traefik.containo.us',
+  'traefik.io',
+];
+
+const standsForPods = (one: KubernetesObject): boolean =>
+  isOperated(one) || OF_PODS.test(JSON.stringify(fieldsAt(one, 'spec')));
+
+const resourcesOfApp = (cluster: SimulatedCluster): KubernetesObject[] =>
+  customObjects(cluster).filter((one) => declaredRoleOf(one) !== 'tool');
+
+const operatedObjects = (cluster: SimulatedCluster): KubernetesObject[] =>
+  resourcesOfApp(cluster).filter(standsForPods);
+
+export const unknownResourcesIn = (cluster: SimulatedCluster): string[] =>
+  resourcesOfApp(cluster)
+    .filter((one) => !standsForPods(one) && !OF_SETTINGS.includes(groupOf(one.apiVersion)))
+    .map(keyIn);
 
 export const operatedIn = (cluster: SimulatedCluster): string[] =>
   operatedObjects(cluster).map(({ kind, metadata }) => `${kind} ${metadata.name}`);

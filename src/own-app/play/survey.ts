@@ -1,6 +1,5 @@
 /** Prepares a cluster for a drill, and finds out how its app fares before any failure. */
 
-import { apiClientsAmong } from '../../model/apps/api-clients.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { ROLE } from '../../model/apps/app-roles.ts';
 import { ADDED_CALLS, listedIn } from '../../model/apps/calls.ts';
@@ -19,7 +18,7 @@ import { zoneOf } from './failures.ts';
 import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
 import { autoscalerOf } from './intent.ts';
-import { operatedIn } from './operated.ts';
+import { operatedIn, unknownResourcesIn } from './operated.ts';
 import { reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { standingsOf } from './standings.ts';
@@ -97,8 +96,8 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     storage: storageIn(cluster),
     shared: sharedVolumesIn(cluster, workloads),
     hasOtherClasses: hasOtherClasses(cluster),
+    unknownResources: unknownResourcesIn(cluster),
     operated: operatedIn(cluster),
-    controllers: apiClientsAmong(cluster, appOf(cluster)).map(({ workload }) => keyIn(workload)),
     zones: zones.length,
     kinds: FAILURE_KINDS,
     failures: obstacle ? [] : failures,

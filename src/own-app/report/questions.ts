@@ -60,6 +60,7 @@ export function questionsOf(
   );
   return [
     ...ask('sources', survey.unchosen ?? [], ALL_MEASURES),
+    ...ask('custom', survey.unknownResources ?? [], ALL_MEASURES),
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),
     ...ask('callers', hasUsers ? survey.uncalled : [], ['requests']),

@@ -46,7 +46,6 @@ export function reportOf(
       failures: [],
       unready: [],
       operated: [],
-      controllers: [],
       unreached: [],
       uncalled: [],
       ...survey,

@@ -47,6 +47,7 @@ export function verdictOf(report: DrillReport, say: Namer): Verdict[] {
   const isPartial =
     survey.undeployed?.length ||
     survey.madeUp?.length ||
+    survey.unknownResources?.length ||
     survey.operated.length > 0 ||
     survey.workloads.some((key) => survey.standings[key]?.isStandIn);
   const read = (topic: Topic, answer: Answer): Verdict => ({

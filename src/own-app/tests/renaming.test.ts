@@ -10,13 +10,13 @@ import { app, GRACEFUL, redis } from './test-apps.ts';
 type Files = Record<string, string>;
 type Names = readonly [site: string, side: string, backEnd: string, twin: string, store: string, namespace: string];
 
-/** The back end and its twin have the same fields, and differ only in who calls them. */
+/** The back end and its twin have the same fields, and differ only in who calls them. The two entrances rank alike. */
 function appCalled([site, side, backEnd, twin, store]: Names): string[] {
   const calling = (name: string, scheme = 'http'): object => ({
     env: [{ name: `${name.toUpperCase()}_URL`, value: `${scheme}://${name}` }],
   });
   return [
-    app(site, { replicas: 2, container: { ...GRACEFUL, ...calling(backEnd) }, service: { type: 'LoadBalancer' } }),
+    app(site, { replicas: 2, container: { ...GRACEFUL, ...calling(backEnd) }, service: { type: 'NodePort' } }),
     app(side, { container: calling(twin), service: { type: 'NodePort' } }),
     app(backEnd, { container: calling(store, 'redis') }),
     app(twin, { container: calling(store, 'redis') }),
@@ -36,14 +36,17 @@ async function resultsFor(names: Names, filesOf: (names: Names) => Files): Promi
       const id = item.target ?? item.topic ?? item.weakness ?? item.id ?? item.workload;
       return fields.flatMap((field) => [item[field]].flat().map((value) => `${id} ${field} ${JSON.stringify(value)}`));
     });
+  // Boxes with the same label are told apart by a serial number.
+  const diagram = readFileSync(path('app.mmd'), 'utf8').replace(/__\d+/g, '');
   const lines = [
     `exit ${code}`,
+    `entrances ${JSON.stringify(JSON.parse(out).assumptions.entrances)}`,
     ...linesOf('verdict', 'tone'),
     ...linesOf('findings', 'workloads', 'measure'),
     ...linesOf('questions', 'about'),
     ...linesOf('roles', 'role'),
     ...linesOf('failures', 'lostRequests', 'outageSeconds', 'finished', 'down', 'dataLost'),
-    ...(readFileSync(path('app.mmd'), 'utf8').match(/\w+ [-=.]+> \w+/g) ?? []),
+    ...(diagram.match(/\w+ [-=.]+> \w+/g) ?? []),
   ];
   const name = new RegExp(`(?<=/|workload_)(${names.join('|')})\\b`, 'g');
   return lines
@@ -63,5 +66,6 @@ it.each([
   const plain = await resultsFor(['ash', 'birch', 'cedar', 'elm', 'fir', 'wood'], filesOf);
   expect(plain).toEqual(expect.arrayContaining(['exit 1', 'workload_#2 --> workload_#4']));
   expect(plain).toContainEqual(expect.stringMatching(/ lostRequests [1-9]/));
+  // These names suggest roles, and sort in the opposite order.
   expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'nginx-gateway'], filesOf)).toEqual(plain);
 });

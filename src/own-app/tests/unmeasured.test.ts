@@ -166,3 +166,17 @@ it('does not pass a chart that renders an object twice', async () => {
   const flags = { files, only: 'rollout', workers: 1, 'fail-if-stuck': true, 'no-remedies': true };
   expect(await printedBy(() => run(flags))).toMatchObject(open('renders Deployment web twice'));
 });
+
+it('asks whether an unknown custom resource stands for pods', async () => {
+  const checked = (annotations: object) => {
+    const resource = JSON.stringify({
+      apiVersion: 'acme.io/v1',
+      kind: 'Shop',
+      metadata: { name: 'main', annotations },
+    });
+    const files = [folderWith({ 'k8s/web.yaml': SAFE, 'k8s/shop.yaml': resource })('k8s')];
+    return printedBy(() => run({ files, 'no-remedies': true, ...ROLLOUT }));
+  };
+  expect(await checked({})).toMatchObject(open('Does an operator run pods for the custom resource main?'));
+  expect(await checked({ 'kube-orrery/role': 'tool' })).toMatchObject({ code: 0 });
+});

@@ -196,7 +196,7 @@ it('a call to a Service that an operator would make leads to its custom resource
   const calling = (host: string): string[] => {
     const apps = JSON.stringify(callingApps([[]])).replace('"env":[]', `"env":[{"name":"DB_HOST","value":"${host}"}]`);
     const database = {
-      apiVersion: 'db.example.com/v1',
+      apiVersion: 'postgresql.cnpg.io/v1',
       kind: 'Cluster',
       metadata: { name: 'shop', namespace: 'team-0' },
     };

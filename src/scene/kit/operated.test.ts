@@ -10,15 +10,32 @@ import { BAD } from './colours.ts';
 
 const SIZE = { width: 1200, height: 700 };
 
-const custom = (kind: string, name: string, spec = {}): KubernetesObject[] =>
+const GROUPS: Record<string, string> = {
+  CassandraDatacenter: 'cassandra.datastax.com',
+  Cluster: 'postgresql.cnpg.io',
+  PostgresCluster: 'postgres-operator.crunchydata.com',
+  Elasticsearch: 'elasticsearch.k8s.elastic.co',
+  Kibana: 'kibana.k8s.elastic.co',
+  Tenant: 'minio.min.io',
+  PerconaServerMongoDB: 'psmdb.percona.com',
+  Prometheus: 'monitoring.coreos.com',
+  ThanosRuler: 'monitoring.coreos.com',
+  RedisFailover: 'databases.spotahome.com',
+  Kafka: 'kafka.strimzi.io',
+  VMCluster: 'operator.victoriametrics.com',
+  Redis: 'redis.redis.opstreelabs.in',
+};
+
+const custom = (kind: string, name: string, spec = {}, group = GROUPS[kind] ?? 'example.com'): KubernetesObject[] =>
   [
     {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
       metadata: { name: kind },
+      spec: { group },
       status: { acceptedNames: { kind } },
     },
-    { apiVersion: 'example.com/v1', kind, metadata: { name, namespace: 'team-0' }, spec },
+    { apiVersion: `${group}/v1`, kind, metadata: { name, namespace: 'team-0' }, spec },
   ] as unknown as KubernetesObject[];
 
 const appsWith = (fields: string): KubernetesObject[] =>
@@ -97,4 +114,9 @@ it('a card names its requests once it is open', () => {
   const choices = { 'open/Deployment/team-0/app-1': 'yes' };
   expect(textOf(appsView(state, { choices }, SIZE).boxes)).toContain('requests 250m CPU, 2Gi');
   expect(textOf(appsView(state, {}, SIZE).boxes)).not.toContain('250m CPU');
+});
+
+it('a kind of the same name in another API group is no server', () => {
+  const store = storeOf(objectsAlone(custom('Cluster', 'db', {}, 'cluster.x-k8s.io')));
+  expect(operatedAt(store, 'Service/team-0/db-rw')).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /** An address in shared settings shows that some of their readers call it, and not that each does. */
 import type { AppCall } from '../../../model/apps/app-map.ts';
-import { ringsIn } from '../../../model/apps/shared-files.ts';
+import { ringsIn } from '../../../model/apps/gossip-rings.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { WORDS } from '../text.ts';
 import type { GraphBuilder } from './builder.ts';

@@ -12,7 +12,6 @@ import {
   assumptionOf,
   condensed,
   expectedOf,
-  lookalikeOf,
   nameOf,
   reasonOf,
   restOf,
@@ -70,14 +69,12 @@ export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<Cho
       )}
       {plan.expected.length > 0 && <p className={styles.aside}>{expectedOf(plan.expected)}</p>}
       {plan.operated.length > 0 && <p className={styles.aside}>{TEXT.operated(someOf(plan.operated))}</p>}
-      {[...plan.swaps.map((one) => TEXT.swapped({ ...one })), ...new Set(plan.lookalikes.map(lookalikeOf))].map(
-        (text) => (
-          <p key={text} className={styles.verdict} data-tone="warn">
-            <Icon name="warning" size={16} />
-            {text}
-          </p>
-        ),
-      )}
+      {plan.swaps.map((swap) => (
+        <p key={swap.path} className={styles.verdict} data-tone="warn">
+          <Icon name="warning" size={16} />
+          {TEXT.swapped({ ...swap })}
+        </p>
+      ))}
       {children}
       {isLackFirst && leftOut}
       {needs.length > 0 && (

@@ -3,7 +3,6 @@ import english from '../../../languages/en/import.json';
 import {
   type ImportPlan,
   isOfDump,
-  type Lookalike,
   type Need,
   type Omission,
   type Shortage,
@@ -42,9 +41,6 @@ function creatorsOf(creators: NonNullable<Need['creators']>): string[] {
         .map(({ kind, name }) => TEXT.creator({ kind, name, names: someOf(group.map(({ creates }) => creates)) })),
     );
 }
-
-export const lookalikeOf = ({ holder, ...names }: Lookalike): string =>
-  holder ? TEXT.similarKey({ holder, ...names }) : TEXT.similarName(names);
 
 /** For a plan without steps. */
 export function whyNothing(plan: ImportPlan): string {
