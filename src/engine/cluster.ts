@@ -22,7 +22,7 @@ import { lineOf } from './api/line-of.ts';
 import { readManifests, withRemarks } from './api/manifests.ts';
 import { badRequest } from './api/status.ts';
 import type { YamlDocument } from './api/yaml.ts';
-import { ClusterClock } from './cluster-clock.ts';
+import { ClusterClock, type HasFailed } from './cluster-clock.ts';
 import { KUBECTL } from './cluster-queries.ts';
 import { newState, stateOfMoment } from './cluster-state.ts';
 import type { ActTarget } from './inputs/acts/act-target.ts';
@@ -160,7 +160,11 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
       text,
       ...(isServerSide && { isServerSide }),
     });
-    this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: message.id });
+    this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command: text }, messageId: message.id }, () =>
+      this.kubectl()
+        .applied.get(String(id))
+        ?.some(({ verb }) => verb === 'failed'),
+    );
     return id;
   }
 
@@ -189,7 +193,11 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
       text,
       ...(after.length > 0 && { after }),
     });
-    if (command !== undefined) this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId });
+    if (command !== undefined)
+      this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId }, () => {
+        const answer = this.kubectl().answered.get(String(id));
+        return answer && (answer.status < 200 || answer.status >= 300);
+      });
     return id;
   }
 
@@ -208,8 +216,22 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
     const isCommand = this.terminal(terminal).waitsFor === 'command';
     const { id } = this.kernel.submit(KUBECTL, { type: 'typed', terminal, text, ...(size && { size }) });
     const [command = ''] = text.trim().split('\n');
-    if (isCommand && command !== '' && command !== '\x03')
-      this.mark({ at: this.now, kind: 'act', fact: { say: 'command', command }, messageId: id });
+    if (!isCommand || command === '' || command === '\x03') return;
+    // A shell keeps only the status of its last command, and the mark names the first line.
+    const isWhole = text.trim() === command && text.endsWith('\n') && !command.startsWith('#');
+    let hasArrived = false;
+    const hasFailed: HasFailed = ({ id: delivered, body }) => {
+      hasArrived ||= delivered === id;
+      // Ctrl-C is the usual end of a watch.
+      if (body.type === 'typed' && body.terminal === terminal && body.text === '\x03') return false;
+      const { waitsFor, status, isClosed } = this.terminal(terminal, Number.MAX_SAFE_INTEGER);
+      if (!hasArrived || (waitsFor !== 'command' && !isClosed)) return undefined;
+      return status !== 0;
+    };
+    this.mark(
+      { at: this.now, kind: 'act', fact: { say: 'command', command }, messageId: id },
+      isWhole ? hasFailed : undefined,
+    );
   }
 
   /** Leaves the editor that is open at a terminal; without text nothing is saved. */

@@ -339,10 +339,12 @@ export class Mirror implements ClusterState {
     const { messages, captions, marks } = upTo(record, frame.now, place.newest);
     this.#set('messages', !isSameList(this.messages, messages));
     this.#set('captions', !isSameList(this.captions, captions));
-    this.#set('marks', !isSameList(this.marks, marks));
+    // A mark in the middle is replaced when its command fails.
+    const hasOtherMarks = marks.length !== this.marks.length || marks.some((mark, i) => mark !== this.marks[i]);
+    this.#set('marks', hasOtherMarks);
     if (!isSameList(this.messages, messages)) this.messages = messages;
     if (!isSameList(this.captions, captions)) this.captions = captions;
-    if (!isSameList(this.marks, marks)) this.marks = marks;
+    if (hasOtherMarks) this.marks = marks;
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Caption, Frame, Mark, MessageView } from '../model/cluster.ts';
+import { withFailures } from '../model/protocol/failed-marks.ts';
 import type { BranchView, FramePosition, RunRecord } from '../worker/protocol.ts';
 import { type RequestSpan, withRequests } from './request-spans.ts';
 
@@ -71,7 +72,7 @@ function until<T>(all: readonly T[], now: number, timeOf: (item: T) => number): 
   return low === all.length ? all : all.slice(0, low);
 }
 
-function extended(old: BranchRecord, { happened, captions, marks, users, now }: Frame): BranchRecord {
+function extended(old: BranchRecord, { happened, captions, marks, failedMarks, users, now }: Frame): BranchRecord {
   const requests =
     users === undefined
       ? old.requests
@@ -80,12 +81,13 @@ function extended(old: BranchRecord, { happened, captions, marks, users, now }: 
           users.flatMap(({ seconds }) => seconds),
           now,
         );
-  if (happened.length === 0 && captions.length === 0 && marks.length === 0 && requests === old.requests) return old;
+  if (happened.length === 0 && captions.length === 0 && marks.length === 0 && !failedMarks && requests === old.requests)
+    return old;
   return {
     messages: kept(old.messages, happened, KEPT_MESSAGES),
     captions: kept(old.captions, captions, KEPT_CAPTIONS),
     requests,
-    marks: kept(old.marks, marks, KEPT_MARKS),
+    marks: withFailures(kept(old.marks, marks, KEPT_MARKS), failedMarks),
   };
 }
 

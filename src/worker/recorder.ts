@@ -1,5 +1,6 @@
 import type { Caption, Mark, MessageView, SimulatedCluster } from '../engine/cluster.ts';
 import type { SecondTally } from '../model/cluster.ts';
+import { withFailures } from '../model/protocol/failed-marks.ts';
 import type { RunRecord } from './protocol.ts';
 
 /** As much as the page keeps itself. */
@@ -15,14 +16,14 @@ export interface Recorder {
 export function recordOf(cluster: SimulatedCluster): Recorder {
   let messages: MessageView[] = [];
   let captions: Caption[] = [];
-  let marks: Mark[] = [];
+  let marks: readonly Mark[] = [];
   const seconds = new Map<string, SecondTally>();
   const stop = cluster.observeEvents((events) => {
     messages = [...messages, ...events.happened].slice(-KEPT_MESSAGES);
     captions = [...captions, ...events.captions].slice(-KEPT_CAPTIONS);
     for (const users of events.users)
       for (const second of users.seconds) seconds.set(`${users.name} ${second.at}`, second);
-    marks = [...marks, ...events.marks].slice(-KEPT_MARKS);
+    marks = withFailures([...marks, ...events.marks].slice(-KEPT_MARKS), events.failedMarks);
   });
   return {
     take() {

@@ -26,6 +26,8 @@ export interface Frame {
   readonly happened: readonly MessageView[];
   readonly captions: readonly Caption[];
   readonly marks: readonly Mark[];
+  /** Marks of this frame or an earlier one whose commands have now failed, each with its `failedAt`. */
+  readonly failedMarks?: readonly Mark[];
   readonly faults: readonly ActiveFault[];
   /** Faults that will start later (`inMs`), at `since`. */
   readonly planned: readonly ActiveFault[];
@@ -117,6 +119,8 @@ export interface Mark {
   readonly messageId?: number;
   /** Id of the fault that began or healed. */
   readonly fault?: string;
+  /** When its command ended with an error. */
+  readonly failedAt?: number;
 }
 
 /** Whether one function of the cluster works now, derived from the state of its components. */

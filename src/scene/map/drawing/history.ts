@@ -2,7 +2,7 @@
 
 import { hasFactWords, say } from '../../../words/first-words.ts';
 import { ageText } from '../../kit/api-time.ts';
-import { FAINT, SOFT } from '../../kit/colours.ts';
+import { BAD, FAINT, SOFT } from '../../kit/colours.ts';
 import { point } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
@@ -23,9 +23,11 @@ export function addHistory({ sheet, layout: { history: room } }: MapDrawing): vo
   const lines = Math.floor(room.height / LINE) - 1;
   const latest = marks.filter(({ at }) => at >= commandsFrom && at <= now).slice(-MOST);
   if (latest.length === 0 || lines < MOST || !hasFactWords()) return;
-  const sentences = latest.map(({ fact }) =>
-    (fact.say === 'command' ? briefly(fact.command) : say(fact)).slice(0, 200),
-  );
+  const failed = latest.map(({ failedAt }) => failedAt !== undefined && failedAt <= now);
+  const sentences = latest.map(({ fact }, i) => {
+    const sentence = (fact.say === 'command' ? briefly(fact.command) : say(fact)).slice(0, 200);
+    return failed[i] ? TEXT.failedCommand(sentence) : sentence;
+  });
   const style = { width: room.width - AGE_WIDTH, align: 'start', grows: 'down', colour: SOFT } as const;
   const drawing = text(shifted(room, 0, 12), TEXT.history, { ...style, isBold: true });
   let y = room.y + 12 + LINE;
@@ -34,6 +36,7 @@ export function addHistory({ sheet, layout: { history: room } }: MapDrawing): vo
   for (const [i, { at }] of latest.entries()) {
     const words = text(point(room.x + AGE_WIDTH, y), sentences[i] ?? '', {
       ...style,
+      colour: failed[i] ? BAD : SOFT,
       lines: 1 + Math.min(2, Math.floor(spare / (latest.length - i))),
     });
     spare -= words.length - 1;
