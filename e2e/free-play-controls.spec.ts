@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { manifestEditor } from './acts.ts';
-import { typeLine, webService } from './free-play.ts';
+import { deployWeb, typeLine, webService } from './free-play.ts';
 import { builtIn, stopAt, translated } from './lesson-text.ts';
-import { button, openCluster, terminalOutput } from './locators.ts';
+import { apiServer, button, openCluster, terminalOutput } from './locators.ts';
 import { like, say } from './words.ts';
 
 const clockButton = (page: Page, does: 'play' | 'pause'): Locator =>
@@ -47,7 +47,12 @@ test("search finds a lesson by its title in the page's language", { tag: '@long'
 });
 
 test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }, async ({ page }, info) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('index.html?shop&paused');
+  const suggestions = button(page, say('free-play.suggestions'));
+  await expect(suggestions).toBeVisible();
+  const place = await suggestions.boundingBox();
+  await page.setViewportSize({ width: 1280, height: 800 });
   await expect(button(page, like('free-play.suggest.release'))).toBeVisible();
   await page.keyboard.press('y');
   await manifestEditor(page).fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_Valid}}');
@@ -59,8 +64,46 @@ test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }
   await page.keyboard.press('d');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(refusal).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(() => suggestions.boundingBox()).toEqual(place);
   await page.screenshot({ path: info.outputPath('refusal.png') });
-  await button(page, say('free-play.suggestions')).press('Enter');
+  await suggestions.press('Enter');
   await expect(page.getByRole('menuitem', { name: like('free-play.suggest.release') })).toBeInViewport({ ratio: 1 });
   await page.screenshot({ path: info.outputPath('suggestions.png') });
+});
+
+test("an example keeps the reader's pause", { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?view=idea/labels');
+  await clockButton(page, 'pause').click();
+  await button(page, say('ideas/stage.examples')).click();
+  await page.getByRole('menuitem').first().click();
+  await expect(page.locator('[data-part^="Pod/default/"]').first()).toBeVisible();
+  await expect(page.locator('[data-examples="ready"]')).toBeVisible();
+  await expect(clockButton(page, 'play')).toBeVisible();
+});
+
+test('a story opens no layers on a phone, and the map marks a failed command', { tag: '@long' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto('index.html?view=map&paused');
+  await button(page, say('free-play.deploy')).click();
+  await expect(apiServer(page)).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('[data-part^="node/"]').first()).toBeVisible();
+  await expect(apiServer(page)).toBeHidden();
+
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await openCluster(page);
+  await page.keyboard.press('`');
+  await typeLine(page, 'kubectl delete pod none');
+  await expect(page.locator('[data-id="history"]')).toContainText(say('map.failedCommand', { command: 'delete' }));
+});
+
+test('a reload neither starts nor stops the clock', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?seed=1');
+  await deployWeb(page);
+  for (const does of ['pause', 'play'] as const) {
+    await expect(clockButton(page, does)).toBeVisible();
+    await page.reload();
+    await expect(page.getByText(say('runs.backAfterReload'))).toBeVisible();
+    await clockButton(page, does).click();
+  }
 });

@@ -5,6 +5,7 @@ import { mainUsers } from '../../model/traffic/requests.ts';
 import { ANY_NODE } from '../../model/views/users.ts';
 import { attempt } from './cluster.ts';
 import { useSession } from './context.ts';
+import { playUnlessPaused } from './reader-pause.ts';
 import { useMirror } from './selectors.ts';
 import type { Session } from './session.ts';
 
@@ -33,7 +34,7 @@ export function letUsersIn(
   const { from = senderFor(session.mirror, service), ...rest } = how;
   void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
   // A lesson keeps the clock still between its steps. Elsewhere only the reader pauses it.
-  if (session.view.getState().guided) session.source.play();
+  if (session.view.getState().guided) playUnlessPaused(session);
 }
 
 export const sendUsersAway = (session: Session): void => void attempt(session, { act: 'stopAsking' });

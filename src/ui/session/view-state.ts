@@ -80,6 +80,8 @@ export interface View {
   readonly faultKind?: string;
   readonly contextMenu: ContextMenu | null;
   readonly presenting: boolean;
+  /** Stories do not open layers of the map. */
+  readonly keepsLayers?: boolean;
   /** The last act, when it was not done, and what was said to it. */
   readonly refusal: { readonly act: Input['act']; readonly message: string } | null;
   /** What the trace is of: an object or a message. */

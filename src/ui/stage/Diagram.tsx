@@ -52,7 +52,7 @@ export interface DiagramProps {
   readonly hasBreadcrumb?: boolean;
   /** What the band says while no story is told. */
   readonly caption?: ReactNode;
-  /** It stands between the picture and the band. */
+  /** It stands below the band, so that it stays in place when the band grows. */
   readonly bar?: ReactNode;
   readonly AtRest?: BandProps['AtRest'];
 }
@@ -75,6 +75,8 @@ export function Diagram({
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
+  const band = useRef<HTMLDivElement>(null);
+  const bandHeight = useSize(band)?.height ?? 0;
   const isReady = useIsReady();
   const Flow = useFlow();
   const request = useFollowed();
@@ -103,11 +105,17 @@ export function Diagram({
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
-      {bar}
-      {hasWords && (
-        <Band AtRest={AtRest} isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
-          {caption}
-        </Band>
+      <div ref={band} className={styles.fixed}>
+        {hasWords && (
+          <Band AtRest={AtRest} isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
+            {caption}
+          </Band>
+        )}
+      </div>
+      {bar && (
+        <div className={styles.fixed} style={{ '--band-height': `${bandHeight}px` }}>
+          {bar}
+        </div>
       )}
       {request !== null && renderFollowed(request)}
     </div>

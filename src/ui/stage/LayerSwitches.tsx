@@ -8,6 +8,7 @@ import { useSession } from '../session/context.ts';
 import { useView } from '../session/selectors.ts';
 import { setChoice } from '../session/view.ts';
 import styles from './LayerSwitches.module.css';
+import { useStoryForLayers } from './use-focus.ts';
 
 /** Switches the map's layers on and off. Once the reader has used it, stories no longer choose them. */
 export function LayerSwitches({ isMenu }: { readonly isMenu: boolean }): ReactNode {
@@ -15,7 +16,7 @@ export function LayerSwitches({ isMenu }: { readonly isMenu: boolean }): ReactNo
   const chosen = useView(({ choices }) => choices.layers);
   const view = useView(({ address }) => address);
   const only = useStore(session.direction, (state) => state.only);
-  const story = useStore(session.story, (state) => state.story?.beats);
+  const story = useStoryForLayers();
   const shown = shownLayers({ chosen, only, view, story });
   const toggle = (layer: MapLayer): void =>
     setChoice(session, 'layers', MAP_LAYERS.filter((one) => shown.includes(one) !== (one === layer)).join());

@@ -27,8 +27,14 @@ export function useReaderFocus(hasControls: boolean): Focus {
   );
 }
 
+/** The story that may open layers of the map. */
+export function useStoryForLayers(): Focus['story'] {
+  const keepsLayers = useView((state) => state.keepsLayers);
+  return useStore(useSession().story, ({ story }) => (keepsLayers ? undefined : story?.beats));
+}
+
 export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story'> {
   const sentence = useSentence();
-  const story = useStore(useSession().story, (state) => state.story?.beats);
+  const story = useStoryForLayers();
   return useMemo(() => ({ step: sentence?.beat, numbered: sentence?.numbered, story }), [sentence, story]);
 }

@@ -1,3 +1,4 @@
+import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { type LessonState, lessonStore } from '../lesson/store.ts';
 
@@ -8,6 +9,7 @@ export const movesClock = ({ phase, auto }: LessonState): boolean => phase === '
 export function toggleClock(session: Session): void {
   const lesson = lessonStore(session).getState();
   const isRunning = session.playback.getState().playing || movesClock(lesson);
+  noteReaderPause(session, isRunning);
   if (isRunning) session.source.pause();
   if (lesson.phase === 'playing')
     void import('../lesson/runner.ts').then(({ setAuto }) => setAuto(session, isRunning ? 'nothing' : 'beats'));

@@ -7,6 +7,7 @@ import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
 import { isLocalAddress } from '../../kit/local-address.ts';
 import { startOptions } from '../../kit/start.ts';
 import { preferences } from '../../session/preferences.ts';
+import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { draftingStore, openLessonEditor } from '../lesson/draft.ts';
@@ -82,5 +83,5 @@ export function leaveLesson(session: Session): void {
   const address = new URL(location.href);
   address.searchParams.delete('lesson');
   history.replaceState(null, '', address.pathname + address.search);
-  session.source.play();
+  playUnlessPaused(session);
 }

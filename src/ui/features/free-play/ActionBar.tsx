@@ -40,15 +40,15 @@ export function ActionBar(): ReactNode {
         {!isOpening && isEmpty && !hasSelection && !isTelling && <Beginnings />}
         <Boundary isFloating>{!isOpening && (isRunning || hasSelection) && <Choices />}</Boundary>
       </div>
-      {hasSteps && (
-        <MenuButton label={TEXT.told} className={styles.steps} align="end" up items={() => stepsSoFar(session)}>
-          <Icon name="history" />
-        </MenuButton>
-      )}
       {isTelling && (
         <Button look="plain" icon="idle" label={TEXT.hurry} onClick={() => session.source.runUntilIdle()}>
           <span className={styles.wide}>{TEXT.hurry}</span>
         </Button>
+      )}
+      {hasSteps && (
+        <MenuButton label={TEXT.told} className={styles.steps} align="end" up items={() => stepsSoFar(session)}>
+          <Icon name="history" />
+        </MenuButton>
       )}
       <ActionButton id="undo" look="plain" icon="undo" iconOnly />
     </section>

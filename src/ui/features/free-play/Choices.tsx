@@ -25,6 +25,9 @@ import { TEXT } from './text.ts';
 /** A command stays for so long. A refusal stays until it is closed. */
 const COMMAND_MS = 10_000;
 
+/** A longer label may take two lines. */
+const LONG_LABEL = 16;
+
 /** The buttons for the selection, for a call that is being drawn, or else for the cluster. */
 export default function Choices(): ReactNode {
   const session = useSession();
@@ -53,8 +56,10 @@ export default function Choices(): ReactNode {
       {isSelection && (
         <>
           <Button look="plain" icon="close" label={TEXT.deselect} onClick={() => select(session, null)} />
-          <b className={styles.name}>{nameOf(selection, isFolded)}</b>
-          {isGone && <span className={styles.title}>{TEXT.gone}</span>}
+          <b className={styles.name} data-gone={isGone}>
+            {nameOf(selection, isFolded)}
+          </b>
+          {isGone && <span className={isFolded ? 'visually-hidden' : styles.title}>{TEXT.gone}</span>}
         </>
       )}
       {connecting === null && selection === null && buttons.length > 0 && (
@@ -65,6 +70,8 @@ export default function Choices(): ReactNode {
           key={id}
           look={isDanger ? 'danger' : 'outlined'}
           icon={icon}
+          className={label.length > LONG_LABEL ? styles.wraps : undefined}
+          style={{ '--letters': label.length }}
           aria-label={icon && label}
           onPointerEnter={({ pointerType }) => pointerType === 'mouse' && setPointed(id)}
           onPointerLeave={() => setPointed(undefined)}
@@ -176,10 +183,11 @@ function Note({ pointed }: { readonly pointed: Choice | undefined }): ReactNode 
       </p>
     );
   if (last === undefined) return null;
-  const { line, manifest, refusal } = last;
+  const { line, manifest, refusal, remark } = last;
   return (
     <p className={styles.note} role={refusal === undefined ? 'status' : 'alert'}>
       {refusal !== undefined && <span>{TEXT.refused(refusal)}</span>}
+      {remark && <span>{remark}</span>}
       {line && <code>$ {line}</code>}
       {manifest !== undefined && (
         <Button small onClick={() => openEditorWith(session, manifest)}>

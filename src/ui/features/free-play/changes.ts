@@ -10,6 +10,7 @@ import { commandOf, patch, refOf, targetOf } from '../../../scene/kit/sheet/acts
 import { documents } from '../create/manifests.ts';
 import type { Offer } from '../inspector/offers/offer.ts';
 import { exposing } from './connect.ts';
+import type { LastAct } from './last-act.ts';
 import { TEXT } from './text.ts';
 import { VERSIONS } from './things.ts';
 import { mainContainer, portOf, servicesOf, type Workload } from './workloads.ts';
@@ -44,18 +45,30 @@ export function releases(workload: Workload): Offer[] {
   if (container === undefined || !traitsOf(workload.kind).hasRollouts || isBroken(workload)) return [];
   const image = `${container.image?.replace(/@.*/, '').replace(/:[^:/]*$/, '')}:${BROKEN_TAG}`;
   return [
-    offerOf('release', WORDS.release, goodRelease(workload, container), WORDS.releases),
+    goodRelease(workload, container),
     offerOf('broken', WORDS.broken, changing(workload, { image }, `image % ${container.name}=${image}`), WORDS.breaks),
   ];
 }
 
 /** Nobody knows which other tags an unknown image has, so its new version differs in a variable. */
-function goodRelease(workload: Workload, { name, image = '', env = [] }: Container): Act {
+function goodRelease(workload: Workload, { name, image = '', env = [] }: Container): Offer & Pick<LastAct, 'remark'> {
   const versions = VERSIONS.find((all) => all.includes(image));
   const next = versions?.[versions.indexOf(image) + 1];
-  if (next !== undefined) return changing(workload, { image: next }, `image % ${name}=${next}`);
+  if (next !== undefined)
+    return offerOf(
+      'release',
+      WORDS.release,
+      changing(workload, { image: next }, `image % ${name}=${next}`),
+      WORDS.releases,
+    );
   const value = String((Number(env.find((one) => one.name === 'RELEASE_NUMBER')?.value) || 1) + 1);
-  return changing(workload, { env: [{ name: 'RELEASE_NUMBER', value }] }, `env % -c ${name} RELEASE_NUMBER=${value}`);
+  const act = changing(
+    workload,
+    { env: [{ name: 'RELEASE_NUMBER', value }] },
+    `env % -c ${name} RELEASE_NUMBER=${value}`,
+  );
+  const remark = WORDS.keepsImage;
+  return { ...offerOf('release', WORDS.sameImage, act, remark), remark };
 }
 
 export function exposure(state: ClusterState, workload: Workload): Offer[] {

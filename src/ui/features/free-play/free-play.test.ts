@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
 import { Mirror } from '../../../mirror/mirror.ts';
@@ -6,6 +6,8 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { scale } from '../../../scene/kit/sheet/acts.ts';
+import { createTestSession } from '../../testing/session.ts';
 import { appsOf } from '../health/apps/apps.ts';
 import { diagnosisOf } from '../health/apps/diagnosis.ts';
 import { calmOf, troubleOf } from '../health/at-rest.ts';
@@ -13,6 +15,7 @@ import { offersFor } from '../inspector/offers/offers.ts';
 import { releases, settings } from './changes.ts';
 import { type Change, connecting, USERS } from './connect.ts';
 import { selectorRepairs } from './selectors.ts';
+import { suggestionsFor } from './suggestions.ts';
 import { adding, type Thing } from './things.ts';
 import type { Workload } from './workloads.ts';
 
@@ -122,4 +125,56 @@ it('repairs a selector that matches no pod, by a click or by its command', () =>
     doing(isTyped ? { acts: [] } : repair, 15_000);
     expect(trouble()).toBeUndefined();
   }
+});
+
+it('a new version says so when it keeps the image', () => {
+  const { offer } = built('web', 'db');
+  expect(offer(WEB, 'release')).toMatchObject({ label: 'New version', line: expect.stringContaining('nginx:1.28') });
+  expect(offer('StatefulSet/default/db', 'release').label).toBe('New version (same image)');
+});
+
+it('suggests a drill while all works, and the cause and the end of a back-off once something fails', () => {
+  const { cluster, state, doing, pods } = built('web', 'api', 'api', 'api');
+  const query = vi.fn().mockReturnValue(new Promise(() => {}));
+  const session = { ...createTestSession({ query }), mirror: state };
+  session.playback.setState({ speed: 1 });
+  const suggested = () => suggestionsFor(session).map(({ id }) => id);
+  expect(suggested()).toContain('drill');
+  cluster.run('kubectl create deployment crash --image=busybox -- false');
+  doing({ acts: [] }, 480_000);
+  expect(suggested()).toEqual(['wait', 'why', 'users', 'connect']);
+  const restarts = () =>
+    pods().reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0);
+  const before = restarts();
+  suggestionsFor(session)[0]?.run();
+  cluster.advanceTo(query.mock.lastCall?.[0].with - 3_000);
+  expect(restarts()).toBe(before);
+  cluster.advance(6_000);
+  expect(restarts()).toBe(before + 1);
+});
+
+it('marks the commands that fail, whether they were typed, clicked or applied', () => {
+  const { state, doing } = built('web');
+  const typed = (text: string): Act => ({ act: 'type', terminal: '1', text });
+  const acts: Act[] = [
+    typed('kubectl get pod none\n'),
+    typed('kubectl get pods\n'),
+    typed('kubctl\n'),
+    typed('kubectl get pods -w\n'),
+    typed('\x03'),
+    scale('Deployment/default/none', 2),
+    scale(WEB, 2),
+    { act: 'apply', text: '{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_Valid}}' },
+  ];
+  for (const act of acts) doing({ acts: [act] }, 1_000);
+  expect(state.marks.map(({ failedAt }) => failedAt !== undefined)).toEqual([
+    false,
+    true,
+    false,
+    true,
+    false,
+    true,
+    false,
+    true,
+  ]);
 });

@@ -7,6 +7,8 @@ import type { Offer } from '../inspector/offers/offer.ts';
 /** What the reader has just done, as the bar shows it. */
 export interface LastAct {
   readonly line?: string;
+  /** What the command alone does not make clear. */
+  readonly remark?: string;
   /** The manifest that it has applied. */
   readonly manifest?: string;
   /** Why it was not done. */
@@ -21,9 +23,12 @@ export const lastActStore = perSession(
 
 export const show = (session: Session, last?: LastAct): void => lastActStore(session).setState({ last });
 
-export async function carryOut(session: Session, { line, acts }: Pick<Offer, 'line' | 'acts'>): Promise<void> {
+export async function carryOut(
+  session: Session,
+  { line, acts, remark }: Pick<Offer, 'line' | 'acts'> & Pick<LastAct, 'remark'>,
+): Promise<void> {
   const manifest = acts.findLast((act) => act.act === 'apply')?.text;
-  show(session, line === '' ? undefined : { line, manifest });
+  show(session, line === '' ? undefined : { line, manifest, remark });
   const refusal = await attemptAll(session, acts);
   if (refusal !== undefined) show(session, { line, manifest, refusal });
 }

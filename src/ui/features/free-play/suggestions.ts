@@ -33,8 +33,9 @@ export function suggestionsFor(session: Session): Choice[] {
     repair(session),
     failure && reselecting(session, failure),
     ...workloads.filter(isStuck).map((one) => offered(session, one, 'undo', TEXT.suggest.rollBack)),
+    failure && explaining(session, failure),
     ...building(session, workloads),
-    ...(failure ? [explaining(session, failure)] : breaking(session, workloads)),
+    ...(failure ? [] : breaking(session, workloads)),
   ];
   return all.filter((one) => one !== undefined).slice(0, MOST);
 }
@@ -96,16 +97,16 @@ function* building(session: Session, workloads: readonly Workload[]): Generator<
     yield { id: 'users', label: TEXT.traffic.sendTo(name), run: () => connect(session, USERS, keyIn(front)) };
   if (workloads.length > 1 && knownOf(storeOf(mirror), workloads).calls.length === 0)
     yield { id: 'connect', label: TEXT.suggest.connect(name), run: () => view.setState({ connecting: keyIn(front) }) };
-  if (workloads.length < MANY_WORKLOADS) return;
-  if (view.getState().address !== 'apps')
+  if (workloads.length >= MANY_WORKLOADS && view.getState().address !== 'apps')
     yield { id: 'graph', label: TEXT.suggest.graph, run: () => openView(session, 'apps') };
-  yield { id: 'drill', label: TEXT.suggest.drill, run: () => runAction(session, 'drill') };
 }
 
 function* breaking(session: Session, workloads: readonly Workload[]): Generator<Choice | undefined> {
   const { mirror } = session;
   const front = frontOf(session, workloads);
   if (front === undefined) return;
+  if (workloads.length >= MANY_WORKLOADS)
+    yield { id: 'drill', label: TEXT.suggest.drill, run: () => runAction(session, 'drill') };
   const sample = new Apps(mirror).of(keyIn(front))?.sample ?? [];
   const [pod] = sample.filter(
     ({ metadata, spec }) => !metadata.deletionTimestamp && mirror.machine(spec.nodeName ?? '')?.powered,

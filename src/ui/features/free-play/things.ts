@@ -13,6 +13,7 @@ export type Thing = keyof typeof TEXT.add.things;
 export const VERSIONS: readonly (readonly string[])[] = [
   ['nginx:1.27', 'nginx:1.28', 'nginx:1.29'],
   ['traefik/whoami:v1.10', 'traefik/whoami:v1.11'],
+  ['quay.io/prometheus/node-exporter:v1.9.1', 'quay.io/prometheus/node-exporter:v1.10.2'],
   ['orrery/shop:1.0', 'orrery/shop:1.1'],
 ];
 

@@ -1,9 +1,13 @@
 /** At a fixed speed, Kubernetes can wait for minutes. A story skips such a wait by itself. */
+
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
+import { virtualTime } from '../../../scene/kit/api-time.ts';
 import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';
 import type { Session } from '../../session/session.ts';
+import { appsOf } from '../health/apps/apps.ts';
 import { call } from '../lesson/store.ts';
 import type { Choice } from './choice.ts';
 import { TEXT } from './text.ts';
@@ -31,6 +35,22 @@ export function longWait(session: Session): Choice | undefined {
     const at = evictions.nextAt([{ name }]);
     if (at !== undefined && at > mirror.now)
       return skipping(TEXT.waits.eviction(shortHost(name), evictions.countdown([{ name }]) ?? ''), at);
+  }
+  for (const { to } of appsOf(mirror).lines) {
+    const pod = to.startsWith('Pod/') ? mirror.object<Pod>(to) : undefined;
+    const at = pod && nextRestartOf(pod);
+    if (pod && at !== undefined && at > mirror.now) return skipping(TEXT.waits.restart(pod.metadata.name), at);
+  }
+  return undefined;
+}
+
+/** The kubelet states the length of a back-off only in its message. The API rounds times down to a second. */
+function nextRestartOf({ status }: Pod): number | undefined {
+  for (const { state, lastState } of [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]) {
+    const [, minutes = 0, seconds] = /^back-off (?:(\d+)m)?(\d+)s/.exec(state?.waiting?.message ?? '') ?? [];
+    const endedAt = virtualTime(lastState?.terminated?.finishedAt);
+    if (seconds !== undefined && endedAt !== undefined)
+      return endedAt + (60 * Number(minutes) + Number(seconds) + 1) * 1_000;
   }
   return undefined;
 }

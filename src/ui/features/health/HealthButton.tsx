@@ -22,6 +22,19 @@ interface HealthButtonProps {
   readonly children: (close: () => void) => ReactNode;
 }
 
+/** Keeps a number on one line with its percent sign. */
+function unbroken(text: string): ReactNode {
+  const [, before, share, after] = /^(.*?)(\d+ %)(.*)$/.exec(text) ?? [];
+  if (share === undefined) return text;
+  return (
+    <>
+      {before}
+      <span className={styles.share}>{share}</span>
+      {after}
+    </>
+  );
+}
+
 /** A few words in the top bar, and behind them all that there is to say. */
 export function HealthButton({ tone, text, title, children }: HealthButtonProps) {
   const [isOpen, setOpen] = useState(false);
@@ -48,7 +61,7 @@ export function HealthButton({ tone, text, title, children }: HealthButtonProps)
         onClick={() => setOpen(!isOpen)}
       >
         {icon !== undefined && <Icon name={icon} size={14} />}
-        <span className={styles.text}>{text}</span>
+        <span className={styles.text}>{unbroken(text)}</span>
       </button>
       {isOpen && (
         <section id={id} className={styles.panel} aria-label={title}>

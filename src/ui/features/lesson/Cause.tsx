@@ -4,6 +4,7 @@ import { FIRST_VIEW, isIdea } from '../../../model/view-addresses.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
+import { playUnlessPaused } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
 import styles from './Cause.module.css';
@@ -72,6 +73,6 @@ function showBroken(session: Session, { view, look }: Explanation, at: number): 
     direct(session, direction);
     showOwnView(session);
     session.source.seek(Number.MAX_VALUE);
-    session.source.play();
+    playUnlessPaused(session);
   };
 }

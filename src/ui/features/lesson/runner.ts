@@ -12,6 +12,7 @@ import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
+import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
@@ -206,6 +207,7 @@ export function answer(session: Session, choice: number, isHeld = false): Promis
 /** Says what goes on by itself from now on. */
 export function setAuto(session: Session, auto: LessonState['auto']): void {
   set(session, { auto });
+  if (state(session).phase === 'playing') noteReaderPause(session, auto === 'nothing');
   if (session.playback.getState().speed !== 'story' && state(session).phase === 'playing')
     session.source[auto === 'nothing' ? 'pause' : 'play']();
   goOnInTime(session);
@@ -275,6 +277,8 @@ function forgetOtherFuture(session: Session): void {
 
 async function enter(session: Session, index: number, prepared?: Promise<Entry>): Promise<void> {
   forgetOtherFuture(session);
+  // Not every stop has a button that would end a pause from an earlier one.
+  noteReaderPause(session, false);
   session.source.pause();
   const known = state(session).visits[index];
   const stopData = stopDataOf(state(session), index);

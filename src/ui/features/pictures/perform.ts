@@ -6,6 +6,7 @@ import { STAGE_TEXT } from '../../kit/picture-text.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
+import { hasReaderPaused, playUnlessPaused } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
@@ -74,13 +75,13 @@ function setPace(session: Session, speed: Speed | undefined): void {
 }
 
 async function carryOut(session: Session, { acts, choices, command }: Attempt): Promise<void> {
-  const { view, source, mirror } = session;
+  const { view, mirror } = session;
   const done = acts.length > 0 && { command: command ?? '', actedAt: String(mirror.now) };
   view.setState({ choices: { ...view.getState().choices, ...choices, ...done } });
   // In a lesson the reader sees the command, and a task or a hand-in counts it as if it had been typed.
   const isTyped = view.getState().guided && command !== undefined && acts.every(commandOf);
   if (isTyped) return runInTerminal(session, command);
-  if (view.getState().guided) source.play();
+  if (view.getState().guided) playUnlessPaused(session);
   const isExample = !hasOwnWork(session);
   for (const act of acts) {
     await attempt(session, act);
@@ -145,8 +146,12 @@ async function setUp(session: Session, { steps, subject, choices = {} }: Example
   setChoice(session, 'preparing', undefined);
   watching.set = watching.speed ?? 1;
   source.speed(watching.set);
-  source.play();
-  if (opening !== undefined && mirror.run === run) await attempt(session, opening);
+  const isPaused = hasReaderPaused(session);
+  if (isPaused) source.pause();
+  else source.play();
+  if (opening === undefined || mirror.run !== run) return;
+  const answered = attempt(session, opening);
+  if (!isPaused) await answered;
 }
 
 /** It brings the editor and its examples, which no other picture needs. */

@@ -1,11 +1,17 @@
+import { store, stored } from '../../kit/stored.ts';
 import { markOwnFrom } from '../../session/authorship.ts';
+import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { addressNow, type Kept } from './kept.ts';
 import { loadRunText } from './runs.ts';
 import { TEXT } from './text.ts';
 import { keepViewInAddress } from './view-address.ts';
+
+/** Stored if the clock was running when the page was left. */
+const PLAYING = 'orrery.playing';
 
 /** Shows the kept work again, if there is any; from then on what is shown is kept. */
 export async function keepForReload(session: Session, before: Kept | undefined): Promise<void> {
@@ -16,6 +22,9 @@ export async function keepForReload(session: Session, before: Kept | undefined):
   keepViewInAddress(session);
   // There is nothing to keep before that, and the engine needs the connection.
   await untilRunning(session);
+  addEventListener('pagehide', () =>
+    store('sessionStorage', PLAYING, session.playback.getState().playing ? 'yes' : undefined),
+  );
   (await import('./keep.ts')).keepWork(session, addressNow);
 }
 
@@ -40,4 +49,6 @@ async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<voi
   if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;
   session.past.setState({ loaded: undefined });
   say(session, TEXT.backAfterReload);
+  if (stored('sessionStorage', PLAYING) && lessonStore(session).getState().lesson === undefined)
+    playUnlessPaused(session);
 }

@@ -5,6 +5,7 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
+import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { useObject } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { newEditorState, openEditor, replaceText } from '../editor/code-mirror.ts';
@@ -26,7 +27,7 @@ export const replaceCommand = (key: string): string => `kubectl replace -f ${fil
 const editsOf = perSession(() => new Map<string, string>());
 
 async function replace(session: Session, key: string, view: EditorView): Promise<void> {
-  session.source.play();
+  playUnlessPaused(session);
   await session.source.input(writeFileAct(fileOf(key), view.state.doc.toString()));
   await runInTerminal(session, replaceCommand(key));
 }

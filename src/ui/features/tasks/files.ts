@@ -3,6 +3,7 @@ import type { EditedFile } from '../../../model/lessons/calls.ts';
 import { writeFileAct } from '../../../model/lessons/tasks.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
+import { playUnlessPaused } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 
 export interface OpenFile extends EditedFile {
@@ -39,7 +40,7 @@ export function saveFiles(session: Session): void {
   for (const [name, text] of unsaved) {
     sent.set(name, [...(sent.get(name) ?? []), text.trimEnd()]);
     void session.source.input(writeFileAct(name, text));
-    session.source.play();
+    playUnlessPaused(session);
   }
   unsaved.clear();
 }

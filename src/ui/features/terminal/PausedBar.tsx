@@ -2,23 +2,26 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
+import { readerPauseStore } from '../../session/reader-pause.ts';
 import { usePlayback } from '../../session/selectors.ts';
+import { toggleClock } from '../actions/clock.ts';
 import { lessonStore } from '../lesson/store.ts';
 import styles from './Terminal.module.css';
 import { terminalsStore } from './terminals.ts';
 import { TEXT } from './text.ts';
 
-/** Tells a reader who has typed in free play why a command, or what follows from it, does not go on. */
+/** Tells a reader who has typed why a command, or what follows from it, does not go on. */
 export function PausedBar(): ReactNode {
   const session = useSession();
   const isPlaying = usePlayback(({ playing }) => playing);
   const hasTyped = useStore(terminalsStore(session), ({ isOwn }) => isOwn);
   const hasLesson = useStore(lessonStore(session), ({ lesson }) => lesson !== undefined);
-  if (isPlaying || !hasTyped || hasLesson) return null;
+  const { isPaused } = useStore(readerPauseStore(session));
+  if (isPlaying || !hasTyped || (hasLesson && !isPaused)) return null;
   return (
     <p aria-live="polite" className={styles.toolbar}>
       <span className={styles.request}>{TEXT.paused}</span>
-      <Button small onClick={() => session.source.play()}>
+      <Button small onClick={() => toggleClock(session)}>
         {TEXT.play}
       </Button>
     </p>

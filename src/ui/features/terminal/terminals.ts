@@ -3,6 +3,7 @@ import type { Input } from '../../../worker/protocol.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
+import { hasReaderPaused } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { type LessonState, lessonStore } from '../lesson/store.ts';
 
@@ -41,7 +42,7 @@ export const terminalsStore = perSession(() =>
   }),
 );
 
-/** A lesson stops the clock by itself while it waits for the reader. Any other pause is the reader's own. */
+/** A lesson stops the clock by itself while it waits for the reader. */
 const lessonOwnsPause = ({ lesson, phase, auto }: LessonState): boolean =>
   lesson !== undefined && !(phase === 'playing' && auto === 'nothing');
 
@@ -49,7 +50,8 @@ const lessonOwnsPause = ({ lesson, phase, auto }: LessonState): boolean =>
 export async function act(session: Session, input: Extract<Input, { terminal: string }>): Promise<void> {
   if (!session.source.isConnected()) return;
   const done = attempt(session, input);
-  if (!lessonOwnsPause(lessonStore(session).getState())) session.source.answerCommand?.(input.terminal);
+  if (hasReaderPaused(session) || !lessonOwnsPause(lessonStore(session).getState()))
+    session.source.answerCommand?.(input.terminal);
   else if (!session.playback.getState().playing) session.source.play();
   await done;
   readerOf(session).ownEpoch = session.mirror.epoch;

@@ -62,6 +62,8 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const hasLesson = useLesson(isOpened);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
   useEffect(() => listenToKeys(session, document), [session]);
+  // A phone has no room for layers that nobody has asked for.
+  useEffect(() => session.view.setState({ keepsLayers: isPhone && !hasLesson }), [session, isPhone, hasLesson]);
   const stage = (
     <div className={styles.stage}>
       <Stage />

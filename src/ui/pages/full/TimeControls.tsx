@@ -21,6 +21,7 @@ export function TimeControls() {
         look="word"
         icon={isPlaying ? 'pause' : 'play'}
         iconOnly
+        className={isPlaying ? undefined : styles.paused}
         aria-label={isPlaying ? TEXT.pause : TEXT.play}
         title={`${isPlaying ? TEXT.pause : TEXT.play} (Space)`}
       />

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Step, Stop, Outage as Told } from '../../../../model/lessons/lesson.ts';
+import { toggleClock } from '../../../features/actions/clock.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
@@ -111,7 +112,7 @@ function Trigger({
 }
 
 function Clock({ run, seconds }: { readonly run: KeptRun; readonly seconds: number }) {
-  const { source } = useSession();
+  const session = useSession();
   const isPlaying = usePlayback(({ playing }) => playing);
   const isFast = usePlayback(({ speed }) => speed === FASTER);
   const passed = Math.floor((run.now - run.since) / 1000);
@@ -126,11 +127,11 @@ function Clock({ run, seconds }: { readonly run: KeptRun; readonly seconds: numb
         data-focus=""
         icon={isPlaying ? 'pause' : 'play'}
         label={isPlaying ? LESSON.pause : LESSON.play}
-        onClick={() => source[isPlaying ? 'pause' : 'play']()}
+        onClick={() => toggleClock(session)}
       />
       <progress value={passed} max={seconds} aria-label={TEXT.passed(passed, seconds)} />
       <small>{TEXT.passed(passed, seconds)}</small>
-      <Button look="plain" disabled={isFast} onClick={() => source.speed(FASTER)}>
+      <Button look="plain" disabled={isFast} onClick={() => session.source.speed(FASTER)}>
         {TEXT.faster}
       </Button>
     </div>
