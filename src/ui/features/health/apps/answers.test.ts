@@ -5,6 +5,7 @@ import { type Watched, watch } from '../../../../scene/testing/clusters.ts';
 import { appManifest } from '../../../../scene/testing/random-apps.ts';
 import { say } from '../../../../words/index.ts';
 import { unanswered } from './answers.ts';
+import { appsOf } from './apps.ts';
 
 it('reports an outage for exactly as long as the picture shows it', async () => {
   const reader = (await Reader.of('cluster')).example('nodes').wait(10_000);
@@ -46,6 +47,19 @@ it('does not wait for the timeout of requests that hang on a lost call', () => {
   const { total, seconds } = watched.state.users[0]!;
   expect(total.lost).toBeGreaterThan(15);
   expect(seconds.reduce((sum, { lost }) => sum + lost, 0)).toBe(total.lost);
+});
+
+it('puts failing users before an unused Service, and after the Service that fails them', () => {
+  const { cluster, state } = twoTiers();
+  cluster.run('kubectl create service clusterip spare --tcp=80');
+  cluster.run('kubectl set selector service web app=typo');
+  cluster.ask({ to: 'Service/default/web', perSecond: 10 });
+  cluster.advance(5_000);
+  expect(appsOf(state).lines.map(({ brief }) => say(brief))).toEqual([
+    'web has no endpoints',
+    'web answers 0 % of requests',
+    'spare has no endpoints',
+  ]);
 });
 
 it('says that nobody is served as soon as the last pod is gone', () => {
