@@ -4,7 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { readerPauseStore } from '../../session/reader-pause.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import { toggleClock } from '../actions/clock.ts';
+import { toggleClock } from '../lesson/clock.ts';
 import { lessonStore } from '../lesson/store.ts';
 import styles from './Terminal.module.css';
 import { terminalsStore } from './terminals.ts';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { ActionButton } from '../../features/actions/ActionButton.tsx';
-import { movesClock } from '../../features/actions/clock.ts';
+import { movesClock } from '../../features/lesson/clock.ts';
 import { lessonStore } from '../../features/lesson/store.ts';
 import { clockText } from '../../kit/time.ts';
 import { PHONE, useMedia } from '../../kit/use-media.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Step, Stop, Outage as Told } from '../../../../model/lessons/lesson.ts';
-import { toggleClock } from '../../../features/actions/clock.ts';
+import { toggleClock } from '../../../features/lesson/clock.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';

@@ -1,6 +1,6 @@
 import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
-import { type LessonState, lessonStore } from '../lesson/store.ts';
+import { type LessonState, lessonStore } from './store.ts';
 
 /** While a stop plays, its lesson moves the clock, although the engine itself is paused. */
 export const movesClock = ({ phase, auto }: LessonState): boolean => phase === 'playing' && auto !== 'nothing';
@@ -12,6 +12,6 @@ export function toggleClock(session: Session): void {
   noteReaderPause(session, isRunning);
   if (isRunning) session.source.pause();
   if (lesson.phase === 'playing')
-    void import('../lesson/runner.ts').then(({ setAuto }) => setAuto(session, isRunning ? 'nothing' : 'beats'));
+    void import('./runner.ts').then(({ setAuto }) => setAuto(session, isRunning ? 'nothing' : 'beats'));
   else if (!isRunning) session.source.play();
 }

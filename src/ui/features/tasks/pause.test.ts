@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { createTestSession } from '../../testing/session.ts';
+import { toggleClock } from '../lesson/clock.ts';
 import { lessonStore } from '../lesson/store.ts';
-import { noteEdit, saveFiles } from '../tasks/files.ts';
 import { type } from '../terminal/terminals.ts';
-import { toggleClock } from './clock.ts';
+import { noteEdit, saveFiles } from './files.ts';
 
 it('typing in a lesson ends the lesson’s own hold, but not the reader’s pause', () => {
   const setPlaying = (playing: boolean): void => session.playback.setState({ playing });
