@@ -1,8 +1,10 @@
 /** The flags with which a command is told who calls whom and what a workload is, where the manifests cannot be annotated. */
 import type { Replay } from '../export/replay.ts';
+import type { KubernetesObject } from '../model/api/object.ts';
 import { ENTRANCE, workloadsIn } from '../model/apps/app-map.ts';
-import { DECLARED_ROLES, ROLE, unknownRoleOf } from '../model/apps/app-roles.ts';
+import { DECLARED_ROLES, declaredRoleOf, ROLE, roleOf, unknownRoleOf } from '../model/apps/app-roles.ts';
 import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn, withEdit } from '../model/apps/edit-calls.ts';
+import { dataPlaceOf } from '../model/apps/workload-data.ts';
 import { isSystemKey, keyOf, splitKey } from '../model/objects/keys.ts';
 import { type ObjectStore, storeOf } from '../model/objects/object-store.ts';
 import { annotating } from '../model/protocol/annotating.ts';
@@ -79,21 +81,31 @@ function rolesIn(store: ObjectStore, flags: readonly string[]): Map<string, stri
   );
   const choices = `Choose from: ${DECLARED_ROLES.join(', ')}.`;
   const roles = new Map<string, string>();
+  let ofRest: string | undefined;
   for (const written of flags) {
     const [, names, role] = /^([^=]+)=([^=]+)$/.exec(written) ?? [];
     if (!names || !role)
       throw new PictureError(`--role has to be WORKLOAD=ROLE, such as api=stateless, not ${written}.`);
     if (!DECLARED_ROLES.some((one) => one === role))
       throw new PictureError(`--role ${written} does not name a role. ${choices}`);
-    for (const name of names.split(',')) roles.set(oneOf([...workloads.keys()], name, 'role', 'workload'), role);
+    if (names === '*') ofRest = role;
+    else for (const name of names.split(',')) roles.set(oneOf([...workloads.keys()], name, 'role', 'workload'), role);
   }
   for (const [key, workload] of workloads) {
     const value = unknownRoleOf(workload);
     if (value !== undefined && !roles.has(key))
       throw new PictureError(`The annotation ${ROLE} of ${key} is "${value}", which is not a role. ${choices}`);
+    if (ofRest && !roles.has(key) && isUndescribed(store, workload)) roles.set(key, ofRest);
   }
   return roles;
 }
+
+/** `*` never overrules an annotation, a well-known server other than a web server, or a volume that outlives its pod. */
+const isUndescribed = (store: ObjectStore, workload: KubernetesObject): boolean =>
+  !workload.kind.endsWith('Job') &&
+  !declaredRoleOf(workload) &&
+  (roleOf(workload) ?? 'front') === 'front' &&
+  (dataPlaceOf(store, workload)?.place ?? 'scratch') === 'scratch';
 
 function pairsIn(written: string, flag: string): (readonly [from: string, to: string])[] {
   const [, callers, callees] = /^([^=]+)=([^=]+)$/.exec(written) ?? [];

@@ -227,6 +227,7 @@ describe('where a name misleads', () => {
       app('db', { container: { image: 'postgres' } }),
     );
     expect([...startOrderOf(map)]).toEqual(['Deployment/default/worker>Service/default/api']);
+    expect(startOrderOf(mapOf(app('worker', { initContainers }), app('api'))).size).toBe(1);
   });
 });
 

@@ -64,6 +64,7 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
   // prometheus-operator, governingServiceName
   'Alertmanager.monitoring.coreos.com': ['alertmanager-operated'],
   'Prometheus.monitoring.coreos.com': ['prometheus-operated'],
+  'PrometheusAgent.monitoring.coreos.com': [],
   'ThanosRuler.monitoring.coreos.com': ['thanos-ruler-operated'],
   // rabbitmq/cluster-operator, headlessServiceSuffix
   'RabbitmqCluster.rabbitmq.com': ['NAME', 'NAME-nodes'],

@@ -7,16 +7,11 @@ import { isDataRole } from './known-images.ts';
 
 /**
  * The calls, as their `callId`s, with which a pod only waits at its start for another part of the app, as a worker waits
- * for the server's migrations. Where nothing else shows whom a workload calls, or who calls the other, the wait counts as a call.
+ * for the server's migrations. A wait for a database counts as a call.
  */
 export function startOrderOf({ behind, calls }: Known): ReadonlySet<string> {
-  const lasting = calls.filter(({ source }) => !source.isAtStart);
   const waits = calls.filter(
-    ({ from, service, source }) =>
-      source.isAtStart &&
-      behind.get(service)?.some((one) => !isDataRole(roleOf(one))) &&
-      lasting.some((one) => one.from === from) &&
-      lasting.some((one) => one.service === service),
+    ({ service, source }) => source.isAtStart && behind.get(service)?.some((one) => !isDataRole(roleOf(one))),
   );
   return new Set(waits.map(({ from, service }) => callId(from, service)));
 }

@@ -151,8 +151,10 @@ export interface Standing {
   readonly chartValues: ChartValues;
   /** An autoscaler may give it more than one pod. */
   readonly isAutoscaled: boolean;
-  /** The declared role, or else what follows from its image or its fields. Absent if that is an open question. */
+  /** The declared role, or else what follows from its image. Absent if that is an open question. */
   readonly role?: DeclaredRole;
+  /** It is stateless, or its manifests allow several pods and show no data. Only advice may depend on this. */
+  readonly mayRunTwice: boolean;
   /** By its image, it works only while most of its members do. */
   readonly isVoting: boolean;
   readonly hasPreStop: boolean;

@@ -21,7 +21,7 @@ import { entriesOfFile } from './manifests.ts';
 import { namespaceThatIsCalled, namespaceThatLacks, usualNamespaceOf } from './namespace.ts';
 import { type App, distinct } from './needs.ts';
 import { requirePartsOfApps } from './parts-of-apps.ts';
-import { ranked, restOf } from './rank.ts';
+import { ranked, restOf, sourceAt } from './rank.ts';
 import { releasesOf } from './releases.ts';
 import { standInsFor } from './remote-charts.ts';
 import { builtOf, isHookJob, isLasting, placed } from './source-objects.ts';
@@ -54,7 +54,9 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
 
 function planApp(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
   const survey = surveyOf(repository);
-  const all = ranked(repository, survey);
+  const offered = ranked(repository, survey);
+  const others = choice.sources?.filter((path) => !offered.some(({ candidate }) => candidate.path === path)) ?? [];
+  const all = [...offered, ...others.flatMap((path) => sourceAt(path, repository, survey) ?? [])];
   const group = chosenOf(repository, all, choice.sources);
   const candidates = group.parts.map(({ candidate }) => candidate);
   const by = group.declaration?.by ?? '';

@@ -87,3 +87,20 @@ it('charts side by side are deployed together only if the user chooses them', ()
   expect(planOf(files)).toMatchObject({ chosen: { sources: ['c/api'] }, rest: [{ path: 'c/web' }] });
   expect(planOf(files, { sources: ['c/api', 'c/web'] }).workloads).toHaveLength(3);
 });
+
+it.each(['k8s/web.yaml', 'k8s/w*.yaml', 'examples/Tiltfile'])('takes %s, although it is not offered', (path) => {
+  const files = {
+    'k8s/web.yaml': deployment('web'),
+    'k8s/db.yaml': deployment('db'),
+    'examples/Tiltfile': "k8s_yaml('../k8s/web.yaml')",
+  };
+  expect(planOf(files, { sources: [path] })).toMatchObject({
+    chosen: { sources: [path] },
+    workloads: ['Deployment/default/web'],
+  });
+});
+
+it('does not miss a chart that a setup script installs', () => {
+  const script = 'helm upgrade --install cert-manager jetstack/cert-manager\nkubectl apply -f k8s\n';
+  expect(planOf({ 'k8s/web.yaml': deployment('web'), 'setup-cluster.sh': script }).omissions).toEqual([]);
+});

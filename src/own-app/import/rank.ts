@@ -34,6 +34,17 @@ export function ranked(repository: Repository, survey: Survey): Ranked[] {
   return [...groupedBy(sorted, ({ source }) => source.candidate.path).values()].map(([{ source }]) => source);
 }
 
+/** The user may also name what is not offered: a file that deploys manifests, a manifest, a folder or a pattern. */
+export function sourceAt(path: string, { files }: Repository, survey: Survey): Ranked | undefined {
+  const part = [...declarationsIn(files).filter(({ by }) => by === path), { by: path, targets: [{ path }] }]
+    .flatMap((one) => groupsOf(one, survey))
+    .flatMap(({ parts }) => parts)
+    .find(({ candidate }) => candidate.kind === 'manifests');
+  if (part === undefined) return undefined;
+  const candidate = { ...part.candidate, path };
+  return { candidate, group: { parts: [{ ...part, candidate }] } };
+}
+
 /** The rules that docs/engineers/import.md states. The first in which two sources differ decides, for the lower key. */
 function sortKeysOf({ candidate, group }: Ranked, { named = [] }: Repository, { candidates }: Survey): number[] {
   const by = group.declaration?.by;

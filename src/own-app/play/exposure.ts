@@ -56,7 +56,8 @@ export function exposureOf(cluster: SimulatedCluster): Exposure {
   const rightsOf = (who: Identity) => cluster.forPicture({ name: 'rights', about: { who } }) as Rights | null;
   const serviceAccounts = accountsOf(cluster, own, rightsOf) ?? [];
   const privileges = Object.fromEntries(
-    [...pods, ...jobs.map(withPod)]
+    [...new Set([...app, ...jobs, ...own.filter(({ kind }) => kind === 'Pod')])]
+      .map(withPod)
       .map(({ workload, pod }) => [workload, privilegesOf(pod)] as const)
       .filter(([, all]) => all.length > 0),
   );

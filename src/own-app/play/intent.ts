@@ -52,14 +52,27 @@ export function rolloutHoldOf(workload: KubernetesObject): string | undefined {
   return rollingUpdate?.partition ? `partition: ${rollingUpdate.partition}` : undefined;
 }
 
-/** Without a volume, a well-known web server keeps nothing, and neither do pods that the manifests make interchangeable. */
+function hasSignsOfData(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
+  const ports = podTemplateOf(workload)?.spec?.containers.flatMap((one) => one.ports ?? []) ?? [];
+  return (
+    workload.kind === 'StatefulSet' ||
+    dataPlaceOf(cluster, workload) !== undefined ||
+    ports.some((one) => dataServerAt({ port: one.containerPort }))
+  );
+}
+
+/** Only the user or a well-known image can say whether a workload keeps data. */
 export function knownRoleOf(cluster: SimulatedCluster, workload: KubernetesObject): DeclaredRole | undefined {
   const declared = declaredRoleOf(workload);
   if (declared) return declared;
   if (databaseIn(workload)) return 'stateful';
-  if (workload.kind === 'StatefulSet' || dataPlaceOf(cluster, workload)) return undefined;
   const { containers = [] } = podTemplateOf(workload)?.spec ?? {};
-  if (containers.some(({ ports }) => ports?.some((one) => dataServerAt({ port: one.containerPort })))) return undefined;
   const isWebServer = containers.every(({ image }) => softwareOfImage(image)?.role === 'front');
-  return isWebServer || replicasOf(workload) > 1 || isAutoscaled(cluster, workload) ? 'stateless' : undefined;
+  return isWebServer && !hasSignsOfData(cluster, workload) ? 'stateless' : undefined;
+}
+
+export function mayRunTwice(cluster: SimulatedCluster, workload: KubernetesObject): boolean {
+  const role = knownRoleOf(cluster, workload);
+  if (role) return role === 'stateless';
+  return (replicasOf(workload) > 1 || isAutoscaled(cluster, workload)) && !hasSignsOfData(cluster, workload);
 }

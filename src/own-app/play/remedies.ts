@@ -39,7 +39,7 @@ export function changesFor(cluster: SimulatedCluster, survey: Survey, rows: read
       if (isFragile(storage)) continue;
       for (const kind of remediesOf(cause, failure.kind, obstacleTo(survey, cause.workload) === undefined)) {
         // A node that is only cut off still runs its pod. An earlier replacement would run beside it, and without its files.
-        if (kind === 'toleration' && survey.standings[cause.workload]?.role !== 'stateless') continue;
+        if (kind === 'toleration' && !survey.standings[cause.workload]?.mayRunTwice) continue;
         // No run could show what these do for a workload that gets no requests.
         if ((kind === 'readiness' || kind === 'pre-stop') && survey.unreached.includes(cause.workload)) continue;
         // They would keep two pods on the same files for longer.

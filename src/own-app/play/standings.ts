@@ -12,7 +12,7 @@ import { podTemplateOf } from '../../model/objects/references.ts';
 import { chartValuesOf } from '../shared/chart-values.ts';
 import { webhooksIn } from './blind-spots.ts';
 import { chartLimitsIn } from './chart-limits.ts';
-import { isAutoscaled, knownRoleOf, rolloutHoldOf, singletonSignsOf } from './intent.ts';
+import { isAutoscaled, knownRoleOf, mayRunTwice, rolloutHoldOf, singletonSignsOf } from './intent.ts';
 import type { Traffic } from './traffic.ts';
 import { appOf, replicasOf, workloadsOfService } from './workloads.ts';
 
@@ -42,6 +42,7 @@ export function standingsOf(
     unknownRole: unknownRoleOf(workload),
     isEntrance: entered.includes(key),
     role: knownRoleOf(cluster, workload),
+    mayRunTwice: mayRunTwice(cluster, workload),
     isDatabase: databaseIn(workload) !== undefined,
     isSideTool: declaredRoleOf(workload) === 'tool',
     isWorker: declaredRoleOf(workload) === 'worker',

@@ -18,7 +18,7 @@ export function assumptionsOf(survey: Survey, say: Namer): string[] {
   const used = survey.entrances.filter(({ isUsed }) => isUsed);
   const wayOf = ({ how, isOnNode }: DrillEntrance): string => (isOnNode ? 'hostPort' : how);
   const off = calls.filter((call) => call.off !== undefined && call.off !== 'failing');
-  const replicated = survey.workloads.filter(
+  const webServers = survey.workloads.filter(
     (key) => standings[key]?.role === 'stateless' && !standings[key].declaredRole,
   );
   return [
@@ -32,7 +32,9 @@ export function assumptionsOf(survey: Survey, say: Namer): string[] {
         how: wayOf(same[0]),
       }),
     ),
-    ...(used.length > 0 ? [WORDS.users, WORDS.calls(calls.filter((call) => !call.off).length)] : []),
+    ...(used.length > 0
+      ? [WORDS.users, WORDS.calls(calls.filter((call) => !call.off && !unreached.includes(call.from)).length)]
+      : []),
     ...groupsOf(off, (call) => `${call.off}`).map((same) =>
       WORDS.off({ names: listOf(same.map((call) => say.call(call))), why: `${same[0].off}` }),
     ),
@@ -44,7 +46,7 @@ export function assumptionsOf(survey: Survey, say: Namer): string[] {
         names: listOf(images.slice(0, 2).map(code)),
       }),
     ),
-    ...when(replicated.length, () => WORDS.stateless(say.names(replicated, Infinity))),
+    ...when(webServers.length, () => WORDS.stateless(say.names(webServers, Infinity))),
     WORDS.rollouts,
     ...when(hasLocalVolumes(survey), () => `${TEXT.verdict.localVolumes} ${TEXT.rerunInCloud(code('--cloud'))}`),
     ...when(zones < 2, () => WORDS.zones(zones)),

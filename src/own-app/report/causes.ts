@@ -1,13 +1,17 @@
 /** Why a run has done harm, in sentences. */
 
 import type { Cause } from '../../model/drill/rows.ts';
-import type { FailureKind } from '../../model/drill/survey.ts';
+import type { FailureKind, Survey } from '../../model/drill/survey.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import { code, keysOf, quoted, TEXT } from './words.ts';
 
 /** Workloads with the same cause share a sentence. What becomes of their pods comes after the causes. */
-export function reasonsOf(causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {
+export function reasonsOf({ standings }: Survey, causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {
+  const whyOf = ({ why, replicas, workload }: Cause): keyof typeof TEXT.why => {
+    if (why !== 'all-pods-hit' || replicas !== 1) return why;
+    return standings[workload]?.isAutoscaled ? 'at-minimum' : 'only-replica';
+  };
   const played = causes.filter(({ fate }) => fate !== 'operator');
   const reasons = groupsOf(played, (one) => `${whyOf(one)} ${one.detail}`).map((same) => {
     const about = say.about(keysOf(same).filter(Boolean));
@@ -15,9 +19,6 @@ export function reasonsOf(causes: readonly Cause[], kind: FailureKind, say: Name
   });
   return [...new Set([...reasons, ...causes.flatMap((one) => fateOf(one, kind) ?? [])])];
 }
-
-const whyOf = ({ why, replicas }: Cause): Cause['why'] | 'only-replica' =>
-  why === 'all-pods-hit' && replicas === 1 ? 'only-replica' : why;
 
 /** What becomes of the pods that were hit, and what has held up the new one. */
 function fateOf(cause: Cause, kind: FailureKind): string | undefined {

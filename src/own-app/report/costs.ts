@@ -100,7 +100,7 @@ export function wordsOfRow(row: DrillRow, survey: Survey, say: Namer): RowWords 
     failure: say.failure(row.failure),
     cost,
     facts: [...more.map((one) => `${one}.`), ...admissionWithout(keysOf(row.down), survey, say)],
-    why: reasonsOf(row.causes, row.failure.kind, say).join(' '),
+    why: reasonsOf(survey, row.causes, row.failure.kind, say).join(' '),
   };
 }
 

@@ -83,6 +83,7 @@ function findingOf(report: DrillReport, seen: Seen, say: Namer): Finding {
   const cost = played && kind ? TEXT.findings.cost({ kind, cost: played }) : (read[0] ?? TEXT.findings.mayDrop);
   const reasons = kind
     ? reasonsOf(
+        survey,
         worst.flatMap(({ cause }) => cause ?? []),
         kind,
         say,

@@ -123,20 +123,17 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
       gain: words.gain[risk.power],
     }),
   );
-  const onNode = when(privileged.length, () =>
-    words.privileged({
-      names: say.names(privileged),
-      count: privileged.length,
-      settings: listOf([...new Set(Object.values(privileges).flat())].map(code)),
-    }),
+  const ofPrivileged = privileged.map((key) =>
+    words.privileged({ name: say.name(key), settings: listOf((privileges[key] ?? []).map(code), Infinity) }),
   );
+  const onNode = privileged.length > 1 ? [words.severalPrivileged(say.names(privileged))] : ofPrivileged;
   const ofEveryone = when(rolesOfEveryone.length, () =>
     words.ofEveryone({ roles: namesOfRoles(rolesOfEveryone), count: rolesOfEveryone.length }),
   );
   const items = [
     ...risks,
     ...ofEveryone,
-    ...onNode,
+    ...ofPrivileged,
     ...bound.map((one) =>
       [
         one.workloads.length > 0
@@ -222,8 +219,8 @@ export function permissionsOf(report: DrillReport, say: Namer): Section {
   return {
     title: words.title,
     answer,
-    items: accounts.length > 0 ? items : onNode,
+    items: accounts.length > 0 ? items : ofPrivileged,
     view: `idea/access/Namespace/${home}`,
-    ...unlessInDump(report, 'RoleBinding', onNode),
+    ...unlessInDump(report, 'RoleBinding', onNode, ofPrivileged),
   };
 }

@@ -28,8 +28,13 @@ export const apiUsersOf = ({ serviceAccounts }: Exposure): string[] =>
   serviceAccounts.flatMap(({ roles, workloads }) => (roles.length > 0 ? workloads : []));
 
 /** Takes the place of a section's answer and items if they rest on a kind that a dump lacks. `known` holds all the same. */
-export function unlessInDump({ exposure }: DrillReport, kind: string, known: readonly string[] = []): Partial<Section> {
+export function unlessInDump(
+  { exposure }: DrillReport,
+  kind: string,
+  known: readonly string[] = [],
+  inDetail = known,
+): Partial<Section> {
   if (!exposure.notInDump?.includes(kind)) return {};
   const lead = TEXT.notInDump(kind);
-  return { answer: { tone: 'unknown', lead, rest: known, essential: known.length }, items: [`${lead}.`, ...known] };
+  return { answer: { tone: 'unknown', lead, rest: known, essential: known.length }, items: [`${lead}.`, ...inDetail] };
 }

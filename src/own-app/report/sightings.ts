@@ -36,9 +36,7 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (fate === 'rules' || (why === 'all-pods-hit' && replicas > 1 && survey.fit.nodes === 1)) return 'pinned';
   const single = replicas === 1 ? obstacleTo(survey, workload) : undefined;
   if (why === 'all-pods-hit')
-    return (
-      single ?? (replicas > 1 ? 'together' : survey.standings[workload].role === 'stateless' ? 'single' : 'maybeState')
-    );
+    return single ?? (replicas > 1 ? 'together' : survey.standings[workload].mayRunTwice ? 'single' : 'maybeState');
   if (why === 'recreate') return single ?? 'recreate';
   // A DaemonSet replaces all of its pods at once only if it is told to.
   const isAgent = workload.startsWith('DaemonSet/') && survey.unreached.includes(workload);

@@ -37,10 +37,9 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
   if (survey.obstacle) return { exitCode: 2, reasons: [`${TEXT.headline[survey.obstacle]}.`] };
   const flags = (Object.keys(MEASURES) as (keyof Thresholds)[]).filter((flag) => (thresholds[flag] ?? false) !== false);
   if (flags.length === 0) return { exitCode: 0, reasons: [] };
-  const exceeded = rows.flatMap((row) => {
-    const excess = excessOf(row, thresholds, say);
-    return excess ? `${say.failure(row.failure)}: ${excess}.` : [];
-  });
+  const exceeded = rows.flatMap((row) =>
+    excessesOf(row, thresholds, say).map((excess) => `${say.failure(row.failure)}: ${excess}.`),
+  );
   const gaps = [...warningsOf(survey, say), ...when(rows.length === 0, () => `${TEXT.headline.unplayed}.`)];
   const canStick = rows.some(({ failure }) => failure.kind === 'drain' || failure.kind === 'rollout');
   const unmeasured = [
@@ -57,25 +56,40 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
   const reasons = [...exceeded, ...unmeasured].map(plain);
   // The part that is missing may be the cause of an excess.
   const isWhole = !survey.undeployed?.length && survey.unready.length === 0;
-  if (isWhole && rows.some((row) => excessOf(row, thresholds, say) && ofOperators(survey, [row]).length === 0))
+  if (
+    isWhole &&
+    rows.some((row) => excessesOf(row, thresholds, say).length > 0 && ofOperators(survey, [row]).length === 0)
+  )
     return { exitCode: 1, reasons };
   return reasons.length > 0 ? { exitCode: 2, reasons } : { exitCode: 0, reasons: ['Every threshold holds.'] };
 }
 
-function excessOf(row: DrillRow, thresholds: Thresholds, say: Namer): string | undefined {
+function excessesOf(row: DrillRow, thresholds: Thresholds, say: Namer): string[] {
   const {
     'max-lost': mostLost = Infinity,
     'max-outage': mostSeconds = Infinity,
     'max-down': mostDown = Infinity,
   } = thresholds;
   const { seconds } = outageOf(row);
-  const down = row.down.find((one) => one.seconds > mostDown);
-  if (thresholds['fail-if-data-lost'] && row.dataLost.length > 0) return 'data is lost, and --fail-if-data-lost is set';
-  if (row.lost > mostLost) return `lost requests: ${row.lost}, and --max-lost is ${mostLost}`;
-  if (seconds > mostSeconds) return `the outage lasts ${seconds} s, and --max-outage is ${mostSeconds}`;
-  if (down) return `${say.name(down.workload)} is down for ${down.seconds} s, and --max-down is ${mostDown}`;
-  if (row.isLasting && Math.min(mostLost, mostSeconds) < Infinity) return 'requests still fail when the run ends';
-  if (row.down.some(({ isLasting }) => isLasting) && mostDown < Infinity)
-    return 'a workload is still down when the run ends';
-  return thresholds['fail-if-stuck'] && row.unfinished ? 'it gets stuck, and --fail-if-stuck is set' : undefined;
+  const down = row.down.filter((one) => one.seconds > mostDown);
+  const ofRequests = [
+    ...when(row.lost > mostLost, () => `lost requests: ${row.lost}, and --max-lost is ${mostLost}`),
+    ...when(seconds > mostSeconds, () => `the outage lasts ${seconds} s, and --max-outage is ${mostSeconds}`),
+  ];
+  const stillFails = row.isLasting && Math.min(mostLost, mostSeconds) < Infinity;
+  const isStillDown = row.down.some(({ isLasting }) => isLasting) && mostDown < Infinity;
+  return [
+    ...when(
+      thresholds['fail-if-data-lost'] && row.dataLost.length > 0,
+      () => 'data is lost, and --fail-if-data-lost is set',
+    ),
+    ...ofRequests,
+    ...when(stillFails && ofRequests.length === 0, () => 'requests still fail when the run ends'),
+    ...down.map((one) => `${say.name(one.workload)} is down for ${one.seconds} s, and --max-down is ${mostDown}`),
+    ...when(isStillDown && down.length === 0, () => 'a workload is still down when the run ends'),
+    ...when(
+      thresholds['fail-if-stuck'] && row.unfinished !== undefined,
+      () => 'it gets stuck, and --fail-if-stuck is set',
+    ),
+  ];
 }

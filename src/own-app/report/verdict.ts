@@ -91,6 +91,7 @@ function answerTo(report: DrillReport, kind: FailureKind, say: Namer): Answer {
     rest: [
       ...answer.rest,
       ...reasonsOf(
+        survey,
         rows.flatMap(({ causes }) => causes),
         kind,
         say,

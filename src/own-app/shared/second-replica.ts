@@ -18,9 +18,9 @@ export function obstacleTo({ standings, storage }: Survey, workload: string): Ob
   return storage.some((one) => one.workload === workload && one.place !== 'scratch') ? 'volume' : undefined;
 }
 
-/** No request needs it, and it is not known to be stateless. It is changed only when it blocks a drain. */
+/** No request needs it, and nothing says that it may run twice. It is changed only when it blocks a drain. */
 export const isLeftAlone = ({ unreached, standings }: Survey, workload: string): boolean =>
-  unreached.includes(workload) && standings[workload]?.role !== 'stateless';
+  unreached.includes(workload) && !standings[workload]?.mayRunTwice;
 
 type BudgetCase = 'overlap' | 'spent' | 'majority' | 'onlyPod' | 'single' | 'strict';
 

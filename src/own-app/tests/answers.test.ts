@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { GIB, sizeFor, sumOf } from '../../model/machines/node-sizes.ts';
 import { binding, role } from '../../scene/close-ups/ideas/access/attempt.ts';
+import { assumptionsOf } from '../report/assumptions.ts';
+import { reasonsOf } from '../report/causes.ts';
 import { findingsOf } from '../report/findings.ts';
 import { permissionsOf } from '../report/permissions.ts';
 import { warningsOf } from '../report/warnings.ts';
@@ -168,6 +170,8 @@ it('gives no tick for requests that fit only until an autoscaler adds pods', asy
   });
   const report = await drilled(app('web', requesting('1')) + scaler, { kinds: [] });
   expect(answerOf(report, 'fit')).toMatch(/^warn: At its autoscalers’ maxima, the app requests 20 CPUs/);
+  const cause = { workload: 'Deployment/default/web', why: 'all-pods-hit', replicas: 1 } as const;
+  expect(reasonsOf(report.survey, [cause], 'drain', report.say).join()).toContain('its autoscaler’s minimum');
 });
 
 it('says of a role for Leases only that its use was not played, and that egress to the API was not checked', async () => {
@@ -190,4 +194,18 @@ it('finds that a rollout doubles a workload only if it is declared a singleton',
   expect(findingsOf(report, report.say)).toMatchObject([
     { weakness: 'doubled', workloads: ['Deployment/default/web'] },
   ]);
+});
+
+it('says of each workload only what holds for it', async () => {
+  const pod = { volumes: [{ name: 'root', hostPath: { path: '/' } }] };
+  const containers = [{ name: 'main', image: 'nginx:1.27', securityContext: { privileged: true } }];
+  const bare = object('v1', 'Pod', 'bare', { spec: { restartPolicy: 'Never', containers } });
+  const report = await drilled(
+    app('web', { isEntrance: true }) + app('agent', { replicas: 2, pod, calls: 'web' }) + bare,
+    { kinds: [] },
+  );
+  const { items } = permissionsOf(report, report.say);
+  expect(items).toContain('`agent` can take over its node (`hostPath: /`).');
+  expect(items).toContain('`bare` can take over its node (`main: privileged`).');
+  expect(assumptionsOf(report.survey, report.say).join()).not.toMatch(/stateless|A request needs/);
 });

@@ -22,7 +22,7 @@ it.each<[string, string, Partial<DrillArguments>, Partial<DrillArguments>]>([
     { 'max-lost': 0 },
     { role: ['bot=worker'] },
   ],
-  ['Does cart keep data?', SAFE + app('cart'), { 'fail-if-data-lost': true }, { role: ['cart=stateless'] }],
+  ['Does web keep data?', SAFE, { 'fail-if-data-lost': true }, { role: ['*=stateless'] }],
   ['How long does cart take to start?', app('cart', RECREATED), { 'max-down': 30 }, { 'start-seconds': 5 }],
   [
     'the missing Service cart?',
@@ -37,7 +37,13 @@ it.each<[string, string, Partial<DrillArguments>, Partial<DrillArguments>]>([
 
 it('sends requests to every published Service', async () => {
   const text = SAFE + app('tour-operator', { ...RECREATED, service }) + redis('db', { ...RECREATED, service });
-  const { code, err } = await checked(text, { 'max-lost': 0 });
+  const { code, err } = await checked(text, {
+    'max-lost': 0,
+    'max-down': 0,
+    'fail-if-data-lost': true,
+    role: ['*=stateless'],
+  });
+  expect(err).toMatch(/db is rolled out: data is lost.*db is down for/s);
   expect(code).toBe(1);
   for (const name of ['tour-operator', 'db']) expect(err).toContain(`${name} is rolled out: lost requests`);
 });

@@ -204,7 +204,9 @@ function containerStatus(
   if (running && (!isInit || sidecar)) {
     started = !container.startupProbe || probes.result(name, 'startup', run.id) === 'success';
     ready = started && (!container.readinessProbe || probes.result(name, 'readiness', run.id) === 'success');
-    ready &&= observationOf(pod, container)?.is !== 'unready';
+    // A moment of readiness between two crashes would finish a rollout that is stuck in the real cluster.
+    const seen = observationOf(pod, container)?.is;
+    ready &&= seen !== 'unready' && seen !== 'exiting';
   } else if (isInit && !sidecar) {
     ready = state.terminated?.exitCode === 0;
   }

@@ -67,7 +67,6 @@ export function planCopy(repository: Repository, found: FoundDump): Omit<ImportP
     operated: [],
     expected: [],
     swaps: [],
-    lookalikes: [],
     needs: [],
     omissions: dump.omissions,
     steps: copy ? stepsAfterBoot(dump, repository, found) : [],
