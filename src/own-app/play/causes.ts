@@ -113,8 +113,8 @@ export class Evidence {
     if (isDue || this.#cluster.store()?.revision !== this.#revision) this.look();
   };
 
-  get isAnyDown(): boolean {
-    return this.#downNow.some((key) => this.#workloads.includes(key));
+  isAnyDown(workloads: readonly string[]): boolean {
+    return this.#downNow.some((key) => workloads.includes(key));
   }
 
   /** Whether a Service keeps a dead pod among its endpoints. A few seconds without a loss are then only luck. */

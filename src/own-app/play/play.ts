@@ -86,7 +86,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
 
   // Workloads that no request needs may still be down. It takes no users to see when they return.
   if (users.size > 0) copy.act({ act: 'stopAsking' });
-  while (evidence.isAnyDown && cluster.now < end) copy.advance(1000, evidence.notice);
+  while (evidence.isAnyDown(survey.workloads) && cluster.now < end) copy.advance(1000, evidence.notice);
   evidence.look();
   const isWorst = (name = ''): boolean => users.get(name) === entrances[0]?.service;
   const shown = inputs.map(({ input, ...when }) => ({

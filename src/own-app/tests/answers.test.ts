@@ -209,3 +209,10 @@ it('says of each workload only what holds for it', async () => {
   expect(items).toContain('`bare` can take over its node (`main: privileged`).');
   expect(assumptionsOf(report.survey, report.say).join()).not.toMatch(/stateless|A request needs/);
 });
+
+it('waits for the old revision of a stuck rollout to return', async () => {
+  const readinessProbe = { tcpSocket: { port: 8080 }, initialDelaySeconds: 60 };
+  const revisions = [app('web', { container: { readinessProbe } }), app('web', requesting('64'))];
+  const { worst } = await drilled(revisions, { kinds: ['drain'], entrances: [], skipsRemedies: true });
+  expect(worst.down).toMatchObject([{ workload: 'Deployment/default/web', isLasting: false }]);
+});

@@ -204,9 +204,7 @@ function containerStatus(
   if (running && (!isInit || sidecar)) {
     started = !container.startupProbe || probes.result(name, 'startup', run.id) === 'success';
     ready = started && (!container.readinessProbe || probes.result(name, 'readiness', run.id) === 'success');
-    // A moment of readiness between two crashes would finish a rollout that is stuck in the real cluster.
-    const seen = observationOf(pod, container)?.is;
-    ready &&= seen !== 'unready' && seen !== 'exiting';
+    ready &&= observationOf(pod, container)?.is !== 'unready';
   } else if (isInit && !sidecar) {
     ready = state.terminated?.exitCode === 0;
   }

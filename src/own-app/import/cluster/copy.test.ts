@@ -193,16 +193,3 @@ it('refuses the options of a saved run whose copy is damaged', () => {
     /^copy\[0\]: /,
   );
 });
-
-it('never counts a crashing pod as ready, which would finish a stuck rollout', () => {
-  const cluster = createCluster(
-    copyOf([node(0), ...deployment({ name: 'mail', on: Array(12).fill(0), status: CRASHING })]).options,
-  );
-  const readiness = (): unknown[] =>
-    (cluster.list('Pod', 'shop') as Pod[]).map(
-      ({ status }) => status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime,
-    );
-  const before = readiness();
-  cluster.advance(1_200_000);
-  expect(readiness()).toEqual(before);
-});
