@@ -117,17 +117,19 @@ async function untilOpened({ past }: Session): Promise<void> {
 export async function startExample(session: Session, example: Example): Promise<void> {
   await untilOpened(session);
   if (hasOwnWork(session) && !confirm(STAGE_TEXT.replaces)) return;
+  const { speed } = session.playback.getState();
+  const isReaders = speed !== 'story' && speed !== watchingOf(session).set;
   setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, ...example.cluster }, { playing: false, speed: 1 });
   // The engine answers in order, so the new cluster is there when this returns.
   await call(session, 'pass', 1);
-  await setUp(session, example);
+  await setUp(session, example, isReaders ? speed : undefined);
   noteAsExample(session);
   noteAsExampleSoon(session);
 }
 
-/** Takes an example's steps in the present cluster. */
-async function setUp(session: Session, { steps, subject, choices = {} }: Example): Promise<void> {
+/** Takes an example's steps in the present cluster. It then runs at the reader's speed, or else at the picture's. */
+async function setUp(session: Session, { steps, subject, choices = {} }: Example, chosen?: Speed): Promise<void> {
   const { mirror, source, view } = session;
   const watching = watchingOf(session);
   const { run } = mirror;
@@ -144,8 +146,9 @@ async function setUp(session: Session, { steps, subject, choices = {} }: Example
     else await Promise.all([attempt(session, step), source.play()]);
   }
   setChoice(session, 'preparing', undefined);
-  watching.set = watching.speed ?? 1;
-  source.speed(watching.set);
+  const speed = chosen ?? watching.speed ?? 1;
+  if (chosen === undefined) watching.set = speed;
+  source.speed(speed);
   const isPaused = hasReaderPaused(session);
   if (isPaused) source.pause();
   else source.play();
