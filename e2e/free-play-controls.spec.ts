@@ -46,6 +46,16 @@ test("search finds a lesson by its title in the page's language", { tag: '@long'
   await expect(page.getByRole('group', { name: say('search.groups.lessons', {}, 'de') })).toContainText(title);
 });
 
+test('search finds objects, actions and faults', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?seed=1');
+  await expect(button(page, say('free-play.deploy'))).toBeEnabled();
+  await page.keyboard.press('Control+k');
+  for (const [group, word] of Object.entries({ objects: 'coredns', actions: 'YAML', faults: 'kubelet' })) {
+    await page.getByLabel(say('search.label')).fill(word);
+    await expect(page.getByRole('group', { name: say(`search.groups.${group}`) })).toContainText(word);
+  }
+});
+
 test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }, async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('index.html?shop&paused');

@@ -25,6 +25,7 @@ import type { Position } from './inputs/event-loop.ts';
 import type { InputState } from './inputs/state.ts';
 import { sumOf } from './inputs/users/counting.ts';
 import { isAskingAt } from './inputs/users/scripts.ts';
+import { totalOf } from './inputs/users/tallies.ts';
 import { viewUsers } from './inputs/users/viewing.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
@@ -239,6 +240,13 @@ export class ClusterQueries {
     return sumOf(
       this.inputs.users?.users.map(({ name, total }) => (names?.includes(name) === false ? undefined : total)) ?? [],
     );
+  }
+
+  /** The same as the page counts them: a request that hangs on a lost call has failed already. */
+  shownTotal(names?: readonly string[]): Tally {
+    const state = this.inputs.users;
+    const named = state?.users.filter(({ name }) => names?.includes(name) !== false) ?? [];
+    return sumOf(named.map((users) => state && totalOf(users, state)));
   }
 
   /**

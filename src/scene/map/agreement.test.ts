@@ -27,8 +27,8 @@ const MAP = await loadView('map');
 const LAST_STORY_MS = 420_000;
 /** A step is known a little after its end. */
 const LOOK_FURTHER_MS = 3_000;
-/** The health is also compared with the map at these times after an act, when they fall before the first step. */
-const FRAMES_MS = [20, 700, 2_000];
+/** The health is also compared with the map in every frame at 1× in which something has happened. */
+const FRAME_MS = 48;
 
 interface Played {
   /** The steps of the last story. */
@@ -60,7 +60,10 @@ function play(situation: RandomSituation): Played {
         ),
       );
     };
-    const frames = FRAMES_MS.map((ms) => since + ms).filter((at) => at < until);
+    const frameAfter = (at: number): number => (Math.floor(at / FRAME_MS) + 1) * FRAME_MS;
+    const frames = [...new Set([since, ...look.changes].map(frameAfter))]
+      .filter((at) => at > since && at < until)
+      .sort((a, b) => a - b);
     for (const beat of beats) {
       while ((frames[0] ?? until) < beat.to) lookAt(frames.shift() as number);
       wrong.push(...disagreements(cluster, [beat], 0, (step) => claimsAt(step, watched)));
@@ -91,10 +94,17 @@ function claimsAt(step: Beat, watched: Watched): Claim[] {
       : [];
   return [
     ...ofUsers,
+    ...claimsOfShare(step, watched),
     ...claimsOfCards(scene),
     ...claimsOnScene(step, watched.cluster, 'map', scene),
     ...claimsOfHealth(watched.state, scene),
   ];
+}
+
+/** The share of dead pods is that of the failed requests only while no call between the tiers is lost too. */
+function claimsOfShare({ fact }: Beat, { cluster }: Watched): Claim[] {
+  if (fact.say !== 'requests-fail' || fact.oneIn === undefined) return [];
+  return [[cluster.usersTotal().lost, cluster.shownTotal().lost]];
 }
 
 /** The numbered cards read as one chain, in which no more pods start than were created. */

@@ -93,6 +93,8 @@ spec: {podSelector: {matchLabels: {app: db}}}`;
     const cluster = running([...SHOP, policy]);
     cluster.ask({ to: 'Service/default/web', times: 2, followsCalls: true });
     cluster.advance(1_500);
+    expect(cluster.shownTotal().lost).toBe(2);
+    expect(cluster.users()[0]?.total).toMatchObject(cluster.shownTotal());
     const copy = restore(JSON.parse(JSON.stringify(cluster.snapshot())));
     for (const one of [cluster, copy]) one.advance(5_000);
     expect(cluster.users()[0]?.total).toMatchObject({ failed: 2, lost: 0 });

@@ -13,14 +13,10 @@ export interface Tallies {
 }
 
 /** A request that hangs on a lost call counts as lost at once, like one whose own packet was lost. */
-export function talliesOf({ id, total, seconds }: Users, { underWay }: UsersState): Tallies {
-  const hanging = new Map<Request, string>();
-  for (const { users, call, isLost } of underWay.values()) {
-    if (users !== id || call === undefined || !isLost) continue;
-    const root = underWay.get(String(call.root));
-    if (root && root.outer === undefined && !root.isLost) hanging.set(root, call.to);
-  }
-  const times = [...hanging.keys()].filter((request) => !isRetried(request, 'lost')).map(askedAt);
+export function talliesOf(users: Users, state: UsersState): Tallies {
+  const { total, seconds } = users;
+  const hanging = hangingOf(users, state);
+  const times = lostAmong(hanging).map(askedAt);
   return {
     hanging,
     total: { ...total, lost: total.lost + times.length },
@@ -33,3 +29,22 @@ export function talliesOf({ id, total, seconds }: Users, { underWay }: UsersStat
     })),
   };
 }
+
+/** Only the total, which a story reads after every message. */
+export function totalOf(users: Users, state: UsersState): Tally {
+  const { total, spec } = users;
+  return spec.followsCalls ? { ...total, lost: total.lost + lostAmong(hangingOf(users, state)).length } : total;
+}
+
+function hangingOf({ id }: Users, { underWay }: UsersState): Tallies['hanging'] {
+  const hanging = new Map<Request, string>();
+  for (const { users, call, isLost } of underWay.values()) {
+    if (users !== id || call === undefined || !isLost) continue;
+    const root = underWay.get(String(call.root));
+    if (root && root.outer === undefined && !root.isLost) hanging.set(root, call.to);
+  }
+  return hanging;
+}
+
+const lostAmong = (hanging: Tallies['hanging']): Request[] =>
+  [...hanging.keys()].filter((request) => !isRetried(request, 'lost'));

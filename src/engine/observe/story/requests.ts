@@ -11,7 +11,8 @@ export interface Asked {
   readonly now: number;
   readonly isAsked: boolean;
   users(): readonly UsersView[];
-  usersTotal(names?: readonly string[]): Tally;
+  usersTotal(): Tally;
+  shownTotal(names?: readonly string[]): Tally;
   get(kind: string, namespace: string | null, name: string): KubernetesObject | undefined;
   list(kind: string, namespace?: string): readonly KubernetesObject[];
   follow(which: { readonly isBad: boolean }): FollowedRequest | undefined;
@@ -122,6 +123,11 @@ export class RequestWatch {
 
   /** It is looked up at once, because only now does the cluster show whether the pod is stopping. */
   private findCause(at: number): void {
+    this.causeAt = at;
+    if (this.isOnlyHanging) {
+      this.cause = { because: 'call-failed' };
+      return;
+    }
     const { failure, status, about } = this.cluster.follow({ isBad: true }) ?? {};
     const isOfPod = typeof about === 'object' && about.kind === 'Pod' && failure?.because !== 'no-sender';
     const pod = isOfPod ? this.cluster.get('Pod', about.namespace ?? null, about.name) : undefined;
@@ -130,7 +136,18 @@ export class RequestWatch {
     const isStopping = isGone || (isOfPod && (pod === undefined || pod.metadata.deletionTimestamp !== undefined));
     const because = this.selectsNothing(failure) ? 'no-match' : causeOfFailure(failure);
     this.cause = { because: isStopping ? 'pod-stopping' : because, status };
-    this.causeAt = at;
+  }
+
+  /** Whether some requests hang on a call that was lost. */
+  private get isHanging(): boolean {
+    return this.cluster.shownTotal().lost > this.cluster.usersTotal().lost;
+  }
+
+  /** Such a request cannot be followed until it ends, and one that has ended may have failed for another reason. */
+  private get isOnlyHanging(): boolean {
+    if (!this.isHanging) return false;
+    const latest = this.cluster.follow({ isBad: true });
+    return latest === undefined || latest.endsAt !== undefined;
   }
 
   /** Whether it failed at a Service that selects no pod, ready or not, and none that is about to be created. */
@@ -143,8 +160,8 @@ export class RequestWatch {
 
   private sample(): Sample {
     const { cluster, withoutSender } = this;
-    const total = cluster.usersTotal();
-    const unsent = withoutSender.length > 0 ? unansweredOf(cluster.usersTotal(withoutSender)) : 0;
+    const total = cluster.shownTotal();
+    const unsent = withoutSender.length > 0 ? unansweredOf(cluster.shownTotal(withoutSender)) : 0;
     const unanswered = unansweredOf(total) - unsent;
     return { at: cluster.now, requests: total.answered + unanswered, unanswered };
   }
@@ -184,10 +201,11 @@ export class RequestWatch {
   }
 
   private failure(counted: Counted): BeatFact {
+    if (this.isOnlyHanging) return { say: 'requests-fail', ...counted, because: 'call-failed' };
     const { failure, endpoint, status } = this.cluster.follow({ isBad: true }) ?? {};
     const users = this.cluster.users();
     const node = users.flatMap(podsAskedBy).find(({ address }) => address === endpoint)?.node;
-    const oneIn = failure?.because === 'no-power' ? lostShareOf(users) : undefined;
+    const oneIn = failure?.because === 'no-power' && !this.isHanging ? lostShareOf(users) : undefined;
     return {
       say: 'requests-fail',
       ...counted,

@@ -121,7 +121,7 @@ export const APPS: Checks<AppBeatFacts> = {
 };
 
 const failedSoFar = ({ cluster }: Observer): number => {
-  const { lost, refused, failed } = cluster.usersTotal();
+  const { lost, refused, failed } = cluster.shownTotal();
   return lost + refused + failed;
 };
 
