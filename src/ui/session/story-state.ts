@@ -16,6 +16,8 @@ export interface ToldBeat {
 }
 
 export interface StoryState {
+  /** The beats for which the map opens layers. */
+  readonly staged?: readonly Beat[];
   /** What is told just now; undefined as long as nothing has happened, and at fixed speeds. */
   readonly story: KnownStory | undefined;
   /** Where in it the cluster is; its `beat` is -1 before the first. */

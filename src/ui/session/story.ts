@@ -89,6 +89,8 @@ interface Narrator {
   where: string;
   /** Real time at which the present sentence came. */
   beganAt: number;
+  /** The beats of the last story that was whole and had any. */
+  lastBeats?: readonly Beat[];
   timer?: ReturnType<typeof setTimeout>;
 }
 
@@ -148,10 +150,27 @@ function update(session: Session): void {
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);
   const { beat: before, told: wasTold } = session.story.getState();
-  session.story.setState({ story: present, told, beat, list, standsMs: beat === undefined ? 0 : standsMs(beat) });
+  const staged = stagedBeats(narrator, told, present);
+  session.story.setState({
+    story: present,
+    staged,
+    told,
+    beat,
+    list,
+    standsMs: beat === undefined ? 0 : standsMs(beat),
+  });
   // A sentence appears when what it says has happened, and its reading time begins then.
   if (beat !== before || told?.isShown !== wasTold?.isShown) narrator.beganAt = performance.now();
   goOnInTime(session);
+}
+
+/** Every command begins a story. Until that is known to need other layers, those of the last one stay open. */
+function stagedBeats(narrator: Narrator, told: Told | undefined, story: KnownStory | undefined): StoryState['staged'] {
+  if (told === undefined) narrator.lastBeats = undefined;
+  if (story === undefined || story.beats.length === 0) return narrator.lastBeats;
+  if (!story.isWhole) return [...(narrator.lastBeats ?? []), ...story.beats];
+  narrator.lastBeats = story.beats;
+  return story.beats;
 }
 
 const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>

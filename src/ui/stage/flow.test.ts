@@ -36,6 +36,12 @@ test('a swap takes one frame', () => {
   expect(show(new FlowElements(), boxes(100), 'swap')).toBe(1);
 });
 
+test.each([{ y: 50 }, { width: 90 }])('a new layout takes one frame: %j', (change) => {
+  const elements = new FlowElements();
+  expect(show(elements, [box('row', { layer: 'frame' }), ...boxes(100)])).toBeGreaterThan(1);
+  expect(show(elements, [box('row', { layer: 'frame', ...change }), ...boxes(120, { x: 5 })])).toBe(1);
+});
+
 test('what did not change keeps its identity, and a field that is gone is a change', () => {
   const elements = new FlowElements();
   show(elements, [box('a'), box('b', { label: 'b' })]);

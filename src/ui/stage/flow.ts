@@ -79,7 +79,16 @@ export class FlowElements {
     // A change that is waiting keeps its turn.
     for (const [key, change] of changes) this.#changes.set(key, change);
     const weight = [...changes.values()].reduce((sum, change) => sum + change.weight, 0);
-    this.#portion = succession === 'swap' ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
+    const isWhole = succession === 'swap' || (succession !== 'view' && this.#wouldTear(scene.boxes));
+    this.#portion = isWhole ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
+  }
+
+  /** When the layout changes, a portion would show parts of two layouts on top of each other. */
+  #wouldTear(boxes: readonly Box[]): boolean {
+    return boxes.some(({ id, layer, x, y, width, height }) => {
+      const old = layer === 'frame' ? this.#nodes.get(id)?.data.box : undefined;
+      return old !== undefined && (x !== old.x || y !== old.y || width !== old.width || height !== old.height);
+    });
   }
 
   /** Makes the next portion of the changes. */

@@ -9,7 +9,7 @@ interface Showing {
   readonly hasMovingLens: boolean;
 }
 
-/** Hands a scene to React Flow: a small change at once, and a large one in a portion for each frame. */
+/** Hands a scene to React Flow: a small change or a new layout at once, and anything else in a portion for each frame. */
 export function useFlowElements(scene: Scene, address: string, epoch: number): void {
   const store = useStoreApi<FlowNode, FlowEdge>();
   const [elements] = useState(() => {

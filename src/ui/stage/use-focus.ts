@@ -30,7 +30,7 @@ export function useReaderFocus(hasControls: boolean): Focus {
 /** The story that may open layers of the map. */
 export function useStoryForLayers(): Focus['story'] {
   const keepsLayers = useView((state) => state.keepsLayers);
-  return useStore(useSession().story, ({ story }) => (keepsLayers ? undefined : story?.beats));
+  return useStore(useSession().story, ({ staged }) => (keepsLayers ? undefined : staged));
 }
 
 export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story'> {

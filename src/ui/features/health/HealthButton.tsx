@@ -6,9 +6,9 @@ import styles from './HealthButton.module.css';
 /** How it is: said by icon and words, colour only repeats it. */
 export type Tone = 'good' | 'plain' | 'warn' | 'bad';
 
-const ICONS: Readonly<Record<Tone, IconName | undefined>> = {
+const ICONS: Readonly<Record<Tone, IconName>> = {
   good: 'check',
-  plain: undefined,
+  plain: 'clock',
   warn: 'warning',
   bad: 'warning',
 };
@@ -48,7 +48,6 @@ export function HealthButton({ tone, text, title, children }: HealthButtonProps)
     close();
     root.current?.querySelector('button')?.focus();
   };
-  const icon = ICONS[tone];
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: Escape is heard from everything inside.
     <div className={styles.root} ref={root} onKeyDown={onKeyDown}>
@@ -60,7 +59,7 @@ export function HealthButton({ tone, text, title, children }: HealthButtonProps)
         title={`${title}: ${text}`}
         onClick={() => setOpen(!isOpen)}
       >
-        {icon !== undefined && <Icon name={icon} size={14} />}
+        <Icon name={ICONS[tone]} size={14} />
         <span className={styles.text}>{unbroken(text)}</span>
       </button>
       {isOpen && (

@@ -50,7 +50,8 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   const isSlow = useIsSlow();
   const isOpening = useIsOpening();
   const isSilent = !sentence && !isTelling;
-  const told = sentence && <Lines sentence={sentence.beat && isMoving ? whileMoving(sentence, view) : sentence} />;
+  const announce = AtRest ? withWhatComes : whileMoving;
+  const told = sentence && <Lines sentence={sentence.beat && isMoving ? announce(sentence, view) : sentence} />;
   const isAtRest = AtRest !== undefined && (sentence ? sentence.beat && hasEnded : isSilent || outdated || hasEnded);
 
   function words(): ReactNode {
@@ -75,6 +76,14 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
       </div>
     </div>
   );
+}
+
+/** Free play has no lesson that says what to watch for. */
+function withWhatComes(sentence: Sentence, view: string): Sentence {
+  const moving = whileMoving(sentence, view);
+  const isSaidAlready = moving.lines[0]?.text === sentence.lines[0]?.text;
+  if (isSaidAlready || sentence.beat === undefined) return moving;
+  return { ...moving, lines: [...moving.lines, { text: TEXT.comingUp(beatText(sentence.beat.fact).title) }] };
 }
 
 const stated = ({ lead, rest }: Situation): ReactNode => (
