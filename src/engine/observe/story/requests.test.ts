@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { UsersView } from '../../../model/views/users.ts';
 import { createCluster } from '../../index.ts';
 import { perform } from '../../inputs/acts/acts.ts';
@@ -30,4 +30,19 @@ it('blames a selector that matches no pod, whose Service refuses curl at once be
   const before = cluster.now;
   expect(cluster.run('curl -m 5 kind-worker2:30540').status).toBe(7);
   expect(cluster.now - before).toBeLessThan(500);
+});
+
+it('still finds the cause when its first look was stopped by a part that had not been downloaded', () => {
+  const cluster = createCluster({ seed: 1 });
+  cluster.run('kubectl create service nodeport web --tcp=80 --node-port=30540');
+  cluster.advance(3_000);
+  const watch = new RequestWatch(cluster);
+  perform(cluster, { act: 'ask', users: { to: 'http://kind-worker2:30540', perSecond: 10 } });
+  cluster.advance(1_000);
+  vi.spyOn(cluster, 'follow').mockImplementationOnce(() => {
+    throw new Error('not loaded');
+  });
+  expect(() => watch.see()).toThrow('not loaded');
+  watch.see();
+  expect(watch.sum(cluster.now)).toMatchObject({ because: 'no-match' });
 });

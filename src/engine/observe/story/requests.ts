@@ -89,10 +89,14 @@ export class RequestWatch {
   see(): BeatFact | undefined {
     const before = this.samples.at(-1) as Sample;
     const now = this.sample();
-    if (now.requests !== before.requests) this.samples.push(now);
     const hasFailed = now.unanswered > before.unanswered;
+    // This comes before any change, because it stops the work if a part of the engine has yet to be downloaded.
+    if (hasFailed && now.at - this.causeAt >= WATCH.leastMs) {
+      this.findCause();
+      this.causeAt = now.at;
+    }
+    if (now.requests !== before.requests) this.samples.push(now);
     if (hasFailed) this.failed = now;
-    if (hasFailed && now.at - this.causeAt >= WATCH.leastMs) this.findCause(now.at);
     if (hasFailed || (this.state === 'new' && now.requests > before.requests)) this.since ??= { ...before, at: now.at };
     if (this.since === undefined) return undefined;
     const fact = this.state === 'failing' ? this.healed(this.since, now) : this.changed(this.since, now);
@@ -122,8 +126,7 @@ export class RequestWatch {
   }
 
   /** It is looked up at once, because only now does the cluster show whether the pod is stopping. */
-  private findCause(at: number): void {
-    this.causeAt = at;
+  private findCause(): void {
     if (this.isOnlyHanging) {
       this.cause = { because: 'call-failed' };
       return;

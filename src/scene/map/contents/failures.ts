@@ -71,6 +71,8 @@ export function causeOf(request: PastRequest): string {
   if (failure?.because === 'call-failed') return TEXT.callFails(splitKey(failure.service).name);
   if (failure?.because === 'rejected' && failure.service !== undefined) return TEXT.service.noneReady;
   if (failure?.because === 'no-power') return TEXT.isOff(shortHost(failure.machine));
+  // The unused address is the one that the rules have chosen, and not the Service's own.
+  if (failure?.because === 'nobody-there' && request.service && request.endpoint) return TEXT.endpointGone;
   const cause = causeOfFailure(failure);
   return cause === undefined || cause === 'call-failed' ? resultOf(request) : TEXT.causes[cause];
 }

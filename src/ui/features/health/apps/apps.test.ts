@@ -105,6 +105,11 @@ describe('the apps', () => {
     expect(appsOf(mirror).count).toBe(1);
   });
 
+  it('are not said to start while some of their pods are ready', () => {
+    seenIn(30, app('web', 'image: nginx', 3));
+    expect(seenIn(0.2, app('web', 'image: nginx:1.28', 4))[0]?.[1]).toBe('web has 3 of 4 pods ready');
+  });
+
   const calling = (name: string, value: string): string =>
     app('api', `image: nginx, env: [{ name: ${name}, value: '${value}' }]`);
   const db = app('db', 'image: nginx') + service('db', 'app: db');

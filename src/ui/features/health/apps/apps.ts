@@ -204,7 +204,8 @@ function lineOf(
   const why: AppFact = isLeft
     ? { say: 'pods-left', by: 'controllers' }
     : { say: staying.length === 0 ? 'pods-unmade' : 'pods-start' };
-  return { of: key, to: key, state: isLeft ? 'waits' : 'starts', brief: { say: 'app-starts', ...count }, why };
+  const brief = { say: ready === 0 ? 'app-starts' : 'app-short', ...count } as const;
+  return { of: key, to: key, state: isLeft ? 'waits' : 'starts', brief, why };
 }
 
 /** An app that is ready just now, between two crashes. */
