@@ -26,7 +26,7 @@ const IMPORT_FLAGS = {
   'hide-call': { isRepeated: true, help: 'FROM=TO: hides a call that was found' },
   role: {
     isRepeated: true,
-    help: 'WORKLOAD=ROLE: says what a workload is: stateless, stateful, singleton, worker or tool',
+    help: "WORKLOAD=ROLE: stateless, stateful, singleton, worker or tool; '*=ROLE' covers those of unknown role",
   },
   assume: {
     choices: ['all', 'none'],

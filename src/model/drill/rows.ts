@@ -43,6 +43,8 @@ export interface Cause {
     | 'lingers'
     /** Its Service has `publishNotReadyAddresses`. */
     | 'published'
+    /** A Service selects only one of its several pods. */
+    | 'single-pod'
     /** An old pod is still within its grace period. */
     | 'slow-stop'
     /** The run has ended while a new pod was still within its usual time to start. */
@@ -129,6 +131,8 @@ export interface Losses {
 
 /** One failure, played. */
 export interface DrillRow extends Losses {
+  /** The failure hits only workloads that get no requests. */
+  readonly isUncounted?: boolean;
   readonly failure: DrillFailure;
   readonly dataLost: readonly DataLoss[];
   /** The costliest first. */

@@ -197,6 +197,7 @@ export interface SourceLine {
   readonly line?: number;
   /** If the object's text was copied unchanged, the line at which it begins in the act. */
   readonly start?: number;
+  readonly object?: { readonly kind: string; readonly name?: string };
 }
 
 export interface ImportStep {

@@ -3,8 +3,7 @@ import type { KubernetesObject } from '../api/object.ts';
 import { endOf } from '../api/workload-status.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
-import { podTemplateOf } from '../objects/references.ts';
-import { selectsLabels } from '../objects/relations.ts';
+import { labelsLeftToApp } from './selected-workloads.ts';
 
 /** Not so a workload without replicas, a DaemonSet that fits no node, and whatever is suspended or has ended. */
 export function isMeantToRun(object: KubernetesObject): boolean {
@@ -19,7 +18,7 @@ export function workloadsBehind(store: ObjectStore, service: Service): Kubernete
   const among = (kinds: readonly string[]): KubernetesObject[] =>
     kinds
       .flatMap((kind) => store.list(kind, service.metadata.namespace))
-      .filter((one) => isMeantToRun(one) && selectsLabels(service, podTemplateOf(one)?.metadata?.labels));
+      .filter((one) => isMeantToRun(one) && labelsLeftToApp(service, one)?.length === 0);
   const workloads = among(WORKLOAD_KINDS);
   return workloads.length > 0 ? workloads : among(['Pod']);
 }

@@ -9,6 +9,8 @@ export interface Entry {
   readonly object: KubernetesObject;
   /** Its file, kustomization or chart. */
   readonly path: string;
+  /** In a kustomization, the only file that has an object of its kind and name. */
+  readonly file?: string;
   readonly line?: number;
   /** As its file has it. */
   readonly text?: string;

@@ -139,9 +139,12 @@ function perform(
 function refusalsOf({ error, results = [], lines = [] }: Outcome, places: readonly SourceLine[] = []): Omission[] {
   if (error) return [{ why: 'refused', path: places[0]?.path ?? '', detail: error.message }];
   return results.flatMap(({ verb, status }, i): Omission[] => {
-    const { path = '', line, start } = places[i] ?? {};
+    const { path = '', line, start, object } = places[i] ?? {};
     const offset = start === undefined ? 0 : (lines[i] ?? start) - start;
-    return verb === 'failed' ? [{ why: 'refused', path, line: line && line + offset, detail: status?.message }] : [];
+    const message = status?.message ?? '';
+    const detail =
+      object?.name && !message.includes(`"${object.name}"`) ? `${message} (${object.kind}/${object.name})` : message;
+    return verb === 'failed' ? [{ why: 'refused', path, line: line && line + offset, detail }] : [];
   });
 }
 

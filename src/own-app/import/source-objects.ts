@@ -25,7 +25,16 @@ export function builtOf(
   const { kind, path, files } = candidate;
   if (kind === 'kustomization') {
     const own = components.filter((one) => candidate.components?.includes(one));
-    const entries = inCurrentVersions(build, entriesOfKustomization(build, path, own));
+    const built = inCurrentVersions(build, entriesOfKustomization(build, path, own));
+    const defined = [...build.used.keys()].flatMap((file) =>
+      (headings.get(file) ?? []).map((one) => ({ ...one, file })),
+    );
+    const entries = built.map((entry): Entry => {
+      const [only, second] = defined.filter(
+        (one) => one.kind === entry.object.kind && one.name === entry.object.metadata.name,
+      );
+      return only && !second ? { ...entry, file: only.file } : entry;
+    });
     return { candidate, components: own, entries: afterTooling(build, withoutTestHooks(build, entries)) };
   }
   const folders = new Set(path === NAMED || files[0] === path ? [] : files.map(folderOf));

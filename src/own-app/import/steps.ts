@@ -187,8 +187,9 @@ function applies(entries: readonly Entry[], options: { namespace?: string; title
     }
     batch.texts.push(text);
     batch.places.push({
-      path: entry.path,
+      path: entry.file ?? entry.path,
       line: entry.line,
+      object: { kind: entry.object.kind, name: entry.object.metadata.name },
       ...(entry.text !== undefined && { start: batch.lines + 1 }),
     });
     batch.size += text.length;

@@ -198,8 +198,10 @@ export class Evidence {
 
   dataLost(survey: Survey): DataLoss[] {
     const after = podsByWorkload(this.#cluster);
-
-    return this.#workloads.flatMap((key) => dataLostBy(survey, key, [this.#before, after]) ?? []);
+    const started = survey.workloads.filter(
+      (key) => this.#workloads.includes(key) || this.#before.get(key)?.some(isReady),
+    );
+    return started.flatMap((key) => dataLostBy(survey, key, [this.#before, after]) ?? []);
   }
 
   add(breaks: () => readonly Break[]): void {
@@ -226,14 +228,33 @@ export class Evidence {
       for (const workload of own ? [own] : behind.length > 0 ? behind : [one.service]) {
         if (why === 'other' && cluster.now > this.#noticedAt + FORGOTTEN_MS) this.#failingLate.add(workload);
         const seen = this.#seen.get(workload) ?? new Map();
-        this.#seen.set(workload, seen.set(...this.#explained(why, one)));
+        this.#seen.set(workload, seen.set(...this.#explained(why, one, workload)));
       }
     }
   }
 
+  #hits(workload: string, { spec }: Pod): boolean {
+    return this.#failure.target === workload || this.#course.nodes.includes(spec.nodeName ?? '');
+  }
+
+  #hitsOnlyPodOf(service: Service, workload: string): boolean {
+    const pods = this.#before.get(workload) ?? [];
+    const [only, second] = pods.filter(({ metadata }) => selectsLabels(service, metadata.labels));
+    if (pods.length < 2 || only === undefined || second !== undefined) return false;
+    return this.#hits(workload, only) && workloadsOfService(this.#cluster, keyIn(service)).join() === workload;
+  }
+
+  hitsOnlyUnreached({ workloads, unreached }: Survey): boolean {
+    const hit = workloads.filter((key) => this.#before.get(key)?.some((pod) => this.#hits(key, pod)));
+    return hit.length > 0 && hit.every((key) => unreached.includes(key));
+  }
+
   /** A field of the Service, or the time that has passed, can overrule what the request itself suggests. */
-  #explained(why: Why, { service, request }: Break): [Why, detail: string | undefined] {
-    const spec = objectAt<Service>(this.#cluster, service)?.spec;
+  #explained(why: Why, { service, request }: Break, workload: string): [Why, detail: string | undefined] {
+    const called = objectAt<Service>(this.#cluster, service);
+    const spec = called?.spec;
+    if (called && /unnoticed|stops-early|starts-late|other/.test(why) && this.#hitsOnlyPodOf(called, workload))
+      return ['single-pod', called.metadata.name];
     if (spec?.publishNotReadyAddresses && /unnoticed|stops-early|starts-late/.test(why))
       return ['published', splitKey(service).name];
     if (why === 'unnoticed' && this.#cluster.now > this.#noticedAt + FORGOTTEN_MS) return ['lingers', undefined];

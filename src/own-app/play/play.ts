@@ -99,6 +99,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     entrances,
     ...lossesOf([...tallies.values()]),
     ...(isUnfinished && { unfinished: course.isOver() ? 'stuck' : 'blocked' }),
+    ...(evidence.hitsOnlyUnreached(survey) && { isUncounted: true }),
     dataLost: evidence.dataLost(survey),
     down: evidence.downtimes(survey.standings),
     minorities: evidence.minorities(survey.standings),

@@ -81,9 +81,10 @@ export function lossOf(rows: readonly DrillRow[], { standings }: Survey): string
 }
 
 /** What harmless runs show, which is no more than was measured. */
-export function quietCostOf(survey: Survey): string {
+export function quietCostOf(rows: readonly DrillRow[], survey: Survey): string {
   if (!isWhole(survey)) return TEXT.cost.nothingMore;
-  return survey.entrances.some(({ isUsed }) => isUsed) ? TEXT.cost.none : TEXT.cost.uncounted;
+  const isCounted = survey.entrances.some(({ isUsed }) => isUsed) && rows.some((row) => !row.isUncounted);
+  return isCounted ? TEXT.cost.none : TEXT.cost.uncounted;
 }
 
 export interface RowWords {
@@ -95,7 +96,7 @@ export interface RowWords {
 }
 
 export function wordsOfRow(row: DrillRow, survey: Survey, say: Namer): RowWords {
-  const [cost = quietCostOf(survey), ...more] = costsOf([row], survey, say);
+  const [cost = quietCostOf([row], survey), ...more] = costsOf([row], survey, say);
   return {
     failure: say.failure(row.failure),
     cost,

@@ -82,7 +82,7 @@ function answerTo(report: DrillReport, kind: FailureKind, say: Namer): Answer {
       [isGrave ? 'bad' : 'warn']: costsOf(rows, survey, say),
       unknown: when(clients.length, () => TEXT.apiServer.clients(say.about(clients))),
     },
-    quietCostOf(survey),
+    quietCostOf(rows, survey),
   );
   return {
     tone: answer.tone === 'good' && !isMeasured({ ...report, rows }, say) ? 'unknown' : answer.tone,
