@@ -131,7 +131,7 @@ async function taskOfFirstStory(page) {
     await page.evaluate(() =>
       [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent)).click(),
     );
-    await shown(page, /This cluster is yours/);
+    await shown(page, /Step (\d+) of \1(?!\d)/);
   });
   return longest * SLOWER;
 }

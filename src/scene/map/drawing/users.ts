@@ -37,8 +37,10 @@ export function addUsers(map: MapDrawing): void {
     ? { words: hasRecovered ? TEXT.users.servedNow(percent) : share, short: share, colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? TEXT.users.waiting : TEXT.users.none, colour: SOFT };
   const cause = failed && { words: causeOf(failed), colour: BAD };
-  const total =
-    lost > 0 ? { words: (hasRecovered ? TEXT.users.lostEarlier : TEXT.users.lost)(lost), colour: SOFT } : undefined;
+  // A request whose packet was lost may still get through, and then the count falls.
+  const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
+  const earlier = isUndecided ? TEXT.users.lostOrWaiting : TEXT.users.lostEarlier;
+  const total = lost > 0 ? { words: (hasRecovered ? earlier : TEXT.users.lost)(lost), colour: SOFT } : undefined;
   const control = controlOf(map, isBad);
   const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
   const origin = isInside ? { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT } : undefined;
