@@ -101,7 +101,9 @@ function claimsOfCounters(state: Mirror, scene: Scene): Claim[] {
   const charted = users.seconds.reduce((sum, second) => sum + unansweredOf(second), 0);
   const isAllCharted = users.seconds.reduce((sum, { sent }) => sum + sent, 0) === users.total.sent;
   const [, drawn, when] =
-    /([\d,]+)\sfailed\s(so\sfar|earlier)/.exec(textOf(scene.boxes.filter(({ id }) => id.startsWith('users')))) ?? [];
+    /([\d,]+)\sfailed\s(so\sfar|earlier|or\swaiting)/.exec(
+      textOf(scene.boxes.filter(({ id }) => id.startsWith('users'))),
+    ) ?? [];
   const areFailing = (percentOnMap(scene) ?? 100) < 100 && users.served?.errorStatus === undefined;
   return [
     ...(drawn ? [claim('failed requests', failed, drawn.replaceAll(',', ''))] : []),
