@@ -62,7 +62,7 @@ describe('a drill', () => {
     expect(findingsOf(report, report.say).map(({ weakness, effect }) => [weakness, effect])).toEqual([
       ['standIn', undefined],
     ]);
-    expect(answerOf(report, 'data')).toMatch(/^unknown: The manifests do not show what `db` stores/);
+    expect(answerOf(report, 'data')).toMatch(/^unknown: The manifests do not show what `web` and `db` store/);
     expect(answerOf(report, 'fit')).toMatch(/^unknown: .*lack a CPU or memory request/);
     expect(warningsOf(report.survey, report.say)).toEqual([expect.stringContaining('`db` is a stand-in')]);
   });
