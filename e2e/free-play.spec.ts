@@ -106,7 +106,8 @@ test('Back leads one step out, and neither a close-up nor an act moves the clock
   await plug(page, 'kind-worker2').click();
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await expect(page.getByRole('button', { name: say('app.play'), exact: true })).toBeVisible();
-  await page.evaluate(() => history.back());
+  // The page may be left before the call returns.
+  await page.evaluate(() => history.back()).catch(({ message }) => expect(message).toContain('context was destroyed'));
   await expect(page).toHaveURL(/learn/);
 });
 

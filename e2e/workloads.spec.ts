@@ -43,7 +43,7 @@ test('an autoscaler offers what it lacks, and then shows its calculation', { tag
   await button(page, /^(HPA|HorizontalPodAutoscaler) shop/)
     .first()
     .click();
-  await expect(page.getByText(say('cluster/facts.autoscaler-stuck', { app: 'shop' }))).toBeVisible();
+  await expect(button(page, say('cluster/facts.autoscaler-stuck', { app: 'shop' }))).toBeVisible();
   await button(page, pattern`^${say('inspector/offers.install')}`)
     .first()
     .click();

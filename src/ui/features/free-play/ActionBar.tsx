@@ -45,6 +45,7 @@ export function ActionBar(): ReactNode {
           <span className={styles.wide}>{TEXT.hurry}</span>
         </Button>
       )}
+      {isTelling && !hasSteps && <span className={styles.roomForSteps} />}
       {hasSteps && (
         <MenuButton label={TEXT.told} className={styles.steps} align="end" up items={() => stepsSoFar(session)}>
           <Icon name="history" />
