@@ -17,7 +17,7 @@ import { useLesson } from './use-lesson.ts';
 /** Lets the cluster run in real time, measures the goal, and ends the stop when it is met. */
 export function Goal({ goal }: { readonly goal: Wanted }) {
   const session = useSession();
-  const since = useLesson(({ visits, index, isBusy }) => (isBusy ? undefined : visits[index]?.at));
+  const since = useLesson(({ visits, index, isBusy, isHeld }) => (isBusy || isHeld ? undefined : visits[index]?.at));
   const isMet = useLesson(({ phase }) => phase === 'reached');
   // Runs that earlier versions saved do not say how many moves were made.
   const moves = useLesson((state) => state.moves) ?? (since === undefined ? 0 : movesOf(session.mirror.record, since));

@@ -15,6 +15,7 @@ import { isPast } from '../../session/playback.ts';
 import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
+import { openView, type View } from '../../session/view.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
 import {
@@ -30,7 +31,7 @@ import {
   type Visit,
 } from './store.ts';
 import { areAllDone, keepMarks, marksOf, taskQuestionOf } from './task-steps.ts';
-import { Telling } from './telling.ts';
+import { Telling, type TellingPlace } from './telling.ts';
 import { TEXT } from './text.ts';
 
 export interface Opening {
@@ -127,6 +128,45 @@ export function closeLesson(session: Session): void {
   lessonStore(session).setState(NO_LESSON, true);
 }
 
+/** What a lesson that is held needs to go on. Its stop, answers and visits stay in the store. */
+export interface HeldPlace {
+  readonly at: number;
+  readonly telling: TellingPlace | undefined;
+  readonly view: Pick<View, 'address' | 'choices' | 'outer' | 'map' | 'selection'>;
+  readonly speed: Speed;
+  readonly playing: boolean;
+}
+
+/** Pauses the cluster and leaves it to free play. Until the lesson is resumed, it directs nothing and ignores presses. */
+export function holdLesson(session: Session): HeldPlace {
+  const { frameNow, speed, playing } = session.playback.getState();
+  const { address, choices, outer, map, selection } = session.view.getState();
+  const telling = runnerOf(session).telling?.position;
+  leave(session);
+  session.source.pause();
+  set(session, { isHeld: true });
+  return { at: frameNow, telling, view: { address, choices, outer, map, selection }, speed, playing };
+}
+
+/** Goes on where the lesson was held. The engine has to be on the lesson's branch again, or on its way there. */
+export async function resumeLesson(session: Session, held: HeldPlace): Promise<void> {
+  if (!state(session).isHeld) return;
+  const runner = runnerOf(session);
+  const mine = runner.opened;
+  session.source.pause();
+  session.source.speed(held.speed);
+  session.source.seek(held.at);
+  await call(session, 'pass', held.at);
+  if (mine !== runner.opened || !state(session).isHeld) return;
+  runner.branch = session.mirror.branch;
+  openView(session, held.view.address);
+  session.view.setState(held.view);
+  set(session, { isHeld: false });
+  if (state(session).phase === 'playing') tell(session, held.telling, state(session).beat);
+  else if (held.playing) session.source.play();
+  goOnInTime(session);
+}
+
 function drop(session: Session): void {
   runnerOf(session).opened++;
   leave(session);
@@ -187,7 +227,7 @@ export const previousStep = (session: Session): Promise<void> =>
     if (opened !== runnerOf(session).opened) return;
     if (place < 0) return jump(session, index, 'before');
     leave(session);
-    tell(session, place);
+    tell(session, { step: place });
   });
 
 /** To the beginning or the end of any stop; those on the way are played at once. */
@@ -206,6 +246,7 @@ export function answer(session: Session, choice: number, isHeld = false): Promis
 
 /** Says what goes on by itself from now on. */
 export function setAuto(session: Session, auto: LessonState['auto']): void {
+  if (state(session).isHeld) return;
   set(session, { auto });
   if (state(session).phase === 'playing') noteReaderPause(session, auto === 'nothing');
   if (session.playback.getState().speed !== 'story' && state(session).phase === 'playing')
@@ -235,7 +276,7 @@ function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
   const runner = runnerOf(session);
   const mine = runner.opened;
   const turn = async (): Promise<void> => {
-    if (mine !== runner.opened || state(session).lesson === undefined) return;
+    if (mine !== runner.opened || state(session).lesson === undefined || state(session).isHeld) return;
     clearTimeout(runner.timer);
     set(session, { isBusy: true, problems: NO_LESSON.problems });
     try {
@@ -366,12 +407,13 @@ function newTelling(session: Session): Telling {
   return new Telling(session, visits[index]?.stopRun, shownAt(lesson as Lesson, index));
 }
 
-function tell(session: Session, earlier?: number): void {
+function tell(session: Session, from?: TellingPlace, beat?: Beat): void {
   const runner = runnerOf(session);
   const mine = newTelling(session);
   runner.telling = mine;
-  set(session, { phase: 'playing', beat: undefined });
-  mine.run(earlier).then(
+  set(session, { phase: 'playing', beat });
+  if (state(session).isHeld) return;
+  mine.run(from).then(
     () => {
       if (runner.telling !== mine) return;
       set(session, { phase: 'reached' });
@@ -417,6 +459,7 @@ function goOnInTime(session: Session): void {
   clearTimeout(runner.timer);
   const now = state(session);
   const stop = stopOf(now);
+  if (now.isHeld) return;
   if (now.auto !== 'stops' || now.phase === 'playing' || now.isBusy || now.problems.length > 0 || isAtEnd(now)) return;
   if (stop?.control ?? (now.phase === 'before' && (stop?.question ?? stop?.goal ?? stop?.tasks))) return;
   const sentence = sentenceOf(now);

@@ -8,9 +8,12 @@ import { evidenceOf, type LessonState, lessonStore, sentenceOf, stopOf } from '.
 
 export function followLesson(session: Session): void {
   lessonStore(session).subscribe((now, before) => {
-    const { lesson, index, phase, saysOnStage } = now;
+    const { lesson, index, phase, saysOnStage, isHeld } = now;
     const stop = stopOf(now);
-    if (stop === stopOf(before) && phase === before.phase && saysOnStage === before.saysOnStage) return;
+    const isSamePlace = stop === stopOf(before) && phase === before.phase;
+    if (isSamePlace && saysOnStage === before.saysOnStage && isHeld === before.isHeld) return;
+    // What has prepared the stop stays out of sight.
+    if (isHeld) return direct(session, { commandsFrom: session.direction.getState().commandsFrom });
     // Within a stop the reader may look elsewhere.
     const view = viewOf(now);
     if (view !== undefined && (index !== before.index || view !== viewOf(before))) showOwnView(session);

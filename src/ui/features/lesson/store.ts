@@ -71,6 +71,8 @@ export interface LessonState extends LessonPlace {
   readonly isAnswered?: boolean;
   /** The beat that it tells just now. */
   readonly beat?: Beat;
+  /** The lesson keeps its place while the cluster is used for something else. */
+  readonly isHeld?: boolean;
   /** The engine is at work for it. */
   readonly isBusy: boolean;
   /** The stop for which the cluster is being prepared: until then it fits no sentence. */

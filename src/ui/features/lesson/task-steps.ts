@@ -28,6 +28,7 @@ export const areAllDone = (marks: readonly TaskMark[] = []): boolean =>
 /** Keeps the marks of the present stop, which is reached when all of its tasks are done. */
 export function keepMarks(session: Session, reported: readonly TaskMark[]): void {
   const state = lessonStore(session).getState();
+  if (state.isHeld) return;
   // A report that was asked for earlier may not know of a task that has been done since.
   const marks = reported.map((mark, i) => (marksOf(state)[i]?.isDone ? { isDone: true } : mark));
   if (JSON.stringify(marks) === JSON.stringify(marksOf(state))) return;

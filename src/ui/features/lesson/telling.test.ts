@@ -50,7 +50,7 @@ it('waits for the last step of a stop, however long the engine takes to find it'
 it('goes back to the last step that was shown, and stays there', async () => {
   const { told, know, telling } = presented();
   know(3);
-  void telling.run(2);
+  void telling.run({ step: 2 });
   await vi.advanceTimersByTimeAsync(60_000);
   expect([told, telling.earlierPlace]).toEqual([[2], 0]);
 });

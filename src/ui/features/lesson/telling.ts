@@ -24,6 +24,15 @@ const ASIDES = ['parts-ended', 'parts-started', 'cut-off', 'only-retries', 'requ
 /** The picture of an idea shows neither a Lease nor how a fault is ended. */
 const UNDRAWN = ['leaders-chosen', 'outside-told'];
 
+/** How far a stop has been told. */
+export interface TellingPlace {
+  /** The index of the step in its story; -1 before the first. */
+  readonly step: number;
+  /** All steps have been told, and the rest of the stop's time is passing. */
+  readonly isGliding?: boolean;
+  readonly isPaused?: boolean;
+}
+
 /** Tells the stage's beats up to a moment, and then takes the cluster exactly there. */
 export class Telling {
   private readonly session: Session;
@@ -36,6 +45,7 @@ export class Telling {
   private place = -1;
   /** The reader has paused. A lesson that was never to go on by itself still plays each step that is asked for. */
   private isPaused = false;
+  private isGliding = false;
   private wake = (): void => {};
 
   /** Beats of parts that are not `shown` are passed over. */
@@ -54,9 +64,15 @@ export class Telling {
     this.wake();
   }
 
-  /** Begins with the next beat, or goes back to an `earlier` one. */
-  async run(earlier?: number): Promise<void> {
-    if (earlier !== undefined) [this.request, this.place] = ['back', earlier];
+  get position(): TellingPlace {
+    return { step: this.place, isGliding: this.isGliding, isPaused: this.isPaused };
+  }
+
+  /** Begins with the next beat, or at a place that has been told before. */
+  async run({ step, isGliding = false, isPaused = false }: TellingPlace = { step: -1 }): Promise<void> {
+    this.place = step;
+    this.isPaused = isPaused;
+    if (step >= 0 && !isGliding) this.request = 'back';
     const ends = [
       lessonStore(this.session).subscribe(({ auto }, before) => {
         if (auto !== before.auto) this.setPaused(auto === 'nothing');
@@ -66,7 +82,8 @@ export class Telling {
     ];
     const isWatched = playsWithoutBeats(lessonStore(this.session).getState());
     if (this.session.playback.getState().speed !== 'story') await this.runAtSpeed();
-    else if (!isWatched) await this.tellBeats();
+    else if (!isWatched && !isGliding) await this.tellBeats();
+    this.isGliding = true;
     await this.glide(isWatched || (this.isPutToRoom && this.place < 0));
     for (const end of ends) end();
   }
@@ -140,7 +157,10 @@ export class Telling {
 
   private async tellBeats(): Promise<void> {
     for (;;) {
-      const wanted = (): number | undefined => (this.request === 'back' ? this.place : this.nextPlace());
+      const wanted = (): number | undefined =>
+        this.request === 'back'
+          ? this.session.story.getState().story?.beats[this.place] && this.place
+          : this.nextPlace();
       await this.within(
         LOOK_AHEAD_MS,
         (isLate) => (isLate && this.areMainStepsKnown) || this.isOver || wanted() !== undefined,
