@@ -39,6 +39,7 @@ describe('imports of the page', () => {
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
     ['export/steps.ts', "import { clockText } from '../ui/kit/time.ts';", 'export may not import the page'],
     ['export/replay.ts', "import type { Session } from '../ui/session/session.ts';", 'export may not import the page'],
+    ['stepping/stepper.ts', "import type { Session } from '../ui/session/session.ts';", 'stepping knows only'],
     ['mirror/mirror.ts', "import { createImmerStore } from '../ui/kit/immer-store.ts';", 'the mirror knows only'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
@@ -108,6 +109,8 @@ const SHARED = [
   'scene',
   'export',
   'mirror',
+  'health',
+  'stepping',
   'own-app/report',
   'own-app/shared',
   'single-file',
@@ -148,6 +151,8 @@ function whyWrong(file: string, { specifier, target }: Import): string | undefin
   if (isIn(file, 'export') && isIn(target, 'ui')) return 'the page imports export, so export may not import the page';
   if (isIn(file, 'mirror') && !['mirror', 'model', 'worker/protocol'].some((area) => isIn(target, area)))
     return 'the mirror knows only the model and the protocol';
+  if (isIn(file, 'stepping') && !['stepping', 'model'].some((area) => isIn(target, area)))
+    return 'stepping knows only the model';
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
   if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
   if (SHARED.some((area) => isIn(target, area)) || OF_WORKER.includes(target)) return undefined;

@@ -1,5 +1,8 @@
 /** What the health of the apps, the sentence at rest, the captions and the counters say, beside what the map draws at the same moment. */
 import type { Claim } from '../../engine/testing/story-agreement.ts';
+import { type Apps, appsOf } from '../../health/apps/apps.ts';
+import type { AppLine } from '../../health/apps/line.ts';
+import { calmOf, troubleOf } from '../../health/at-rest.ts';
 import type { Mirror } from '../../mirror/mirror.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
@@ -7,9 +10,6 @@ import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
 import { hasCondition } from '../../model/pods/pod-status.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
-import { type Apps, appsOf } from '../../ui/features/health/apps/apps.ts';
-import type { AppLine } from '../../ui/features/health/apps/line.ts';
-import { calmOf, troubleOf } from '../../ui/features/health/at-rest.ts';
 import { say } from '../../words/index.ts';
 import type { Scene } from '../kit/scene.ts';
 import { textOf } from './flaws.ts';

@@ -1,9 +1,10 @@
 /** The repair of a Service whose selector matches nothing. */
+
+import { whyAlone } from '../../../health/apps/services.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
-import { whyAlone } from '../health/apps/services.ts';
 import type { Offer } from '../inspector/offers/offer.ts';
 import { TEXT } from './text.ts';
 import { ownWorkloads, servicesOf, type Workload } from './workloads.ts';

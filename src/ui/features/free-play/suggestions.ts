@@ -1,5 +1,7 @@
 /** What is worth trying in the cluster as it is now. */
 
+import { appsOf } from '../../../health/apps/apps.ts';
+import type { AppLine } from '../../../health/apps/line.ts';
 import type { Deployment, Service } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
 import { roleOf } from '../../../model/apps/app-roles.ts';
@@ -10,8 +12,6 @@ import { Apps } from '../../../scene/kit/apps.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, selectObject, showDetails } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
-import { appsOf } from '../health/apps/apps.ts';
-import type { AppLine } from '../health/apps/line.ts';
 import { offersFor } from '../inspector/offers/offers.ts';
 import { isBroken, releases } from './changes.ts';
 import { type Choice, choiceOf } from './choice.ts';

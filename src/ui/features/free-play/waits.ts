@@ -1,5 +1,6 @@
 /** At a fixed speed, Kubernetes can wait for minutes. A story skips such a wait by itself. */
 
+import { appsOf } from '../../../health/apps/apps.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { virtualTime } from '../../../scene/kit/api-time.ts';
@@ -7,7 +8,6 @@ import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';
 import type { Session } from '../../session/session.ts';
-import { appsOf } from '../health/apps/apps.ts';
 import { call } from '../lesson/store.ts';
 import type { Choice } from './choice.ts';
 import { TEXT } from './text.ts';

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import type { AppLine } from '../../../health/apps/line.ts';
+import { sentence, TEXT } from '../../../health/text.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { selectObject } from '../../session/view.ts';
@@ -6,8 +8,6 @@ import { Questions } from '../pictures/Questions.tsx';
 import { questionOfProblem } from '../pictures/questions-about.ts';
 import { TEXT as REQUESTS } from '../requests/text.ts';
 import styles from './Apps.module.css';
-import type { AppLine } from './apps/line.ts';
-import { sentence, TEXT } from './text.ts';
 
 /** More are counted only. */
 const MOST_LINES = 30;

@@ -1,14 +1,14 @@
 import { lazy, useMemo } from 'react';
+import { type Apps, appsOf } from '../../../health/apps/apps.ts';
+import type { AppLine } from '../../../health/apps/line.ts';
+import { machinesOff } from '../../../health/apps/power.ts';
+import { sentence, TEXT } from '../../../health/text.ts';
 import { say } from '../../../words/index.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
-import { type Apps, appsOf } from './apps/apps.ts';
-import type { AppLine } from './apps/line.ts';
-import { machinesOff } from './apps/power.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-import { sentence, TEXT } from './text.ts';
 
 const TONES: Readonly<Record<AppLine['state'], Tone>> = {
   blocked: 'plain',

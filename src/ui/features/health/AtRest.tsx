@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
+import { calmOf, troubleOf } from '../../../health/at-rest.ts';
 import { useHealth } from '../../session/selectors.ts';
 import type { AtRestProps } from '../../stage/Diagram.tsx';
 import { useApps } from './Apps.tsx';
-import { calmOf, troubleOf } from './at-rest.ts';
 
 /** The band's sentence once a story has ended, or while a step takes long. The step stays while nothing is wrong. */
 export default function AtRest({ lastStep, render }: AtRestProps): ReactNode {

@@ -1,11 +1,11 @@
 import { lazy, useEffect, useRef, useState } from 'react';
+import { newsOf, stillTrue, summaryOf } from '../../../health/summary.ts';
+import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useHealth, useMirror } from '../../session/selectors.ts';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-import { newsOf, stillTrue, summaryOf } from './summary.ts';
-import { TEXT } from './text.ts';
 
 const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
 

@@ -1,3 +1,4 @@
+import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import { healthTitle, say } from '../../../words/index.ts';
@@ -7,7 +8,6 @@ import { useNow } from '../../session/selectors.ts';
 import { Questions } from '../pictures/Questions.tsx';
 import { questionOfFunction } from '../pictures/questions-about.ts';
 import styles from './Health.module.css';
-import { TEXT } from './text.ts';
 
 const ICONS: Readonly<Record<HealthLine['state'], IconName>> = {
   works: 'check',

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
+import { diagnosisOf } from '../../../health/apps/diagnosis.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { useApps } from '../health/Apps.tsx';
-import { diagnosisOf } from '../health/apps/diagnosis.ts';
 import { Lead, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 

@@ -1,3 +1,5 @@
+import { isReady } from '../../../health/apps/conditions.ts';
+import { whyPod } from '../../../health/apps/why-pod.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
@@ -10,8 +12,6 @@ import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
-import { isReady } from '../health/apps/conditions.ts';
-import { whyPod } from '../health/apps/why-pod.ts';
 import { Decision } from '../panel/Decision.tsx';
 import { Facts, Folded, Lead, Note, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';

@@ -1,11 +1,11 @@
+import { isReady } from '../../../health/apps/conditions.ts';
+import { surroundingsIn } from '../../../health/apps/surroundings.ts';
+import { whyHeld } from '../../../health/apps/workloads.ts';
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject } from '../../session/selectors.ts';
-import { isReady } from '../health/apps/conditions.ts';
-import { surroundingsIn } from '../health/apps/surroundings.ts';
-import { whyHeld } from '../health/apps/workloads.ts';
 import { Note, ObjectList, Section, Warn } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import type { KindPage } from './kind.ts';

@@ -1,8 +1,8 @@
+import { appsOf } from '../../../health/apps/apps.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { say } from '../../../words/index.ts';
-import { appsOf } from '../health/apps/apps.ts';
 import { TEXT } from './text.ts';
 
 /** What the cluster shows now of why a failed request went where it did: a label, a timer that still runs, old rules. */

@@ -1,11 +1,11 @@
+import { surroundingsIn } from '../../../../health/apps/surroundings.ts';
+import { whyHeld } from '../../../../health/apps/workloads.ts';
 import type { Mirror } from '../../../../mirror/mirror.ts';
 import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { endOf } from '../../../../model/api/workload-status.ts';
 import type { ObjectRef } from '../../../../model/cluster.ts';
 import metricsServer from '../../../../model/install-files/metrics-server.yaml?raw';
-import { surroundingsIn } from '../../health/apps/surroundings.ts';
-import { whyHeld } from '../../health/apps/workloads.ts';
 import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';
 

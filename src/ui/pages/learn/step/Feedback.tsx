@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { appsOf } from '../../../../health/apps/apps.ts';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
 import { say } from '../../../../words/index.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
-import { appsOf } from '../../../features/health/apps/apps.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';

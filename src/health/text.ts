@@ -1,5 +1,5 @@
-import english from '../../../languages/en/health.json';
-import { catalogue } from '../../../words/catalogue.ts';
+import english from '../languages/en/health.json';
+import { catalogue } from '../words/catalogue.ts';
 
 export const TEXT = catalogue('health', english);
 

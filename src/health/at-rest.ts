@@ -1,7 +1,7 @@
 /** The most important thing that is true of a cluster now, from the same lines as its health. */
-import type { HealthLine } from '../../../model/cluster.ts';
-import type { Situation } from '../../../scene/kit/scene.ts';
-import { say } from '../../../words/index.ts';
+import type { HealthLine } from '../model/cluster.ts';
+import type { Situation } from '../scene/kit/scene.ts';
+import { say } from '../words/index.ts';
 import type { Apps } from './apps/apps.ts';
 import type { AppLine } from './apps/line.ts';
 import { summaryOf } from './summary.ts';

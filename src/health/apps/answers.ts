@@ -1,9 +1,9 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import type { UsersView } from '../../../../model/cluster.ts';
-import { splitKey } from '../../../../model/objects/keys.ts';
-import { unansweredOf } from '../../../../model/traffic/tallies.ts';
-import { virtualTime } from '../../../../scene/kit/api-time.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import type { UsersView } from '../../model/cluster.ts';
+import { splitKey } from '../../model/objects/keys.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
+import { virtualTime } from '../../scene/kit/api-time.ts';
 import { conditionOf } from './conditions.ts';
 import type { AppFact, AppLine } from './line.ts';
 

@@ -1,6 +1,6 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import { podState } from '../../../../model/pods/pod-status.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 import type { AppLine } from './line.ts';
 
 export const machinesOff = (mirror: Mirror): string[] =>

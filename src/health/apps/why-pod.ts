@@ -1,6 +1,6 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import { type PodSurroundings, whyPodWaits } from '../../../../model/pods/why-pod-waits.ts';
-import { virtualTime } from '../../../../scene/kit/api-time.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import { type PodSurroundings, whyPodWaits } from '../../model/pods/why-pod-waits.ts';
+import { virtualTime } from '../../scene/kit/api-time.ts';
 import type { AppFact } from './line.ts';
 
 /** What holds up a pod that is not ready, as a sentence; undefined while it is just on its way. */

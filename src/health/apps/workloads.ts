@@ -1,8 +1,8 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import type { HorizontalPodAutoscaler, Job, Pod } from '../../../../model/api/generated/types.ts';
-import { endOf } from '../../../../model/api/workload-status.ts';
-import { isNodeReady } from '../../../../model/pods/why-pod-waits.ts';
-import { blindnessOf } from '../../../../words/blindness.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import type { HorizontalPodAutoscaler, Job, Pod } from '../../model/api/generated/types.ts';
+import { endOf } from '../../model/api/workload-status.ts';
+import { isNodeReady } from '../../model/pods/why-pod-waits.ts';
+import { blindnessOf } from '../../words/blindness.ts';
 import type { AppFact, AppLine } from './line.ts';
 import type { Surroundings } from './surroundings.ts';
 import { whyPod } from './why-pod.ts';

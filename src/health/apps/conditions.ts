@@ -1,4 +1,4 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 
 export const isReady = ({ status }: Pod): boolean => conditionOf(status?.conditions, 'Ready')?.status === 'True';
 

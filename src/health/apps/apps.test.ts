@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../../engine/index.ts';
-import { CONFIG_MAPS, codeMap, operator, widget, widgetDefinition } from '../../../../engine/testing/operators.ts';
-import { autoscaler, job, statefulSet } from '../../../../engine/testing/workloads.ts';
-import { Mirror } from '../../../../mirror/mirror.ts';
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import { say } from '../../../../words/index.ts';
+import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../engine/index.ts';
+import { CONFIG_MAPS, codeMap, operator, widget, widgetDefinition } from '../../engine/testing/operators.ts';
+import { autoscaler, job, statefulSet } from '../../engine/testing/workloads.ts';
+import { Mirror } from '../../mirror/mirror.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import { say } from '../../words/index.ts';
 import { appsOf } from './apps.ts';
 
 let booted: Snapshot | undefined;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { HealthLine } from '../../../model/cluster.ts';
-import '../../../words/index.ts';
+import type { HealthLine } from '../model/cluster.ts';
+import '../words/index.ts';
 import { newsOf, summaryOf } from './summary.ts';
 
 const line = (id: HealthLine['id'], state: HealthLine['state']): HealthLine => ({

@@ -1,5 +1,5 @@
-import type { Failure } from '../../../../model/cluster.ts';
-import type { AppFacts, OneOf } from '../../../../words/facts.ts';
+import type { Failure } from '../../model/cluster.ts';
+import type { AppFacts, OneOf } from '../../words/facts.ts';
 
 export type AppFact = OneOf<AppFacts>;
 

@@ -1,5 +1,5 @@
-import type { HealthLine } from '../../../model/cluster.ts';
-import { healthTitle, healthTrouble, say } from '../../../words/first-words.ts';
+import type { HealthLine } from '../model/cluster.ts';
+import { healthTitle, healthTrouble, say } from '../words/first-words.ts';
 import { TEXT } from './text.ts';
 
 export interface Summary {

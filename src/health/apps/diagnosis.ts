@@ -1,6 +1,6 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import type { Pod } from '../../../../model/api/generated/types.ts';
-import { podSurroundingsIn } from '../../../../model/pods/why-pod-waits.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
+import { podSurroundingsIn } from '../../model/pods/why-pod-waits.ts';
 import type { Apps } from './apps.ts';
 import { isReady } from './conditions.ts';
 import type { AppFact } from './line.ts';

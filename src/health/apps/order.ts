@@ -1,8 +1,8 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import { callId } from '../../../../model/apps/calls.ts';
-import type { UsersView } from '../../../../model/cluster.ts';
-import { isSelectedBy } from '../../../../model/objects/relations.ts';
-import { unansweredOf } from '../../../../model/traffic/tallies.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import { callId } from '../../model/apps/calls.ts';
+import type { UsersView } from '../../model/cluster.ts';
+import { isSelectedBy } from '../../model/objects/relations.ts';
+import { unansweredOf } from '../../model/traffic/tallies.ts';
 import type { AppLine } from './line.ts';
 
 const ORDER = ['cause', 'users', 'fails', 'waits', 'starts', 'blocked'] as const;

@@ -1,5 +1,5 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import { type PodSurroundings, podSurroundingsIn } from '../../../../model/pods/why-pod-waits.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import { type PodSurroundings, podSurroundingsIn } from '../../model/pods/why-pod-waits.ts';
 
 /** What has to be known to say why a workload lacks pods. */
 export interface Surroundings extends PodSurroundings {

@@ -1,6 +1,6 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import { componentOf, hostOf } from '../../../../model/machines/address.ts';
-import { viewOf } from '../../../../model/views/components.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import { componentOf, hostOf } from '../../model/machines/address.ts';
+import { viewOf } from '../../model/views/components.ts';
 import type { AppLine } from './line.ts';
 
 /** Nodes whose kube-proxy runs on without news: whoever asks there is sent where the pods once were. */

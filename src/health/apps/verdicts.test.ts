@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createCluster, restore, type Snapshot } from '../../../../engine/index.ts';
-import { Mirror } from '../../../../mirror/mirror.ts';
-import { ingressNginx } from '../../../../model/install-files/add-ons.ts';
-import { gatewayApi } from '../../../../model/install-files/gateway-api.ts';
-import { say } from '../../../../words/index.ts';
+import { createCluster, restore, type Snapshot } from '../../engine/index.ts';
+import { Mirror } from '../../mirror/mirror.ts';
+import { ingressNginx } from '../../model/install-files/add-ons.ts';
+import { gatewayApi } from '../../model/install-files/gateway-api.ts';
+import { say } from '../../words/index.ts';
 import { appsOf } from './apps.ts';
 
 const object = (type: string, name: string, spec: string): string => {

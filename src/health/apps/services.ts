@@ -1,13 +1,13 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../../../model/api/generated/types.ts';
-import { releaseOf } from '../../../../model/helm/helm-release.ts';
-import { backendsOf } from '../../../../model/network/routes.ts';
-import { isIdle } from '../../../../model/network/service-workloads.ts';
-import { keyIn } from '../../../../model/objects/keys.ts';
-import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
-import { type ObjectStore, storeOf } from '../../../../model/objects/object-store.ts';
-import { podTemplateOf } from '../../../../model/objects/references.ts';
-import { selectsLabels } from '../../../../model/objects/relations.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import type { Deployment, EndpointSlice, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import { releaseOf } from '../../model/helm/helm-release.ts';
+import { backendsOf } from '../../model/network/routes.ts';
+import { isIdle } from '../../model/network/service-workloads.ts';
+import { keyIn } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
+import { type ObjectStore, storeOf } from '../../model/objects/object-store.ts';
+import { podTemplateOf } from '../../model/objects/references.ts';
+import { selectsLabels } from '../../model/objects/relations.ts';
 import type { AppFact } from './line.ts';
 
 type Labels = Readonly<Record<string, string>>;

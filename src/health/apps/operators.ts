@@ -1,6 +1,6 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
-import { keyOf } from '../../../../model/objects/keys.ts';
-import { awaitedCode, operatorsIn } from '../../../../model/operators.ts';
+import type { Mirror } from '../../mirror/mirror.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import { awaitedCode, operatorsIn } from '../../model/operators.ts';
 import type { AppFact, AppLine } from './line.ts';
 
 /** What people's own controllers are stuck on. The errors of code that has been replaced are no longer news. */

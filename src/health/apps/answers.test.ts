@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { createCluster } from '../../../../engine/index.ts';
-import { Reader } from '../../../../scene/close-ups/ideas/testing/reader.ts';
-import { type Watched, watch } from '../../../../scene/testing/clusters.ts';
-import { appManifest } from '../../../../scene/testing/random-apps.ts';
-import { say } from '../../../../words/index.ts';
+import { createCluster } from '../../engine/index.ts';
+import { Reader } from '../../scene/close-ups/ideas/testing/reader.ts';
+import { type Watched, watch } from '../../scene/testing/clusters.ts';
+import { appManifest } from '../../scene/testing/random-apps.ts';
+import { say } from '../../words/index.ts';
 import { unanswered } from './answers.ts';
 import { appsOf } from './apps.ts';
 
