@@ -1,7 +1,6 @@
 /** A cluster in an engine of its own, which moves only when it is told to. Exports use one, so the reader's stays as it is. */
 
 import { Mirror } from '../mirror/mirror.ts';
-import { type LessonCall, type LessonCalls, LessonError } from '../model/lessons/calls.ts';
 import type { Act, Outcome } from '../model/protocol/act.ts';
 import type { Query, QueryAnswers } from '../model/protocol/query.ts';
 import type { ClusterOptions } from '../model/runs/options.ts';
@@ -12,6 +11,7 @@ import type { Focus } from '../scene/kit/focus.ts';
 import type { Size } from '../scene/kit/geometry.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { loadView } from '../scene/views.ts';
+import { type Call, Stepper } from '../stepping/stepper.ts';
 import type { FromWorker, ToWorker } from '../worker/protocol.ts';
 import { TEXT } from './text.ts';
 
@@ -27,6 +27,14 @@ const LOADING = 0;
 
 export class Replay {
   readonly state = new Mirror();
+  readonly #stepper = new Stepper(
+    {
+      mirror: this.state,
+      source: { query: (query) => this.query(query), seek: (at) => this.#engine.post({ type: 'seek', at }) },
+    },
+    () => new Error(TEXT.noFrames),
+  );
+  readonly call: Call = this.#stepper.call;
   readonly #engine: ReturnType<OpenEngine>;
   readonly #pending = new Map<number, { resolve(answer: never): void; reject(error: unknown): void }>();
   #nextId = LOADING + 1;
@@ -70,28 +78,13 @@ export class Replay {
     return this.#request({ type: 'query', id, query }, id);
   }
 
-  /** Rejects with a `LessonError` when a lesson cannot go on. */
-  async call<Name extends keyof LessonCalls>(
-    name: Name,
-    given: Parameters<LessonCalls[Name]>[0],
-  ): Promise<ReturnType<LessonCalls[Name]>> {
-    const reply = await this.query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
-    if (reply === null) throw new Error(TEXT.noFrames);
-    if ('setback' in reply) throw new LessonError(reply.setback);
-    return reply.result as ReturnType<LessonCalls[Name]>;
+  pass(to: number): Promise<void> {
+    return this.#stepper.passTo(to);
   }
 
-  /** Lets time pass up to then, also beyond the end of a loaded run. */
-  async pass(to: number): Promise<void> {
-    await this.call('pass', to);
-    // In the past, the first call ends where the run does.
-    if (this.state.now < to) await this.call('pass', to);
-  }
-
-  /** Goes to any time, also back. */
-  async seek(at: number): Promise<void> {
-    if (at < this.state.now) this.#engine.post({ type: 'seek', at });
-    await this.pass(at);
+  /** Goes to any time. Only going back needs a jump. */
+  seek(at: number): Promise<void> {
+    return at < this.state.now ? this.#stepper.goTo(at) : this.pass(at);
   }
 
   async scene(view: string, focus: Focus, size: Size): Promise<Scene> {

@@ -1,24 +1,15 @@
 /** Walks through a run or a lesson in a replay, step by step. Videos, handouts and `kube-orrery render` draw these steps. */
-import { LessonError, type PrintedLine, type StopData } from '../model/lessons/calls.ts';
-import {
-  type Files,
-  filled,
-  type Lesson,
-  type Names,
-  type Stop,
-  shownAt,
-  startOf,
-  viewAt,
-} from '../model/lessons/lesson.ts';
+import { LessonError, LOOK_BEYOND_MS, type PrintedLine, type StopData } from '../model/lessons/calls.ts';
+import { type Files, filled, type Lesson, type Names, type Stop, shownAt, startOf } from '../model/lessons/lesson.ts';
 import { editedIn, filesAt } from '../model/lessons/stop-files.ts';
+import { isPlayed } from '../model/lessons/stop-kinds.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
-import { isWorthTelling } from '../model/lessons/worth-telling.ts';
 import type { Beat, Telling } from '../model/protocol/story.ts';
 import type { Run } from '../model/runs/run.ts';
-import { isViewAddress } from '../model/view-addresses.ts';
 import type { Caption } from '../scene/kit/caption.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import { type Sentence, sentenceOf, whileMoving } from '../scene/kit/sentence.ts';
+import { isStepOfStop, viewOfStop } from '../stepping/stops.ts';
 import { durationText } from '../words/duration.ts';
 import '../words/index.ts';
 import { TEXT as STAGE } from '../scene/kit/diagram-text.ts';
@@ -116,9 +107,6 @@ export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Tel
   }
 }
 
-/** As in stops.ts: far enough beyond a stop to know where its last step ends. */
-const LOOK_BEYOND_MS = 7_000;
-
 async function* stopSteps(
   replay: Replay,
   lesson: Lesson,
@@ -127,8 +115,8 @@ async function* stopSteps(
   telling: Telling | undefined,
 ): AsyncGenerator<LessonStep> {
   const stop = filled(stopData.stop, stopData.names);
-  const [address, only] = [filled(viewAt(lesson, index), stopData.names), shownAt(lesson, index)];
-  const view = address !== undefined && isViewAddress(address) ? address : undefined;
+  const view = viewOfStop(lesson, index, stopData.names);
+  const only = shownAt(lesson, index);
   const note = `${STAGE.step(index + 1, lesson.stops.length)} · ${stop.name}`;
   const began = replay.state.now;
   const focus = { only, choices: stop.choices, ...((stop.prepare ?? stop.choices?.cards) && { commandsFrom: began }) };
@@ -162,10 +150,10 @@ async function* stopSteps(
     await replay.pass(end);
     yield { ...reached(), printed, value };
     await replay.load(run);
-  } else if (stop.do !== undefined || stop.until !== undefined) {
+  } else if (isPlayed(stop)) {
     const { since, end, printed } = await replay.call('begin', stopData);
     const story = telling && (await replay.call('story', { since, telling, until: end + LOOK_BEYOND_MS }));
-    const beats = story?.beats.filter((beat) => beat.to <= end && isWorthTelling(beat, only)) ?? [];
+    const beats = story?.beats.filter((beat) => isStepOfStop(beat, end, only)) ?? [];
     for (const [i, beat] of beats.entries()) {
       const step = beatStep(beat, note);
       yield {

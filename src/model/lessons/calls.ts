@@ -1,5 +1,6 @@
 /** What the runner asks of the engine about a lesson, and what it is answered. */
 
+import { type DetourStart } from '../protocol/detour.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { DrillCallOf } from '../drill/protocol.ts';
 import type { ImportCalls } from '../import/protocol.ts';
@@ -81,6 +82,9 @@ export interface LatestCommand {
   readonly line: string;
   readonly output: string;
 }
+
+/** Far enough beyond a stop to know whether its last step is also the last of its story. */
+export const LOOK_BEYOND_MS = 7_000;
 
 /** From the acts of a stop to the moment at which it is reached, in virtual time. */
 export interface StopRun {
@@ -285,6 +289,8 @@ export interface ActionsOfRun {
 export interface RunToDraft extends Run {
   /** An action waits for the one before it to take effect, even if it came sooner in the run. */
   readonly letsStepsFinish?: boolean;
+  /** Only what was done in a detour is drafted. Its stops follow those of a lesson that ends where it began. */
+  readonly detour?: { readonly start: DetourStart; readonly leadIn: Lesson };
 }
 
 export interface TeachingCalls {
@@ -299,6 +305,8 @@ export interface TeachingCalls {
 export interface LessonCalls extends TeachingCalls, ImportCalls {
   /** A step of a drill. */
   drill(asked: DrillCallOf): unknown;
+  /** Downloads the shell and kubectl before a stop needs them. */
+  loadTerminal(nothing: null): null;
   /** Prepares a stop. */
   enter(stopData: StopData): Entry;
   /** Prepares it in a copy, to learn whether that works. */

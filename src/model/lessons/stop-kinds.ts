@@ -20,6 +20,9 @@ export const hasPicture = ({
 export const isPrediction = ({ question, do: acts, until, tasks, control }: Stop): boolean =>
   question !== undefined && (acts ?? until ?? tasks ?? control) !== undefined;
 
+/** Whether the lesson itself moves the cluster on at this stop, so that there are steps to tell. */
+export const isPlayed = (stop: Stop | undefined): boolean => (stop?.do ?? stop?.until) !== undefined;
+
 /** The first stop that has to be played on the way to this one. */
 export const firstNeededFor = ({ independentStops, stops }: Lesson, index: number): number =>
   independentStops

@@ -92,6 +92,8 @@ interface Narrator {
   /** The beats of the last story that was whole and had any. */
   lastBeats?: readonly Beat[];
   timer?: ReturnType<typeof setTimeout>;
+  /** Whoever leads through the story, and waits for the present step to be read. */
+  onRead?: () => void;
 }
 
 const narratorOf = perSession((): Narrator => ({ stories: new ToldStories(), since: 0, where: '', beganAt: 0 }));
@@ -181,15 +183,31 @@ const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
 /** What the motion has come to is there to be seen, however long the sentence stood by then. */
 const AFTER_MOTION_MS = 800;
 
+/** Calls back once, when the present step has been shown and read. What comes back cancels that. */
+export function onceRead(session: Session, onRead: () => void): () => void {
+  const narrator = narratorOf(session);
+  narrator.onRead = onRead;
+  narrator.beganAt = performance.now();
+  goOnInTime(session);
+  return () => {
+    if (narrator.onRead !== onRead) return;
+    narrator.onRead = undefined;
+    goOnInTime(session);
+  };
+}
+
 /** While it plays, the next beat comes when this one has been there for long enough. */
 function goOnInTime(session: Session): void {
   const narrator = narratorOf(session);
   clearTimeout(narrator.timer);
   const state = session.story.getState();
   const { playing, speed } = session.playback.getState();
-  if (!playing || speed !== 'story' || !state.told?.isShown || !hasNextBeat(state)) return;
-  narrator.timer = setTimeout(
-    () => nextBeat(session),
-    Math.max(narrator.beganAt + state.standsMs - performance.now(), AFTER_MOTION_MS),
-  );
+  const playsOn = playing && speed === 'story' && hasNextBeat(state);
+  if (state.told?.isShown === false || !(playsOn || narrator.onRead)) return;
+  const goOn = (): void => {
+    const { onRead = () => nextBeat(session) } = narrator;
+    narrator.onRead = undefined;
+    onRead();
+  };
+  narrator.timer = setTimeout(goOn, Math.max(narrator.beganAt + state.standsMs - performance.now(), AFTER_MOTION_MS));
 }

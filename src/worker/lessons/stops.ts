@@ -1,5 +1,5 @@
 import { Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
-import { type Entry, LessonError, type StopData, type StopRun } from '../../model/lessons/calls.ts';
+import { type Entry, LessonError, LOOK_BEYOND_MS, type StopData, type StopRun } from '../../model/lessons/calls.ts';
 import { type Finding, filled, type Names, type Stop } from '../../model/lessons/lesson.ts';
 import { editedIn } from '../../model/lessons/stop-files.ts';
 import { objectsOf, podsOf } from './counting.ts';
@@ -13,8 +13,6 @@ import type { Watch } from './watch.ts';
 
 /** A stop ends with the beat in which its condition came true, if that is over within so long. */
 const BEAT_ENDS_WITHIN_MS = 1_500;
-/** Far enough to know whether that beat is the last, to which what is left to happen belongs. */
-const LOOK_BEYOND_MS = 7_000;
 
 /** Prepares a stop, and finds what it has names for. */
 export function enter(lessonHost: LessonHost, { stop, files, names: known }: StopData): Entry {

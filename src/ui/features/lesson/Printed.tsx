@@ -1,6 +1,7 @@
 import { createElement } from 'react';
 import type { PrintedLine } from '../../../model/lessons/calls.ts';
 import styles from './lesson.module.css';
+import { rowsOfLine, textOfRow } from './printed-rows.ts';
 import { TEXT } from './text.ts';
 
 interface PrintedProps {
@@ -13,11 +14,9 @@ interface PrintedProps {
 /** Commands of a lesson and what they printed; a `sleep` is shown as the time that it let pass. Output that has `mark` stands out. */
 export function Printed({ lines, mark, label = TEXT.printed }: PrintedProps) {
   if (lines.length === 0) return null;
-  const rows = lines.flatMap(({ text, isCommand }) => {
-    if (!isCommand)
-      return row(/\S {3}/.test(text) ? 'table' : 'output', text, mark !== undefined && text.includes(mark));
-    const [, seconds, command] = /^(?:sleep (\d+)(?:; |$))?(.*)/.exec(text) ?? [];
-    return [seconds && row('later', TEXT.later(TEXT.seconds(Number(seconds)))), command && row('command', command)];
+  const rows = lines.flatMap(rowsOfLine).map(({ kind, text }) => {
+    if (kind !== 'output') return row(kind, textOfRow({ kind, text }));
+    return row(/\S {3}/.test(text) ? 'table' : kind, text, mark !== undefined && text.includes(mark));
   });
   return createElement(
     'section',

@@ -1,13 +1,10 @@
-import { type LessonCall, LessonError, type TeachingCalls } from '../../../model/lessons/calls.ts';
+import { type Call, callsTo } from '../../../stepping/stepper.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { TEXT } from './text.ts';
 
 /** An engine of its own for work that takes long, so that the page's cluster keeps running. */
 export interface BackgroundEngine {
-  call<Name extends keyof TeachingCalls>(
-    name: Name,
-    given: Parameters<TeachingCalls[Name]>[0],
-  ): Promise<ReturnType<TeachingCalls[Name]>>;
+  readonly call: Call;
   /** Ends it, also in the middle of a call, which then never settles. */
   close(): void;
 }
@@ -22,14 +19,9 @@ export function openBackgroundEngine(): BackgroundEngine {
   );
   // An engine answers only once it has a cluster.
   source.create({ workers: 0, addons: false }, { playing: false, speed: 1 });
+  const call = callsTo(source, () => new Error(TEXT.noEngine));
   return {
-    async call(name, given) {
-      const asked = source.query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
-      const reply = await Promise.race([asked, failure]);
-      if (reply === null) throw new Error(TEXT.noEngine);
-      if ('setback' in reply) throw new LessonError(reply.setback);
-      return reply.result as never;
-    },
+    call: (name, given) => Promise.race([call(name, given), failure]),
     close: () => source.close(),
   };
 }

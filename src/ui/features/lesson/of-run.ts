@@ -1,6 +1,8 @@
+import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
+import { type LessonPlace } from './store.ts';
 import { dump } from 'js-yaml';
 import type { Draft, DraftedStop } from '../../../model/lessons/calls.ts';
-import type { Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
+import { type Lesson, type Step, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
 import { slideOf } from './recorded-slide.ts';
 import { TEXT } from './text.ts';
 
@@ -26,9 +28,30 @@ export const yamlOf = (lesson: Lesson): string =>
 /** The file of a lesson that was made of a run. A comment lists what was left out. */
 export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
   const written = stops.length > 0 ? stops.map(withSentences) : [{ name: TEXT.made.start, say: TEXT.made.say }];
+  return commentOn(leftOut) + yamlOf({ lesson: 1, title: TEXT.made.title, cluster, ...withManifestFiles(written) });
+}
+
+/** The stops that a slide needs, and the slide itself as far as it had come at that time. */
+export function leadInOf(lesson: Lesson, { index, phase, visits }: LessonPlace, at: number): Lesson {
+  const stops = lesson.stops.map((stop, i): Stop => ({ ...stop, view: viewAt(lesson, i), show: shownAt(lesson, i) ?? ['all'] }));
+  const slide = stops[index] as Stop;
+  const { name, view, show, choices, prepare, intro } = slide;
+  const opening: Stop = { name, view, show, choices, prepare, let: slide.let, intro };
+  const endsAfterSeconds = Math.round(at - (visits[index]?.stopRun?.since ?? at)) / 1000;
+  const shown = { before: opening, playing: { ...opening, do: slide.do, endsAfterSeconds }, reached: slide }[phase];
+  const { title, vary, files } = lesson;
+  return { lesson: 1, title, vary, files, stops: [...stops.slice(firstNeededFor(lesson, index), index), shown] };
+}
+
+/** A detour becomes a lesson of its own, because what it has done to the cluster would make later slides false. */
+export function textOfDetour(leadIn: Lesson, draft: Draft, title: string, layers: string): string {
+  const stops = draft.stops.map(withSentences).map((stop): Stop => ({ ...stop, view: 'map', show: ['all'], objects: ['all'], choices: { layers } }));
+  return commentOn(draft.leftOut) + yamlOf({ ...leadIn, title: plain(title, NAME_LENGTH), cluster: draft.cluster, stops: [...leadIn.stops, ...stops] });
+}
+
+function commentOn(leftOut: Draft['leftOut']): string {
   const comment = [TEXT.made.leftOut, ...leftOut.slice(0, 50).map((title) => `  ${plain(title, NAME_LENGTH)}`)];
-  const head = leftOut.length === 0 ? '' : comment.map((line) => `# ${line}\n`).join('');
-  return head + yamlOf({ lesson: 1, title: TEXT.made.title, cluster, ...withManifestFiles(written) });
+  return leftOut.length === 0 ? '' : comment.map((line) => `# ${line}\n`).join('');
 }
 
 /** A manifest becomes one of the lesson's files, because a stop's form has only one line for each action. */

@@ -7,7 +7,20 @@ import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
 import { movesOf } from './moves.ts';
-import { answer, closeLesson, goTo, next, openLesson, previous, setAuto, skip } from './runner.ts';
+import {
+  answer,
+  closeLesson,
+  goTo,
+  goToStep,
+  holdLesson,
+  next,
+  openLesson,
+  previous,
+  previousStep,
+  resumeLesson,
+  setAuto,
+  skip,
+} from './runner.ts';
 import { call, isAtEnd, lessonStore, sentenceOf, stopDataOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
@@ -69,6 +82,43 @@ it('pausing stops a stop in the middle of its motion, and playing lets it go on'
   await until(() => session.story.getState().told?.isShown === true);
   reducedMotion.matches = true;
   closeLesson(session);
+});
+
+it('goes to any step, and a detour from there leaves the lesson as it was', async () => {
+  const isAt = (step: number): boolean => {
+    const { told, beat } = session.story.getState();
+    return told?.beat === step && told.isShown && state().beat?.to === beat?.to;
+  };
+  const seen = () => [
+    session.mirror.now,
+    session.view.getState().address,
+    session.direction.getState(),
+    state().visits,
+  ];
+  await openLesson(session, EXAMPLE, { auto: 'nothing' });
+  await goToStep(session, 3);
+  await until(() => isAt(3));
+  await previousStep(session);
+  await until(() => isAt(2));
+  const before = seen();
+  const { branch } = session.mirror;
+
+  const held = holdLesson(session);
+  session.view.setState({ address: 'apps' });
+  await session.source.input({ act: 'type', terminal: '1', text: 'kubectl delete deployment web\n' });
+  await pass(session, 5_000);
+  await goTo(session, 1);
+  expect(state().index).toBe(0);
+  expect(Object.keys(session.direction.getState())).toEqual(['commandsFrom']);
+
+  session.source.seek(held.at, branch);
+  await resumeLesson(session, held);
+  await until(() => isAt(2));
+  expect(seen()).toEqual(before);
+  await skip(session);
+  await until(() => state().phase === 'reached');
+  expect(session.mirror.now).toBe(state().visits[0]?.stopRun?.end);
+  expect(session.mirror.keysOfKind('Pod').filter((key) => key.includes('/web-'))).toHaveLength(3);
 });
 
 it('a stop opens the view that it names, and going back restores the earlier one', async () => {

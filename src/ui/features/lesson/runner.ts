@@ -2,7 +2,7 @@
 
 import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
-import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
+import { firstNeededFor, isPlayed } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
@@ -26,6 +26,7 @@ import {
   lessonStore,
   NO_LESSON,
   sentenceOf,
+  stepperOf,
   stopDataOf,
   stopOf,
   type Visit,
@@ -55,14 +56,13 @@ const set = (session: Session, changes: Partial<LessonState>): void => lessonSto
 interface Runner {
   /** Grows when a lesson is opened or closed: what was under way for another one is dropped. */
   opened: number;
-  work: Promise<void>;
   telling?: Telling;
   timer?: ReturnType<typeof setTimeout>;
   /** The branch of the run that the visits are of. */
   branch: number;
 }
 
-const runnerOf = perSession((): Runner => ({ opened: 0, work: Promise.resolve(), branch: 1 }), followLesson);
+const runnerOf = perSession((): Runner => ({ opened: 0, branch: 1 }), followLesson);
 
 /** Opens a lesson, or its text, in a new cluster; false, with `problems` in the store and all else as it was, when it has mistakes. */
 export async function openLesson(
@@ -156,7 +156,7 @@ export async function resumeLesson(session: Session, held: HeldPlace): Promise<v
   session.source.pause();
   session.source.speed(held.speed);
   session.source.seek(held.at);
-  await call(session, 'pass', held.at);
+  await stepperOf(session).passTo(held.at);
   if (mine !== runner.opened || !state(session).isHeld) return;
   runner.branch = session.mirror.branch;
   openView(session, held.view.address);
@@ -226,8 +226,14 @@ export const previousStep = (session: Session): Promise<void> =>
     const place = phase === 'playing' && telling ? telling.earlierPlace : await newTelling(session).findLastPlace();
     if (opened !== runnerOf(session).opened) return;
     if (place < 0) return jump(session, index, 'before');
-    leave(session);
     tell(session, { step: place });
+  });
+
+/** To any step of the present stop's story, counted from 0. */
+export const goToStep = (session: Session, step: number): Promise<void> =>
+  inTurn(session, async () => {
+    if (state(session).phase === 'playing') tell(session, { step });
+    else if (isPlayed(stopOf(state(session)))) await begin(session, true, { step });
   });
 
 /** To the beginning or the end of any stop; those on the way are played at once. */
@@ -271,11 +277,11 @@ const waits = (stop: Stop | undefined): boolean =>
 
 const DROPPED = Symbol('another lesson was opened');
 
-/** Presses are taken one after the other, however quickly they come. */
+/** Takes a press in its turn, unless its lesson has been closed or held by then. */
 function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
   const runner = runnerOf(session);
   const mine = runner.opened;
-  const turn = async (): Promise<void> => {
+  return stepperOf(session).inTurn(async () => {
     if (mine !== runner.opened || state(session).lesson === undefined || state(session).isHeld) return;
     clearTimeout(runner.timer);
     set(session, { isBusy: true, problems: NO_LESSON.problems });
@@ -287,9 +293,7 @@ function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
       set(session, { isBusy: false, preparing: undefined });
     }
     goOnInTime(session);
-  };
-  runner.work = runner.work.then(turn, turn);
-  return runner.work;
+  });
 }
 
 /** Asks the engine about a stop at the newest moment of the run, and keeps what it says. */
@@ -325,7 +329,7 @@ async function enter(session: Session, index: number, prepared?: Promise<Entry>)
   const stopData = stopDataOf(state(session), index);
   try {
     if (known === undefined) await learn(session, index, () => prepared ?? call(session, 'enter', stopData));
-    else await showMoment(session, stopData.stop.tasks ? leftAt(session, index) : known.at);
+    else await stepperOf(session).goTo(stopData.stop.tasks ? leftAt(session, index) : known.at);
   } catch (error) {
     if (error !== DROPPED) set(session, { index, phase: 'before' });
     throw error;
@@ -344,21 +348,20 @@ async function enter(session: Session, index: number, prepared?: Promise<Entry>)
   });
 }
 
-async function begin(session: Session, isTold = true): Promise<void> {
+async function begin(session: Session, isTold = true, from?: TellingPlace): Promise<void> {
   forgetOtherFuture(session);
   const { index, visits } = state(session);
   const visit = visits[index];
   if (visit === undefined) return enter(session, index);
   const stopData = stopDataOf(state(session), index);
   if (stopData.stop.tasks !== undefined) return solve(session);
-  if (stopData.stop.do === undefined && stopData.stop.until === undefined)
-    return set(session, { phase: 'reached', value: stopData.stop.control?.asked });
+  if (!isPlayed(stopData.stop)) return set(session, { phase: 'reached', value: stopData.stop.control?.asked });
   session.source.pause();
   if (visit.stopRun === undefined)
     await learn(session, index, async () => ({ ...visit, stopRun: await call(session, 'begin', stopData) }));
-  else if (isTold) await showMoment(session, visit.stopRun.since);
-  if (isTold) return tell(session);
-  await showMoment(session, state(session).visits[index]?.stopRun?.end ?? visit.at);
+  else if (isTold) await stepperOf(session).goTo(visit.stopRun.since);
+  if (isTold) return tell(session, from);
+  await stepperOf(session).goTo(state(session).visits[index]?.stopRun?.end ?? visit.at);
   set(session, { phase: 'reached' });
 }
 
@@ -391,10 +394,10 @@ async function rewind(session: Session): Promise<void> {
   const visit = visits[index];
   if (visit === undefined) return;
   session.source.pause();
-  await showMoment(session, visit.at);
+  await stepperOf(session).goTo(visit.at);
   // An act in the past begins a new branch, in which the reader's acts are not replayed.
   await session.source.input({ act: 'type', terminal: 'lesson-files', text: '' });
-  await call(session, 'pass', visit.at);
+  await stepperOf(session).passTo(visit.at);
   runnerOf(session).branch = session.mirror.branch;
   set(session, {
     visits: [...visits.slice(0, index), { ...visit, marks: undefined, isSkipped: false }],
@@ -410,6 +413,7 @@ function newTelling(session: Session): Telling {
 function tell(session: Session, from?: TellingPlace, beat?: Beat): void {
   const runner = runnerOf(session);
   const mine = newTelling(session);
+  leave(session);
   runner.telling = mine;
   set(session, { phase: 'playing', beat });
   if (state(session).isHeld) return;
@@ -442,16 +446,11 @@ async function approach(session: Session, target: number): Promise<number> {
   const last = visits.at(-1);
   if (last === undefined || (first < visits.length && target >= visits.length)) return Math.max(0, visits.length - 1);
   // Commands that have begun still occupy the lesson's terminal.
-  await showMoment(session, Math.max(last.stopRun?.end ?? 0, session.playback.getState().newest));
+  await stepperOf(session).goTo(Math.max(last.stopRun?.end ?? 0, session.playback.getState().newest));
   const passed: Visit = { at: last.at, names: last.names, isPassedOver: true };
   if (state(session).lesson !== lesson) throw DROPPED;
   set(session, { visits: Array<Visit>(first).fill(passed) });
   return first;
-}
-
-async function showMoment(session: Session, at: number): Promise<void> {
-  if (session.playback.getState().frameNow !== at) session.source.seek(at);
-  await call(session, 'pass', at);
 }
 
 function goOnInTime(session: Session): void {

@@ -1,6 +1,7 @@
 /** Keeps the stage on what the present stop of a lesson shows. */
-import { filled, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
-import { FIRST_VIEW, isViewAddress } from '../../../model/view-addresses.ts';
+import { shownAt } from '../../../model/lessons/lesson.ts';
+import { FIRST_VIEW } from '../../../model/view-addresses.ts';
+import { viewOfStop } from '../../../stepping/stops.ts';
 import { direct } from '../../session/direction.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
@@ -42,9 +43,8 @@ export function showOwnView(session: Session): void {
   if (choices !== undefined) session.view.setState({ choices });
 }
 
-/** The address of the view that the current stop names; undefined until the values of its `$names` are known. */
+/** The view of the present stop, or the one that shows the answer to its question. */
 export function viewOf(now: LessonState): string | undefined {
   const { lesson, index, visits } = now;
-  const address = evidenceOf(now)?.view ?? (lesson && filled(viewAt(lesson, index), visits[index]?.names ?? {}));
-  return address !== undefined && isViewAddress(address) ? address : undefined;
+  return lesson && viewOfStop(lesson, index, visits[index]?.names, evidenceOf(now)?.view);
 }

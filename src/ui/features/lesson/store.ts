@@ -1,6 +1,5 @@
 import {
   type Entry,
-  type LessonCall,
   type LessonCalls,
   LessonError,
   type StopData,
@@ -11,6 +10,7 @@ import { type Evidence, filled, type Lesson, type Names, type Stop } from '../..
 import { filesAt } from '../../../model/lessons/stop-files.ts';
 import type { TaskMark } from '../../../model/lessons/tasks.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { Stepper } from '../../../stepping/stepper.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -160,14 +160,15 @@ export function stopDataOf(
   return { stop: lesson?.stops[index] as Stop, files: lesson ? filesAt(lesson, index) : {}, names };
 }
 
+export const stepperOf = perSession(
+  (session) => new Stepper(session, () => new LessonError({ why: 'refused', path: '', what: TEXT.noCluster })),
+);
+
 /** Asks the engine; rejects with a `LessonError` when the lesson cannot go on. */
-export async function call<Name extends keyof LessonCalls>(
+export function call<Name extends keyof LessonCalls>(
   session: Session,
   name: Name,
   given: Parameters<LessonCalls[Name]>[0],
 ): Promise<ReturnType<LessonCalls[Name]>> {
-  const reply = await session.source.query({ ask: 'lesson', ...({ call: name, with: given } as LessonCall) });
-  if (reply === null) throw new LessonError({ why: 'refused', path: '', what: TEXT.noCluster });
-  if ('setback' in reply) throw new LessonError(reply.setback);
-  return reply.result as ReturnType<LessonCalls[Name]>;
+  return stepperOf(session).call(name, given);
 }

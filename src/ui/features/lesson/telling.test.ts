@@ -32,7 +32,7 @@ function presented(from = -1) {
   lessonStore(session).setState({ lesson: { lesson: 1, title: 'Lecture', stops }, index: 0, phase: 'playing' });
   const know = (count: number): void =>
     session.story.setState({ story: { since: 0, beats: BEATS.slice(0, count) } as unknown as KnownStory });
-  return { told, know, telling: new Telling(session, STOP_RUN, ['kubelet']) };
+  return { session, told, know, telling: new Telling(session, STOP_RUN, ['kubelet']) };
 }
 
 it('waits for the last step of a stop, however long the engine takes to find it', async () => {
@@ -53,6 +53,18 @@ it('goes back to the last step that was shown, and stays there', async () => {
   void telling.run({ step: 2 });
   await vi.advanceTimersByTimeAsync(60_000);
   expect([told, telling.earlierPlace]).toEqual([[2], 0]);
+});
+
+it('goes on by itself once a step has been read', async () => {
+  const { told, know, telling, session } = presented();
+  session.view.setState({ presenting: false });
+  session.story.setState({ standsMs: 3_000 });
+  know(3);
+  void telling.run();
+  await vi.advanceTimersByTimeAsync(2_900);
+  expect(told).toEqual([0]);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(told).toEqual([0, 2]);
 });
 
 it('a stop that is played again begins with its first step, even if that takes no time', async () => {

@@ -1,22 +1,28 @@
 import type { StopRun } from '../../../model/lessons/calls.ts';
-import { isWorthTelling } from '../../../model/lessons/worth-telling.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { isStepOfStop } from '../../../stepping/stops.ts';
 import { prefersReducedMotion } from '../../../worker/client.ts';
 import type { Session } from '../../session/session.ts';
-import { goToBeat } from '../../session/story.ts';
+import { goToBeat, onceRead } from '../../session/story.ts';
 import type { KnownStory } from '../../session/told-stories.ts';
 import { playsWithoutBeats } from './standing.ts';
-import { call, lessonStore, stopOf } from './store.ts';
+import { lessonStore, stepperOf, stopOf } from './store.ts';
 
 /** Time without beats passes in steps over so long, so that requests and changes are seen. */
 const GLIDE = { ms: 2_000, stepMs: 50 };
 /** Where no beats are told, time passes at its real speed, but takes between a glide's time and this. */
 const WATCHED_MS = { alone: 7_000, inRoom: 12_000 };
-/** What the motion of a beat has come to stands at least so long. */
-const AFTER_MOTION_MS = 600;
 
 /** After a stop's last main step, the engine may look far beyond the stop for another beat: so long it is waited for. */
 const LOOK_AHEAD_MS = 4_000;
+
+/** Begins to wait, and returns a function that cancels the wait. */
+type Wait = (done: () => void) => () => void;
+
+const lookAheadTime: Wait = (done) => {
+  const timer = setTimeout(done, LOOK_AHEAD_MS);
+  return () => clearTimeout(timer);
+};
 
 /** Components that stop, restart and retry after a fault, and an early tally, would distract a room from its question. */
 const ASIDES = ['parts-ended', 'parts-started', 'cut-off', 'only-retries', 'requests-counted'];
@@ -31,6 +37,8 @@ export interface TellingPlace {
   /** All steps have been told, and the rest of the stop's time is passing. */
   readonly isGliding?: boolean;
   readonly isPaused?: boolean;
+  /** The cluster is at the moment at which the telling was left, which can be later than the end of its step. */
+  readonly isResumed?: boolean;
 }
 
 /** Tells the stage's beats up to a moment, and then takes the cluster exactly there. */
@@ -40,7 +48,7 @@ export class Telling {
   private readonly end: number;
   private readonly lastStepAt: number;
   private readonly shown: readonly string[] | undefined;
-  private request: 'next' | 'all' | 'leave' | 'back' | undefined;
+  private request: 'next' | 'all' | 'leave' | 'place' | undefined;
   /** Of the beat that is told; -1 before the first. */
   private place = -1;
   /** The reader has paused. A lesson that was never to go on by itself still plays each step that is asked for. */
@@ -65,14 +73,14 @@ export class Telling {
   }
 
   get position(): TellingPlace {
-    return { step: this.place, isGliding: this.isGliding, isPaused: this.isPaused };
+    return { step: this.place, isGliding: this.isGliding, isPaused: this.isPaused, isResumed: true };
   }
 
-  /** Begins with the next beat, or at a place that has been told before. */
-  async run({ step, isGliding = false, isPaused = false }: TellingPlace = { step: -1 }): Promise<void> {
+  /** Begins with the next beat, or at the given place. */
+  async run({ step, isGliding = false, isPaused = false, isResumed }: TellingPlace = { step: -1 }): Promise<void> {
     this.place = step;
     this.isPaused = isPaused;
-    if (step >= 0 && !isGliding) this.request = 'back';
+    if (step >= 0 && !isGliding) this.request = 'place';
     const ends = [
       lessonStore(this.session).subscribe(({ auto }, before) => {
         if (auto !== before.auto) this.setPaused(auto === 'nothing');
@@ -82,7 +90,7 @@ export class Telling {
     ];
     const isWatched = playsWithoutBeats(lessonStore(this.session).getState());
     if (this.session.playback.getState().speed !== 'story') await this.runAtSpeed();
-    else if (!isWatched && !isGliding) await this.tellBeats();
+    else if (!isWatched && !isGliding) await this.tellBeats(isResumed ? step : undefined);
     this.isGliding = true;
     await this.glide(isWatched || (this.isPutToRoom && this.place < 0));
     for (const end of ends) end();
@@ -129,7 +137,7 @@ export class Telling {
   async findLastPlace(): Promise<number> {
     if (this.ownStory === undefined) this.session.source.seek(this.end - 1);
     const unsubscribe = this.session.story.subscribe(() => this.wake());
-    await this.within(LOOK_AHEAD_MS, (isLate) =>
+    await this.within(lookAheadTime, (isLate) =>
       this.ownStory ? this.ownStory.isWhole || this.areMainStepsKnown : isLate,
     );
     unsubscribe();
@@ -150,30 +158,24 @@ export class Telling {
   private tells(beat: Beat): boolean {
     const { address, guided } = this.session.view.getState();
     if (guided?.isBesideTask && address.startsWith('idea/') && UNDRAWN.includes(beat.fact.say)) return false;
-    return (
-      beat.to <= this.end && isWorthTelling(beat, this.shown) && !(this.isPutToRoom && ASIDES.includes(beat.fact.say))
-    );
+    return isStepOfStop(beat, this.end, this.shown) && !(this.isPutToRoom && ASIDES.includes(beat.fact.say));
   }
 
-  private async tellBeats(): Promise<void> {
+  private async tellBeats(resumed?: number): Promise<void> {
     for (;;) {
-      const wanted = (): number | undefined =>
-        this.request === 'back'
-          ? this.session.story.getState().story?.beats[this.place] && this.place
-          : this.nextPlace();
       await this.within(
-        LOOK_AHEAD_MS,
-        (isLate) => (isLate && this.areMainStepsKnown) || this.isOver || wanted() !== undefined,
+        lookAheadTime,
+        (isLate) => (isLate && this.areMainStepsKnown) || this.isOver || this.nextPlace() !== undefined,
       );
       await this.when(() => !this.isPaused);
-      const place = wanted() ?? -1;
+      const place = this.nextPlace() ?? -1;
       if (this.isOver || place < 0) return;
-      const isBack = this.request === 'back';
-      const id = this.session.story.getState().told?.story;
+      const { story: id, beat: before = -1 } = this.session.story.getState().told ?? {};
+      const isBack = place < before;
 
       this.request = undefined;
       this.place = place;
-      goToBeat(this.session, place);
+      if (place !== resumed || place !== before) goToBeat(this.session, place);
       lessonStore(this.session).setState({ beat: this.session.story.getState().story?.beats[place] });
       await this.when(() => {
         const { told } = this.session.story.getState();
@@ -184,16 +186,20 @@ export class Telling {
           ((isBack ? told.beat === place : told.beat >= place) && (told.isShown || this.request !== undefined))
         );
       });
-      const leftMs = Math.max(AFTER_MOTION_MS, this.session.story.getState().standsMs);
-      await this.within(leftMs, (isRead) => this.request !== undefined || (isRead && this.goesOnByItself));
+      if (this.isOver) return;
+      await this.within(
+        (done) => onceRead(this.session, done),
+        (isRead) => this.request !== undefined || (isRead && this.goesOnByItself),
+      );
     }
   }
 
   /** The beat to tell next; -1 when none is left, undefined while that is not known. */
   private nextPlace(): number | undefined {
     const { story: present, told } = this.session.story.getState();
-    if (told === undefined) return -1;
     const beats = present?.beats ?? [];
+    if (this.request === 'place') return this.place < beats.length ? this.place : undefined;
+    if (told === undefined) return -1;
     // After a seek to the stop's beginning, the engine takes a step that needs no time for told.
     const last = this.place < 0 && this.ownStory?.beats[told.beat]?.to === this.since ? -1 : told.beat;
     const place = beats.findIndex((beat, i) => i > last && this.tells(beat));
@@ -202,14 +208,14 @@ export class Telling {
     return beats.length - told.beat > 30 ? beats.length - 1 : undefined;
   }
 
-  private async within(ms: number, holds: (isOver: boolean) => boolean): Promise<void> {
+  private async within(wait: Wait, holds: (isOver: boolean) => boolean): Promise<void> {
     let isOver = false;
-    const timer = setTimeout(() => {
+    const cancel = wait(() => {
       isOver = true;
       this.wake();
-    }, ms);
+    });
     await this.when(() => holds(isOver));
-    clearTimeout(timer);
+    cancel();
   }
 
   private async runAtSpeed(): Promise<void> {
@@ -236,11 +242,11 @@ export class Telling {
       // A slow machine shows fewer steps, and takes no longer.
       const share = (performance.now() - began + GLIDE.stepMs) / wholeMs;
       if (share >= 1) break;
-      await call(this.session, 'pass', from + (this.end - from) * share);
+      await stepperOf(this.session).passTo(Math.floor(from + (this.end - from) * share));
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
     if (this.request === 'leave') return;
-    await call(this.session, 'pass', this.end);
+    await stepperOf(this.session).passTo(this.end);
     // A beat that still moves is over with that.
     if (this.session.story.getState().told?.isShown === false) this.session.source.seek(this.end);
   }

@@ -9,6 +9,7 @@ import {
   VISIT_SETUP,
 } from '../../../model/runs/first-visit.ts';
 import { switchPower } from '../../../scene/kit/sheet/acts.ts';
+import { Stepper } from '../../../stepping/stepper.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { outageOf, stepFor } from './outage.ts';
@@ -65,14 +66,14 @@ export class Tour {
   #recording: RecordedVisit | undefined;
   #prelude: Prelude | undefined;
   /** What the reader asks for is done in order, and only once the engine is there. */
-  #work: Promise<unknown> = Promise.resolve();
-  #pending = 0;
+  readonly #stepper: Stepper;
   #off = '';
   #enteredAt = 0;
   readonly #stopWatching: () => void;
 
   constructor(live: Session, recording: RecordedVisit | undefined, bookmark?: Bookmark) {
     this.#live = live;
+    this.#stepper = new Stepper(live);
     this.#recording = recording;
     this.#stopWatching = live.mirror.subscribe('frame', () => this.#watch());
     if (bookmark === undefined) this.restart();
@@ -105,7 +106,7 @@ export class Tour {
     this.#then(async () => {
       const { source, mirror } = this.#live;
       await Promise.all(switchPower(mirror, node).map((act) => source.input(act)));
-      await this.#pass(mirror.now + 1);
+      await this.#stepper.passTo(mirror.now + 1);
       this.#followPlugs();
     });
   }
@@ -148,28 +149,27 @@ export class Tour {
   /** Hands the run over as it is at its newest moment. */
   leave(): Promise<unknown> {
     this.#stopWatching();
-    this.#then(() => this.#seek(Number.MAX_VALUE));
-    return this.#work;
+    this.#then(async () => {
+      this.#live.source.pause();
+      await this.#stepper.goToNewest();
+    });
+    return this.settled;
   }
 
   /** Resolves when all that was asked for has been done. */
   get settled(): Promise<unknown> {
-    return this.#work;
+    return this.#stepper.inTurn(async () => {});
   }
 
-  #then(task: () => Promise<unknown>): void {
-    this.#pending++;
-    this.#work = this.#work
-      .then(task)
-      .catch((error) => console.error(error))
-      .finally(() => this.#pending--);
+  #then(task: () => Promise<void>): void {
+    this.#stepper.inTurn(task).catch((error) => console.error(error));
   }
 
   async #create(): Promise<void> {
     createCluster(this.#live, VISIT_CLUSTER, { playing: false, speed: 1 });
     for (const [act, until] of VISIT_SETUP) {
       void this.#live.source.input(act);
-      await this.#pass(until);
+      await this.#stepper.passTo(until);
     }
   }
 
@@ -181,14 +181,14 @@ export class Tour {
     for (const node of off) void source.input(pullingPlug(node));
     if (step !== 'replaced' && !isReplay(step)) {
       const isNoticed = placeOf(step) === placeOf('noticed');
-      await this.#pass(since + (isNoticed ? NOTICED_MS : 1));
+      await this.#stepper.passTo(since + (isNoticed ? NOTICED_MS : 1));
       const trail = await this.#trailSince(since);
       this.#off = off.join();
       this.#enter({ step: isNoticed ? 'noticed' : stepFor(outageOf(mirror)), guess, since, cutAt: since, trail });
       this.store.setState({ shown: this.#live });
       return this.#run();
     }
-    await this.#pass(since + REPAIRED_MS);
+    await this.#stepper.passTo(since + REPAIRED_MS);
     const trail = await this.#trailSince(since);
     if (!hasRepair(trail)) return this.restart();
     this.#enter({ step: 'replaced', since, cutAt: since, trail });
@@ -213,19 +213,15 @@ export class Tour {
       prelude.pause();
       this.#prelude = undefined;
       if (prelude.cut !== undefined) {
-        await this.#pass(prelude.cut.at);
+        await this.#stepper.passTo(prelude.cut.at);
         void source.input(pullingPlug(prelude.cut.node));
       }
-      await this.#pass(prelude.session.mirror.now + 1);
+      await this.#stepper.passTo(prelude.session.mirror.now + 1);
       prelude.session.close();
     }
     this.#off = outageOf(mirror).off.join();
     this.store.setState({ shown: this.#live });
     this.#run();
-  }
-
-  #pass(to: number): Promise<unknown> {
-    return this.#live.source.query({ ask: 'lesson', call: 'pass', with: to });
   }
 
   async #trailSince(since: number): Promise<readonly TrailEntry[]> {
@@ -238,16 +234,8 @@ export class Tour {
 
   async #seek(at: number): Promise<void> {
     const { source, mirror } = this.#live;
-    const { epoch } = mirror;
     source.pause();
-    await new Promise<void>((resolve) => {
-      const stop = mirror.subscribe('frame', () => {
-        if (mirror.epoch === epoch) return;
-        stop();
-        resolve();
-      });
-      source.seek(at);
-    });
+    await this.#stepper.goTo(at);
     this.#off = outageOf(mirror).off.join();
   }
 
@@ -292,7 +280,7 @@ export class Tour {
   #watch(): void {
     const { mirror, source, playback } = this.#live;
     const { step, since = 0, shown } = this.store.getState();
-    if (this.#pending > 0 || shown !== this.#live || !playback.getState().playing) return;
+    if (this.#stepper.isBusy || shown !== this.#live || !playback.getState().playing) return;
     const waited = mirror.now - this.#enteredAt;
     if (isReplay(step)) {
       const { playsMs = 0 }: Replayed = REPLAY[step];
@@ -309,7 +297,7 @@ export class Tour {
     else if (isThere)
       this.#then(async () => {
         source.speed(1);
-        await this.#pass(mirror.now + WATCH_MS);
+        await this.#stepper.passTo(mirror.now + WATCH_MS);
         const trail = await this.#trailSince(since);
         const isWhole = outage.running >= SHOP_PODS;
         this.#enter({ step: !isWhole ? 'noticed' : hasRepair(trail) ? 'replaced' : 'harmless', trail });

@@ -5,12 +5,11 @@ import * as runner from '../../../features/lesson/runner.ts';
 import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../features/lesson/source.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
-import { goToBeat, previousBeat } from '../../../session/story.ts';
 import { when } from '../../../session/when.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
 import type { Bookmark } from '../player-api.ts';
 import { TEXT } from '../text.ts';
-import { type Show, showingStore } from './show.ts';
+import { isStory, type Show, showingStore } from './show.ts';
 
 const state = (session: Session) => lessonStore(session).getState();
 
@@ -73,13 +72,10 @@ function stopIn(lesson: Lesson, wanted: string | number): number {
 async function returnTo(session: Session, { at, beat }: Bookmark): Promise<void> {
   if (at > 0 || state(session).phase !== 'before') await runner.goTo(session, at);
   if (beat === undefined) return;
-  await runner.next(session);
-  const hasBegun = when(session.story, (now) => now.beat !== undefined);
-  await Promise.race([hasBegun, when(lessonStore(session), ({ phase }) => phase !== 'playing')]);
-  goToBeat(session, beat);
+  await runner.goToStep(session, beat);
+  await when(lessonStore(session), (now) => now.beat !== undefined || now.phase !== 'playing');
 }
 
-const isStory = (session: Session): boolean => session.playback.getState().speed === 'story';
 const toldBeat = (session: Session): number => session.story.getState().told?.beat ?? -1;
 
 class LessonShow implements Show {
@@ -114,8 +110,8 @@ class LessonShow implements Show {
   previous(): void {
     const { index, phase } = state(this.session);
     const hasBeats = toldBeat(this.session) >= 0 && this.#lesson.stops[index]?.do !== undefined;
-    if (phase === 'playing' && toldBeat(this.session) > 0) previousBeat(this.session);
-    else if (phase === 'reached' && hasBeats) void returnTo(this.session, { at: index, beat: toldBeat(this.session) });
+    const hasEarlierStep = phase === 'playing' ? toldBeat(this.session) > 0 : phase === 'reached' && hasBeats;
+    if (hasEarlierStep) void runner.previousStep(this.session);
     else if (index > this.#from) void runner.previous(this.session);
     else this.restart();
   }
@@ -129,10 +125,8 @@ class LessonShow implements Show {
     });
   }
 
-  goToStep(beat: number): void {
-    const { index, phase } = state(this.session);
-    if (phase === 'playing') goToBeat(this.session, beat);
-    else void returnTo(this.session, { at: index, beat });
+  goToStep(step: number): void {
+    void runner.goToStep(this.session, step);
   }
 
   restart(): void {

@@ -1,12 +1,12 @@
 import type { Run } from '../../../../worker/protocol.ts';
 import { loadRun } from '../../../session/load-run.ts';
 import type { Session } from '../../../session/session.ts';
-import { nextBeat } from '../../../session/story.ts';
+import { nextBeat, onceRead } from '../../../session/story.ts';
 import { when } from '../../../session/when.ts';
 import type { EmbedOptions } from '../options.ts';
 import type { Bookmark } from '../player-api.ts';
 import { TEXT } from '../text.ts';
-import { type Show, showingStore } from './show.ts';
+import { isStory, type Show, showingStore } from './show.ts';
 
 /** Replays a run, and stands before the first beat after `from`. */
 export async function openRunShow(
@@ -40,8 +40,6 @@ function timeIn({ until }: Run, seconds: string | number): number {
   return Math.min(Number(seconds) * 1000, until.at);
 }
 
-const isStory = (session: Session): boolean => session.playback.getState().speed === 'story';
-
 /** A fault's first beat takes no time: it is told as soon as the story is known, and must not be passed. */
 async function tellFirstBeat(session: Session): Promise<void> {
   const heardAll = (): Promise<unknown> => session.source.query({ ask: 'run', isQuick: true });
@@ -60,7 +58,7 @@ class RunShow implements Show {
   /** The moments of the beats that were shown. */
   readonly #seen = new Set<number>();
   readonly #unsubscribe: readonly (() => void)[];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #stopWaiting: (() => void) | undefined;
 
   constructor(session: Session, run: Run, from: number, to: number) {
     this.session = session;
@@ -118,7 +116,7 @@ class RunShow implements Show {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    this.#stopWaiting?.();
     for (const stop of this.#unsubscribe) stop();
   }
 
@@ -147,8 +145,7 @@ class RunShow implements Show {
   }
 
   #goOnInTime(): void {
-    clearTimeout(this.#timer);
-    if (showingStore(this.session).getState().isPlaying)
-      this.#timer = setTimeout(() => this.next(), this.session.story.getState().standsMs);
+    this.#stopWaiting?.();
+    if (showingStore(this.session).getState().isPlaying) this.#stopWaiting = onceRead(this.session, () => this.next());
   }
 }

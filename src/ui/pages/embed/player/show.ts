@@ -1,5 +1,6 @@
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { perSession } from '../../../session/per-session.ts';
+import type { Session } from '../../../session/session.ts';
 import type { Bookmark } from '../player-api.ts';
 
 /** The story of an embed, a lesson or a run, between `from` and `to`. */
@@ -18,6 +19,8 @@ export interface Show {
   /** Leaves the cluster to another story. */
   close(): void;
 }
+
+export const isStory = (session: Session): boolean => session.playback.getState().speed === 'story';
 
 interface Showing {
   readonly isPlaying: boolean;

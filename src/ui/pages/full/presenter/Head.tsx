@@ -1,4 +1,5 @@
 /** The top of a slide: its sentence, and below that the task, the command or the right answer. */
+import { coloured } from './coloured.ts';
 import { createElement, Fragment, type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
@@ -6,14 +7,12 @@ import type { Beat } from '../../../../model/protocol/story.ts';
 import { isMap } from '../../../../model/view-addresses.ts';
 import { hueOf } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
-import { durationText } from '../../../../words/duration.ts';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
-import { asDrawn } from '../../../features/lesson/as-drawn.ts';
 import { Goal } from '../../../features/lesson/Goal.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
+import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
-import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { useOnceShown } from '../../../features/lesson/use-once-shown.ts';
 import { letterOf } from '../../../features/teach/Poll.tsx';
@@ -36,8 +35,7 @@ import { TEXT } from './text.ts';
 
 const HAS_OWN_USERS = /^idea\/(quorum$|entrances)/;
 
-/** With `isTyping`, the terminal is open. It shows the command itself, and leaves room for one line. */
-export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTyping: boolean }) {
+export function Head({ slide }: { readonly slide: Slide }) {
   const { stop, page, rows } = slide;
   const state = useLesson((all) => all);
   const view = useView(({ address }) => address);
@@ -57,7 +55,7 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
   const isBehind = useStore(useSession().story, ({ told }) => stop?.stepwise === true && (told?.beat ?? 0) > 0);
   const hasRoom = isEvidence || (right < 0 && !isBehind);
   const commands =
-    page !== 'picture' || isTyping || !hasRoom
+    page !== 'picture' || !hasRoom
       ? []
       : isWhole
         ? rows.filter(({ kind }) => kind !== 'later')
@@ -66,7 +64,7 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
     stop !== undefined &&
     lead === stop.intro &&
     lead !== `${stop.name}.` &&
-    !(task || stop.goal || isTyping) &&
+    !(task || stop.goal) &&
     commands.length === 0;
   const showsMap = isMap(useDrawnView());
   const drawsUsers = useStore(
@@ -74,26 +72,26 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
     ({ only }) => only?.includes('users') && !only.includes('kubectl'),
   );
   return (
-    <header className={styles.head} data-typing={isTyping}>
-      {stop && page === 'picture' && !isTyping && <Stopwatch />}
+    <header className={styles.head}>
+      {stop && page === 'picture' && <Stopwatch />}
       <Fitted
         className={styles.words}
         most={1.9}
-        content={JSON.stringify([lead, rest, task, right, commands, isTyping])}
+        content={JSON.stringify([lead, rest, task, right, commands])}
       >
         {hasName && <h2 className={styles.name}>{stop.name}</h2>}
         <div className={styles.sentence} aria-live="polite">
-          {right >= 0 && !isTyping && (
+          {right >= 0 && (
             <b className={styles.right}>
               <Icon name="check" />
               <span className="visually-hidden">{POLL.right}: </span>
               {letterOf(right)}: <Prose text={answers[right]?.text ?? ''} />
             </b>
           )}
-          {lead === undefined ? <Idle /> : <Prose text={lead} plain={coloured} />}{' '}
-          {rest && !isTyping && <span className={styles.rest}>{coloured(rest)}</span>}
+          {lead && <Prose text={lead} plain={coloured} />}{' '}
+          {rest && <span className={styles.rest}>{coloured(rest)}</span>}
         </div>
-        {task && !isTyping && (
+        {task && (
           <p className={styles.task}>
             <Prose text={task.text} />
           </p>
@@ -102,7 +100,6 @@ export function Head({ slide, isTyping }: { readonly slide: Slide; readonly isTy
         {commands.length > 0 && <Rows rows={withoutEcho(commands)} />}
       </Fitted>
       {page === 'picture' &&
-        !isTyping &&
         !(drawsUsers && (view === 'idea/cluster' || showsMap)) &&
         !HAS_OWN_USERS.test(view) && <Customers />}
     </header>
@@ -132,63 +129,22 @@ function useWords({ stop, rows, page }: Slide): Words {
   const session = useSession();
   const state = useLesson((all) => all);
   const { phase, beat } = state;
-  const ofStage = useSentence();
-  // The stage also goes through the steps that a lesson passes over.
-  const told = stop && phase === 'playing' && beat ? sentenceOf(beat) : ofStage;
-  const situation = useStore(situationStore(session));
   const isHurried = useStore(wallStore(session), ({ hurried }) => phase === 'playing' && hurried === beat);
   const { mirror } = session;
   // The stopwatch and the picture follow the mirror, so the sentence does too.
-  const isAhead = useMirror('frame', () => isStillAhead(told?.beat, mirror.now) || isAheadOfUsers(told?.beat, mirror));
+  const isAhead = useMirror('frame', () => isStillAhead(beat, mirror.now) || isAheadOfUsers(beat, mirror));
   if (stop !== undefined && (phase !== 'playing' || beat === undefined || playsWithoutBeats(state))) {
     const isBegun = stop.tasks !== undefined && phase === 'before' && rows.length > 0;
     const sentence = { before: stop.intro, playing: stop.question?.ask, reached: stop.say }[phase];
     // Once the tasks are under way, their commands need the room.
     return [isBegun ? '' : (sentence ?? stop.intro ?? stop.name)];
   }
-  if (page === 'output') return [''];
-  if (told?.beat === undefined) return rows.length > 0 && !situation.lead ? [''] : [situation.lead, situation.rest];
-  const { fact } = told.beat;
+  if (page === 'output' || beat === undefined) return [''];
+  const { fact } = beat;
   if (isAhead) return [fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses];
-  const [first = '', second] = told.lines.map(({ text }) => text);
   // The stopwatch counts from the stop's beginning, and a second time beside it would seem to disagree.
   const hasStopwatch = stop !== undefined && isTimed(state.visits[state.index]?.stopRun);
-  const later = !hasStopwatch && told.beat.laterMs !== undefined && LESSON.later(durationText(told.beat.laterMs));
-  const [lead, rest] = (stop?.choices?.cards === 'own' && asDrawn(fact)) || [first, second];
-  return [later ? `${later}: ${lead}` : lead, rest, statesResult(fact) && !isHurried ? told.beat : undefined];
+  const [lead, rest] = wordsOfStep(beat, { isPlain: stop?.choices?.cards === 'own', saysWait: !hasStopwatch });
+  return [lead, rest, statesResult(fact) && !isHurried ? beat : undefined];
 }
 
-/** Nothing is told. At a fixed speed the captions say what happens. */
-function Idle() {
-  return (
-    <div className={styles.idle}>
-      <CaptionStrip />
-      <p>{TEXT.idle}</p>
-    </div>
-  );
-}
-
-const COLOURED =
-  'cloud-controller-manager controller-manager apiserver etcd scheduler kubelet containerd kube-proxy'.split(' ');
-
-/** A name such as `kind-worker` stays on one line. */
-const unbroken = (words: string): ReactNode =>
-  createElement(
-    Fragment,
-    null,
-    ...words
-      .split(/(\w+-\w+)/)
-      .map((piece, i) => (i % 2 === 1 ? createElement('span', { style: { whiteSpace: 'nowrap' } }, piece) : piece)),
-  );
-
-/** A component's name has the colour that it has in the picture. */
-function coloured(words: string): ReactNode {
-  const names = COLOURED.map((component) => componentName(component).toLowerCase());
-  const pieces = words.split(new RegExp(`((?:${names.join('|')})s?)`, 'i')).map((piece, i) => {
-    const component = i % 2 === 1 && COLOURED[names.findIndex((name) => piece.toLowerCase().startsWith(name))];
-    return component
-      ? createElement('span', { style: { color: hueOf(component), whiteSpace: 'nowrap' } }, piece)
-      : unbroken(piece);
-  });
-  return createElement(Fragment, null, ...pieces);
-}

@@ -3,6 +3,7 @@ import { createElement } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
+import { textOfRow } from '../../../features/lesson/printed-rows.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
@@ -20,7 +21,7 @@ import { TEXT } from './text.ts';
 
 export function Rows({ rows }: { readonly rows: readonly Row[] }) {
   const textOf = ({ kind, text }: Row): string =>
-    kind === 'later' ? LESSON.later(LESSON.seconds(Number(text))) : kind === 'more' ? TEXT.more(Number(text)) : text;
+    kind === 'more' ? TEXT.more(Number(text)) : textOfRow({ kind, text });
   return createElement(
     'section',
     { className: styles.rows, 'aria-label': LESSON.printed },

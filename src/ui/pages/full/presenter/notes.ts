@@ -1,8 +1,10 @@
+import { isLive } from './what-if.ts';
+import { STORY_TEXT } from '../../../kit/story-text.ts';
 import type { Question } from '../../../../model/lessons/lesson.ts';
 import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
-import { asDrawn } from '../../../features/lesson/as-drawn.ts';
-import { comingBeat, goTo } from '../../../features/lesson/runner.ts';
+import { comingBeat } from '../../../features/lesson/runner.ts';
+import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { type FromNotes, type Notes, openNotesLine, type ToNotes } from '../../../features/teach/notes-line.ts';
 import { letterOf } from '../../../features/teach/Poll.tsx';
@@ -14,7 +16,7 @@ import { store, stored } from '../../../kit/stored.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
-import { move, setBlank } from './moves.ts';
+import { goToSlide, move, setBlank } from './moves.ts';
 import { slideNow } from './slide.ts';
 import { copyWall } from './wall-copy.ts';
 
@@ -52,7 +54,7 @@ export function serveNotes(session: Session): () => void {
     if (message.type === 'move') move(session, message.move);
     else if (message.type === 'stop') {
       setBlank(session, false);
-      void goTo(session, message.index);
+      void goToSlide(session, message.index);
     } else hush();
     if (message.type !== 'hello') return;
     ends = [lessonStore(session), session.story, wallStore(session), roomStore(session)].map((one) =>
@@ -78,6 +80,7 @@ function notesNow(session: Session): Notes {
   return {
     title: lesson.lesson?.title,
     isBlank: wallStore(session).getState().isBlank,
+    isDetour: lesson.isHeld,
     stops: lesson.lesson?.stops.map((one) => one.name) ?? [],
     index: lesson.index,
     plan:
@@ -100,17 +103,17 @@ const mistakesIn = (question: Question | undefined): string[] =>
 
 function comingNow(session: Session): string | undefined {
   const state = lessonStore(session).getState();
-  if (state.lesson === undefined) {
+  if (isLive(state)) {
     const { story: present, told } = session.story.getState();
     const beat = told && present?.beats[told.beat + 1];
-    return beat && beatText(beat.fact).lead;
+    return beat ? beatText(beat.fact).lead : STORY_TEXT.allTold;
   }
   const { pages, place } = slideNow(session);
   if (pages[place + 1] === 'question') return stopOf(state)?.question?.ask;
   const { stepwise, choices, name, say: result = name } = stopOf(state) ?? {};
   if (stepwise && state.phase === 'before') return NOTES.firstStep(result ?? '');
-  const { fact } = (stepwise && state.phase === 'playing' && comingBeat(session)) || {};
-  if (fact) return (choices?.cards === 'own' && asDrawn(fact)?.[0]) || beatText(fact).lead;
+  const step = stepwise && state.phase === 'playing' && comingBeat(session);
+  if (step) return wordsOfStep(step, { isPlain: choices?.cards === 'own', saysWait: false })[0];
   if (state.phase !== 'reached') return result;
   const stop = stopOf(state, state.index + 1);
   return stop && [stop.name, stop.question?.ask ?? stop.intro ?? stop.say].filter(Boolean).join(' · ');

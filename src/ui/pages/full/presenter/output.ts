@@ -1,6 +1,7 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
 import type { PrintedLine } from '../../../../model/lessons/calls.ts';
 import { ONLY_LOOKS, REFUSAL } from '../../../features/lesson/command-kinds.ts';
+import { rowsOfLine } from '../../../features/lesson/printed-rows.ts';
 
 export interface Row {
   /** `later` has the seconds of a `sleep` as its text, and `more` the number of lines that are left out. */
@@ -35,9 +36,7 @@ export function allRowsOf(lines: readonly PrintedLine[], mark?: string): Row[] {
   for (const { text, isCommand } of lines) {
     if (isCommand) {
       endOutput();
-      const [, seconds, command] = /^(?:sleep (\d+)(?:; |$))?(.*)/.exec(text) ?? [];
-      if (seconds) rows.push({ kind: 'later', text: seconds });
-      if (command) rows.push({ kind: 'command', text: command });
+      rows.push(...rowsOfLine({ text, isCommand }));
     } else output.push(text);
   }
   endOutput();
@@ -124,10 +123,6 @@ export function changeIn(rows: readonly Row[]): readonly Row[] {
 /** Whether the output only lists what a command has changed, which the picture shows better. */
 export const onlyConfirms = (rows: readonly Row[]): boolean =>
   changeIn(rows).length > 0 && rows.every(({ kind, text }) => kind !== 'output' || CONFIRMATION.test(text));
-
-/** Whether this command is the last one that was typed in a terminal. */
-export const isLastIn = (command: string, terminal: string): boolean =>
-  [...terminal.matchAll(/(?:^|\n)(?:\$|root@\S+#) (.+)\n/g)].at(-1)?.[1]?.trim() === command.trim();
 
 /** A command, and what a terminal has printed since if it is the last one that was typed there. */
 export function typedLines(command: string, terminal: string): PrintedLine[] {

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { isPlayed } from '../../../../model/lessons/stop-kinds.ts';
 import { isViewAddress } from '../../../../model/view-addresses.ts';
 import { loadView } from '../../../../scene/views.ts';
 import { call, lessonStore, stopDataOf, stopOf } from '../../../features/lesson/store.ts';
@@ -11,8 +12,8 @@ const AFTER_MS = 1_200;
 /** While the room reads or votes, the stop is played in a copy and the next picture is loaded, so no press waits for them. */
 export function useRehearsal(): void {
   const session = useSession();
-  const waiting = useLesson(({ visits, index, phase, isBusy }) =>
-    phase === 'before' && !isBusy ? visits[index] : undefined,
+  const waiting = useLesson(({ visits, index, phase, isBusy, isHeld }) =>
+    phase === 'before' && !isBusy && !isHeld ? visits[index] : undefined,
   );
   const nextView = useLesson(({ lesson, index }) => lesson?.stops[index + 1]?.view);
   useEffect(() => {
@@ -22,7 +23,7 @@ export function useRehearsal(): void {
   useEffect(() => {
     const state = lessonStore(session).getState();
     const stop = stopOf(state);
-    if (waiting === undefined || waiting.stopRun || stop?.tasks || !(stop?.do ?? stop?.until)) return;
+    if (waiting === undefined || waiting.stopRun || stop?.tasks || !isPlayed(stop)) return;
     // A stop that fails is reported when it is begun.
     const rehearse = (): void => void call(session, 'rehearse', stopDataOf(state, state.index)).catch(() => undefined);
     const timer = setTimeout(rehearse, AFTER_MS);

@@ -1,12 +1,10 @@
 import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
-import { durationText } from '../../../../words/duration.ts';
-import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
-import { asDrawn } from '../../../features/lesson/as-drawn.ts';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
+import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { viewOf } from '../../../features/lesson/stop-view.ts';
 import { evidenceOf, type LessonState, stopOf } from '../../../features/lesson/store.ts';
 import { marksOf, openTaskOf } from '../../../features/lesson/task-steps.ts';
@@ -24,9 +22,7 @@ import { isYourTurn, requestOf } from './YourTurn.tsx';
 export function beatSentence(state: LessonState): string {
   const { beat } = state;
   if (beat === undefined) return LESSON.watch;
-  const usual = beatText(beat.fact);
-  const [lead, rest = ''] = (viewOf(state) === 'idea/cluster' && asDrawn(beat.fact)) || [usual.lead, usual.rest];
-  return `${beat.laterMs === undefined ? '' : `${LESSON.later(durationText(beat.laterMs))}: `}${lead} ${rest}`;
+  return wordsOfStep(beat, { isPlain: viewOf(state) === 'idea/cluster', saysWait: true }).join(' ');
 }
 
 /** All that a lesson says and asks, with the keys that lead on: enough to finish it without the picture. */

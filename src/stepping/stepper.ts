@@ -1,0 +1,68 @@
+/** Takes an engine to exact moments of its run. Lessons, the first visit and exports all move their cluster with it. */
+import { type LessonCall, type LessonCalls, LessonError } from '../model/lessons/calls.ts';
+import type { ClusterSource } from '../model/protocol/source.ts';
+
+/** Rejects with a `LessonError` when the engine cannot do what is asked. */
+export type Call = <Name extends keyof LessonCalls>(
+  name: Name,
+  given: Parameters<LessonCalls[Name]>[0],
+) => Promise<ReturnType<LessonCalls[Name]>>;
+
+/** `noCluster` makes the error for an engine that has stopped, or has not been given a cluster. */
+export const callsTo =
+  (source: Pick<ClusterSource, 'query'>, noCluster = (): Error => new Error('There is no cluster.')): Call =>
+  async (call, given) => {
+    const reply = await source.query({ ask: 'lesson', ...({ call, with: given } as LessonCall) });
+    if (reply === null) throw noCluster();
+    if ('setback' in reply) throw new LessonError(reply.setback);
+    return reply.result as never;
+  };
+
+/** A page's session, or an export's replay. */
+interface MirroredEngine {
+  readonly source: Pick<ClusterSource, 'query' | 'seek'>;
+  readonly mirror: { readonly now: number };
+}
+
+/** Each move resolves when the mirror shows its result. */
+export class Stepper {
+  readonly call: Call;
+  readonly #engine: MirroredEngine;
+  #turns: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+
+  constructor(engine: MirroredEngine, noCluster?: () => Error) {
+    this.#engine = engine;
+    this.call = callsTo(engine.source, noCluster);
+  }
+
+  /** Lets time pass up to then, also beyond the newest moment of the run. It never goes back. */
+  async passTo(at: number): Promise<void> {
+    await this.call('pass', at);
+    // In the past, the first call ends where the run does.
+    if (this.#engine.mirror.now < at) await this.call('pass', at);
+  }
+
+  /** Jumps to any moment, earlier or later. */
+  goTo(at: number): Promise<void> {
+    if (this.#engine.mirror.now !== at) this.#engine.source.seek(at);
+    return this.passTo(at);
+  }
+
+  goToNewest(): Promise<void> {
+    this.#engine.source.seek(Number.MAX_VALUE);
+    return this.passTo(0);
+  }
+
+  /** Presses are taken one after the other, however quickly they come. One that fails does not hold up the next. */
+  inTurn(task: () => Promise<void>): Promise<void> {
+    this.#waiting++;
+    const turn = this.#turns.then(task, task).finally(() => this.#waiting--);
+    this.#turns = turn;
+    return turn;
+  }
+
+  get isBusy(): boolean {
+    return this.#waiting > 0;
+  }
+}
