@@ -31,9 +31,20 @@ export const named = (name: RegExp): string => `(() => {
 export const isShown = (name: RegExp): string => `${named(name)} !== undefined`;
 export const hasText = (text: string): string => `document.body.textContent.includes(${JSON.stringify(text)})`;
 
-/** Waits until an expression is true in the page. */
-export const until = (browser: OtherBrowser, condition: string): Promise<void> =>
-  expect.poll(() => browser.evaluate(condition), { message: condition, ...PATIENT }).toBe(true);
+const PAGE_AS_TEXT = `[
+  document.body.innerText.replaceAll(/\\s+/g, ' '),
+  ...[...document.querySelectorAll('input')].map((one) => 'Input: ' + one.value),
+  ...[...document.querySelectorAll('[role="button"][aria-label]')].map((one) => one.getAttribute('aria-label')),
+].join('\\n')`;
+
+/** Waits until an expression is true in the page. A failure quotes the page, because there is no screenshot. */
+export async function until(browser: OtherBrowser, condition: string): Promise<void> {
+  try {
+    await expect.poll(() => browser.evaluate(condition), { message: condition, ...PATIENT }).toBe(true);
+  } catch (cause) {
+    throw new Error(`The page did not get there. It shows:\n${await browser.evaluate(PAGE_AS_TEXT)}`, { cause });
+  }
+}
 
 /** Clicks a control as soon as it is shown and stands still. */
 export async function click(browser: OtherBrowser, name: RegExp): Promise<void> {

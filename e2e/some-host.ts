@@ -39,6 +39,8 @@ export async function someHost(
     request.url = asked.startsWith(path) ? `/${asked.slice(path.length)}` : '/nothing';
     answer(request, response);
   });
+  // A busy browser may send a request on an idle connection just as the server closes it.
+  server.keepAliveTimeout = 0;
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   return {

@@ -129,3 +129,17 @@ test('server-side apply and access reviews are loaded with the terminal', { tag:
   );
   await run('kubectl auth whoami', 'kubernetes-admin');
 });
+
+test('a command that is typed as soon as the prompt appears is run', { tag: '@long' }, async ({ page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const prompt = document.querySelector<HTMLInputElement>('input[data-prompt]');
+      if (prompt === null) return;
+      observer.disconnect();
+      prompt.value = 'kubectl create configmap early';
+      prompt.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+    }).observe(document, { childList: true, subtree: true });
+  });
+  const { log } = await openTerminal(page);
+  await expect(log).toContainText('configmap/early created');
+});

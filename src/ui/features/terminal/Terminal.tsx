@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, use, useEffect, useRef, useState } from 'react';
+import { lazy, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
@@ -77,7 +77,8 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
   const commandLine = useRef<CommandLine>(null);
   const [typed, setTyped] = useState('');
   const isBusy = useStore(terminalsStore(session), ({ shown }) => shown?.waitsFor === 'nothing' && !shown.isClosed);
-  useEffect(() => {
+  // The input has to work from the moment at which it appears. In a busy browser, an ordinary effect runs seconds later.
+  useLayoutEffect(() => {
     if (host.current === null || input.current === null) return;
     const focused = document.activeElement;
     const screen = new Screen(session, host.current, marked ? new RegExp(marked) : undefined, since);
