@@ -242,7 +242,7 @@ export class Telling {
       // A slow machine shows fewer steps, and takes no longer.
       const share = (performance.now() - began + GLIDE.stepMs) / wholeMs;
       if (share >= 1) break;
-      await stepperOf(this.session).passTo(Math.floor(from + (this.end - from) * share));
+      await stepperOf(this.session).call('pass', from + (this.end - from) * share);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
     if (this.request === 'leave') return;
