@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { apiServer } from './locators.ts';
+import { apiServer, node } from './locators.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
 import { say } from './words.ts';
 
@@ -58,7 +58,7 @@ for (const { what, headers, tag } of [
     const docs = await host('/', { pages: { '/docs.html': SNIPPET(`${url}embed.html?seed=1&autoplay=1&speed=5`) } });
     await page.goto(`${docs.url}docs.html`);
     const frame = page.frameLocator('iframe');
-    await expect(apiServer(frame)).toBeVisible();
+    await expect(node(frame, 'kind-worker3')).toBeVisible();
     const clock = frame.getByText(/^T\+\d/);
     const start = await clock.textContent();
     await expect(clock).not.toHaveText(start ?? '');
@@ -71,7 +71,7 @@ for (const { what, headers, tag } of [
       page.waitForEvent('popup'),
       frame.getByRole('link', { name: say('embed.open') }).click(),
     ]);
-    await expect(apiServer(opened)).toBeVisible();
+    await expect(node(opened, 'kind-worker3')).toBeVisible();
   });
 }
 

@@ -7,7 +7,7 @@ import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { fromPayload, toPayload } from '../src/worker/payload.ts';
 import { chooseInShareMenu } from './acts.ts';
 import { findings } from './findings.ts';
-import { button, service } from './locators.ts';
+import { button, node, plug, service } from './locators.ts';
 import { type SomeHost, someHost } from './some-host.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -63,6 +63,52 @@ test('an embed is a still picture until Play, and then tells its story', { tag: 
   await expect.poll(() => sentencesIn(heard)).toMatch(pattern`^,*${APPLIED}.*${PODS_MADE}`);
   await embed.getByRole('slider', { name: say('figure-player.position') }).fill('100');
   await expect(service(embed, 'web', 3)).toBeVisible();
+});
+
+test('on a phone, a reader acts on the map, takes the run along, and starts again', { tag: '@long' }, async ({
+  page,
+  baseURL,
+}) => {
+  const sandbox = 'allow-scripts allow-popups allow-popups-to-escape-sandbox';
+  const heard = await inDocs(
+    page,
+    `<iframe sandbox="${sandbox}" width="375" height="560" src="${baseURL}embed.html?scenario=scale"></iframe>`,
+  );
+  const embed = page.frameLocator('iframe');
+  const off = say('scene.node.noPower');
+  // This plug is on the still picture.
+  await plug(embed, 'kind-worker3').click();
+  await expect(node(embed, 'kind-worker3', off)).toBeInViewport({ ratio: 1 });
+  await expect
+    .poll(() => sentencesIn(heard))
+    .toMatch(like('cluster/steps.broken.text', { kind: 'node_power_off', target: 'kind-worker3' }));
+
+  await embed.locator('[data-part^="Pod/default/"]').first().click();
+  await button(embed, say('embed.deletePod')).click();
+  await expect
+    .poll(() => sentencesIn(heard))
+    .toMatch(like('cluster/steps.pods-deleted.text', { isEviction: 'false', pods: 1 }));
+  await button(embed, say('scene.lists.scaleUp', { name: 'web' })).click();
+  const link = embed.getByRole('link', { name: say('embed.open') });
+  await expect
+    .poll(async () => fromPayload((await link.getAttribute('href'))?.split('#run=')[1] ?? '', 'run'))
+    .toMatch(/node-power-off.*"delete".*"replicas": ?7/s);
+  const [whole] = await Promise.all([page.waitForEvent('popup'), link.click()]);
+  await expect(node(whole, 'kind-worker3', off)).toBeVisible();
+  await whole.close();
+
+  await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'rest' }, '*')");
+  await button(embed, FRAME_WORDS.en.goOn).click();
+  await expect(node(embed, 'kind-worker3', off)).toBeVisible();
+  await button(embed, say('embed.restart')).first().click();
+  await expect(node(embed, 'kind-worker3', 'Ready')).toBeVisible();
+
+  // The page's own story is still there after a reader's act.
+  await plug(embed, 'kind-worker').click();
+  await expect(node(embed, 'kind-worker', off)).toBeVisible();
+  await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'seek', to: 1, at: 'end' }, '*')");
+  await expect(service(embed, 'web', 6)).toBeVisible();
+  expect(heard.filter(({ event }) => event === 'error')).toEqual([]);
 });
 
 test('one embed at a time has an engine, each keeps its place, and acts need permission', { tag: '@long' }, async ({

@@ -117,7 +117,7 @@ test("an embed's player and engine are asked for again, and a diagram that throw
   await expect(page.getByRole('link', { name: say('embed.open') })).toBeVisible();
   await page.evaluate('isBroken = false');
   await button(page, say('failures.retry')).first().click();
-  await expect(button(page, pattern`^${say('scene.apiServer.title')}`).first()).toBeVisible();
+  await expect(node(page, 'kind-worker3')).toBeVisible();
 });
 
 /** The loader says this before any catalogue has arrived. */

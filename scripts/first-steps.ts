@@ -1,15 +1,17 @@
 /** The first step of each scenario, as the engine tells it and the map draws it. embed-stills.ts runs this. */
+
 import { createCluster, Lookahead } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
 import { answered, watchCluster } from '../src/headless/scene.ts';
 import { filled, type Lesson, type Stop } from '../src/model/lessons/lesson.ts';
-import { FIRST_VIEW } from '../src/model/view-addresses.ts';
-import { stillDrawingOf } from '../src/scene/figure/drawing.ts';
 import type { Size } from '../src/scene/kit/geometry.ts';
 import type { View } from '../src/scene/kit/scene.ts';
+import { framed } from '../src/scene/map/framed.ts';
 import { loadView } from '../src/scene/views.ts';
+import { guidanceAt, SCENARIO_LAYERS } from '../src/ui/pages/embed/guidance.ts';
 import { STILL_SIZES, type Still } from '../src/ui/pages/embed/picture.ts';
 import { pictureOf } from '../src/ui/pages/embed/player/picture-of.ts';
+import { touchableDrawingOf } from '../src/ui/pages/embed/player/still-drawing.ts';
 import { PAGE_TRANSLATION } from '../src/words/catalogue.ts';
 import { beatText } from '../src/words/index.ts';
 import { lessonHostOf, Performer } from '../src/worker/lessons/performer.ts';
@@ -36,22 +38,24 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
     const step = stop.do && look.beats[0];
     if (step) host.advanceTo(step.to);
     watched.cluster.publish();
+    const layers = SCENARIO_LAYERS[name];
+    const choices = layers === undefined ? undefined : { layers };
     const draw = (view: View, size: Size) =>
-      answered(view, watched, { hasControls: false, step, only: stop.show }, size);
+      answered(view, watched, { hasControls: false, step, only: stop.show, choices, guided: guidanceAt(stop) }, size);
     return { name, title, say: stop.say, step, state: watched.state, draw };
   });
 }
 
 /** By the names of their files. The steps may come from a copy of this module that speaks another language. */
 export async function stillsOf(steps: ReturnType<typeof firstSteps>): Promise<[string, Still][]> {
-  const view = await loadView(FIRST_VIEW);
+  const view = framed(await loadView('map'), 'map');
   const said = (english = ''): string => PAGE_TRANSLATION.phrases[english] ?? english;
   return steps.flatMap(({ name, title, say, step, state, draw }) => {
     const { lead, rest } = step ? beatText(step.fact) : { lead: said(say), rest: '' };
     const picture = pictureOf(state, { title: said(title), lead, rest }, step?.parts ?? []);
     const drawn = Object.entries(STILL_SIZES).map(([layout, size]): [string, Still] => [
       `${name}-${layout}`,
-      { ...picture, drawings: { [layout]: { ...stillDrawingOf(draw(view, size)), label: '' } } },
+      { ...picture, drawings: { [layout]: { ...touchableDrawingOf(draw(view, size)), label: '' } } },
     ]);
     return [...drawn, [`${name}-low`, picture]];
   });

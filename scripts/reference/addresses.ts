@@ -40,7 +40,8 @@ const OF_EMBED: Readonly<Record<string, string>> = {
   picture: 'The still picture before Play.',
   seed: "It replaces a lesson's own. A run brings its seed with it.",
   view: 'The view to begin in. The still picture shows the map, unless “Copy embed” wrote it.',
-  layers: "The map's layers.",
+  layers:
+    "The map's layers. Without it, the map shows `traffic`, or what a lesson names. A story opens further layers in a frame of at least 1000 × 760 px, or at a `level` other than `gist`.",
   level: 'The story tells the main steps, every component, or every message.',
   lang: 'The language.',
   theme: "`auto` follows the reader's system, or the `color-scheme` of your page.",
@@ -77,6 +78,7 @@ export const addressesPage = (): string =>
     '## Embeds',
     'An example is `embed.html?scenario=node-death&theme=auto`. Options may also follow `#`, and are then not sent to the server.',
     optionTable(embed.GRAMMAR, embed.DEFAULTS, OF_EMBED),
+    "A reader's act on the map interrupts the story, except in an exercise, where the stop's `touch` says which controls work. The page then hears `beat` events for what follows, but no `end`. **Start again** and the command `seek` return to the story.",
     '## The element',
     `\`<kube-orrery>\` takes all of these as attributes, except ${codes(Object.keys(embed.GRAMMAR).filter((name) => !OPTIONS.includes(name)))}. It also takes:`,
     table(

@@ -55,7 +55,8 @@ export interface FigureFocus {
   readonly settled: ReadonlySet<string>;
   /** The keys of all pods that have had a node, in the order in which they got it. */
   readonly placed: readonly string[];
-  colourOf(workload: KubernetesObject): string;
+  /** A later version of a workload, counted from 1, has a colour of its own. */
+  colourOf(workload: KubernetesObject, version?: number): string;
   /** Whether the author hides the part with this title, whose room the picture can then use otherwise. */
   hides(title: string): boolean;
 }
@@ -73,6 +74,8 @@ export interface Guidance {
   readonly isBesideTask?: boolean;
   /** Customers are unhappy with a page that contains this text. */
   readonly wrongPage?: string;
+  /** It is in a frame in somebody's page, where it should be seen whole. */
+  readonly isInFrame?: boolean;
   /** On a phone it shares the screen with an editor. */
   readonly hasEditor?: boolean;
   /** Its room is larger than a phone's, and about as tall as it is wide. */

@@ -3,6 +3,7 @@ import type { ObjectRef } from '../../model/cluster.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Link, Selection } from '../../model/protocol/selection.ts';
 import type { Guidance } from '../../scene/kit/focus.ts';
+import type { View as SceneView } from '../../scene/kit/scene.ts';
 import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
@@ -82,6 +83,8 @@ export interface View {
   readonly presenting: boolean;
   /** Stories do not open layers of the map. */
   readonly keepsLayers?: boolean;
+  /** Fits each view to a page that has little room. */
+  readonly adapt?: (view: SceneView, address: string) => SceneView;
   /** The last act, when it was not done, and what was said to it. */
   readonly refusal: { readonly act: Input['act']; readonly message: string } | null;
   /** What the trace is of: an object or a message. */

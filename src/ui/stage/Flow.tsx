@@ -86,6 +86,10 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   );
   useSituation(scene);
   const hasTiles = scene.boxes.some(({ tiles }) => tiles);
+  // A finger on a picture that is whole scrolls the page around its frame.
+  const isInFrame = useView((state) => state.guided?.isInFrame === true);
+  const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
+  const isWhole = isInFrame && !isMoved && width * scale <= size.width + 2 && height * scale <= size.height + 2;
   const diagram = (
     <div
       role="application"
@@ -94,6 +98,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
       data-view={address}
       data-waiting={!position.ready || isOpening || undefined}
       data-map={scene.table && true}
+      data-whole={isWhole || undefined}
       data-tiles={hasTiles || undefined}
       onPointerMoveCapture={() => setTouched(true)}
       {...events}
@@ -117,7 +122,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
         autoPanOnNodeFocus={false}
         disableKeyboardA11y
         zoomOnDoubleClick={false}
-        panOnDrag={!isDrawing}
+        panOnDrag={!(isDrawing || isWhole)}
         zoomOnScroll={false}
         panOnScroll={!isEmbedded}
         preventScrolling={!isEmbedded}

@@ -105,7 +105,9 @@ function useCurrentView(): View {
   const address = useDrawnView();
   const view = loading.get(address) ?? loadView(address);
   loading.set(address, view);
-  return view instanceof Promise ? use(view) : view;
+  const adapt = useView((state) => state.adapt);
+  const loaded = view instanceof Promise ? use(view) : view;
+  return useMemo(() => adapt?.(loaded, address) ?? loaded, [adapt, loaded, address]);
 }
 
 const useLens = (): Focus['lens'] =>

@@ -1,17 +1,9 @@
-import { lazy, type ReactNode } from 'react';
-import { Boundary } from '../../kit/failures/Boundary.tsx';
+import type { ReactNode } from 'react';
 import { useSession } from '../../session/context.ts';
 import { Band, Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
 import { CaptionStrip } from '../caption/CaptionStrip.tsx';
 import { perform } from './perform.ts';
-
-const Followed = lazy(() => import('../requests/Followed.tsx').then(({ Followed }) => ({ default: Followed })));
-
-const renderFollowed: DiagramProps['renderFollowed'] = (request) => (
-  <Boundary isFloating>
-    <Followed key={request.id} request={request} />
-  </Boundary>
-);
+import { renderFollowed } from './render-followed.tsx';
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
 export function ClusterDiagram(

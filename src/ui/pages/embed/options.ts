@@ -1,5 +1,4 @@
 import type { Telling } from '../../../model/protocol/story.ts';
-import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import type { LanguageCode } from '../../../words/languages.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import {
@@ -52,7 +51,7 @@ export interface EmbedOptions {
 
 export const DEFAULTS: Omit<EmbedOptions, 'problems'> = {
   scenario: 'deploy',
-  view: FIRST_VIEW,
+  view: 'map',
   level: 'gist',
   lang: 'en',
   theme: 'system',
@@ -145,7 +144,7 @@ export function linkOf({ run, scenario, lesson = scenario, seed, view, layers, l
   const search = {
     ...(isNamed && { lesson }),
     ...(seed !== undefined && { seed: `${seed}` }),
-    ...(view !== FIRST_VIEW && { view }),
+    ...(view !== DEFAULTS.view && { view }),
     ...(layers !== undefined && { layers }),
     ...(lang !== 'en' && { lang }),
   };

@@ -12,7 +12,19 @@ export interface Still {
   /** The parts that a lesson names in `show`. Without it, all are drawn. */
   readonly only?: readonly string[];
   /** The scene itself. Without it, and in a frame that is too low for it, the fields above are sketched. */
-  readonly drawings?: Readonly<Partial<Record<FigureLayout, Drawing>>>;
+  readonly drawings?: Readonly<Partial<Record<FigureLayout, StillDrawing>>>;
+}
+
+export interface StillDrawing extends Drawing {
+  readonly targets?: readonly Target[];
+}
+
+/** A box of the scene that the reader can press. */
+export interface Target {
+  readonly id: string;
+  readonly label: string;
+  /** Its x, y, width and height. */
+  readonly area: readonly number[];
 }
 
 export interface PicturedNode {
@@ -22,7 +34,7 @@ export interface PicturedNode {
   readonly pods: readonly boolean[];
 }
 
-export const STILL_SIZES = { wide: { width: 760, height: 430 }, narrow: { width: 360, height: 420 } } as const;
+export const STILL_SIZES = { wide: { width: 720, height: 396 }, narrow: { width: 372, height: 364 } } as const;
 
 /** A low frame has room only for a sketch. */
 export const stillLayoutFor = (width: number, height: number): FigureLayout | undefined =>

@@ -8,10 +8,14 @@ import type { Command, EmbedEvent } from './protocol.ts';
 export interface Bookmark {
   readonly at: number;
   readonly beat?: number;
+  /** The run with the reader's acts, as a payload. */
+  readonly run?: string;
 }
 
 export interface Player {
   obey(command: Command): void;
+  /** The reader has pressed this part of the still picture. */
+  press(id: string): void;
   /** Time stands still while the frame is off the screen. */
   see(isOnScreen: boolean): void;
   place(): Promise<{ readonly bookmark?: Bookmark; readonly picture: Still }>;

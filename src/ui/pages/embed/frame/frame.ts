@@ -69,6 +69,10 @@ class Frame {
       link: linkOf(options),
       problems: options.problems,
       onPlay: () => this.#obey({ command: 'play' }),
+      onPress: (id) => {
+        // An impatient second press would undo the first.
+        if (this.#starting === undefined) this.#withPlayer((player) => player.press(id));
+      },
       onCancel: () => this.#obey({ command: 'rest' }),
     });
   }
@@ -104,13 +108,12 @@ class Frame {
       this.#tellHeight();
     } else if (said.command === 'theme') showTheme(said.theme, said.background);
     else if (said.command === 'rest') void this.#rest(said.since ?? Number.POSITIVE_INFINITY);
-    else if (said.command !== 'pause' || this.#starting !== undefined) {
-      this.#starting ??= this.#start();
-      this.#starting.then(
-        (player) => player.obey(said),
-        (error) => this.fail(error),
-      );
-    }
+    else if (said.command !== 'pause' || this.#starting !== undefined) this.#withPlayer((player) => player.obey(said));
+  }
+
+  #withPlayer(use: (player: Player) => void): void {
+    this.#starting ??= this.#start();
+    this.#starting.then(use, (error) => this.fail(error));
   }
 
   async #start(): Promise<Player> {

@@ -1,22 +1,21 @@
 /** An embed has the controls of a figure, with their styles. It adds buttons that go through a story step by step. */
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { followMoment } from '../../../features/runs/moment.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { clockText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
 import figureStyles from '../../figure/figure.css?inline';
-import { type EmbedOptions, linkOf } from '../options.ts';
 import { TEXT } from '../text.ts';
 import styles from './controls.css?inline';
-import { type Show, showingStore } from './show.ts';
+import type { Director } from './director.ts';
+import { showingStore } from './show.ts';
 import { Timeline } from './Timeline.tsx';
 
-export function Controls({ show, options }: { readonly show: Show; readonly options: EmbedOptions }) {
+export function Controls({ director, children }: { readonly director: Director; readonly children?: ReactNode }) {
+  const { show } = useStore(director.store);
   const session = useSession();
   const { hasPrevious, isOver } = useStore(showingStore(session));
   const isStory = usePlayback((state) => state.speed === 'story');
@@ -29,14 +28,14 @@ export function Controls({ show, options }: { readonly show: Show; readonly opti
     <Bar>
       <Timeline show={show} hasTrack={isStory} />
       {!isStory && <Clock />}
-      <OpenLink options={options} />
+      {children}
       <div className="steps">
         <button
           type="button"
           aria-label={back}
           title={back}
           aria-disabled={isStory && !hasPrevious}
-          onClick={() => (isStory ? hasPrevious && show.previous() : show.restart())}
+          onClick={() => (isStory ? hasPrevious && show.previous() : director.restart())}
         >
           <Icon name={isStory ? 'chevronLeft' : 'history'} />
         </button>
@@ -45,7 +44,7 @@ export function Controls({ show, options }: { readonly show: Show; readonly opti
           className="next"
           // biome-ignore lint/a11y/noAutofocus: the button that was pressed to start has just gone.
           autoFocus={document.hasFocus()}
-          onClick={() => (restarts ? show.restart() : show.next())}
+          onClick={() => (restarts ? director.restart() : show.next())}
         >
           {restarts ? TEXT.restart : isStory ? (button ?? TEXT.next) : TEXT.step}
           {!restarts && <Icon name="chevronRight" />}
@@ -73,20 +72,4 @@ function Bar({ children }: { readonly children: ReactNode }) {
 
 function Clock() {
   return <code title={TEXT.clock}>{clockText(useNow())}</code>;
-}
-
-/** To the whole page at this moment; to the story's beginning when the moment is too much for a link. */
-function OpenLink({ options }: { readonly options: EmbedOptions }) {
-  const session = useSession();
-  const [run, setRun] = useState(options.run);
-  useEffect(
-    () => followMoment(session, (moment) => runToPayload(moment).then(setRun, () => setRun(options.run))),
-    [session, options],
-  );
-  return (
-    <a href={linkOf({ ...options, run })} target="_blank" rel="noopener" aria-label={TEXT.open}>
-      <span>{TEXT.open}</span>
-      <Icon name="leave" size={14} />
-    </a>
-  );
 }

@@ -1,10 +1,7 @@
-import { useEffect } from 'react';
+import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
-import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
-import { Control } from '../../../features/experiment/Control.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
-import { Question } from '../../../features/lesson/Question.tsx';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
 import { Button } from '../../../kit/Button.tsx';
@@ -12,22 +9,37 @@ import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
-import { usePlayback } from '../../../session/selectors.ts';
+import { usePlayback, useView } from '../../../session/selectors.ts';
+import { isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import { TEXT } from '../text.ts';
 import { Controls } from './Controls.tsx';
+import type { Director } from './director.ts';
 import styles from './Embed.module.css';
-import { Exercise } from './Exercise.tsx';
-import { Sketch } from './Sketch.tsx';
+import { EmbedStage } from './EmbedStage.tsx';
+import { Header } from './Header.tsx';
+import { OpenLink } from './OpenLink.tsx';
 import type { Show } from './show.ts';
 
+const Control = lazy(() =>
+  import('../../../features/experiment/Control.tsx').then(({ Control }) => ({ default: Control })),
+);
+const Question = lazy(() =>
+  import('../../../features/lesson/Question.tsx').then(({ Question }) => ({ default: Question })),
+);
+const Exercise = lazy(() => import('./Exercise.tsx').then(({ Exercise }) => ({ default: Exercise })));
+const Sketch = lazy(() => import('./Sketch.tsx').then(({ Sketch }) => ({ default: Sketch })));
+
 interface EmbedProps {
-  readonly show: Show;
+  readonly director: Director;
   readonly options: EmbedOptions;
 }
 
 /** The diagram without anything around it, for a frame in somebody's page. */
-export function Embed({ show, options }: EmbedProps) {
+export function Embed({ director, options }: EmbedProps) {
+  const { show, teller } = useStore(director.store);
+  // The author has no sentences for what the reader does.
+  const isOwnCaption = options.isOwnCaption && teller !== 'reader';
   const session = useSession();
   const stop = useStore(lessonStore(session), (state) => stopOf(state));
   const isTold = useStore(lessonStore(session), (state) => state.phase === 'playing');
@@ -36,7 +48,8 @@ export function Embed({ show, options }: EmbedProps) {
     (state) => sentenceOf(state) ?? stopOf(state)?.intro ?? stopOf(state)?.name,
   );
   const setback = useStore(lessonStore(session), (state) => state.problems[0]);
-  const problem = usePlayback((state) => state.stopped) ?? setback;
+  const refusal = useView((state) => state.refusal?.message);
+  const problem = usePlayback((state) => state.stopped) ?? setback ?? refusal;
   const isInPage = usePlayback((state) => state.fallback !== undefined);
   const isLow = useMedia('(max-height: 399px)');
   useEffect(() => listenToKeys(show), [show]);
@@ -44,19 +57,21 @@ export function Embed({ show, options }: EmbedProps) {
     <main className={styles.embed} aria-label={show.title}>
       <h1 className="visually-hidden">{show.title}</h1>
       <AddressNotice problems={options.problems} close={TEXT.close} />
+      {!isLow && <Header director={director} options={options} />}
       {stop?.control === undefined ? (
         // The wheel scrolls the page that the frame is in; with Ctrl it zooms.
         <div className={styles.diagram} onWheelCapture={(event) => event.ctrlKey || event.stopPropagation()}>
-          {isLow ? (
-            <Sketch title={show.title} options={options} />
-          ) : (
-            <Boundary>
-              <ClusterDiagram
-                isEmbedded
-                hasWords={options.caption && !options.isOwnCaption && !(stop?.goal ?? stop?.tasks)}
+          <Boundary>
+            {isLow ? (
+              <Sketch title={show.title} options={options} />
+            ) : (
+              <EmbedStage
+                director={director}
+                options={options}
+                hasWords={options.caption && !isOwnCaption && !isExercise(stop)}
               />
-            </Boundary>
-          )}
+            )}
+          </Boundary>
         </div>
       ) : (
         <div className={styles.control}>
@@ -65,7 +80,7 @@ export function Embed({ show, options }: EmbedProps) {
           </Boundary>
         </div>
       )}
-      {options.isOwnCaption && !isLow && (
+      {isOwnCaption && !isLow && (
         <p className={styles.own} aria-live="polite">
           <Prose text={own ?? ''} />
         </p>
@@ -82,7 +97,7 @@ export function Embed({ show, options }: EmbedProps) {
           </Boundary>
         </div>
       )}
-      {stop !== undefined && (stop.goal ?? stop.tasks) !== undefined && (
+      {stop !== undefined && isExercise(stop) && (
         <Boundary>
           <Exercise stop={stop} />
         </Boundary>
@@ -96,7 +111,7 @@ export function Embed({ show, options }: EmbedProps) {
         <Explanation />
       </Boundary>
       <Seeking />
-      <Controls show={show} options={options} />
+      <Controls director={director}>{isLow && <OpenLink options={options} />}</Controls>
       {isInPage && <p className="visually-hidden">{TEXT.inPage}</p>}
     </main>
   );

@@ -1,12 +1,12 @@
 import '../../../../words/index.ts';
 import { allowParts } from '../../../../worker/part-scripts.ts';
-import fonts from '../../../kit/styles/fonts.css?url';
 import type { PlayerScope } from '../player-api.ts';
+import fonts from './fonts.css?url';
 import { beforeRetry, openPlayer } from './open.tsx';
 
 allowParts('player', beforeRetry);
 
-// They are in that sheet as a whole, and nobody waits for them.
+// The font is in that sheet as a whole, and nobody waits for it.
 document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: fonts }));
 
 (globalThis as PlayerScope).openPlayer = openPlayer;

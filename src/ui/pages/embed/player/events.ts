@@ -1,13 +1,8 @@
 import { shownAt } from '../../../../model/lessons/lesson.ts';
-import { viewFor } from '../../../../model/view-addresses.ts';
-import { type Drawing, stillDrawingOf } from '../../../../scene/figure/drawing.ts';
-import { askedScene } from '../../../../scene/kit/answered.ts';
-import type { Size } from '../../../../scene/kit/geometry.ts';
-import { loadView } from '../../../../scene/views.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';
-import { STILL_SIZES, type Still } from '../picture.ts';
+import type { Still } from '../picture.ts';
 import type { EmbedEvent } from '../protocol.ts';
 import { pictureOf } from './picture-of.ts';
 import { showingStore } from './show.ts';
@@ -17,27 +12,6 @@ export function pictureNow(session: Session, title: string): Still {
   const { lesson, index } = lessonStore(session).getState();
   const only = lesson && shownAt(lesson, index);
   return { ...wholePicture(session, title), ...(only && { only }) };
-}
-
-const MOST_CHARACTERS = 120_000;
-/** An engine that is busy does not hold up a picture for longer. */
-const STILL_WITHIN_MS = 1_500;
-
-/** The same with the scene of the open view, in both layouts. */
-export async function stillNow(session: Session, title: string): Promise<Still> {
-  const { mirror, source, story, view } = session;
-  const picture = pictureNow(session, title);
-  const { address, choices } = view.getState();
-  const focus = { hasControls: false, step: story.getState().beat, only: picture.only, choices };
-  const draw = async (size: Size): Promise<Drawing> =>
-    stillDrawingOf(
-      await askedScene((query) => source.query(query), await loadView(viewFor(address, mirror)), mirror, focus, size),
-    );
-  const both = Promise.all([draw(STILL_SIZES.wide), draw(STILL_SIZES.narrow)]).catch(() => undefined);
-  const [wide, narrow] =
-    (await Promise.race([both, new Promise<undefined>((done) => setTimeout(done, STILL_WITHIN_MS))])) ?? [];
-  // A large cluster's scene would not fit into an address.
-  return JSON.stringify([wide, narrow]).length > MOST_CHARACTERS ? picture : { ...picture, drawings: { wide, narrow } };
 }
 
 function wholePicture(session: Session, title: string): Still {

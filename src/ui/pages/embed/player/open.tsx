@@ -1,7 +1,8 @@
 import { createRoot } from 'react-dom/client';
+import type { Outcome } from '../../../../model/protocol/act.ts';
+import { framed } from '../../../../scene/map/framed.ts';
 import { createWorkerSource } from '../../../../worker/client.ts';
-import { readAct, runFromPayload } from '../../../../worker/run-file.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { readAct } from '../../../../worker/run-file.ts';
 import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';
@@ -10,13 +11,14 @@ import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
+import { SCENARIO_LAYERS } from '../guidance.ts';
+import type { EmbedOptions } from '../options.ts';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
+import { type Director, openDirector } from './director.ts';
 import { Embed } from './Embed.tsx';
-import { stillNow, tellEvents } from './events.ts';
-import { openLessonShow } from './lesson-show.ts';
-import { openRunShow, showFromNow } from './run-show.ts';
-import type { Show } from './show.ts';
+import { tellEvents } from './events.ts';
+import { stillNow } from './still.ts';
 
 let isDrawn = false;
 
@@ -28,38 +30,36 @@ export async function beforeRetry(): Promise<void> {
 
 /** Starts the engine, sets the stage for the story, and draws it. */
 export const openPlayer: OpenPlayer = async (opening) => {
-  const { options, tell } = opening;
+  const { options, bookmark, tell } = opening;
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
-  session.view.setState({ address: options.view });
-  setChoice(session, 'layers', options.layers);
+  session.view.setState({ address: options.view, adapt: framed });
+  setChoice(session, 'layers', layersOf(options));
   const stopReporting = reportProgress(session, opening.progress);
   // The poster stays until the diagram can take its place.
-  const opened = Promise.all([openShow(session, opening), loadPicture(options.view)]);
-  const [first] = await Promise.race([opened, engineFails(session)]).catch((error) => {
+  const opened = Promise.all([openDirector(session, options, bookmark), loadPicture(options.view)]);
+  const [director] = await Promise.race([opened, engineFails(session)]).catch((error) => {
     // The next press of Play starts another engine, so nothing may go on waiting for this one's scripts.
     session.close();
     retryScripts();
     throw error;
   });
   stopReporting();
-  const root = createRoot(document.getElementById('root') as HTMLElement);
-  let show = first;
-  const present = (next: Show): void => {
-    if (next !== show) show.close();
-    show = next;
-    root.render(
-      <Page>
-        <SessionContext value={session}>
-          <Embed show={show} options={options} />
-        </SessionContext>
-      </Page>,
-    );
-  };
-  present(first);
+  createRoot(document.getElementById('root') as HTMLElement).render(
+    <Page>
+      <SessionContext value={session}>
+        <Embed director={director} options={options} />
+      </SessionContext>
+    </Page>,
+  );
   isDrawn = true;
-  tellEvents(session, first.title, tell);
+  const { title } = director.show;
+  tellEvents(session, title, (said) => {
+    // A page that waits for the end means that of its own story.
+    if (said.event !== 'end' || director.store.getState().teller !== 'reader') tell(said);
+  });
+  const report = ({ message }: Error): void => tell({ event: 'error', message });
   let isOnScreen = true;
   const see = (isSeen: boolean): void => {
     isOnScreen = isSeen;
@@ -71,19 +71,20 @@ export const openPlayer: OpenPlayer = async (opening) => {
     see,
     obey(command) {
       if (command.command === 'still')
-        void stillNow(session, show.title).then((picture) => tell({ event: 'still', picture }));
-      else obey(session, show, command, present).catch(({ message }) => tell({ event: 'error', message }));
+        void stillNow(session, title).then((picture) => tell({ event: 'still', picture }));
+      else obey(session, director, command).catch(report);
     },
-    place: async () => ({
-      bookmark: show === first ? show.bookmark() : undefined,
-      picture: await stillNow(session, show.title),
-    }),
+    press(id) {
+      import('./first-press.ts')
+        .then(({ repeatPress }) => repeatPress(session, director, id, bookmark !== undefined))
+        .catch(report);
+    },
+    place: async () => ({ bookmark: await director.bookmark(), picture: await stillNow(session, title) }),
   };
 };
 
-async function openShow(session: Session, { options, bookmark }: Opening): Promise<Show> {
-  if (options.run === undefined) return openLessonShow(session, options, bookmark);
-  return openRunShow(session, await runFromPayload(options.run), options, bookmark);
+function layersOf({ layers, run, lesson, scenario, view }: EmbedOptions): string | undefined {
+  return layers ?? ((run ?? lesson) === undefined && view === 'map' ? SCENARIO_LAYERS[scenario] : undefined);
 }
 
 /** About the share of the time that a large run needs to start its nodes. */
@@ -108,7 +109,10 @@ const engineFails = ({ source }: Session): Promise<never> =>
     }),
   );
 
-async function obey(session: Session, show: Show, said: Command, present: (next: Show) => void): Promise<void> {
+async function obey(session: Session, director: Director, said: Command): Promise<void> {
+  // The page names places in its own story, whatever the reader has done since.
+  if (said.command === 'seek' && director.store.getState().teller === 'reader') await director.returnToStory();
+  const { show } = director;
   switch (said.command) {
     case 'play':
     case 'pause':
@@ -120,11 +124,10 @@ async function obey(session: Session, show: Show, said: Command, present: (next:
       return show.seek(said.to, said.at);
     case 'act': {
       const typed = typeof said.act === 'string' && { act: 'type', terminal: 'page', text: `${said.act}\n` };
-      const outcome = session.source.input(readAct(typed || said.act, 'act'));
-      const { goal, tasks } = stopOf(lessonStore(session).getState()) ?? {};
-      // An act is a move towards a goal or a task. Anywhere else it begins a story of its own.
-      if (!(goal ?? tasks)) present(await showFromNow(session, show.title));
-      const { error, results } = await outcome;
+      const act = readAct(typed || said.act, 'act');
+      const { error, results } = await new Promise<Outcome>((resolve, reject) => {
+        director.act('page', () => resolve(session.source.input(act))).catch(reject);
+      });
       const refusal = error ?? results?.find(({ verb }) => verb === 'failed')?.status;
       if (refusal !== undefined) throw new Error(refusal.message);
     }

@@ -1,6 +1,7 @@
 import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
+import { svg } from '../../figure/dom.ts';
 import { FilmScreen as Painter } from '../../figure/picture.ts';
-import { type PicturedNode, type Still, stillLayoutFor } from '../picture.ts';
+import { type PicturedNode, type Still, stillLayoutFor, type Target } from '../picture.ts';
 import styles from './poster.module.css';
 import type { FrameWords } from './words.ts';
 
@@ -14,6 +15,7 @@ interface PosterProps {
   /** What of the address was not understood. */
   readonly problems: readonly string[];
   onPlay(): void;
+  onPress(id: string): void;
   onCancel(): void;
 }
 
@@ -28,15 +30,17 @@ export interface Poster {
 
 /** The still picture that stands until somebody presses Play: plain elements and the system's fonts. */
 export function posterOf(props: PosterProps): Poster {
-  const { picture, words, hasSentence, button, link, problems, onPlay, onCancel } = props;
+  const { picture, words, hasSentence, button, link, problems, onPlay, onPress, onCancel } = props;
   const meter = Object.assign(make('progress'), { ariaLabel: words.starting });
   const play = Object.assign(make('button', styles.play, button), { type: 'button', onclick: onPlay });
   const open = Object.assign(make('a', styles.open, words.open), { href: link, target: '_blank', rel: 'noopener' });
   const notes = Object.assign(make('p', styles.notes, problems.join(' ')), { role: 'status', tabIndex: 0 });
-  const { stage, sentence } = sketchOf(picture, words, hasSentence);
-  const bar = make('div', styles.bar, make('h1', styles.title, picture.title), open, play);
+  const { stage, sentence } = sketchOf(picture, words, hasSentence, onPress);
+  const invitation = stage.querySelector('[role=button]') ? words.touch : '';
+  const header = make('div', styles.header, make('p', '', invitation), open);
+  const bar = make('div', styles.bar, make('h1', styles.title, picture.title), play);
   return {
-    element: make('main', styles.poster, ...(problems.length > 0 ? [notes] : []), stage, bar),
+    element: make('main', styles.poster, ...(problems.length > 0 ? [notes] : []), header, stage, bar),
     wait() {
       play.textContent = words.starting;
     },
@@ -62,14 +66,15 @@ export function sketchOf(
   picture: Still,
   words: FrameWords,
   hasSentence: boolean,
+  onPress?: PosterProps['onPress'],
 ): { stage: HTMLElement; sentence: HTMLElement } {
   const sentence = make(
     'p',
     styles.sentence,
     ...(hasSentence ? [make('b', '', picture.lead), ` ${picture.rest}`] : []),
   );
-  const scene = sceneOf(picture);
-  if (scene !== undefined) return { stage: make('div', styles.stage, scene, sentence), sentence };
+  const scene = sceneOf(picture, onPress);
+  if (scene !== undefined) return { stage: make('div', `${styles.stage} ${styles.drawn}`, scene, sentence), sentence };
   const nodes = picture.nodes.length > 0 ? picture.nodes : [{ name: words.nodes, isOff: false, pods: [] }];
   const row = make('div', styles.nodes, ...nodes.map((node) => nodeCard(node, words)));
   const workers = make('div', styles.workers, make('b', styles.frameName, words.workers), row);
@@ -78,7 +83,7 @@ export function sketchOf(
 }
 
 /** The scene as the player will show it, painted as a figure paints its own. */
-function sceneOf({ drawings, title }: Still): SVGElement | undefined {
+function sceneOf({ drawings, title }: Still, onPress?: PosterProps['onPress']): SVGElement | undefined {
   const layout = stillLayoutFor(innerWidth, innerHeight);
   const drawing = layout && drawings?.[layout];
   if (drawing === undefined) return undefined;
@@ -86,11 +91,35 @@ function sceneOf({ drawings, title }: Still): SVGElement | undefined {
   painter.setFonts('system-ui', 'monospace');
   try {
     painter.draw({ ...drawing, label: drawing.label || title });
+    if (onPress && drawing.targets?.length) {
+      painter.element.setAttribute('role', 'group');
+      painter.element.append(...drawing.targets.map((target) => buttonOver(target, onPress)));
+    }
     return painter.element;
   } catch {
     // A link may say anything.
     return undefined;
   }
+}
+
+function buttonOver({ id, label, area }: Target, onPress: PosterProps['onPress']): SVGElement {
+  const [x = 0, y = 0, width = 0, height = 0] = area;
+  const button = svg('rect', {
+    x: `${x}`,
+    y: `${y}`,
+    width: `${width}`,
+    height: `${height}`,
+    role: 'button',
+    tabindex: '0',
+    'aria-label': label,
+  });
+  button.onclick = () => onPress(id);
+  button.onkeydown = (event) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    onPress(id);
+  };
+  return button;
 }
 
 /** The API server is the hub, and every other part has a wire to it. */

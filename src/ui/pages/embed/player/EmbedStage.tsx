@@ -1,0 +1,56 @@
+import { lazy, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Action } from '../../../../scene/kit/scene.ts';
+import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
+import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { useMedia } from '../../../kit/use-media.ts';
+import { useSession } from '../../../session/context.ts';
+import { useView } from '../../../session/selectors.ts';
+import { Diagram } from '../../../stage/Diagram.tsx';
+import { guidanceAt, isExercise } from '../guidance.ts';
+import type { EmbedOptions } from '../options.ts';
+import type { Director } from './director.ts';
+
+const DeletePod = lazy(() => import('./DeletePod.tsx'));
+
+/** From this size on, a story may open the map's layers as it does in the full page. */
+const ROOM_FOR_LAYERS = '(min-width: 1000px) and (min-height: 760px)';
+
+interface EmbedStageProps {
+  readonly director: Director;
+  readonly options: EmbedOptions;
+  readonly hasWords: boolean;
+}
+
+/** The stage, with the few controls that an embed offers. */
+export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
+  const session = useSession();
+  const stop = useStore(lessonStore(session), (state) => stopOf(state));
+  const pod = useView(({ selection }) =>
+    selection?.type === 'object' && selection.key.startsWith('Pod/') ? selection.key : undefined,
+  );
+  // Before a story's first step, the newest caption is about its preparation.
+  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
+  const keepsLayers = !useMedia(ROOM_FOR_LAYERS) && options.level === 'gist';
+  useLayoutEffect(() => session.view.setState({ guided: guidanceAt(stop), keepsLayers }), [session, stop, keepsLayers]);
+  const perform = (action: Action): void => {
+    // The address sets an embed's speed, and not its picture.
+    if (action.do !== 'pace') void import('./touch.ts').then(({ touch }) => touch(session, director, action));
+  };
+  return (
+    <Diagram
+      isEmbedded
+      hasWords={hasWords}
+      caption={(isTelling || options.speed !== 'story') && <CaptionStrip />}
+      perform={perform}
+      renderFollowed={renderFollowed}
+      renderOver={(scene) => (
+        <Boundary isFloating>
+          {pod !== undefined && !isExercise(stop) && <DeletePod pod={pod} scene={scene} perform={perform} />}
+        </Boundary>
+      )}
+    />
+  );
+}

@@ -1,0 +1,32 @@
+import { useStore } from 'zustand';
+import { isMap } from '../../../../model/view-addresses.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { useSession } from '../../../session/context.ts';
+import { useDrawnView } from '../../../session/selectors.ts';
+import { isExercise } from '../guidance.ts';
+import type { EmbedOptions } from '../options.ts';
+import { FRAME_WORDS } from '../poster/words.ts';
+import { TEXT } from '../text.ts';
+import type { Director } from './director.ts';
+import styles from './Embed.module.css';
+import { OpenLink } from './OpenLink.tsx';
+
+/** Invites the reader to touch the map, and afterwards leads back to the story. */
+export function Header({ director, options }: { readonly director: Director; readonly options: EmbedOptions }) {
+  const { teller, show } = useStore(director.store);
+  const stop = useStore(lessonStore(useSession()), (state) => stopOf(state));
+  const invites = isMap(useDrawnView()) && !isExercise(stop) && stop?.control === undefined;
+  return (
+    <div className={styles.header}>
+      {teller === 'reader' ? (
+        <Button icon="history" onClick={() => void director.restart()}>
+          {TEXT.restart}
+        </Button>
+      ) : (
+        <p>{invites ? FRAME_WORDS[options.lang].touch : show.title}</p>
+      )}
+      <OpenLink options={options} />
+    </div>
+  );
+}
