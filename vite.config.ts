@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { BuildEnvironment, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { CLASSIC, offlineFiles, playerParts, withoutCors } from './scripts/classic-scripts.ts';
+import { CLASSIC, classicParts, offlineFiles, withoutCors } from './scripts/classic-scripts.ts';
 import { compiledMessages, languageScripts } from './scripts/compiled-messages.ts';
 import { embedStills } from './scripts/embed-stills.ts';
 import { ENGINE_SCRIPTS } from './scripts/engine-parts.ts';
@@ -83,7 +83,8 @@ export default defineConfig(({ command }) => ({
     recordedStart(),
     patientImports(),
     compileHints(),
-    playerParts(),
+    classicParts('player', 'player'),
+    classicParts('figureEngine', 'orreryFigure'),
     withoutCors(),
     offlineFiles(),
     collectLicences(),

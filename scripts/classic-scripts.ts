@@ -6,19 +6,22 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type EnvironmentOptions, mergeConfig, type Plugin, type Rolldown } from 'vite';
+import type { PartsOwner } from '../src/worker/part-scripts.ts';
 import { RECORDED_SCRIPT, RECORDED_VISIT_SCRIPT } from '../src/worker/recorded/recording.ts';
 import { partScripts } from './engine-parts.ts';
 import { pictureFiles, visitFiles } from './first-load-chunks.ts';
 
 /** In the order in which they are built: the embed names its player, and the offline worker all files. */
 export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
-  player: inParts(classic('src/ui/pages/embed/player/embed-player.ts')),
+  player: inParts(classic('src/ui/pages/embed/player/embed-player.ts'), 'assets/[name].embed-[hash].js'),
   embed: classic('embed.html'),
   element: classic('src/ui/pages/embed/element.ts', 'kube-orrery.js'),
   figure: classic('src/ui/pages/figure/figure.ts', 'figures/figure.js'),
   figurePlayer: classic('src/ui/pages/figure/player/player.ts', 'figures/player.js'),
-  figureEngine: classic('src/figures/figure.worker.ts', 'figures/engine.js'),
-  figureInterpreter: classic('src/figures/interpreter.ts', 'figures/interpreter.js'),
+  figureEngine: inParts(
+    classic('src/figures/figure.worker.ts', 'figures/engine.js'),
+    'figures/[name].worker-[hash].js',
+  ),
   figureExport: classic('src/ui/pages/figure/player/files.ts', 'figures/export.js'),
   playground: classic('src/ui/pages/gallery/playground.ts', 'figures/playground.js'),
   boot: classic('src/boot.ts', 'boot.js'),
@@ -55,20 +58,20 @@ function classic(input: string, fileName = 'assets/[name]-[hash].js'): Environme
   };
 }
 
-/** Most embeds need no terminal, no editor, one lesson and one view. `playerParts` makes scripts of these chunks. */
-function inParts(whole: EnvironmentOptions): EnvironmentOptions {
+/** An embed or a figure needs only some of its views and tools. `classicParts` makes scripts of these chunks. */
+function inParts(whole: EnvironmentOptions, chunkFileNames: string): EnvironmentOptions {
   const output: Rolldown.OutputOptions = {
     format: 'cjs',
     dynamicImportInCjs: false,
-    chunkFileNames: 'assets/[name].embed-[hash].js',
+    chunkFileNames,
   };
   return mergeConfig(whole, { build: { rolldownOptions: { output } } });
 }
 
-export const playerParts = (): Plugin => ({
-  ...partScripts('player'),
+export const classicParts = (environment: string, owner: PartsOwner): Plugin => ({
+  ...partScripts(owner),
   apply: 'build',
-  applyToEnvironment: ({ name }) => name === 'player',
+  applyToEnvironment: ({ name }) => name === environment,
 });
 
 /** Scripts and styles as a sandboxed frame can load them; the embed learns what to load when it is played. */

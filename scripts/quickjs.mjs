@@ -97,12 +97,7 @@ export function quickJS() {
     enforce: 'pre',
     transform: {
       filter: { id: QUICKJS },
-      handler(source) {
-        // The engine of figures is one script, so there the interpreter is a second one (src/figures/figure.worker.ts).
-        const isApart = this.environment?.name === 'figureEngine';
-        const code = isApart ? 'export default (host) => self.orreryQuickJS(host);' : meteredQuickJS(source);
-        return { code, map: { mappings: '' } };
-      },
+      handler: (source) => ({ code: meteredQuickJS(source), map: { mappings: '' } }),
     },
   };
 }

@@ -75,12 +75,36 @@ async function figure({ page, open, reached }) {
   await reached('figure played');
 }
 
+const LIVE_FIGURE = `manifest: |
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: web }
+  spec:
+    replicas: 3
+    selector: { matchLabels: { app: web } }
+    template:
+      metadata: { labels: { app: web } }
+      spec: { containers: [{ name: web, image: nginx }] }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: web }
+  spec: { selector: { app: web }, ports: [{ port: 80 }] }
+view: map
+traffic: web
+run:
+  - break: { kind: node-power-off, target: kind-worker }
+button: { label: Scale, run: kubectl scale deployment web --replicas=5 }`;
+
 /** No build has recorded it, so the reader's browser runs the engine. */
-async function unrecordedFigure({ page, open, reached }) {
-  await open(authorsPage('<pre class="orrery">show: [pods]\nrun: kubectl run web --image=nginx</pre>'));
+async function liveFigure({ page, open, reached }) {
+  await open(authorsPage(`<pre class="orrery">${LIVE_FIGURE}</pre>`));
   await untilEvent(page, 'ready');
   await playToEnd(page);
-  await reached('unrecorded figure');
+  await page.evaluate(() => document.body.classList.remove('end'));
+  await button(page, 'Scale').click();
+  await playToEnd(page);
+  await reached('live figure');
 }
 
 /** The full page and Learn start this by themselves after some seconds. The other journeys block service workers. */
@@ -108,6 +132,6 @@ export const JOURNEYS = [
   { walk: freePlay },
   { walk: embed },
   { walk: figure, needsManual: true },
-  { walk: unrecordedFigure },
+  { walk: liveFigure },
   { walk: offlineCopy, hasServiceWorker: true },
 ];

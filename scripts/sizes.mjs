@@ -12,16 +12,16 @@ import { filesOf } from '../bin/serve.mjs';
 import { launchOptions } from './browser.mjs';
 import { JOURNEYS } from './size-journeys.mjs';
 
-/** In kB, each a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
+/** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
   'first visit': 1_000,
   lesson: 1_565,
   'free play': 1_480,
   'embed before Play': 26,
-  'embed played': 1_290,
+  'embed played': 1_100,
   'figure before Play': 19,
   'figure played': 54,
-  'unrecorded figure': 1_725,
+  'live figure': 1_100,
   'offline copy': 7_725,
 };
 

@@ -114,6 +114,7 @@ export const CI: readonly string[] = [
 
 /** What does not fit into CI. This list outranks the folders above. */
 export const LONG: readonly string[] = [
+  'src/ui/pages/full/presenter/what-if.test.ts',
   // Random runs and further seeds.
   'src/scene/map/situations.test.ts',
   'src/engine/os/shell/random.test.ts',
@@ -146,6 +147,7 @@ export const LONG: readonly string[] = [
   'src/engine/testing/same-by-every-route.test.ts',
   'src/figures/check.test.ts',
   'src/figures/compositions.test.ts',
+  'src/figures/map.test.ts',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/headless/picture-moves.test.ts',
@@ -161,6 +163,7 @@ export const LONG: readonly string[] = [
   'src/engine/inputs/faults/faults.test.ts',
   'src/headless/lesson-sweep/broken.test.ts',
   'src/figures/film.test.ts',
+  'src/figures/on-demand.test.ts',
   'src/own-app/tests/failures.test.ts',
   'src/own-app/tests/remedies.test.ts',
   'src/engine/testing/operators.test.ts',
@@ -168,6 +171,7 @@ export const LONG: readonly string[] = [
   'src/engine/observe/why.test.ts',
   'src/health/apps/verdicts.test.ts',
   'src/figures/events.test.ts',
+  'src/figures/live/live.test.ts',
   'src/engine/testing/busy-cluster.test.ts',
   'src/engine/components/apiserver/full-api/policies.test.ts',
   'src/engine/testing/steady-probes.test.ts',

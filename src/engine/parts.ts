@@ -66,7 +66,7 @@ export const PARTS: Parts = {
   'workshop-tools': workshopTools,
 };
 
-/** For Node and for figures, which have all parts in one script. */
+/** For Node, which has all parts in one script. */
 export function loadAllParts(): void {
   for (const [name, code] of Object.entries(PARTS)) addPart(name as PartName, code);
 }

@@ -1,4 +1,4 @@
-/** Reads, checks and records figures, in Node and in a page's worker (figure.worker.ts). */
+/** Reads, checks and records figures, with all views and parts of the engine. A page uses jobs.ts instead. */
 import { loadAllParts } from '../engine/parts.ts';
 import { loadFigureViews } from './camera.ts';
 

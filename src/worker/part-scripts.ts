@@ -1,5 +1,5 @@
-/** Whose code is split into classic scripts: the engine's, or that of an embed's player. They may run in one page. */
-export type PartsOwner = 'engine' | 'player';
+/** Whose code is split into classic scripts: that of the engine, an embed's player or figures. They may share a page. */
+export type PartsOwner = 'engine' | 'player' | 'orreryFigure';
 
 /** What those scripts leave for each other (scripts/engine-parts.ts), by the names of their files. */
 interface Scripts {
@@ -64,9 +64,10 @@ function pageLoader(document: NonNullable<Scope['document']>): Loader {
   const add = (src: string): Promise<unknown> => {
     const arrival =
       underWay.get(src) ??
-      new Promise((onload, onerror) =>
-        document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror })),
-      ).finally(() => underWay.delete(src));
+      new Promise((onload, reject) => {
+        const onerror = (): void => reject(new Error(`${src} could not be loaded`));
+        document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror }));
+      }).finally(() => underWay.delete(src));
     underWay.set(src, arrival);
     return arrival;
   };

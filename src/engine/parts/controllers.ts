@@ -1,3 +1,6 @@
+import { validateAutoscaler } from '../api/kinds/autoscaler/validation.ts';
+import { validateJobStatus } from '../api/kinds/job/status.ts';
+import { validateJob, validateJobSpec, validateJobUpdate } from '../api/kinds/job/validation.ts';
 import { autoscalerController } from '../components/controllers/autoscaler/index.ts';
 import { certificateController } from '../components/controllers/certificates/index.ts';
 import { cronJobController } from '../components/controllers/cronjob/index.ts';
@@ -10,17 +13,20 @@ import { persistentVolumeController } from '../components/controllers/volume/bin
 import { claimProtectionController, volumeProtectionController } from '../components/controllers/volume/protection.ts';
 import type { Parts } from '../kernel/parts.ts';
 
-/** The larger of the controllers that sleep until their first object exists. */
-export default [
-  jobController,
-  cronJobController,
-  statefulSetController,
-  autoscalerController,
-  endpointsController,
-  mirroringController,
-  certificateController,
-  persistentVolumeController,
-  claimProtectionController,
-  volumeProtectionController,
-  attachDetachController,
-] satisfies Parts['controllers'];
+/** The larger of the controllers that sleep until their first object exists, and the longer checks of their kinds. */
+export default {
+  checks: { validateAutoscaler, validateJob, validateJobSpec, validateJobStatus, validateJobUpdate },
+  controllers: [
+    jobController,
+    cronJobController,
+    statefulSetController,
+    autoscalerController,
+    endpointsController,
+    mirroringController,
+    certificateController,
+    persistentVolumeController,
+    claimProtectionController,
+    volumeProtectionController,
+    attachDetachController,
+  ],
+} satisfies Parts['controllers'];

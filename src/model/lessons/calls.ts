@@ -1,9 +1,9 @@
 /** What the runner asks of the engine about a lesson, and what it is answered. */
 
-import { type DetourStart } from '../protocol/detour.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { DrillCallOf } from '../drill/protocol.ts';
 import type { ImportCalls } from '../import/protocol.ts';
+import type { DetourStart } from '../protocol/detour.ts';
 import type { Beat, Telling, WholeStory } from '../protocol/story.ts';
 import type { ClusterOptions } from '../runs/options.ts';
 import type { Run } from '../runs/run.ts';

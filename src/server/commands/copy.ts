@@ -13,6 +13,11 @@ function engineIn(folder: string): string | undefined {
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
 }
 
+function removeFiles(folder: string, pattern: RegExp): void {
+  if (!existsSync(folder)) return;
+  for (const name of readdirSync(folder)) if (pattern.test(name)) rmSync(join(folder, name));
+}
+
 /** Puts Orrery's pages and scripts into a folder. Returns why it did not, if it did not. */
 export function copySite(folder: string, from: string = builtSite()): string | undefined {
   if (!existsSync(join(from, 'kube-orrery.js'))) return 'This has not been built yet: run `npm run build` first.';
@@ -22,9 +27,10 @@ export function copySite(folder: string, from: string = builtSite()): string | u
     if (!isEarlierCopy && existsSync(folder) && readdirSync(folder).length > 0)
       return `${folder} has other files, which would be overwritten. Name a new folder, such as ${join(folder, 'orrery')}.`;
     // The scripts of an earlier version have other names, and would pile up.
-    const assets = isEarlierCopy && existsSync(join(folder, 'assets')) ? readdirSync(join(folder, 'assets')) : [];
-    for (const file of assets.filter((name) => /(-[\w-]{7,8}|^s\.[\w-]{7})\.(js|css|woff2)$/.test(name)))
-      rmSync(join(folder, 'assets', file));
+    if (isEarlierCopy) {
+      removeFiles(join(folder, 'assets'), /(-[\w-]{7,8}|^s\.[\w-]{7})\.(js|css|woff2)$/);
+      removeFiles(join(folder, 'figures'), /\.worker-[\w-]{8}\.js$/);
+    }
     // What another version has recorded may no longer be what the engine does.
     if (isEarlierCopy && engineIn(folder) !== engineIn(from))
       rmSync(join(folder, 'figures', RECORDINGS_FOLDER), { recursive: true, force: true });

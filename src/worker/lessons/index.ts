@@ -3,7 +3,7 @@ import { type Parts, part, stopIfPartMissed } from '../../engine/kernel/parts.ts
 // This module declares the part `terminal`.
 import type {} from '../../engine/os/shell/builtins.ts';
 import type { StopData, StopRun } from '../../model/lessons/calls.ts';
-import { filled } from '../../model/lessons/lesson.ts';
+import { filled, type Stop } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { markExam } from './exams.ts';
@@ -31,11 +31,20 @@ function rehearsed(history: History, stopData: StopData): StopRun {
   return stopRun;
 }
 
+/** Whether the stop types commands, or asks the reader to. */
+const hasCommands = (stop: Stop): boolean =>
+  (stop.tasks ?? stop.goal ?? stop.exam ?? stop.outage) !== undefined ||
+  [...(stop.prepare ?? []), ...(stop.do ?? [])].some((step) => typeof step === 'string');
+
 function callsOf(history: History, player: Player): PlayingCalls {
   return {
-    enter(stopData) {
-      // Nearly every lesson types commands, and its reader should not wait for the terminal in the middle of a stop.
+    loadTerminal() {
       part('terminal');
+      return null;
+    },
+    enter(stopData) {
+      // The reader should not wait for the terminal in the middle of a stop.
+      if (hasCommands(stopData.stop)) part('terminal');
       // What was told last is not what this stop is about.
       if (stopData.stop.prepare ?? stopData.stop.do) player.story.end(history);
       const entry = enter(history, stopData);

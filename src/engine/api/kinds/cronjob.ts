@@ -7,8 +7,8 @@ import { age } from './age.ts';
 import { created, NONE } from './columns.ts';
 import { internalForm } from './internal-form.ts';
 import { defaultJobParts } from './job/index.ts';
-import { validateJobSpec } from './job/validation.ts';
 import { kind, subresource } from './kind.ts';
+import { laterChecks } from './later-checks.ts';
 import { nameWarnings, templateWarnings } from './pod/warnings.ts';
 import { containerCells, WIDE } from './workload.ts';
 
@@ -72,7 +72,7 @@ function validate(errors: Errors, { metadata: { name = '' }, spec }: CronJob): v
   oneOf(errors, 'spec.concurrencyPolicy', spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace']);
   const at = 'spec.jobTemplate.spec';
   const job = spec.jobTemplate.spec ?? { template: {} };
-  validateJobSpec(errors, at, job);
+  laterChecks().validateJobSpec(errors, at, job);
   if (job.selector)
     invalid(errors, `${at}.selector`, internalForm('LabelSelector', job.selector), '`selector` will be auto-generated');
   if (job.manualSelector) unsupported(errors, `${at}.manualSelector`, true, ['nil', 'false']);

@@ -8,15 +8,15 @@ import { isOfStorage } from './volume/stores.ts';
 /** What a manager knows of a controller that sleeps. The rest of it is in the part `controllers`. */
 export type Dormant = Pick<Controller, 'name' | 'watches' | 'reads' | 'wakesOn'>;
 
-declare module '../../kernel/parts.ts' {
-  interface Parts {
-    controllers: readonly Controller[];
+declare module '../../api/kinds/later-checks.ts' {
+  interface ControllersPart {
+    readonly controllers: readonly Controller[];
   }
 }
 
 /** The whole controller, which is needed only once it has woken. */
 export const awake = (listed: Controller | Dormant): Controller =>
-  'sync' in listed ? listed : (part('controllers').find(({ name }) => name === listed.name) as Controller);
+  'sync' in listed ? listed : (part('controllers').controllers.find(({ name }) => name === listed.name) as Controller);
 
 const dormant = (name: string, watches: Controller['watches'], wakesOn: Dormant['wakesOn'] = () => true): Dormant => ({
   name: `${name}-controller`,

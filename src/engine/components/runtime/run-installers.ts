@@ -1,8 +1,8 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
 import { userOfToken } from '../../api/tokens.ts';
+import { part } from '../../kernel/parts.ts';
 import { cancel, type Effect, type Env, send, timer } from '../../kernel/types.ts';
-import { runShell } from '../../os/shell/run.ts';
 import { type ShellState, startShell } from '../../os/shell/state.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer } from '../../os/shell/world.ts';
@@ -11,7 +11,6 @@ import { appendLog } from './logs.ts';
 import { environmentOf } from './programs.ts';
 import { ACCOUNT, type ApiCall, installerOf } from './software/installers.ts';
 import type { Container, ContainerdState } from './state.ts';
-import { worldOf } from './world.ts';
 
 /** After a refusal, or so long without an answer, it begins anew. */
 const RETRY_MS = 5_000;
@@ -55,6 +54,7 @@ function goOn(
   env: Env,
   answer?: Answer,
 ): Effect[] {
+  const { runShell, worldOf } = part('shell-tools');
   const { id, program, waits } = row;
   const { name } = imageFor(row.config);
   const world = worldOf({ state, container: row, pid: 1, hasOpenInput: false, isTyped: false, signals: [] }, env, []);

@@ -1,8 +1,9 @@
 import { deepEqual, extended } from '../../api/share.ts';
 import { wakeHeartbeats } from '../../api/shortcuts/heartbeats.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Effect, type Env, timer } from '../../kernel/types.ts';
 import { usedBytes } from '../../os/shell/disk.ts';
-import { runShell, type ShellResult } from '../../os/shell/run.ts';
+import type { runShell, ShellResult } from '../../os/shell/run.ts';
 import type { ShellState, ShellWait } from '../../os/shell/state.ts';
 import type { Answer, Assumption } from '../../os/shell/world.ts';
 import { imageFor } from './images.ts';
@@ -14,7 +15,14 @@ import { watchingTime } from './shortcuts/steady-probes.ts';
 import type { Container, ContainerdState, ScriptProcess } from './state.ts';
 import { recordUse } from './use-record.ts';
 import { followChange } from './work/shares.ts';
-import { type ScriptContext, worldOf } from './world.ts';
+import type { ScriptContext, worldOf } from './world.ts';
+
+declare module '../../os/shell/builtins.ts' {
+  interface ShellPart {
+    readonly runShell: typeof runShell;
+    readonly worldOf: typeof worldOf;
+  }
+}
 
 /** Waits of a script that count as something happening; a loop that goes on longer counts as background. */
 const WAITS_THAT_MATTER = 20;
@@ -34,6 +42,7 @@ export function runScript(
   env: Env,
   answer?: Answer,
 ): ShellResult & { effects: Effect[] } {
+  const { runShell, worldOf } = part('shell-tools');
   const { state, container } = context;
   const usedBefore = usedBytes(state.files);
   const assumptions: Assumption[] = [];

@@ -10,6 +10,14 @@ import { baseName, print } from './tools/io.ts';
 import { runnerTools } from './tools/runners.ts';
 import type { Network, Program, Programs, ShellWorld } from './world.ts';
 
+/** The container runtime adds what it needs of this part. */
+export interface ShellPart {
+  readonly tools: Programs;
+  readonly timing: typeof timing;
+  readonly jobCommands: typeof jobCommands;
+  readonly jobPipes: typeof jobPipes;
+}
+
 /** The laptop adds what it needs of this part. */
 export interface TerminalPart {
   readonly tools: Programs;
@@ -26,12 +34,7 @@ export const BENCHMARK_TOOLS = 'ab hey httping';
 declare module '../../kernel/parts.ts' {
   interface Parts {
     benchmarks: BenchmarksPart;
-    'shell-tools': {
-      readonly tools: Programs;
-      readonly timing: typeof timing;
-      readonly jobCommands: typeof jobCommands;
-      readonly jobPipes: typeof jobPipes;
-    };
+    'shell-tools': ShellPart;
     jq: { readonly tools: Programs };
     terminal: TerminalPart;
   }

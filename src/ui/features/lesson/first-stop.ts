@@ -37,6 +37,8 @@ export function prepareLesson(session: Session, lesson: Lesson, seed?: number): 
   const variables = lesson.vary && variablesOf(lesson, options.seed);
   const run = Math.max(session.mirror.run, 0) + 1;
   createCluster(session, options, { playing: false, speed: 'story' });
+  // Nearly every lesson types commands. If this call fails, the first stop that has one asks again.
+  call(session, 'loadTerminal', null).catch(() => {});
   const entry = call(session, 'enter', stopDataOf({ lesson, variables, visits: [] }, 0));
   // A mistake is reported when the lesson is opened.
   entry.catch(() => {});

@@ -4,7 +4,7 @@ import { fill, mapField, put } from '../../share.ts';
 import { atLeastZero } from '../../validation/field.ts';
 import { created } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
-import { validateAutoscaler } from './validation.ts';
+import { laterChecks } from '../later-checks.ts';
 
 export const horizontalPodAutoscaler = kind<HorizontalPodAutoscaler>('autoscaling/v2', 'HorizontalPodAutoscaler', {
   shortNames: ['hpa'],
@@ -13,7 +13,7 @@ export const horizontalPodAutoscaler = kind<HorizontalPodAutoscaler>('autoscalin
   isSeldom: true,
   defaults: fillIn,
   checks: {
-    create: validateAutoscaler,
+    create: (errors, scaler) => laterChecks().validateAutoscaler(errors, scaler),
     status(errors, { status }) {
       for (const key of ['currentReplicas', 'desiredReplicas'] as const)
         atLeastZero(errors, `status.${key}`, status?.[key]);

@@ -10,8 +10,8 @@ import { parseJson } from '../../json.ts';
 import { DecodeError } from '../../scalars.ts';
 import { fill, put } from '../../share.ts';
 import { type Kind, kind } from '../kind.ts';
+import { laterChecks } from '../later-checks.ts';
 import { fillIn, horizontalPodAutoscaler as v2 } from './index.ts';
-import { validateAutoscaler } from './validation.ts';
 
 /** What this version has no field for travels in annotations. */
 const PREFIX = 'autoscaling.alpha.kubernetes.io/';
@@ -26,7 +26,7 @@ export const autoscalerV1 = kind<AutoscalerV1>('autoscaling/v1', 'HorizontalPodA
   conversion: { toServed, toStored },
   defaults: (scaler) => put(scaler, 'spec', fill(scaler.spec, { minReplicas: 1 })),
   prepareForCreate: (scaler) => ({ ...scaler, status: { currentReplicas: 0, desiredReplicas: 0 } }),
-  checks: { create: (errors, scaler) => validateAutoscaler(errors, toStored(scaler)) },
+  checks: { create: (errors, scaler) => laterChecks().validateAutoscaler(errors, toStored(scaler)) },
   columns: { names: v2.columns.names, cells: (scaler, now) => v2.columns.cells(toStored(scaler), now) },
 }) as unknown as Kind;
 

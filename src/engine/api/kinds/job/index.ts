@@ -5,10 +5,10 @@ import { timeOf } from '../../time.ts';
 import { age } from '../age.ts';
 import { countOf, created } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
+import { laterChecks } from '../later-checks.ts';
 import { defaultPodTemplate } from '../pod/defaults.ts';
 import { WIDE, wideCells, workloadWarnings } from '../workload.ts';
-import { validateJobStatus } from './status.ts';
-import { generatedLabels, UID_LABEL, validateJob, validateJobUpdate } from './validation.ts';
+import { generatedLabels, UID_LABEL } from './labels.ts';
 
 export const job = kind<Job>('batch/v1', 'Job', {
   categories: ['all'],
@@ -22,7 +22,11 @@ export const job = kind<Job>('batch/v1', 'Job', {
   hasGeneration: true,
   templateOf: ({ spec }) => spec.template,
   finish: (one, old) => (old === undefined && !one.spec.manualSelector ? withSelector(one) : one),
-  checks: { create: validateJob, update: validateJobUpdate, status: validateJobStatus },
+  checks: {
+    create: (errors, one) => laterChecks().validateJob(errors, one),
+    update: (errors, one, old) => laterChecks().validateJobUpdate(errors, one, old),
+    status: (errors, one, old) => laterChecks().validateJobStatus(errors, one, old),
+  },
   warnings: workloadWarnings,
   fields: { 'status.successful': ({ status }) => status?.succeeded ?? 0 },
   columns: {

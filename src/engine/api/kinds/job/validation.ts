@@ -15,9 +15,9 @@ import {
 import { validateLabelSelector } from '../../validation/labels.ts';
 import { internalForm } from '../internal-form.ts';
 import { validatePodTemplate } from '../pod/validation.ts';
+import { generatedLabels } from './labels.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './policies.ts';
 
-export const UID_LABEL = 'batch.kubernetes.io/controller-uid';
 const MAX_INDEXES = 100_000;
 const NUMBERS = [
   'parallelism',
@@ -28,11 +28,6 @@ const NUMBERS = [
   'backoffLimitPerIndex',
   'maxFailedIndexes',
 ] as const;
-
-/** The labels that the server gives to a Job's template. */
-export function generatedLabels({ metadata: { name = '', uid = '' } }: Job): Record<string, string> {
-  return { 'controller-uid': uid, 'job-name': name, [UID_LABEL]: uid, 'batch.kubernetes.io/job-name': name };
-}
 
 /** A whole Job. Source: pkg/apis/batch/validation/validation.go (ValidateJob) */
 export function validateJob(errors: Errors, job: Job): void {

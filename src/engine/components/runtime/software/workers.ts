@@ -1,9 +1,24 @@
+import { part } from '../../../kernel/parts.ts';
 import { type Behaviour, type Behaviours, exits, type Launch, option, serves, unknown } from './behaviour.ts';
-import { python, translated } from './python.ts';
+
+declare module '../../../os/shell/builtins.ts' {
+  interface ShellPart {
+    python(launch: Launch): Behaviour;
+    translated(launch: Launch, inline: string | undefined): Behaviour;
+  }
+}
+
+const python = (launch: Launch): Behaviour => part('shell-tools').python(launch);
+const translated = (launch: Launch, inline: string | undefined): Behaviour =>
+  part('shell-tools').translated(launch, inline);
 
 /** Programs that compute or use memory, in whichever image has them. */
 export const workers: Behaviours = {
-  ...{ stress, 'stress-ng': stress, perl, python, python3: python },
+  stress,
+  'stress-ng': stress,
+  perl,
+  python,
+  python3: python,
   top: (launch) =>
     launch.taskMs === undefined
       ? {

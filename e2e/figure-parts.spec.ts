@@ -1,0 +1,27 @@
+import { expect, test } from '@playwright/test';
+import { STRICT, someHost } from './some-host.ts';
+
+/** It needs a picture, the terminal, and a controller that is missed only in the middle of the run. */
+const FIGURE = 'view: idea/jobs\nprepare: kubectl create job once --image=busybox:1.37 -- sleep 600';
+
+test('a figure loads its parts from another origin where a policy forbids workers', { tag: '@long' }, async ({
+  page,
+}) => {
+  const orrery = await someHost('/orrery/', { headers: STRICT });
+  const docs = await someHost('/', {
+    headers: { 'content-security-policy': `script-src ${orrery.url}; worker-src 'none'` },
+    pages: {
+      '/': `<!doctype html><title>Docs</title><script src="${orrery.url}kube-orrery.js"></script><pre class="orrery">${FIGURE}</pre>`,
+    },
+  });
+  try {
+    await page.goto(docs.url);
+    await expect(page.getByRole('img', { name: /once/ }).first()).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator('script[src*="/controllers.worker-"]')).toHaveCount(1);
+    await expect(page.locator('script[src*="/helm.worker-"]')).toHaveCount(0);
+    expect(orrery.missing).toEqual([]);
+  } finally {
+    orrery.close();
+    docs.close();
+  }
+});

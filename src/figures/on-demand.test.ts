@@ -1,0 +1,22 @@
+import { afterAll, expect, it } from 'vitest';
+import { forgetParts, part, partMissedIn } from '../engine/kernel/parts.ts';
+import { loadAllParts } from '../engine/parts.ts';
+import { type Job, replyTo } from './jobs.ts';
+
+afterAll(loadAllParts);
+
+it('records the same film when parts arrive in the middle of the run, and loads no others', async () => {
+  const text = `view: node/$node
+prepare: kubectl run web --image=nginx
+run: kubectl create job once --image=busybox:1.37 -- sh -c 'echo done'`;
+  const job: Job = { want: 'film', text };
+  forgetParts();
+  const reply = await replyTo(job);
+  expect(reply).toHaveProperty('result.frames');
+  expect(partMissedIn(() => part('controllers'))).toBeUndefined();
+  expect(partMissedIn(() => part('shell-tools'))).toBeUndefined();
+  expect(partMissedIn(() => part('helm'))).toBe('helm');
+
+  loadAllParts();
+  expect(await replyTo(job)).toEqual(reply);
+});

@@ -1,0 +1,30 @@
+/** Downloads what a figure needs in a reader's browser. Node has everything from the start (index.ts). */
+import { addPart, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
+import type { Figure } from '../model/figures/figure.ts';
+import { loadFigureViews } from './camera.ts';
+
+/** They are small, and most figures need them. */
+const USUAL_PARTS: readonly PartName[] = ['pictures', 'queries'];
+
+/** Loads a figure's view. It also loads the parts that the figure is likely to need, so that its run need not be repeated. */
+export async function loadAhead({ view, text }: Figure): Promise<void> {
+  const parts: readonly PartName[] = text.includes('kubectl') ? [...USUAL_PARTS, 'terminal'] : USUAL_PARTS;
+  // A name such as `$pod` is known only during the run, but the view is the same for any pod.
+  const addresses = view === undefined ? [] : [view.replace(/\$\w+/g, 'any')];
+  await Promise.all([loadFigureViews(addresses), ...parts.map(loadPart)]);
+}
+
+/** Does the work. Whenever it misses a part of the engine, that part is loaded and the work starts again. */
+export async function withParts<Result>(work: () => Result): Promise<Result> {
+  let result: Result | undefined;
+  const missed = partMissedIn(() => {
+    result = work();
+  });
+  if (missed === undefined) return result as Result;
+  await loadPart(missed);
+  return withParts(work);
+}
+
+async function loadPart(name: PartName): Promise<void> {
+  addPart(name, (await import(`../engine/parts/${name}.ts`)).default);
+}
