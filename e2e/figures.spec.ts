@@ -44,6 +44,14 @@ test.beforeAll(async () => {
       '/page.html': page(
         `<pre><code class="language-orrery">${UPDATE}</code></pre><kube-orrery>\n${PROBE}</kube-orrery>`,
       ),
+      '/playable.html': page(`<kube-orrery>
+        manifest: ./shop.yaml
+        interactive: true
+        button:
+          - { label: Add, run: kubectl run extra --image=nginx:1.27 }
+          - { label: Wait, run: sleep 60 }
+        captions: { start: All is well., node not ready: A node is silent. }
+        </kube-orrery>`),
       '/lesson.html': page(lesson),
       '/file.html': page('<kube-orrery figure="probe.txt"></kube-orrery>'),
       '/probe.txt': PROBE,
@@ -105,6 +113,26 @@ test('a block follows its switch, is saved as SVG, and continues in Orrery', { t
   const opening = context.waitForEvent('page');
   await page.getByRole('menuitem', { name: say('figure-player.open') }).click();
   await expect(object(await opening, 'Pod', 'web-').nth(3)).toBeVisible(SLOW);
+});
+
+test('buttons and plugs act on one cluster, which continues in Orrery', { tag: '@long' }, async ({ page, context }) => {
+  await page.goto(`${docs.url}playable.html`);
+  const caption = page.locator('figcaption');
+  const extra = button(page, say('figures.controls.deletePod', { name: 'extra' }));
+  await button(page, 'Add').click(SLOW);
+  await expect(extra).toBeVisible(SLOW);
+  await button(page, 'Add').click();
+  await expect(caption).toContainText('already exists', SLOW);
+  await button(page, say('scene.node.pullPlug', { name: 'kind-worker2' })).press('Enter');
+  await button(page, 'Wait').click();
+  await expect(caption).toHaveText('A node is silent.', SLOW);
+  await button(page, say('figure-player.more')).click();
+  const opening = context.waitForEvent('page');
+  await page.locator('a[role=menuitem][href]').click();
+  await expect(object(await opening, 'Pod', 'extra')).toBeVisible(SLOW);
+  await button(page, say('figure-player.again')).click();
+  await expect(caption).toHaveText('All is well.');
+  await expect(extra).toBeHidden();
 });
 
 test('an outdated picture fades and says why, until its run is computed for the width that it has then', {
@@ -268,7 +296,8 @@ const JOURNEY = `(() => {
   document.body.style.width = width + 'px';
   if (probe.querySelector('figure').className !== ['wide', 'narrow'][turn]) return false;
   probe.host.scrollIntoView();
-  [...probe.querySelectorAll('button')].find((one) => one.textContent === ${JSON.stringify(BREAK_PROBE)}).click();
+  if (!probe.querySelector('.pressed'))
+    [...probe.querySelectorAll('button')].find((one) => one.textContent === ${JSON.stringify(BREAK_PROBE)}).click();
   if (probe.querySelector('.done')) turn++;
   return false;
 })()`;

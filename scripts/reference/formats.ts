@@ -8,6 +8,8 @@ import english from '../../src/languages/en/figure-scene.json';
 import { OUTCOME, WHERE } from '../../src/lessons/schema/conditions.ts';
 import { formOf, type Schema } from '../../src/lessons/schema/forms.ts';
 import { LESSON_SCHEMA } from '../../src/lessons/schema/lesson.ts';
+import { RAW_ACTS } from '../../src/lessons/schema/raw-acts.ts';
+import { MAP_LAYERS } from '../../src/model/map-layers.ts';
 import { MEASURES } from '../../src/model/lessons/lesson.ts';
 import { PART_WORDS } from '../../src/scene/figure/index.ts';
 import { fieldAt, fieldTable, only, type Sections } from './fields.ts';
@@ -42,6 +44,12 @@ export function lessonsPage(): string {
       `${prose(schema.description ?? '')} ${exactlyOne(schema)}`.trim(),
       fieldTable(schema, sections),
     ]),
+    '## Acts of saved runs',
+    'Each of these may stand under `act`, but the action beside it is shorter. The other acts carry what a browser or a real client has sent.',
+    table(
+      ['act', 'for example'],
+      Object.entries(RAW_ACTS).flatMap(([name, { short }]) => (short ? [[code(name), code(short)]] : [])),
+    ),
   );
 }
 
@@ -85,10 +93,20 @@ const FLOWS: Readonly<Record<string, string>> = {
   'shop.example/api': 'To the Ingress or the HTTPRoute that has this host.',
 };
 
+const LAYERS: Readonly<Record<string, string>> = {
+  traffic: 'Unless `show` leaves out the users and the Services.',
+  components: 'If `show` names a component, or an action stops, slows or changes one.',
+  rules: 'If that component is kube-proxy.',
+  capacity:
+    'If a command taints a node. Also if pods request resources, and the figure is about requests, the scheduler or pods that wait, or has no traffic.',
+  storage: 'If the manifests have claims or volumes, or a command names a ConfigMap or a Secret.',
+};
+
 const PARTS: Readonly<Record<string, string>> = {
+  map: 'The map with its users, as without `show`. `[map, output]` adds a terminal below it.',
   users: 'Those who send the requests, with the counter.',
   pods: 'The pods of all workloads, with an outline around each revision. `pods/web` draws those of one.',
-  nodes: 'The workers with their pods, and the pods that have no node yet. `node/kind-worker` draws one.',
+  nodes: 'The map. Parts that it has no place for are cards below it. `node/kind-worker` draws one column.',
   zones: 'The zones that `cluster.zones` names, each with its pods.',
   pod: '`$pod` with its status and restarts. `pod/db-0` names another.',
   probes: 'The last results of the probes of `$pod`.',
@@ -101,9 +119,18 @@ const PARTS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(english.components).map((name) => [name, 'Whether that component runs.'])),
 };
 
+const CAPTION_RULES = [
+  ['`start`', 'Until the first action takes effect.'],
+  ['a state, such as `pod pending`', 'From when it comes true, for as long as it holds. A fault that the reader begins or ends takes it down, because the API learns of faults late.'],
+  ['`request lost`, `request answered`', 'Until six seconds after the last such request.'],
+  ['another event, such as `new pod` or `restart`', 'Until the next caption, or the reader’s next move. In a figure with `run`, no event has a caption once the reader has acted on the map.'],
+  ['`say`', 'From when the picture is at rest, or a `wait` or `sleep` is over, until the next action takes effect. After a control’s action, it is left out if another move has come between, or an earlier fault is still there.'],
+  ['`end`', 'At the end of `run`, of a task, or of the first press of a figure’s only button.'],
+];
+
 export function figuresPage(): string {
   const fields = FIGURE_SCHEMA.properties ?? {};
-  const isControl = (name: string): boolean => ['switch', 'slider', 'button', 'task'].includes(name);
+  const isControl = (name: string): boolean => ['switch', 'slider', 'button', 'interactive', 'task'].includes(name);
   const flows = Object.entries(FLOWS).map(([form, meaning]) => {
     if (flowsIn(form) === undefined) throw new Error(`"${form}" is not a flow.`);
     return [code(form), meaning];
@@ -116,11 +143,23 @@ export function figuresPage(): string {
     '## Requests',
     'These are the short forms of `users`. As an action, `users: 50/s` changes the rate of the first flow, and `users: stop` ends all of them.',
     table(['users', 'sends'], flows),
+    '## Captions',
+    'Where no caption is true, the figure says how the cluster is. Add `on` or `off` to a key for one position of the first switch. The long form, `- { when: CONDITION, say: SENTENCE }`, takes any [condition](conditions.md).',
+    table(['caption', 'is shown'], CAPTION_RULES),
     '## Controls',
-    'A figure has one control. A change of the switch or the slider starts the figure again.',
+    'Buttons, switches with `on` and `off`, and sliders with `run` act on the running cluster at the moment that the reader sees. What is left of `run` is then dropped. A command that fails shows its error in place of the caption.',
+    'Time speeds up while nothing changes, to ten times at most, and `sleep` takes three seconds at most. `$node` always names the same node, while `$pod` moves on to another pod when its own is deleted.',
+    'Such a switch or slider also does the actions of its starting position before the first frame. Afterwards it shows what the reader has last chosen, even if another control has undone that.',
+    'Any other switch or slider starts the figure again. For two weights that add up to 100, write `field: backendRefs.1.weight, rest: backendRefs.0.weight`.',
     fieldTable(only(fields, isControl)),
+    '## The map',
+    'Unless the figure has `users`, the map sends requests through the first Ingress or Gateway, or else to a Service, preferring one that no app calls. Known databases and queues get none. Without `layers`, it chooses these:',
+    table(
+      ['layer', 'is on'],
+      explained([...MAP_LAYERS], LAYERS).map(([name, text]) => [code(name), text]),
+    ),
     '## Parts',
-    'Without a `view`, `show` lists the parts, and the default is `[pods]`. Any kind is a part too: `replicasets` draws all its objects, and `service/web` one.',
+    'Without a `view`, `show` lists the parts, and the default is `[map]`. `nodes`, `layers`, or `pods` with two named workloads also bring the map. Any kind is a part too: `replicasets` draws all its objects, and `service/web` one.',
     table(
       ['part', 'draws'],
       explained(PART_WORDS, PARTS).map(([name, text]) => [code(name), text]),

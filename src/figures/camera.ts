@@ -1,9 +1,10 @@
-/** Draws a figure's cluster as it is now: as its parts, as the picture of an idea, or as one of the maps. */
+/** Draws a figure's cluster as it is now: as the map, as its parts, as the picture of an idea, or as another view. */
 
 import { answered, type WatchedCluster } from '../headless/scene.ts';
 import type { Pod } from '../model/api/generated/types.ts';
+import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { type FigureLayout, sizeOf, workersIn } from '../model/figures/size.ts';
+import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
@@ -28,19 +29,25 @@ import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';
 import { usualChoices } from './defaults.ts';
 import { faultsOf } from './lesson.ts';
+import { MapCamera } from './map-camera.ts';
 import { COUNTERS, counterOf } from './phrases.ts';
 import type { StoryMoment } from './story.ts';
 
 const maps = new Map<string, ViewMaker>();
 const pictures = new Map<string, Picture>();
 
-/** Recording cannot wait for a script, so all views are loaded before it. */
-export async function loadFigureViews(): Promise<void> {
+/** Recording cannot wait for a script, so views are loaded before it: the map and those at these addresses, or all. */
+export async function loadFigureViews(addresses?: readonly string[]): Promise<void> {
+  const wanted = addresses?.flatMap((address) => parseViewAddress(address) ?? []);
+  const views = VIEW_NAMES.filter((name) => !wanted || isMap(name) || wanted.some(({ view }) => view === name));
+  const ideas = IDEAS.filter(
+    (idea) => !wanted || wanted.some(({ view, names }) => view === 'idea/NAME' && names[0] === idea),
+  );
   await Promise.all([
-    ...VIEW_NAMES.filter((view) => view !== 'idea/NAME').map(async (view) =>
-      maps.set(view, await loadViewMaker(view as ViewName)),
-    ),
-    ...IDEAS.map(async (idea) => pictures.set(idea, await loadPicture(idea))),
+    ...views
+      .filter((view) => view !== 'idea/NAME')
+      .map(async (view) => maps.set(view, await loadViewMaker(view as ViewName))),
+    ...ideas.map(async (idea) => pictures.set(idea, await loadPicture(idea))),
   ]);
 }
 
@@ -75,6 +82,7 @@ export class Camera {
   readonly #watched: WatchedCluster;
   readonly #watch: Watch;
   readonly #focus: Focus;
+  readonly #map: MapCamera | undefined;
   #pod: string | undefined;
   #selection: Focus['selection'];
 
@@ -85,6 +93,7 @@ export class Camera {
     this.#watch = watch;
     this.#firstPods = new Set(watched.state.keysOfKind('Pod'));
     this.#settled = new Set(this.#placedPods());
+    this.#map = figure.layers && new MapCamera(figure, (name) => this.edited.add(name));
     this.#colourOf = coloursOf(figure);
     this.#pod = pod && keyOf('Pod', figure.namespace, pod);
     const { show, choices, words = {} } = figure;
@@ -92,6 +101,7 @@ export class Camera {
     this.#relabel = this.#rewording && rewordingOf(words, () => {});
     this.#focus = {
       hasControls: false,
+      ...(figure.interactive && { guided: { touch: ['plug/*', 'scale-*'], hasNote: false, isSilent: true } }),
       only: show.length > 0 && !show.includes('all') ? show : undefined,
       choices: { ...usualChoices(figure), ...choices },
     };
@@ -171,11 +181,13 @@ export class Camera {
     if (view === '') {
       const sight = this.#sight(requests);
       const planning = { plan: this.plan ?? exposure.plan, isFinal: exposure.plan !== undefined && !isMeasuring };
-      const paper = (exposure.plan || isMeasuring) && !/^height *:/m.test(this.#figure.text) ? { width } : size;
+      const paper = (exposure.plan || isMeasuring || this.#map) && !/^height *:/m.test(this.#figure.text) ? { width } : size;
       const { plan, ...scene }: FigureScene = answered(
-        (state, own) => figureScene(state, own, paper, sight, planning),
+        (state, own) =>
+          this.#map?.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }) ??
+          figureScene(state, own, paper, sight, planning),
         watched,
-        { figure },
+        this.#map ? { ...focus, figure } : { figure },
         size,
       );
       this.plan = plan;
@@ -189,12 +201,12 @@ export class Camera {
   /** Unless its address names a subject, a picture is about what the figure's commands name, or else its users. */
   #named(): Focus['selection'] {
     const { state } = this.#watched;
-    const { run, button, task, users = [] } = this.#figure;
+    const { run, task, users = [] } = this.#figure;
     const keys = ['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Node', 'Pod'].flatMap((kind) =>
       state.keysOfKind(kind),
     );
     const targets = users.map(({ to }) => to);
-    const words = JSON.stringify([run, button?.run, task?.solution, targets]).split(/[^\w-]+/);
+    const words = JSON.stringify([run, controlActions(this.#figure), task?.solution, targets]).split(/[^\w-]+/);
     const [key] = words.flatMap((word) => keys.filter((one) => one.endsWith(`/${word}`) && !isSystemKey(one)));
     return key === undefined ? undefined : { type: 'object', key };
   }
@@ -203,7 +215,12 @@ export class Camera {
     if (counter === undefined) return undefined;
     const { show, view } = this.#figure;
     // What stands below the users does not count the calls between apps.
-    const isOfUsers = view === undefined && show.includes('users') && /ed$/.test(counter.requests ?? '') && !counter.of;
+    const isOfUsers =
+      view === undefined &&
+      /^show *:/m.test(this.#figure.text) &&
+      show.includes('users') &&
+      /ed$/.test(counter.requests ?? '') &&
+      !counter.of;
     const senders = isOfUsers ? usersAmong(this.#watched.cluster.users(), show).map(({ name }) => name) : [counter.of];
     const value = [...new Set(senders)].reduce((sum, of) => sum + this.#watch.count({ ...counter, of }), 0);
     this.hasCounted ||= value !== 0;
@@ -213,7 +230,7 @@ export class Camera {
 
   #sight({ failing, received, isClosed }: Exposure['requests']): FigureSight {
     const { cluster, state } = this.#watched;
-    const { show: parts, namespace, text } = this.#figure;
+    const { show: parts, namespace } = this.#figure;
     if (state.object(this.#pod ?? '') === undefined) {
       const newest = podsOf(cluster, 'all', { namespace })
         .sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
@@ -228,7 +245,7 @@ export class Camera {
         ? undefined
         : this.#counter(counterOf('lost requests', namespace));
     return {
-      ...{ parts, namespace, workers: workersIn(text), pod: this.#pod, failing, received, isClosed, isTimed },
+      ...{ parts, namespace, pod: this.#pod, failing, received, isClosed, isTimed },
       counter:
         own ??
         (lost && (isTimed || lost.isBad || parts.includes('counter')) && !this.#hides('lost requests')

@@ -3,14 +3,9 @@
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { lineIn } from '../lessons/read.ts';
 import type { Pod } from '../model/api/generated/types.ts';
-import {
-  type Figure,
-  type FigureCaption,
-  type FigureMistake,
-  firstValueOf,
-  plainText,
-} from '../model/figures/figure.ts';
-import { type FigureLayout, isStrip } from '../model/figures/size.ts';
+import { isPlayable } from '../model/figures/controls.ts';
+import { type Figure, type FigureCaption, type FigureMistake, plainText } from '../model/figures/figure.ts';
+import { type FigureLayout, isStrip, NARRATED_LETTERS } from '../model/figures/size.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import { podState } from '../model/pods/pod-status.ts';
 import { isIdea } from '../model/view-addresses.ts';
@@ -19,7 +14,8 @@ import { kindNamed } from '../scene/figure/objects.ts';
 import { joined } from '../scene/figure/picture.ts';
 import { drawnJoins, leadsTo } from '../scene/figure/tiers.ts';
 import type { Scene } from '../scene/kit/scene.ts';
-import { type Fit, type Recorded, record } from './record.ts';
+import { startsOf, tryControls } from './controls/trials.ts';
+import { type Fit, type Recorded, record, usualMoves } from './record.ts';
 import { namesIn } from './recorder.ts';
 import { TEXT } from './text.ts';
 
@@ -35,31 +31,33 @@ type Found = readonly [path: string, what: string, level?: FigureMistake['level'
 export const mistakesOf = (figure: Figure): readonly FigureMistake[] => checkFigure(figure).mistakes;
 
 export function checkFigure(figure: Figure): Checked {
-  const { switch: toggle, slider, button, task, text } = figure;
-  const values = new Set([firstValueOf(figure), ...(toggle ? [1, 0] : slider ? [slider.from, slider.to] : [])]);
-  const moves = button ? [true as const] : task?.solution ? [task.solution] : [];
+  const { text } = figure;
+  const moves = usualMoves(figure);
   const runs: Recorded[] = [];
   const ofTraffic: FigureMistake[] = [];
-  for (const value of values) {
-    const shown = toggle ? (value ? TEXT.on : TEXT.off) : `${value}`;
-    const withValue = (what: string): string => TEXT.withValue((toggle ?? slider)?.label ?? '', shown, what);
+  const add = (run: Recorded, withValue = (what: string): string => what): void => {
+    runs.push(run);
+    for (const { level, what, mentions } of run.traffic) {
+      const line =
+        level === 'note' || !text.includes(mentions)
+          ? lineOfUsers(figure, level === 'warning')
+          : lineWith(text, mentions);
+      const finding = { line, level, what: level === 'note' ? withValue(what) : what };
+      if (!ofTraffic.some((one) => one.what === finding.what)) ofTraffic.push(finding);
+    }
+  };
+  for (const { value, withValue } of startsOf(figure)) {
     try {
-      const run = record(figure, { value, moves, isChecked: true, plan: runs.at(-1)?.recorder.camera.plan });
-      runs.push(run);
-      for (const { level, what, mentions } of run.traffic) {
-        const line =
-          level === 'note' || !text.includes(mentions)
-            ? lineOfUsers(figure, level === 'warning')
-            : lineWith(text, mentions);
-        const finding = { line, level, what: level === 'note' && value !== undefined ? withValue(what) : what };
-        if (!ofTraffic.some((one) => one.what === finding.what)) ofTraffic.push(finding);
-      }
+      add(record(figure, { value, moves, isChecked: true, plan: runs.at(-1)?.recorder.camera.plan }), withValue);
     } catch (error) {
       const { line, what } = mistakeOf(figure, error);
       return { mistakes: [{ line, what: runs.length === 0 ? what : withValue(what) }], remarks: [] };
     }
   }
+  const trials = isPlayable(figure) ? tryControls(figure, runs) : { runs: [], found: [] };
+  for (const run of trials.runs) add(run);
   const found = [
+    ...trials.found,
     ...ofPicture(figure, runs),
     ...ofTask(figure, runs),
     ...ofCaptions(figure, runs),
@@ -68,7 +66,11 @@ export function checkFigure(figure: Figure): Checked {
   const all = [...ofTraffic, ...found.map(([path, what, level]) => ({ line: lineIn(text, path), what, level }))]
     .map(({ level, ...rest }): FigureMistake => ({ ...rest, ...(level && { level }) }))
     .sort((one, other) => one.line - other.line);
-  return { mistakes: all.filter(({ level }) => !level), remarks: all.filter(({ level }) => level), fit: fitOf(runs) };
+  return {
+    mistakes: all.filter(({ level }) => !level),
+    remarks: all.filter(({ level }) => level),
+    fit: fitOf(figure, runs),
+  };
 }
 
 const lineWith = (text: string, piece: string): number => text.slice(0, text.indexOf(piece)).split('\n').length;
@@ -77,12 +79,21 @@ const lineOfUsers = ({ text }: Figure, isOfManifest: boolean): number =>
   lineIn(text, (isOfManifest ? /^manifest/m : /^(users|traffic)/m).exec(text)?.[0] ?? 'view');
 
 /** How much room the picture and the captions need, in all of these runs. */
-function fitOf(runs: readonly Recorded[]): Fit {
+function fitOf(figure: Figure, runs: readonly Recorded[]): Fit {
   const used = runs.flatMap(({ recorder }) => recorder.used);
-  const spanOf = (layout: keyof Spans): Span[] => joined(used.flatMap((one) => one[layout]));
-  const captions = runs.flatMap(({ film }) => film.frames.map(({ caption }) => plainText(caption).length));
+  const spanOf = (layout: keyof Spans): Span[] => {
+    const spans = joined(used.flatMap((one) => one[layout]));
+    // A reader's own order of moves may fill a gap that these runs have left.
+    return isPlayable(figure) ? [[spans[0]?.[0] ?? 0, spans.at(-1)?.[1] ?? 0]] : spans;
+  };
+  const isOpen = isPlayable(figure) || figure.buttons.length > 0;
+  const captions = runs.flatMap(({ film }) =>
+    film.frames.map(({ caption, isFiller }) =>
+      Math.min(plainText(caption).length, isFiller ? NARRATED_LETTERS : Infinity),
+    ),
+  );
   return {
-    letters: captions.reduce((most, one) => Math.max(most, one)),
+    letters: captions.reduce((most, one) => Math.max(most, one), isOpen ? NARRATED_LETTERS : 0),
     plan: runs.at(-1)?.recorder.camera.plan,
     ...(used.length > 0 && { spans: { wide: spanOf('wide'), narrow: spanOf('narrow') } }),
   };
@@ -121,12 +132,12 @@ function* ofPicture(figure: Figure, runs: readonly Recorded[]): Generator<Found>
     runs.every(({ film }) => film.requests.length === 0)
   )
     yield ['run', TEXT.unmoved, 'warning'];
-  if (looks.length > 1 && looks.every((one) => one.join() === looks[0]?.join()))
-    yield [figure.switch ? 'switch' : 'slider', TEXT.noDifference, 'warning'];
+  if (!isPlayable(figure) && looks.length > 1 && looks.every((one) => one.join() === looks[0]?.join()))
+    yield [figure.switches.length > 0 ? 'switch' : 'slider', TEXT.noDifference, 'warning'];
 }
 
 /** Requests that the author has asked for have a pipe, and notes and fields have a card. */
-function* ofPlan({ notes = {}, fields = {} }: Figure, runs: readonly Recorded[]): Generator<Found> {
+function* ofPlan({ notes = {}, fields = {}, show }: Figure, runs: readonly Recorded[]): Generator<Found> {
   const { recorder, cluster } = runs.at(-1) as Recorded;
   const { plan } = recorder.camera;
   if (plan === undefined) {
@@ -147,7 +158,7 @@ function* ofPlan({ notes = {}, fields = {} }: Figure, runs: readonly Recorded[])
   const boxes = runs.flatMap(({ film }) => film.frames.flatMap(({ scene }) => scene.boxes));
   for (const name of Object.keys(notes))
     if (!boxes.some(({ id }) => id === `note/${name}`) && !name.includes('$'))
-      yield ['notes', TEXT.noCard(name, parts.join(', ')), 'warning'];
+      yield ['notes', TEXT.noCard(name, (plan.map ? show : parts).join(', ')), 'warning'];
   for (const [part, paths] of Object.entries(fields))
     for (const path of paths)
       if (!runs.some((run) => run.recorder.camera.edited.has(`${part} ${path}`)))
@@ -177,7 +188,8 @@ function* ofTask(figure: Figure, runs: readonly Recorded[]): Generator<Found> {
   const last = runs.at(-1) as Recorded;
   if (runs.some(({ recorder }) => recorder.shots.some(({ isDone, moves }) => isDone && moves === 0)))
     yield ['task.until', TEXT.taskAtOnce(stateOf(figure, last.cluster))];
-  else if (figure.task && !last.recorder.isDone) yield ['task.until', TEXT.taskNever(stateOf(figure, last.cluster))];
+  else if (figure.task && !runs.some(({ recorder }) => recorder.isDone))
+    yield ['task.until', TEXT.taskNever(stateOf(figure, last.cluster))];
 }
 
 function* ofCaptions(figure: Figure, runs: readonly Recorded[]): Generator<Found> {
@@ -198,11 +210,12 @@ function* ofCaptions(figure: Figure, runs: readonly Recorded[]): Generator<Found
   for (const caption of figure.captions) {
     const { path, when, say } = caption;
     const isIn = (set: 'shown' | 'alwaysTrue', { recorder }: Recorded): boolean =>
-      [...recorder[set]].some((one) => one.path === path);
+      [...recorder.captions[set]].some((one) => one.path === path);
     const isLoss = JSON.stringify(when).includes('"unanswered"');
     const why = !isLoss ? stateOf(figure, cluster) : cluster.users().length > 0 ? TEXT.nothingLost : TEXT.noTraffic;
     const showing = runs.find((run) => isIn('shown', run));
     if (showing) yield* ofNames(caption, showing.film.frames.find((one) => one.caption === say)?.scene);
+    else if (isPlayable(figure)) yield [path, TEXT.controls.captionUnseen, 'warning'];
     else if (typeof when === 'string') yield [path, TEXT.endNeedsRun];
     else yield [path, runs.every((run) => isIn('alwaysTrue', run)) ? TEXT.captionAlways : TEXT.captionNever(why)];
   }
@@ -212,7 +225,7 @@ function* ofCaptions(figure: Figure, runs: readonly Recorded[]): Generator<Found
 function* ofEndings({ namespace }: Figure, runs: readonly Recorded[]): Generator<Found> {
   const told = new Set<string>();
   for (const { cluster, recorder } of runs) {
-    const ending = [...recorder.shown].find(({ when }) => when === 'end');
+    const ending = [...recorder.captions.shown].find(({ when }) => when === 'end');
     for (const pod of cluster.list('Pod', namespace) as Pod[]) {
       const why =
         pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message ??

@@ -22,9 +22,12 @@ const workerUrl = new URL('engine.js', (document.currentScript as HTMLScriptElem
 const IDLE_MS = 500;
 /** A reader who has used a figure's controls will probably do so again, and should not wait for a new worker. */
 const IDLE_IN_USE_MS = 10_000;
+/** The worker holds the cluster of a live run, which a new one would have to rebuild. */
+const IDLE_LIVE_MS = 60_000;
 
 let worker: Worker | undefined;
 let idle: ReturnType<typeof setTimeout> | undefined;
+let keptUntil = 0;
 let queue: Promise<unknown> = Promise.resolve();
 
 function inWorker(job: Job, address: () => string): Promise<FromFigureWorker> {
@@ -69,7 +72,8 @@ export function ask<Want extends keyof Results>(
     clearTimeout(idle);
     const reply = await anywhere(job);
     const isInUse = job.value !== undefined || Boolean(job.moves?.length);
-    idle = setTimeout(endWorker, isInUse ? IDLE_IN_USE_MS : IDLE_MS);
+    if (job.order) keptUntil = performance.now() + IDLE_LIVE_MS;
+    idle = setTimeout(endWorker, Math.max(keptUntil - performance.now(), isInUse ? IDLE_IN_USE_MS : IDLE_MS));
     if ('failure' in reply) throw new Error(reply.failure);
     if ('mistakes' in reply) throw new FigureMistakes(reply.mistakes);
     return isWanted() ? (reply.result as Results[Want]) : undefined;

@@ -1,8 +1,13 @@
-/** What a figure does for the picture of an idea unless its author says otherwise, so that the picture has life in it. */
+/** What a figure does for the map or the picture of an idea unless its author says otherwise, so that the picture has life in it. */
+
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { appNameOf, ownObjects } from '../engine/observe/plain-names.ts';
 import type { Ingress, Pod, Service } from '../model/api/generated/types.ts';
+import { knownOf } from '../model/apps/app-map.ts';
+import { dataServerAt, isDataRole, softwareOfImage } from '../model/apps/known-images.ts';
+import { isPlayable } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
+import { keyIn } from '../model/objects/keys.ts';
 import { selectsLabels } from '../model/objects/relations.ts';
 import type { IdeaName } from '../model/view-addresses.ts';
 import type { UsersSpec } from '../model/views/users.ts';
@@ -68,6 +73,31 @@ const throughProxy: Flows = (cluster) => {
     }));
 };
 
+/** Through an Ingress or a Gateway, or else to a Service that no app calls. Nobody sends web requests to a database. */
+const toFrontDoor: Flows = (cluster, services) => {
+  const pods = ownObjects<Pod>(cluster, 'Pod');
+  const [ingress] = ownObjects<Ingress>(cluster, 'Ingress');
+  const classes = cluster.list('IngressClass').map(({ metadata }) => metadata.name);
+  const isServed = ingress === undefined || classes.includes(ingress.spec?.ingressClassName ?? '');
+  const proxied = isServed ? throughProxy(cluster, services) : [];
+  if (proxied.length > 0) return proxied.map((flow) => ({ ...flow, perSecond: 4 }));
+  const isForWeb = (service: Service): boolean => {
+    const { clusterIP, selector, ports: [port] = [] } = service.spec;
+    const behind = pods.filter(({ metadata }) => selectsLabels(service, metadata.labels));
+    const holdsData =
+      dataServerAt({ port: port?.port }) !== undefined ||
+      behind.some(({ spec }) => isDataRole(softwareOfImage(spec.containers[0]?.image)?.role));
+    return selector !== undefined && clusterIP !== 'None' && port?.protocol === 'TCP' && !holdsData;
+  };
+  const { calls } = knownOf(cluster, pods);
+  const rank = (service: Service): number =>
+    service.spec.type !== 'ClusterIP' ? 0 : calls.some((call) => call.service === keyIn(service)) ? 2 : 1;
+  return steady(4)(
+    cluster,
+    services.filter(isForWeb).sort((one, other) => rank(one) - rank(other)),
+  );
+};
+
 const RESTART = 'kubectl rollout restart deployment,statefulset,daemonset';
 const DELETE = 'kubectl delete pod $pod';
 
@@ -99,24 +129,30 @@ export const samplingMs = ({ users }: Figure): number =>
   Math.min(40_000, Math.max(2_000, Math.round(400_000 / (users?.[0]?.perSecond ?? 5))));
 
 export function defaultsOf(figure: Figure): Defaults {
-  const { view, show } = figure;
+  const { view, show, layers, install } = figure;
   if (view !== undefined) return DEFAULTS[/^idea\/(\w+)/.exec(view)?.[1] as IdeaName] ?? {};
-  if (figure.users?.length && show.some((part) => /^(hpa|horizontalpod)/.test(part)))
-    return { ...DEFAULTS.autoscaling, users: undefined };
-  return /users.* (zones|nodes|services|httproute|(\w+\/)\S+ \2)/.test(show.join(' '))
-    ? { pastMs: samplingMs(figure) }
-    : {};
+  const hasAutoscaler = layers
+    ? install.includes('metrics-server')
+    : show.some((part) => /^(hpa|horizontalpod)/.test(part));
+  if (figure.users?.length && hasAutoscaler) return { ...DEFAULTS.autoscaling, users: undefined };
+  if (layers) return layers.includes('traffic') && show.includes('users') ? { users: toFrontDoor } : {};
+  return /users.* (zones|services|httproute|(\w+\/)\S+ \2)/.test(show.join(' ')) ? { pastMs: samplingMs(figure) } : {};
 }
 
 /** A figure in which nothing is run and nothing can be pressed gets the action that suits its picture. */
 export function withUsualRun(figure: Figure): Figure {
   const { run } = defaultsOf(figure);
-  const { manifest, prepare, namespace, button, task, until, users } = figure;
-  if (run === undefined || (figure.run ?? button ?? task ?? until) || manifest.length + prepare.length === 0)
+  const { manifest, prepare, namespace, buttons, task, until, users } = figure;
+  if (
+    run === undefined ||
+    (figure.run ?? buttons[0] ?? task ?? until) ||
+    isPlayable(figure) ||
+    manifest.length + prepare.length === 0
+  )
     return figure;
   if (run !== 'manifest')
     return { ...figure, run: [namespace === 'default' || run.includes('$node') ? run : `${run} -n ${namespace}`] };
-  const isNeededFirst = prepare.length > 0 || users?.length || figure.switch?.prepare?.length;
+  const isNeededFirst = prepare.length > 0 || users?.length || figure.switches.some((one) => one.start && one.prepare);
   return isNeededFirst ? figure : { ...figure, manifest: [], run: manifest.map((apply) => ({ apply })) };
 }
 
@@ -143,6 +179,8 @@ export function usualUsers(figure: Figure, cluster: SimulatedCluster): Partial<U
     figure.view?.startsWith('idea/cluster') && figure.show.includes('users') ? steady(6) : defaultsOf(figure).users;
   const all = ownObjects<Service>(cluster, 'Service').filter(({ spec }) => spec.ports?.length);
   const subject = figure.view?.split('/').slice(3).at(-1);
-  const named = all.filter(({ metadata }) => metadata.name === subject);
+  const named = all.filter(({ metadata }) =>
+    figure.layers ? metadata.namespace === figure.namespace : metadata.name === subject,
+  );
   return flows?.(cluster, named.length > 0 ? named : all) ?? [];
 }

@@ -4,9 +4,9 @@ import { bottom } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { workload } from '../scene/kit/sheet/examples.ts';
 import { textOf } from '../scene/testing/flaws.ts';
+import { figureAt } from './controls/values.ts';
 import { withField } from './files.ts';
 import { loadFigures, readFigure, record } from './index.ts';
-import { figureAt } from './lesson.ts';
 
 await loadFigures();
 
@@ -91,6 +91,7 @@ it('a dead node gets its share of the dots, until one of several phrases comes t
   const { requests } = filmOf(
     `prepare: kubectl expose deploy web --port=80
 cluster: { workers: 3 }
+show: [pods]
 users: 10/s
 run: { break: { kind: node-power-off, target: kind-worker } }
 until: { any: [100 requests lost, new pod ready] }`,
@@ -151,11 +152,11 @@ it('a victim is marked on its node, and is gone before another pod has its room'
     app('batch', 2),
     app('pay', 0, { priorityClassName: 'high' }),
   );
-  expect(textOf(frames.flat())).toContain('1 evicted');
-  for (const boxes of frames) {
-    const node = boxes.find(({ id }) => id.startsWith('node/')) as Box;
-    expect(boxes.filter(({ id, y }) => id.startsWith('Pod/') && y > node.y).length).toBeLessThan(3);
-  }
+  expect(textOf(frames.flat())).toContain('evicted');
+  for (const boxes of frames)
+    expect(
+      boxes.filter(({ id, label }) => id.startsWith('Pod/') && label?.includes('kind-worker')).length,
+    ).toBeLessThan(3);
 });
 
 it('shares follow the weights, and a backend without pods keeps its share and fails', () => {

@@ -16,13 +16,16 @@ export const FILE_NAME = /\.(ya?ml|json)$/;
 /** After `-f`, unless it is an address or the standard input. */
 export const FILE_IN_COMMAND = /(?<=\s(?:-f|--filename|--values)[ =])(?!\w+:)[^\s'"]+\.(?:ya?ml|json)\b/g;
 
+/** YAML reads a switch's `on` and `off` as booleans, unless they are quoted. */
+const ACTION_KEYS = ['prepare', 'run', 'solution', 'on', 'off', 'true', 'false'];
+
 /** The files that the text of a figure names, each once. Read them, and hand them to `readFigure` by these paths. */
 export function filesOf(text: string): NamedFile[] {
   const found = new Map<string, string>();
   const walk = (value: unknown, at: string, key: string): void => {
     if (typeof value === 'string') {
       const isFile = key === 'switch' ? FILE_NAME.test(value) : /^(manifest|apply)$/.test(key) && !isInline(value);
-      const commands = ['prepare', 'run', 'solution'].includes(key) ? (value.match(FILE_IN_COMMAND) ?? []) : [];
+      const commands = ACTION_KEYS.includes(key) ? (value.match(FILE_IN_COMMAND) ?? []) : [];
       for (const path of isFile ? [value] : commands) found.set(path, found.get(path) ?? at);
     } else if (typeof value === 'object' && value !== null)
       for (const [name, inner] of Object.entries(value))

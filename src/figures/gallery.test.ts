@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { galleryFiles } from '../../scripts/gallery-page.ts';
+import { loneButtonOf } from '../model/figures/controls.ts';
 import { sizeOf } from '../model/figures/size.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { flawsOf } from '../scene/testing/flaws.ts';
@@ -41,12 +42,12 @@ it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id
   expect([...mistakes, ...remarks.filter(({ level }) => level === 'warning')]).toEqual([]);
   if (fit?.spans !== undefined) return;
   const films = filmsOf(figure, fit);
-  const { frames } = films('narrow', undefined, figure.button ? [true] : []);
+  const { frames } = films('narrow', undefined, loneButtonOf(figure) ? [true] : []);
   expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
   if (figure.view !== undefined) return;
   expect(new Set(frames.map(({ scene }) => scene.height)).size).toBe(1);
   expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit, onlyNarrow(films))).height);
-  expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
+  if (!figure.layers) expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
   const marks = frames.flatMap(({ scene }) => scene.boxes.flatMap((box) => box.marks));
   expect(marks.filter((mark) => mark.type === 'text' && mark.size < 14)).toEqual([]);
 });

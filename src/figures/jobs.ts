@@ -1,23 +1,20 @@
 /** What a page asks of the worker that runs its figures. */
+
 import type { FigureMistake } from '../model/figures/figure.ts';
 import type { Files } from '../model/lessons/lesson.ts';
 import type { Still } from '../scene/figure/drawing.ts';
 import type { Film } from '../scene/figure/film.ts';
-import {
-  checkFigure,
-  filesOf,
-  loadFigures,
-  mistakeOf,
-  type RecordOptions,
-  readFigure,
-  record,
-  stillOf,
-} from './index.ts';
+import type { Tick, TickOrder } from '../scene/figure/live.ts';
+import { filesOf } from './files.ts';
+import { loadAhead, withParts } from './on-demand.ts';
+import { type ReadFigure, readFigure } from './read.ts';
+import { type RecordOptions, record, stillOf } from './record.ts';
 
 export interface Job extends RecordOptions {
   readonly want: keyof Results;
   readonly text: string;
   readonly files?: Files;
+  readonly order?: TickOrder;
 }
 
 export interface Results {
@@ -25,23 +22,37 @@ export interface Results {
   readonly files: readonly string[];
   readonly still: Still;
   readonly film: Film;
+  /** The frame of a live run that `order` asks for. */
+  readonly tick: Tick;
   /** Warnings and notes. A figure that fails its check has mistakes instead. */
   readonly check: readonly FigureMistake[];
 }
 
 export type Reply = { readonly result: Results[keyof Results] } | { readonly mistakes: readonly FigureMistake[] };
 
+/** A live run asks about the same figure several times a second. */
+let latest: { readonly id: number; readonly read: ReadFigure } | undefined;
+
 export async function replyTo(job: Job): Promise<Reply> {
   if (job.want === 'files') return { result: filesOf(job.text).map(({ path }) => path) };
-  const read = readFigure(job.text, job.files);
+  const { order } = job;
+  const read = order && latest?.id === order.id ? latest.read : await withParts(() => readFigure(job.text, job.files));
+  if (order) latest = { id: order.id, read };
   if ('mistakes' in read) return read;
   const { figure } = read;
-  await loadFigures();
+  await loadAhead(figure);
   try {
-    if (job.want !== 'check') return { result: job.want === 'still' ? stillOf(figure) : record(figure, job).film };
-    const { mistakes, remarks } = checkFigure(figure);
+    if (order) {
+      const { tickOf } = await import('./live/kept.ts');
+      return { result: await withParts(() => tickOf(figure, job, order)) };
+    }
+    if (job.want !== 'check')
+      return { result: await withParts(() => (job.want === 'still' ? stillOf(figure) : record(figure, job).film)) };
+    const { checkFigure } = await import('./check.ts');
+    const { mistakes, remarks } = await withParts(() => checkFigure(figure));
     return mistakes.length > 0 ? { mistakes } : { result: remarks };
   } catch (error) {
+    const { mistakeOf } = await import('./check.ts');
     return { mistakes: [mistakeOf(figure, error)] };
   }
 }

@@ -1,63 +1,15 @@
 /** A figure is the short form of a lesson. This is the long one. */
-import type { KubernetesObject } from '../model/api/object.ts';
-import type { Figure, FigureSwitch } from '../model/figures/figure.ts';
-import type { Files, Finding, Lesson, Step, Stop } from '../model/lessons/lesson.ts';
-import { keyOf } from '../model/objects/keys.ts';
+
+import { controlActions, loneButtonOf, settingsOf } from '../model/figures/controls.ts';
+import type { Figure } from '../model/figures/figure.ts';
+import type { Finding, Lesson, Step, Stop } from '../model/lessons/lesson.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
-import { withUsualRun } from './defaults.ts';
-import { objectsIn, withField, without, withoutObjects, withUnitOf } from './files.ts';
+import { firstActions } from './controls/values.ts';
 import { completed } from './flows.ts';
 
-/** The figure as it is for one value of its switch or slider. */
-export function figureAt(figure: Figure, value: number | undefined): Figure {
-  const { switch: toggle, slider } = figure;
-  if (toggle !== undefined) return withUsualRun(switched(figure, toggle, value === 1));
-  if (slider === undefined) return withUsualRun(figure);
-  const set = (text: string, field: string | undefined, to: number): string =>
-    (field && withField(text, field, (old) => withUnitOf(old, to))) ?? text;
-  const files = changed(figure, (text) =>
-    set(set(text, slider.field, value ?? 0), slider.rest, Math.max(0, 100 - (value ?? 0))),
-  );
-  const withValue = JSON.stringify({ ...figure, files }).replace(/"\$value"|\$value/g, `${value}`);
-  return withUsualRun({ ...JSON.parse(withValue), text: figure.text });
-}
-
-const changed = ({ files }: Figure, change: (text: string, name: string) => string | undefined): Files =>
-  Object.fromEntries(Object.entries(files).map(([name, text]) => [name, change(text, name) ?? text]));
-
-function switched(figure: Figure, toggle: FigureSwitch, isOn: boolean): Figure {
-  const { field = [], manifest: own = [] } = toggle;
-  const identity = ({ kind, metadata }: Partial<KubernetesObject>): string =>
-    keyOf(`${kind}`, metadata?.namespace ?? 'default', `${metadata?.name}`);
-  const replaced = own.flatMap((name) => objectsIn(figure.files[name] ?? '')).map(identity);
-  const files = changed(figure, (text, name) => {
-    if (!isOn) return field.reduce((rest, one) => without(rest, one) ?? rest, text);
-    return figure.manifest.includes(name)
-      ? withoutObjects(text, (object) => replaced.includes(identity(object)))
-      : text;
-  });
-  const isThere = (name: string): boolean => files[name] !== '';
-  const captions = figure.captions.filter(({ when, switch: position }, _, all) => {
-    if (when === 'run') return position !== !isOn;
-    if (position !== undefined) return position === isOn;
-    return !all.some((other) => other.switch === isOn && JSON.stringify(other.when) === JSON.stringify(when));
-  });
-  return {
-    ...{ ...figure, files, captions, manifest: [...figure.manifest, ...(isOn ? own : [])].filter(isThere) },
-    run: figure.run?.map((step) =>
-      typeof step === 'object' && 'apply' in step && !isThere(step.apply) ? { write: {} } : step,
-    ),
-    switch: { ...toggle, prepare: isOn ? toggle.prepare : undefined },
-  };
-}
-
-export const faultsOf = ({
-  prepare,
-  run = [],
-  button,
-}: Figure): { readonly kind: string; readonly target?: unknown }[] =>
-  [...prepare, ...run, ...(button?.run ?? [])].flatMap((step) =>
+export const faultsOf = (figure: Figure): { readonly kind: string; readonly target?: unknown }[] =>
+  [...figure.prepare, ...(figure.run ?? []), ...controlActions(figure)].flatMap((step) =>
     typeof step === 'object' && 'break' in step ? step.break : [],
   );
 
@@ -94,7 +46,7 @@ export const withFlows = (figure: Figure, steps: readonly Step[] = []): Step[] =
       : step,
   );
 
-const namesFor = (figure: Figure, ...parts: unknown[]): Stop['let'] =>
+export const namesFor = (figure: Figure, ...parts: unknown[]): Stop['let'] =>
   Object.fromEntries(
     Object.entries({ ...usualNames(figure), ...figure.let }).filter(([name]) =>
       new RegExp(`\\$${name}\\b`).test(JSON.stringify(parts)),
@@ -124,15 +76,27 @@ export const stopsForUsers = (figure: Figure, users: Figure['users'] = []): Stop
  * that has one stop for each of its acts.
  */
 export function lessonOf(figure: Figure): Lesson {
-  const { title, cluster, files, manifest, install, prepare, until, counter, captions, button, task, view } = figure;
+  const { title, cluster, files, manifest, install, prepare, until, counter, captions, task, view } = figure;
   const applying = (texts: readonly string[]): Step[] => texts.map((apply) => ({ apply }));
-  const [run, ...moves] = [figure.run, button?.run, task?.solution].map((steps) => withFlows(figure, steps));
+  const [run, ...moves] = [figure.run, loneButtonOf(figure)?.run, task?.solution].map((steps) =>
+    withFlows(figure, steps),
+  );
+  // A setting that changes the requests has the last word on them.
+  const ofSettings = (areOfUsers: boolean): Stop[] =>
+    settingsOf(figure)
+      .map(firstActions)
+      .filter(({ steps }) => steps.some((step) => 'users' in Object(step)) === areOfUsers)
+      .flatMap(({ path, steps }) => prepared(figure, path, steps));
   const stops = [
     ...prepared(figure, 'install', applying(install.map(manifestOf))),
     ...prepared(figure, 'manifest', applying(manifest)),
     ...prepared(figure, 'prepare', prepare),
-    ...prepared(figure, 'switch.prepare', figure.switch?.prepare),
+    ...figure.switches.flatMap(({ path, start, prepare }) =>
+      start ? prepared(figure, `${path}.prepare`, prepare) : [],
+    ),
+    ...ofSettings(false),
     ...stopsForUsers(figure, figure.users),
+    ...ofSettings(true),
     { name: 'let', let: namesFor(figure, run, moves, until, counter, captions, task, view, figure.look) },
     ...stopsOf(run ?? [], 'run'),
   ];

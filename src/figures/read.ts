@@ -1,20 +1,27 @@
 /** From the text of a figure and its files to a `Figure`, or to its mistakes by line. */
+
 import { parseYaml } from '../engine/api/yaml.ts';
 import { type Complaint, complaintsOf } from '../lessons/check.ts';
 import { lineIn, readLesson } from '../lessons/read.ts';
 import { typeOf } from '../lessons/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
+import { actionListsOf, controlActions } from '../model/figures/controls.ts';
 import { type Figure, type FigureMistake, MAX_FIGURE_BYTES, plainText } from '../model/figures/figure.ts';
-import { partsIn } from '../model/figures/size.ts';
+import { partsIn, usesMap } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/lessons/lesson.ts';
 import { IDEAS, isIdea } from '../model/view-addresses.ts';
 import { addOnsFor } from '../scene/figure/add-ons.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/objects.ts';
-import { FILE_IN_COMMAND, filesOf, isInline, laptopName, objectsIn, without } from './files.ts';
+import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
+import { writtenPath } from './controls/spelling.ts';
+import { variablesOf, withValue } from './controls/values.ts';
+import { FILE_IN_COMMAND, filesOf, isInline, laptopName, objectsIn } from './files.ts';
+import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
 import { FIGURE_SCHEMA, STOP } from './schema.ts';
-import { type Fields, spellOut } from './short-forms.ts';
+import { spellOut } from './short-forms.ts';
+import type { Fields } from './spellers.ts';
 import { TEXT } from './text.ts';
 
 export type ReadFigure = { readonly figure: Figure } | { readonly mistakes: readonly FigureMistake[] };
@@ -23,11 +30,11 @@ const MOST_MISTAKES = 8;
 const MOST_PARTS = 8;
 
 /** A figure that has passed its schema. */
-type Written = Partial<Omit<Figure, 'button'>> & {
-  readonly height?: readonly number[];
-  readonly traffic?: Figure['users'];
-  readonly button?: { readonly label: string; readonly exec?: string; readonly run?: readonly Step[] };
-};
+type Written = Partial<Figure> &
+  WrittenControls & {
+    readonly height?: readonly number[];
+    readonly traffic?: Figure['users'];
+  };
 
 /** `given` has the texts of the files that `filesOf` lists, by their paths. */
 export function readFigure(source: string, given: Files = {}): ReadFigure {
@@ -69,18 +76,22 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const ofForm = [...spelled.complaints, ...complaintsOf(spelled.fields, FIGURE_SCHEMA, '', TEXT.whole)];
   // The captions were a list when they were checked.
   const asWritten = (path: string): string =>
-    path.replace(/^\[captions\]\[(\d+)\]/, (whole, i) => spelled.captionPaths[i] ?? whole);
+    writtenPath(fields, path).replace(/^\[captions\]\[(\d+)\]/, (whole, i) => spelled.captionPaths[i] ?? whole);
   if (ofForm.length > 0) return all(ofForm.map(([path, what]) => [asWritten(path), what]));
-  const written = spelled.fields as Written;
+  const isMap = usesMap(text);
+  const written = (isMap ? { ...spelled.fields, view: undefined } : spelled.fields) as Written;
+  if (written.layers && !isMap) return all([['layers', TEXT.layersNeedMap]]);
   const figure = figureOf(
     text,
+    fields,
     written,
     namespace,
     named.map(({ path }) => [path, given[path] ?? '']),
     spelled.captionPaths,
   );
   const complaints = [...ofSense(written, figure), ...ofParts(written, objects), ...ofActs(figure)];
-  return complaints.length > 0 ? all(complaints) : { figure };
+  if (complaints.length > 0) return all(complaints);
+  return { figure: isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure };
 }
 
 function flawOfFile(name: string, text: string): string | undefined {
@@ -91,6 +102,7 @@ function flawOfFile(name: string, text: string): string | undefined {
 
 function figureOf(
   text: string,
+  fields: Fields,
   written: Written,
   namespace: string,
   named: readonly (readonly [string, string])[],
@@ -111,9 +123,7 @@ function figureOf(
     });
   const manifests = (list: readonly string[] = []): string[] =>
     list.map((one) => (isInline(one) ? add('manifest.yaml', one) : renamed(one)));
-  const { switch: toggle, slider, button, task, view, captions = [] } = written;
-  const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`;
-  const exec = /[|&;<>*]/.test(button?.exec ?? '') ? `sh -c '${button?.exec?.replaceAll("'", "'\\''")}'` : button?.exec;
+  const { task, view, captions = [] } = written;
   return {
     ...{ text, namespace, files, cluster: { seed: 1, ...written.cluster }, let: written.let ?? {} },
     ...{ users: written.users ?? written.traffic, until: written.until, counter: written.counter },
@@ -123,57 +133,35 @@ function figureOf(
     manifest: manifests(written.manifest),
     install:
       written.install ??
-      (isIdea(view ?? '') || (!view && /\busers:/.test(text))
+      (isIdea(view ?? '') || (!view && (/\busers:/.test(text) || (usesMap(text) && partsIn(text).includes('users'))))
         ? addOnsFor([text, ...Object.values(files)].join('\n'))
         : []),
     prepare: steps(written.prepare),
     run: written.run && steps(written.run),
     show: written.view === undefined ? partsIn(text) : (written.show ?? []),
     captions: captions.map((caption, i) => ({ ...caption, path: captionPaths[i] ?? 'captions' })),
-    switch: toggle && {
-      ...toggle,
-      start: toggle.start ?? true,
-      manifest: manifests(toggle.manifest),
-      prepare: steps(toggle.prepare),
-    },
-    slider: slider && { ...slider, start: slider.start ?? slider.from },
-    button: button && {
-      label: button.label,
-      run: button.run ? steps(button.run) : [`kubectl exec $pod${inNamespace} -- ${exec}`],
-    },
+    ...controlsIn(written, { fields, namespace, steps, manifests }),
     task: task && { ...task, solution: task.solution && steps(task.solution) },
   };
 }
 
 /** What no schema can say. */
 function* ofSense(written: Written, figure: Figure): Generator<Complaint> {
-  const { switch: toggle, slider, button, task, text } = figure;
+  const { buttons, task } = figure;
   for (const [i, one] of written.manifest?.entries() ?? []) {
     const what = isInline(one) ? flawOfFile(TEXT.inlineManifest, one) : undefined;
     if (what !== undefined) yield [`manifest[${i}]`, what];
   }
   if (
     figure.manifest.length + figure.prepare.length + (figure.run?.length ?? 0) === 0 &&
-    !button &&
+    controlActions(figure).length === 0 &&
     !task &&
     !figure.view
   )
     yield ['', TEXT.nothing];
-  const [one, other] = (['switch', 'slider', button ? 'button' : 'task'] as const).filter((name) => figure[name]);
-  if (one && other) yield [other, TEXT.oneControl(one, other)];
-  for (const field of [(toggle ?? slider)?.field ?? [], slider?.rest ?? []].flat())
-    if (Object.values(figure.files).every((manifest) => without(manifest, field) === undefined))
-      yield [`${one}.field`, TEXT.noField(field)];
-  if (toggle && !(toggle.field ?? written.switch?.manifest ?? written.switch?.prepare))
-    yield ['switch', TEXT.idleSwitch];
-  for (const { path, switch: position } of toggle ? [] : figure.captions)
-    if (position !== undefined) yield [path, TEXT.noSwitch];
+  yield* ofControls(figure);
   if (written.users && written.traffic) yield ['traffic', TEXT.usersTwice];
-  if (slider && !(slider.from < slider.to && slider.start >= slider.from && slider.start <= slider.to))
-    yield ['slider', TEXT.sliderRange];
-  if (slider && !slider.field && ![text, ...Object.values(figure.files)].some((where) => where.includes('$value')))
-    yield ['slider', TEXT.unusedSlider];
-  if (task && !button && !task.solution) yield ['task', TEXT.needsSolution];
+  if (task && buttons.length === 0 && !task.solution) yield ['task', TEXT.needsSolution];
   if (written.height?.some((height) => !(Number.isInteger(height) && height >= 60 && height <= 2000)))
     yield ['height', TEXT.height];
 }
@@ -191,17 +179,17 @@ function* ofParts({ show = [], view }: Written, objects: readonly Partial<Kubern
 
 /** The reader of lessons knows which faults and options make sense. */
 function* ofActs(figure: Figure): Generator<Complaint> {
-  const { cluster, prepare, run, button, task, slider } = figure;
+  const { cluster, prepare, run, task, switches, sliders } = figure;
   const lists = {
     prepare,
     run,
-    'switch.prepare': figure.switch?.prepare,
-    'button.run': button?.run,
+    ...Object.fromEntries(switches.map((toggle) => [`${toggle.path}.prepare`, toggle.prepare])),
+    ...actionListsOf(figure),
     'task.solution': task?.solution,
   };
   const check = (lesson: object): string | undefined => {
-    const text = JSON.stringify({ lesson: 1, title: '-', stops: [{ name: '-' }], ...lesson });
-    const read = readLesson(text.replace(/"\$value"|\$value/g, `${slider?.to}`));
+    const filled = sliders.reduce((own, slider) => withValue(own, variablesOf(figure, slider), slider.to), lesson);
+    const read = readLesson(JSON.stringify({ lesson: 1, title: '-', stops: [{ name: '-' }], ...filled }));
     return 'mistakes' in read ? read.mistakes[0]?.what : undefined;
   };
   const ofCluster = check({ cluster });

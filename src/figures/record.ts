@@ -1,20 +1,32 @@
 /** Runs a figure in a cluster of its own, with the runner of lessons, and records it as a film. */
+
 import type { SimulatedCluster } from '../engine/cluster.ts';
 import { watchCluster } from '../headless/scene.ts';
 import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';
-import { controlsOf, type Figure, firstValueOf } from '../model/figures/figure.ts';
+import {
+  type FigureControls,
+  firstValueOf,
+  isPlayable,
+  loneButtonOf,
+  settingsOf,
+  type Values,
+} from '../model/figures/controls.ts';
+import { controlsOf, type Figure } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
 import { LessonError } from '../model/lessons/calls.ts';
-import { filled, type Step, type Stop } from '../model/lessons/lesson.ts';
+import { filled, type Names, type Step, type Stop } from '../model/lessons/lesson.ts';
+import type { ClusterState } from '../model/protocol/cluster-state.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
 import { PATIENCE_MS, Performer } from '../worker/lessons/performer.ts';
 import { TERMINAL } from '../worker/lessons/watch.ts';
+import { errorAmong, sleepMsOf } from './commands.ts';
+import { figureAt } from './controls/values.ts';
 import { defaultsOf, samplingMs } from './defaults.ts';
-import { figureAt, isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';
+import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';
 import { Recorder, type Shot } from './recorder.ts';
-import { emptyCluster, hostOf, setUp } from './setup.ts';
+import { emptyCluster, type FigureHost, hostOf, setUp } from './setup.ts';
 import { timed } from './timing.ts';
 
 /** The room that a figure has needed in all the runs of its check. */
@@ -26,9 +38,9 @@ export interface RecordOptions {
   readonly plan?: Still['plan'];
   /** It is recorded for its check, which also measures it and follows its requests. */
   readonly isChecked?: boolean;
-  /** Of the switch (1 or 0) or the slider. */
-  readonly value?: number;
-  /** What the reader has done, in order: `true` presses the button, and a text is typed. */
+  /** Of the switches (1 or 0) and the sliders. */
+  readonly value?: Values;
+  /** What the reader has done, in order: `true` presses a lone button, and a text is typed. */
   readonly moves?: readonly (true | string | readonly Step[])[];
 }
 
@@ -57,7 +69,22 @@ export interface Recorded {
 }
 
 /** A cluster at the figure's first frame. */
-function begin(written: Figure, value: number | undefined) {
+export interface Beginning {
+  /** The figure for the values of its settings. */
+  readonly variant: Figure;
+  /** The same with its names filled in. */
+  readonly figure: Figure;
+  readonly names: Names;
+  readonly host: FigureHost;
+  readonly state: ClusterState;
+  readonly performer: Performer;
+  readonly script: readonly Stop[];
+  readonly controls: FigureControls;
+  recorderFor(options: RecordOptions): Recorder;
+  filledIn(steps?: readonly Step[]): Step[];
+}
+
+export function begin(written: Figure, value: Values | undefined): Beginning {
   const variant = figureAt(written, value);
   const lesson = lessonOf(variant);
   const watched = watchCluster(emptyCluster(variant));
@@ -78,10 +105,21 @@ function begin(written: Figure, value: number | undefined) {
   );
   const hasUsers = watched.cluster.users().some(({ isScript }) => !isScript);
   const filledIn = (steps: readonly Step[] = []): Step[] => filled(withFlows(variant, steps), names);
-  return { figure, host, performer, script, recorderFor, filledIn, controls: controlsOf(variant, hasUsers) };
+  return {
+    variant,
+    figure,
+    names,
+    state: watched.state,
+    host,
+    performer,
+    script,
+    recorderFor,
+    filledIn,
+    controls: controlsOf(variant, hasUsers),
+  };
 }
 
-export type Films = (layout: FigureLayout, value?: number, moves?: RecordOptions['moves']) => Film;
+export type Films = (layout: FigureLayout, value?: Values, moves?: RecordOptions['moves']) => Film;
 
 /** Records each film of a figure once, when it is first asked for. */
 export function filmsOf(figure: Figure, { spans, plan }: Fit = {}): Films {
@@ -98,7 +136,7 @@ export function stillOf(figure: Figure, fit: Fit = {}, filmIn: Films = filmsOf(f
   const { lack, isBlank } = firstIn('wide').scene;
   const isEmpty = lack !== undefined;
   const still = figure.still ?? defaultsOf(figure).still ?? (isEmpty || (isBlank && !figure.task) ? 'end' : 'start');
-  const isAtEnd = controls.canPlay && !controls.button && still === 'end';
+  const isAtEnd = controls.canPlay && !loneButtonOf(figure) && still === 'end';
   const [wide, narrow] = (['wide', 'narrow'] as const).map((layout) =>
     isAtEnd || isEmpty ? filmIn(layout).frames.at(isAtEnd ? -1 : 0) : firstIn(layout),
   ) as [FilmFrame, FilmFrame];
@@ -120,11 +158,8 @@ export function record(written: Figure, options: RecordOptions = {}): Recorded {
   audit?.look(host.cluster);
   const run = new FigureRun(figure, performer, recorder);
   if (controls.canPlay) run.playScript(script);
-  for (const move of moves) run.playMove(filledIn(move === true ? figure.button?.run : [move].flat()), move);
-  const film = timed(
-    withoutEmptyStart(recorder.shots),
-    figure.captions.map(({ say }) => say),
-  );
+  for (const move of moves) run.playMove(filledIn(move === true ? figure.buttons[0]?.run : [move].flat()), move);
+  const film = timed(withoutEmptyStart(recorder.shots));
   const traffic = audit?.findings(host.cluster, (recorder.shots.at(-1)?.position.at ?? 0) + 200) ?? [];
   return {
     film: { ...film, run: { options: figure.cluster, inputs: host.inputs } },
@@ -139,8 +174,21 @@ function withoutEmptyStart(shots: readonly Shot[]): readonly Shot[] {
   const [first, shown] = [shots[0] as Shot, shots.findIndex(({ scene }) => scene.lack === undefined)];
   const own = shots[shown];
   if (own === undefined || shown === 0 || own.moves > 0) return shots;
-  const caption = first.caption === first.scene.lack ? own.caption : first.caption;
-  return [{ ...own, caption, isStep: true }, ...shots.slice(shown)];
+  const { caption, isWritten, isFiller } = first.caption === first.scene.lack ? own : first;
+  return [{ ...own, caption, isWritten, isFiller, isStep: true }, ...shots.slice(shown)];
+}
+
+/** For how long nothing has to change before a run is over. */
+export function quietMsOf(figure: Figure, { faults }: SimulatedCluster, changedAt: number): number {
+  const isUnfolding = faults.some(({ since, until }) => until !== undefined || changedAt < since + QUIET_WITH_FAULT_MS);
+  return isUnfolding ? QUIET_WITH_FAULT_MS : (defaultsOf(figure).pauseMs ?? QUIET_MS);
+}
+
+/** The moves that lead to the end of a figure that is not playable. */
+export function usualMoves(figure: Figure): NonNullable<RecordOptions['moves']> {
+  if (isPlayable(figure)) return [];
+  if (figure.buttons.length > 0) return [true];
+  return figure.task?.solution ? [figure.task.solution] : [];
 }
 
 class FigureRun {
@@ -155,15 +203,15 @@ class FigureRun {
   }
 
   playScript(stops: readonly Stop[]): void {
-    const { until, button, task, switch: toggle, slider } = this.#figure;
+    const { until, task } = this.#figure;
     const [performer, recorder] = [this.#performer, this.#recorder];
     // The requests are seen to flow before anything changes.
     if (this.#hasUsers) performer.pass(stops.length > 0 ? LEAD_MS : TRAFFIC_ONLY_MS);
     recorder.lastStepAt = performer.watch.cluster.now;
-    const isOpen = Boolean(button ?? task);
+    const isOpen = Boolean(loneButtonOf(this.#figure) ?? task);
+    const isOnlyRun = !isOpen && !isPlayable(this.#figure) && settingsOf(this.#figure).length === 0;
     this.#perform(stops, () => {
-      if (until === undefined)
-        return this.#untilQuiet(() => !isOpen && !toggle && !slider && recorder.pending.length > 0);
+      if (until === undefined) return this.#untilQuiet(() => isOnlyRun && recorder.captions.pending.length > 0);
       if (!performer.pass(PATIENCE_MS, () => performer.watch.holds(until))) throw performer.never(until, 'until');
       recorder.lastStepAt = performer.watch.cluster.now;
       performer.pass(this.#hasUsers || this.#figure.view?.startsWith('idea/probes') ? this.#tailMs : 300);
@@ -175,14 +223,15 @@ class FigureRun {
     const { task } = this.#figure;
     const [performer, recorder] = [this.#performer, this.#recorder];
     const { cluster } = performer.watch;
-    const path = move === true ? 'button.run' : 'task.solution';
+    const path = move === true ? `${this.#figure.buttons[0]?.path}.run` : 'task.solution';
     recorder.moves++;
+    recorder.captions.noteMove();
     recorder.lastStepAt = cluster.now;
     const stops = stopsOf(steps, path);
     const isTyped = typeof move === 'string';
     this.#perform(
       stops,
-      () => this.#untilQuiet(() => !isTyped && (task ? !recorder.isDone : recorder.pending.length > 0)),
+      () => this.#untilQuiet(() => !isTyped && (task ? !recorder.isDone : recorder.captions.pending.length > 0)),
       isTyped,
     );
     // A command that goes on, such as `kubectl get -w`, would swallow the next one.
@@ -205,7 +254,9 @@ class FigureRun {
   }
 
   get #closing(): Figure['captions'][number] | undefined {
-    return this.#figure.captions.find((caption) => caption.when === 'end' && !this.#recorder.shown.has(caption));
+    return this.#recorder.captions.all.find(
+      (caption) => caption.when === 'end' && !this.#recorder.captions.shown.has(caption),
+    );
   }
 
   get #isAtWork(): boolean {
@@ -224,11 +275,11 @@ class FigureRun {
       throw new LessonError({
         why: 'refused',
         path: `${path}.status`,
-        what: own.find((line) => /error/i.test(line)) ?? own[0] ?? step,
+        what: errorAmong(own) ?? step,
       });
     };
     for (const [i, stop] of stops.entries()) {
-      const caption = this.#figure.captions.find(({ path }) => path === stop.name);
+      const caption = this.#recorder.captions.all.find(({ path }) => path === stop.name);
       if (caption !== undefined) {
         // What the action before it has set off comes first, unless that was a wait.
         const isOver = (): boolean =>
@@ -243,7 +294,7 @@ class FigureRun {
       if (stop.do && story && isIdea(this.#figure.view ?? ''))
         performer.pass(PATIENCE_MS, () => !story.isUnderWay(cluster.now));
       performer.together(stop.do ?? [], stop.name);
-      if (stop.do) this.#recorder.noteAct();
+      if (stop.do) this.#recorder.noteAct(sleepMsOf(stop.do[0]) !== undefined);
       // An author who ends with `sleep` wants that time to be seen.
       const isLast = stop === stops.at(-1);
       const lingers =
@@ -267,24 +318,22 @@ class FigureRun {
     const { cluster } = performer.watch;
     const [limit, actedAt] = [recorder.steps + MOST_STEPS, cluster.now];
     performer.pass(PATIENCE_MS, () => {
-      const isUnfolding = cluster.faults.some(
-        ({ since, until }) => until !== undefined || recorder.lastStepAt < since + QUIET_WITH_FAULT_MS,
-      );
-      const quietMs = isUnfolding ? QUIET_WITH_FAULT_MS : (defaultsOf(this.#figure).pauseMs ?? QUIET_MS);
+      const quietMs = quietMsOf(this.#figure, cluster, recorder.lastStepAt);
       const isQuiet = cluster.now > Math.max(actedAt, recorder.lastStepAt) + quietMs;
-      const isTold = cluster.now > Math.max(actedAt, recorder.saidAt) + REPEATING_MS && this.#onlyRepeats;
+      const isTold = cluster.now > Math.max(actedAt, recorder.captions.saidAt) + REPEATING_MS && this.#onlyRepeats;
       return recorder.steps > limit || ((isQuiet || isTold) && !isAwaited());
     });
   }
 
   /** All captions have been shown, and a container is tried again and again. */
   get #onlyRepeats(): boolean {
-    const { captions, namespace } = this.#figure;
+    const { namespace } = this.#figure;
+    const captions = this.#recorder.captions.all;
     const { watch } = this.#performer;
     const where = { 'status.containerStatuses.*.state.waiting.reason': { contains: 'BackOff' } };
     return (
       captions.length > 1 &&
-      this.#recorder.shown.size === captions.length &&
+      this.#recorder.captions.shown.size === captions.length &&
       !this.#isAtWork &&
       watch.cluster.faults.every(({ until }) => until === undefined) &&
       watch.count({ pods: 'all', namespace, where }) > 0

@@ -1,22 +1,28 @@
 /** Looks at a cluster while a figure runs in it, and keeps each picture that differs from the last. */
 
 import type { WatchedCluster } from '../headless/scene.ts';
+import type { Mirror } from '../mirror/mirror.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
-import type { Condition, Conditions } from '../model/lessons/lesson.ts';
 import { isIdea } from '../model/view-addresses.ts';
-import type { FilmFrame, Span, Spans, Way } from '../scene/figure/film.ts';
+import type { FilmFrame, Span, Spans, Touchable, Way } from '../scene/figure/film.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
 import type { Plan } from '../scene/figure/plan.ts';
 import { beatText } from '../words/index.ts';
 import type { Watch } from '../worker/lessons/watch.ts';
 import { Camera } from './camera.ts';
+import { Captions } from './captions.ts';
 import { Legibility } from './legibility.ts';
+import { touchesIn } from './live/touches.ts';
+import { narrationOf, sentenceOf } from './narration.ts';
 import { type Ended, RequestLog } from './requests.ts';
 import { isTold, Story, type StoryMoment } from './story.ts';
 
 export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
-  readonly scene: FigureScene;
+  readonly scene: FigureScene & Touchable;
+  /** Its caption is the author's. */
+  readonly isWritten?: boolean;
+  readonly endsStoryStep?: boolean;
   /** Since the shot before it. */
   readonly ended: readonly Ended[];
   /** The same in the picture of an idea, which says itself where its requests run. */
@@ -26,6 +32,8 @@ export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
   /** Its caption stands among the actions, and has waited until the picture was at rest. */
   hasWaited?: boolean;
 }
+
+type Watched = WatchedCluster & { readonly state: Mirror };
 
 export interface Recording {
   /** With its names filled in. */
@@ -52,9 +60,6 @@ const NOISE_IN_PICTURES = /^(Lease|Event|HorizontalPodAutoscaler|\w+Metrics)\//;
 /** A story's last step stays for so long, in which its last message is no longer news. */
 const LINGERS_MS = 2_000;
 
-/** Less than the requests go on after a figure's last step. */
-const REROUTING_MS = 2_800;
-
 /** What a caption highlights: its `look`, and the names in bold. */
 export const namesIn = ({ say, look = [] }: FigureCaption): string[] => [
   ...look,
@@ -63,9 +68,7 @@ export const namesIn = ({ say, look = [] }: FigureCaption): string[] => [
 
 export class Recorder {
   readonly shots: Shot[] = [];
-  readonly shown = new Set<FigureCaption>();
-  /** The captions whose conditions have held at every look. */
-  readonly alwaysTrue: Set<FigureCaption>;
+  readonly captions: Captions;
   readonly camera: Camera;
   readonly story: Story | undefined;
   /** While it is measuring. */
@@ -75,68 +78,65 @@ export class Recorder {
   isDone = false;
   /** In the cluster's time. */
   lastStepAt: number;
-  saidAt = 0;
+  /** When an object or a fault last changed. */
+  changedAt: number;
   steps = 0;
   readonly #recording: Recording;
-  readonly #watched: WatchedCluster;
+  readonly #watched: Watched;
   readonly #watch: Watch;
   readonly #isPicture: boolean;
   readonly #requests = new RequestLog();
-  readonly #holding = new Set<FigureCaption>();
-  /** The captions that have come true and are not shown yet, with the time. */
-  readonly #due = new Map<FigureCaption, number>();
   readonly #beadIds = new Set<string>();
   readonly #said = new Set<string>();
   #ended: Ended[] = [];
-  #caption: FigureCaption | undefined;
+  #isLive = false;
   #moment: StoryMoment | undefined;
   #last = { whole: '', still: '', at: Number.NEGATIVE_INFINITY };
   #hasChanged = true;
   #published = '';
   #narrow: FigureScene | undefined;
 
-  constructor(recording: Recording, watched: WatchedCluster, watch: Watch) {
+  constructor(recording: Recording, watched: Watched, watch: Watch) {
     const { figure, pod } = recording;
-    const { captions, task, view, show } = figure;
+    const { task, view, show } = figure;
     this.#recording = recording;
     this.#watched = watched;
     this.#watch = watch;
     this.#isPicture = isIdea(view ?? '');
     this.story = isTold(view, show) ? new Story() : undefined;
     this.lastStepAt = watched.cluster.now;
+    this.changedAt = watched.cluster.now;
+    this.captions = new Captions(figure, watch);
     let faults = 0;
     const noise = this.#isPicture ? NOISE_IN_PICTURES : NOISE;
     watched.cluster.observe((frame) => {
-      this.#hasChanged ||= frame.faults.length !== faults || frame.objects.some(([key]) => !noise.test(key));
+      const isOfFaults = frame.faults.length !== faults;
       faults = frame.faults.length;
+      if (!isOfFaults && frame.objects.every(([key]) => noise.test(key))) return;
+      this.#hasChanged = true;
+      this.changedAt = frame.now;
+      this.captions.noteChange(isOfFaults);
     });
-    for (const caption of captions) if (this.#holds(caption)) this.#holding.add(caption);
     this.isDone = task !== undefined && watch.holds(task.until);
-    this.alwaysTrue = new Set(this.#holding);
     watched.cluster.publish();
     this.camera = new Camera(figure, watched, watch, pod);
     // Of the requests before the first frame, only the latest say how things stand.
     this.#requests.look(watched.cluster.users(), watched.state, show);
-    this.#say(captions.find(({ when }) => when === 'start'));
     this.#shoot(true);
-  }
-
-  /** The captions that still wait for their conditions. */
-  get pending(): FigureCaption[] {
-    return this.#recording.figure.captions.filter((one) => typeof one.when === 'object' && !this.shown.has(one));
   }
 
   /** Shows a sentence that stands among the actions. */
   tell(caption: FigureCaption, hasWaited: boolean): void {
-    if (caption === this.#caption) return;
-    this.#say(caption);
+    if (caption === this.captions.current) return;
+    this.captions.say(caption);
     this.#shoot(true);
     (this.shots.at(-1) as Shot).hasWaited = hasWaited;
   }
 
   /** Something has been done to the cluster. */
-  noteAct(): void {
+  noteAct(isSleep: boolean): void {
     const { cluster } = this.#watched;
+    if (!isSleep) this.captions.noteAct();
     this.story?.foresee(cluster);
     if (!this.#isPicture) return;
     this.lastStepAt = cluster.now;
@@ -145,15 +145,19 @@ export class Recorder {
 
   look(): void {
     const { cluster } = this.#watched;
-    const { task, view, show } = this.#recording.figure;
+    const { view, show } = this.#recording.figure;
+    const { captions } = this;
+    const said = captions.current;
     const wasDone = this.isDone;
-    this.isDone ||= task !== undefined && this.#watch.holds(task.until);
-    const begun = this.#dueCaptions();
+    const due = this.#lookAtConditions();
+    // A caption that comes back is no step, or a crash loop would never come to rest.
+    const begun = due.filter((caption) => !captions.shown.has(caption));
+    if (begun.length === 0) captions.say(due.at(-1));
     const moments = this.story?.due(cluster.now) ?? [];
     const isDue = begun.length + moments.length > 0 || this.isDone !== wasDone;
     // The longer nothing happens, the less often it is worth a picture.
     const apartMs = Math.max(view && !this.#isPicture ? 1_000 : 190, (cluster.now - this.lastStepAt) / 12);
-    const isEarly = !isDue && cluster.now < this.#last.at + apartMs;
+    const isEarly = !isDue && captions.current === said && cluster.now < this.#last.at + apartMs;
     // Publishing costs more than simulating, so it waits until something has been written.
     const version = `${cluster.store()?.revision} ${cluster.faults.length}`;
     if (!isEarly || this.#hasChanged || version !== this.#published) cluster.publish();
@@ -169,9 +173,41 @@ export class Recorder {
     }
     if (begun.length + moments.length === 0) this.#shoot(isDue);
     for (const caption of begun) {
-      this.#say(caption);
+      this.captions.say(caption);
       this.#shoot(true);
     }
+  }
+
+  /** From now on the reader plays, and each shot is asked for. `sentence` is the caption that they see. */
+  goLive(sentence: string): void {
+    this.#isLive = true;
+    this.shootNow();
+    this.captions.goLive(sentence);
+  }
+
+  /** Says whether another caption is to be shown now. */
+  followCaptions(): boolean {
+    const said = this.captions.current;
+    for (const caption of this.#lookAtConditions()) this.captions.say(caption);
+    return this.captions.current !== said;
+  }
+
+  endStory(): void {
+    this.story?.due(Number.POSITIVE_INFINITY);
+    this.#moment = undefined;
+  }
+
+  /** Only a check keeps the earlier shots of a live run. */
+  shootNow(): Shot {
+    const { cluster, state } = this.#watched;
+    const { figure, isMeasuring } = this.#recording;
+    cluster.publish();
+    this.#ended.push(...this.#requests.look(cluster.users(), state, figure.show));
+    const moment = this.story?.due(cluster.now).at(-1);
+    if (moment || cluster.now > (this.#moment?.at ?? 0) + LINGERS_MS) this.#moment = moment;
+    this.#shoot(false, moment?.isFlight);
+    if (!isMeasuring) this.shots.splice(0, this.shots.length - 1);
+    return { ...(this.shots.at(-1) as Shot), endsStoryStep: moment?.isFlight === false };
   }
 
   /** Drops what was recorded more than `tailMs` after the last step, and shows the closing caption if there is one. */
@@ -182,66 +218,53 @@ export class Recorder {
     this.#last = { ...this.#last, whole: '' };
     this.#ended = [];
     if (closing === undefined) return;
-    this.#say(closing);
+    this.captions.say(closing);
+    const words = { caption: this.captions.sentenceOf(closing), isWritten: true, isFiller: false };
     // Among parts, only requests move after the last step, so the ending is told while they do.
     const step = this.shots.findLastIndex(({ isStep }) => isStep);
     for (const [i, shot] of this.#recording.figure.view === undefined ? this.shots.entries() : [])
       if (i > step && shot.position.at > this.lastStepAt + LINGERS_MS && shot.moves === this.moves)
-        this.shots[i] = { ...shot, scene: this.camera.highlighted(shot.scene, this.#look), caption: closing.say };
+        this.shots[i] = { ...shot, scene: this.camera.highlighted(shot.scene, this.#look), ...words };
     const scene = this.camera.highlighted(last.scene, this.#look);
     this.#lookForNames(scene);
-    this.shots.push({ ...last, scene, caption: closing.say, isStep: true, isFlight: false, ended: [], beads: [] });
+    this.shots.push({ ...last, scene, ...words, isStep: true, isFlight: false, ended: [], beads: [] });
   }
 
   get #look(): string[] {
-    return [...this.#recording.figure.look, ...(this.#caption ? namesIn(this.#caption) : [])];
+    return [...this.#recording.figure.look, ...(this.captions.current ? namesIn(this.captions.current) : [])];
   }
 
   #lookForNames(wide: FigureScene): void {
-    const caption = this.#caption;
+    const caption = this.captions.current;
     if (caption === undefined || !this.#recording.isMeasuring) return;
     this.legibility.lookFor(namesIn(caption), caption, wide, 'wide');
     this.legibility.lookFor(namesIn(caption), caption, this.#narrow ?? wide, 'narrow');
   }
 
-  #holds({ when }: FigureCaption): boolean {
-    return typeof when === 'object' && this.#watch.holds(when as Conditions);
+  /** Marks the task, and gives the captions that are due. */
+  #lookAtConditions(): FigureCaption[] {
+    const { task } = this.#recording.figure;
+    const wasDone = this.isDone;
+    this.isDone ||= task !== undefined && this.#watch.holds(task.until);
+    const due = this.captions.look(Object.keys(this.#requests.failing).some((pod) => pod !== ''));
+    const hasEnded = this.#isLive && this.isDone && !wasDone;
+    return hasEnded ? [...due, ...this.captions.all.filter(({ when }) => when === 'end')] : due;
   }
 
-  /** A caption about a node that is not ready waits until the requests avoid it, which is how the picture shows that. */
-  #dueCaptions(): FigureCaption[] {
-    const { now } = this.#watched.cluster;
-    for (const caption of this.pending)
-      if (!this.#due.has(caption) && this.#hasComeTrue(caption)) this.#due.set(caption, now);
-    const waits = ([{ when }, since]: [FigureCaption, number]): boolean =>
-      (when as Condition).objects === 'Node' &&
-      now < since + REROUTING_MS &&
-      Object.keys(this.#requests.failing).some((pod) => pod !== '');
-    if ([...this.#due].every(waits)) return [];
-    const due = [...this.#due.keys()];
-    this.#due.clear();
-    return due;
-  }
-
-  #hasComeTrue(caption: FigureCaption): boolean {
-    if (this.#holds(caption)) return !this.#holding.has(caption);
-    this.#holding.delete(caption);
-    this.alwaysTrue.delete(caption);
-    return false;
-  }
-
-  #say(caption: FigureCaption | undefined): void {
-    if (caption === undefined) return;
-    this.shown.add(caption);
-    this.#caption = caption;
-    this.saidAt = this.#watched.cluster.now;
-  }
-
-  /** Where the author has no caption, a picture speaks for itself. */
-  #sentenceFor({ situation }: FigureScene): string {
-    if (this.#caption !== undefined || !this.#isPicture) return this.#caption?.say ?? '';
-    if (this.#moment !== undefined) return beatText(this.#moment.step.fact).lead;
-    return situation === undefined ? '' : `${situation.lead} ${situation.rest}`.trim();
+  /** Where the author has no true caption, a story or a picture speaks for itself, and otherwise the cluster's health. */
+  #wordsFor({ situation }: FigureScene): Pick<Shot, 'caption' | 'isWritten' | 'isFiller'> {
+    const { captions, view = '' } = this.#recording.figure;
+    const { current } = this.captions;
+    if (current !== undefined) return { caption: this.captions.sentenceOf(current), isWritten: true };
+    const isFiller = captions.length > 0;
+    if (this.#moment !== undefined) return { caption: beatText(this.#moment.step.fact).lead, isFiller };
+    // The sentence of the cluster's picture is about its parts, and not about what the reader has done to the apps.
+    if (!this.#isPicture || (this.#isLive && view.startsWith('idea/cluster')))
+      return { caption: narrationOf(this.#watched.state), isFiller: true };
+    if (situation === undefined) return { caption: '', isFiller };
+    // Room is measured only for the sentences of a picture that has no captions.
+    const caption = isFiller || this.#isLive ? sentenceOf(situation) : `${situation.lead} ${situation.rest}`.trim();
+    return { caption, isFiller };
   }
 
   #shoot(mustKeep: boolean, isFlight = false): void {
@@ -263,14 +286,17 @@ export class Recorder {
     if (live) scene.ways = Object.fromEntries(live.beads.map(({ id: _, sentAt: __, ...way }) => [wayOf(way), way]));
     const whole = JSON.stringify(scene);
     const isOwn = figure.view === undefined;
-    const still = isOwn ? JSON.stringify(scene.boxes.filter(({ id }) => !RUNNING.test(id))) : whole;
+    const still = scene.gist ?? (isOwn ? JSON.stringify(scene.boxes.filter(({ id }) => !RUNNING.test(id))) : whole);
     // A picture also shows what is in no object, such as a container's file, and then has something new to say.
     const said = scene.situation?.lead.replace(/\d+|…\w+/g, '') ?? '';
     const isNews = this.#isPicture && !this.#said.has(said);
     this.#said.add(said);
     const isChange = mustKeep || isNews || (still !== this.#last.still && (isOwn || this.#hasChanged));
-    const isNew = isChange || whole !== this.#last.whole || this.#ended.length + beads.length > 0;
-    const before = whole === this.#last.whole ? this.shots.at(-1)?.scene : undefined;
+    const words = this.#wordsFor(scene);
+    const isReworded = words.caption !== this.shots.at(-1)?.caption;
+    const isNew =
+      this.#isLive || isReworded || isChange || whole !== this.#last.whole || this.#ended.length + beads.length > 0;
+    const before = !figure.interactive && whole === this.#last.whole ? this.shots.at(-1)?.scene : undefined;
     this.#last = { whole, still, at: cluster.now };
     this.#hasChanged = false;
     if (!isNew) return;
@@ -286,10 +312,16 @@ export class Recorder {
     this.#lookForNames(scene);
     const { moves, isDone } = this;
     this.shots.push({
-      ...{ scene: before ?? scene, caption: this.#sentenceFor(scene), position: cluster.position },
+      scene: before ?? (figure.interactive ? { ...scene, touches: touchesIn(scene, this.#watched.state) } : scene),
+      ...words,
+      position: cluster.position,
       // A story has steps of its own.
       isStep: mustKeep || (isChange && this.#moment === undefined),
-      ...{ isFlight, moves, isDone, ended: this.#ended.splice(0), beads },
+      isFlight,
+      moves,
+      isDone,
+      ended: this.#ended.splice(0),
+      beads,
     });
   }
 }

@@ -2,6 +2,7 @@
 import type { Schema } from '../lessons/schema/forms.ts';
 import { LESSON_SCHEMA } from '../lessons/schema/lesson.ts';
 import { ADD_ONS } from '../model/figures/figure.ts';
+import { MAP_LAYERS } from '../model/map-layers.ts';
 
 type Fields = Readonly<Record<string, Schema>>;
 
@@ -47,12 +48,13 @@ const FLOWS: Schema = {
 const CAPTION = fields(
   {
     when: {
-      anyOf: [{ type: 'string', examples: ['start', 'end'] }, ...(STOP.until.anyOf ?? [])],
-      description: 'It appears at the `start`, at the `end`, or when a condition first comes true.',
+      anyOf: [{ type: 'string', examples: ['start', 'throughout', 'end'] }, ...(STOP.until.anyOf ?? [])],
+      description:
+        'It is shown at the `start`, at the `end` of the script, or while a condition holds. With `throughout`, it stays until another caption appears or the reader acts.',
     },
     say: text('The sentence. Words in `**bold**` highlight what they name.', 200),
     look: described(LOOK, 'What is highlighted while it is shown.'),
-    switch: { type: 'boolean', description: 'It is only for this position of the switch.' },
+    switch: { type: 'boolean', description: 'It is only for this position of the first switch.' },
   },
   ...['when', 'say'],
 );
@@ -63,6 +65,8 @@ const SWITCH = fields(
     field: described(list(FIELD, 8), 'Fields, or kinds of objects, that the manifests lack while it is off.'),
     manifest: described(MANIFEST, 'Files that are applied while it is on. They replace objects of the same name.'),
     prepare: described(STEPS, 'Actions that come before the first frame while it is on.'),
+    on: described(STEPS, 'What is done to the running cluster when it is switched on.'),
+    off: described(STEPS, 'What is done to the running cluster when it is switched off.'),
     start: { type: 'boolean', description: 'Whether it begins on, as it does by default.' },
   },
   'label',
@@ -71,6 +75,12 @@ const SWITCH = fields(
 const SLIDER = fields(
   {
     label: LABEL,
+    name: {
+      ...text('A variable for its value, which tells several sliders apart.', 20),
+      pattern: '^[a-z]\\w*$',
+      examples: ['replicas'],
+    },
+    run: described(STEPS, 'What is done to the running cluster when it is moved. `$value` is its own value here.'),
     field: FIELD,
     rest: text('A field that gets 100 minus the value, such as the other weight.'),
     unit: text('What is shown after the number.', 12),
@@ -104,7 +114,7 @@ export const FIGURE_SCHEMA: Schema = fields({
   ),
   install: described(
     { ...list({ type: 'string', enum: [...ADD_ONS] }, 3), minItems: 0 },
-    'Add-ons, or `none`. A picture, or a figure of parts with `users`, gets those that its autoscalers, Ingresses and Gateways need. Their classes are `nginx` and `orrery`.',
+    'Add-ons, or `none`. The map, a picture, or a figure of parts with `users`, gets those that its autoscalers, Ingresses and Gateways need. Their classes are `nginx` and `orrery`.',
   ),
   cluster: LESSON.cluster,
   prepare: described(STEPS, 'Actions that come before the first frame.'),
@@ -112,6 +122,10 @@ export const FIGURE_SCHEMA: Schema = fields({
   users: described(FLOWS, 'Flows of requests, or `none`.'),
   traffic: described(FLOWS, 'Another name for "users".'),
   show: described(list(text('A part.'), 40), 'What is drawn. Without a "view", it lists the parts of the figure.'),
+  layers: described(
+    { ...list({ type: 'string', enum: [...MAP_LAYERS] }, MAP_LAYERS.length), minItems: 0 },
+    'The layers of the map, or `none`. Without it, the map has those that its manifests and actions need.',
+  ),
   look: described(LOOK, 'The parts, objects or words that are highlighted throughout.'),
   hide: described(LOOK, 'The parts, objects or lines of text that are left out.'),
   words: {
@@ -129,7 +143,10 @@ export const FIGURE_SCHEMA: Schema = fields({
     additionalProperties: list(text('A label, or the end of a path.'), 4),
     description: 'The fields or labels that a card shows, by part.',
   },
-  view: described(STOP.view, 'A picture, or one of the denser views. Without it, the figure is made of parts.'),
+  view: described(
+    STOP.view,
+    'A picture, or one of the denser views. Without it, the figure is the map, or the parts in "show".',
+  ),
   choices: described(STOP.choices, 'What is chosen in the picture.'),
   height: described(list({ type: 'number' }, 2), 'In pixels, or `[wide, narrow]`. A build measures it.'),
   run: described({ ...STEPS, minItems: 0 }, 'What happens after Play: actions that run in turn, or `none`.'),
@@ -137,8 +154,12 @@ export const FIGURE_SCHEMA: Schema = fields({
   still: { type: 'string', enum: ['start', 'end'], description: 'The frame that is shown before Play.' },
   counter: described(STOP.control.properties?.readings?.items ?? {}, 'A named counter, or a condition with a "label".'),
   captions: described(list(CAPTION, 24), 'Your sentences. The short form is a map from "when" to "say".'),
-  switch: described(SWITCH, 'Runs the figure with and without something. The short form lists fields or files.'),
-  slider: described(SLIDER, 'Sets "field" in the manifests, keeping a unit such as `Mi`, and `$value` in commands.'),
-  button: described(BUTTON, 'Something for the reader to press. It may go together with a task.'),
+  switch: described(list(SWITCH, 4), 'Turns something on and off. The short form lists fields or files.'),
+  slider: described(
+    list(SLIDER, 4),
+    'Sets "field" in the manifests, keeping a unit such as `Mi`, and `$value` in commands.',
+  ),
+  button: described(list(BUTTON, 8), 'Something for the reader to press, at any time and as often as they like.'),
+  interactive: { type: 'boolean', description: 'The reader may pull plugs, delete pods and scale on the map.' },
   task: described(TASK, 'Something for the reader to do. Without a button, the reader types commands.'),
 });

@@ -1,42 +1,18 @@
 /** Spells out a figure's short forms, so that the schema of lessons can check the rest. */
+
 import type { Complaint } from '../lessons/check.ts';
-import { typeOf } from '../lessons/schema/forms.ts';
-import { FILE_NAME } from './files.ts';
+import { longFormOf } from '../lessons/schema/short-actions.ts';
+import { controlSpellers } from './controls/spelling.ts';
 import { flowsIn, OWN_TARGET } from './flows.ts';
 import { COUNTERS, conditionOf, counterOf } from './phrases.ts';
+import { each, type Fields, isFields, listed, type Speller } from './spellers.ts';
 import { TEXT } from './text.ts';
-
-export type Fields = Record<string, unknown>;
 
 export interface SpelledOut {
   readonly fields: Fields;
   /** Where each caption stands in the text. */
   readonly captionPaths: readonly string[];
   readonly complaints: readonly Complaint[];
-}
-
-const isFields = (value: unknown): value is Fields => typeOf(value) === 'object';
-const listed = (value: unknown): unknown[] => (Array.isArray(value) ? value : [value]);
-
-type Speller = (value: unknown, path: string) => unknown;
-
-/** The same fields, with those that are there changed by their spellers. */
-function each(value: unknown, path: string, spellers: Readonly<Record<string, Speller>>): unknown {
-  if (!isFields(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, inner]) => [
-      key,
-      inner !== null && Object.hasOwn(spellers, key) ? spellers[key]?.(inner, `${path}[${key}]`) : inner,
-    ]),
-  );
-}
-
-/** `switch: preStop, readinessProbe` or `switch: ./policies.yaml`. */
-function switchOf(names: readonly string[]): Fields {
-  const manifest = names.filter((name) => FILE_NAME.test(name));
-  const field = names.filter((name) => !manifest.includes(name));
-  const label = names.map((name) => name.replace(/.*\//, '').replace(FILE_NAME, '')).join(' and ');
-  return { label: label.slice(0, 40), ...(field.length > 0 && { field }), ...(manifest.length > 0 && { manifest }) };
 }
 
 export function spellOut(written: Fields, namespace: string): SpelledOut {
@@ -68,7 +44,9 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
     return isFields(flow) ? { to: OWN_TARGET, ...flow } : flow;
   };
   const steps: Speller = (value, path) =>
-    (value === 'none' ? [] : listed(value)).map((step, i) => each(step, `${path}[${i}]`, { wait: condition, users }));
+    (value === 'none' ? [] : listed(value)).map((step, i) =>
+      each(longFormOf(step, namespace), `${path}[${i}]`, { wait: condition, users }),
+    );
   // A sentence among the actions becomes a caption, and an action that does nothing keeps its place.
   const said: [path: string, caption: unknown][] = [];
   const told =
@@ -86,9 +64,10 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
         return { write: {} };
       });
   const names: Speller = (value) => (typeof value === 'string' ? value.split(/\s*,\s*/) : value);
-  const when: Speller = (value, path) => (value === 'start' || value === 'end' ? value : condition(value, path));
+  const when: Speller = (value, path) =>
+    value === 'start' || value === 'throughout' || value === 'end' ? value : condition(value, path);
   const captions: Speller = (value, path) => {
-    if (typeof value === 'string') return captions({ start: value }, path);
+    if (typeof value === 'string') return captions({ throughout: value }, path);
     const entries = Object.entries(Object(value));
     captionPaths.push(...entries.map(([key]) => `${path}[${key}]`));
     if (Array.isArray(value)) return value.map((one, i) => each(one, `${path}[${i}]`, { when, look: names }));
@@ -98,12 +77,6 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
       const own = isFields(said) ? (each(said, `${path}[${key}]`, { look: names }) as Fields) : { say: said };
       return { when: when(phrase, `${path}[${key}]`), ...(position && { switch: position === 'on' }), ...own };
     });
-  };
-  const toggle: Speller = (value, path) => {
-    const written = isFields(value) ? value : switchOf(listed(names(value, path)).map(String));
-    const own = each(written, path, { field: names, manifest: listed, prepare: steps }) as Fields;
-    const { label } = switchOf([own.field ?? [], own.manifest ?? []].flat().map(String));
-    return { ...(label !== '' && { label }), ...own };
   };
   const counter: Speller = (value, path) =>
     typeof value !== 'string'
@@ -121,14 +94,15 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
         ));
   const fields = each(written, '', {
     ...{ manifest: listed, height: listed, prepare: steps, run: told('run'), until: condition, captions, counter },
-    ...{ users: flows, traffic: flows, look: names, hide: names, switch: toggle },
+    ...{ users: flows, traffic: flows, look: names, hide: names },
+    layers: (value, path) => (value === 'none' ? [] : names(value, path)),
     install: (value, path) => (value === 'none' ? [] : names(value, path)),
     choices: (value) =>
       isFields(value) ? Object.fromEntries(Object.entries(value).map(([key, one]) => [key, `${one}`])) : value,
     fields: (value, path) =>
       isFields(value) ? Object.fromEntries(Object.entries(value).map(([key, one]) => [key, names(one, path)])) : value,
     show: (value) => (typeof value === 'string' ? value.split(/[\s,]+/) : value),
-    button: (value, path) => each(value, path, { run: told('button.run') }),
+    ...controlSpellers({ names, steps, told }),
     task: (value, path) => each(value, path, { until: condition, solution: steps }),
   }) as Fields;
   if (said.length > 0 && Array.isArray(fields.captions ?? [])) {

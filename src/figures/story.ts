@@ -27,8 +27,8 @@ export class Story {
   }
 
   /** Call it when something has been done to the cluster. */
-  foresee(cluster: SimulatedCluster): void {
-    const look = new Lookahead(cluster.fork(), 'gist', cluster.now + PATIENCE_MS);
+  foresee(cluster: SimulatedCluster, withinMs = PATIENCE_MS): void {
+    const look = new Lookahead(cluster.fork(), 'gist', cluster.now + withinMs);
     while (!look.goOn(() => false));
     this.#moments = look.beats
       .filter(({ isOfRequests }) => !isOfRequests)

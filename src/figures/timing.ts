@@ -1,5 +1,5 @@
 /** Gives each picture of a recording its time on the screen. */
-import { type Film, type FilmRequest, LONGEST_TRAVEL_MS } from '../scene/figure/film.ts';
+import { type Film, type FilmFrame, type FilmRequest, LONGEST_TRAVEL_MS } from '../scene/figure/film.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import type { Shot } from './recorder.ts';
 import type { Ended } from './requests.ts';
@@ -18,6 +18,9 @@ const [MANY_BEADS, RECENT_BEADS] = [8, 12];
 const LONGEST_MS = 24_000;
 /** A picture's own sentences are many, and the picture says the same, so each gets only so long. */
 const OWN_SENTENCE_MS = 2_400;
+
+/** A sentence that would be gone sooner is left out, unless the film waits for it. */
+const GLANCE_MS = 1_200;
 
 const readingMs = (caption: string): number => (caption === '' ? 0 : 700 + 45 * caption.length);
 
@@ -43,10 +46,26 @@ function sampled(ended: Shot['ended'], all: number, turn: number): Ended {
   return ended[0] as Ended;
 }
 
-export function timed(
-  shots: readonly Shot[],
-  written: readonly string[],
-): Pick<Film, 'frames' | 'durationMs' | 'requests'> {
+/** What a film keeps of a shot. */
+export function frameOf(shot: Shot): Omit<FilmFrame, 'startMs'> {
+  const { caption, isFiller, position, isStep, moves, isDone } = shot;
+  const { width, height, boxes, wires, tints, touches, ways } = shot.scene;
+  const scene = { width, height, boxes, wires, ...(tints && { tints }), ...(touches && { touches }) };
+  return { scene, ways, caption, ...(isFiller && { isFiller }), position, isStep, moves, isDone };
+}
+
+/** For a frame of a live run: one request from each place at which requests set out. */
+export function requestsOf({ beads, ended, scene }: Shot, turn: number): Omit<FilmRequest, 'endMs'>[] {
+  const all = ended.reduce((sum, one) => sum + one.count, 0);
+  if (scene.cardOfPod !== undefined && all > 0) {
+    const { pod, isBad } = sampled(ended, all, turn);
+    return [{ way: scene.cardOfPod[pod] ?? '', isBad }];
+  }
+  const byStart = new Map(beads.map(({ way }) => [JSON.stringify(scene.ways?.[way]?.points[0]), way]));
+  return [...byStart.values()].map((way) => ({ way, isBad: false }));
+}
+
+export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs' | 'requests'> {
   const lengths = shots.map(({ position, moves }, i) => {
     const next = shots[i + 1];
     // The reader's own waiting is not played back.
@@ -68,16 +87,24 @@ export function timed(
   // The next sentence has waited for the picture to come to rest, and the reader need not.
   for (const span of steps) if (shots[span[1]]?.hasWaited) stretch(span, (ms) => Math.min(ms, STEP_MS));
   for (const span of steps) if (shots[span[0]]?.isFlight) stretch(span, (ms) => Math.max(ms, LONGEST_TRAVEL_MS + 100));
-  const isWritten = (shot: Shot | undefined): boolean => written.includes(shot?.caption ?? '');
+  const isWritten = (shot: Shot | undefined): boolean => shot?.isWritten === true;
   const isNews = (shot: Shot, i: number): boolean =>
     isWritten(shot) ? shot.caption !== shots[i - 1]?.caption : gist(shot) !== gist(shots[i - 1]);
   const sentences = spans(shots, isNews).slice(0, -1);
+  const unread = new Set<Shot>();
+  const read = new Set<string | undefined>();
   for (const span of sentences) {
     const first = shots[span[0]];
+    const shownMs = lengths.slice(...span).reduce((all, one) => all + one);
+    if (first?.isFiller || read.has(first?.caption)) {
+      if (span[0] > 0 && shownMs < GLANCE_MS) for (const shot of shots.slice(...span)) unread.add(shot);
+      continue;
+    }
+    if (isWritten(first)) read.add(first?.caption);
     const most = isWritten(first) ? Infinity : Math.min(OWN_SENTENCE_MS, LONGEST_MS / sentences.length);
     // The reader has read the first sentence before pressing Play.
-    const wanted = Math.min(span[0] === 0 ? 700 : most, readingMs(first?.caption ?? ''));
-    const missing = wanted - lengths.slice(...span).reduce((all, one) => all + one);
+    const wanted = Math.min(span[0] === 0 ? GLANCE_MS : most, readingMs(first?.caption ?? ''));
+    const missing = wanted - shownMs;
     // A sentence is read while it is sure to be true, unless that would stop the requests.
     if (hasRequests || !isWritten(first)) stretch(span, (ms) => Math.max(ms, wanted));
     else if (missing > 0) stretch([span[0], span[0] + 1], (ms) => ms + missing);
@@ -92,51 +119,36 @@ export function timed(
   let ms = 0;
   const requests: FilmRequest[] = [];
   const lastOnWay = new Map<string, number>();
-  const frames = shots.map(
-    (
-      {
-        ended,
-        beads,
-        isFlight: _,
-        hasWaited: __,
-        scene: { cardOfPod, ways, width, height, boxes, wires, tints },
-        ...shot
-      },
-      i,
-    ) => {
-      const before = lengths[i - 1] ?? 0;
-      const now = shot.position.at;
-      // A picture knows only its latest requests. They stand for all since the last shot, or they would come in bursts.
-      const oldest = beads.length >= MANY_BEADS ? Math.min(...beads.map(({ sentAt }) => sentAt)) : 0;
-      const since = Math.max(oldest, shots[i - 1]?.position.at ?? now);
-      for (const { sentAt, way } of before > 0 ? beads : []) {
-        const endMs = Math.round(ms - before * Math.min(1, (now - sentAt) / Math.max(1, now - since)));
-        if (endMs - (lastOnWay.get(way) ?? -Infinity) < REQUESTS_APART_MS) continue;
-        lastOnWay.set(way, endMs);
-        requests.push({ endMs, way, isBad: false });
-      }
-      const all = ended.reduce((sum, one) => sum + one.count, 0);
-      const count = Math.min(all, Math.ceil(before / REQUESTS_APART_MS));
-      for (let k = 0; k < count && cardOfPod !== undefined; k++) {
-        // The sample never hides that failures begin. After that they get only their share.
-        const first = requests.slice(-RECENT_BEADS).some((one) => one.isBad)
-          ? undefined
-          : ended.find((one) => one.isBad);
-        const { pod, isBad } = first ?? sampled(ended, all, requests.length);
-        const endMs = Math.round(ms - (before * (count - 1 - k)) / count);
-        if (first || endMs - (requests.at(-1)?.endMs ?? -Infinity) >= REQUESTS_APART_MS * 0.7)
-          requests.push({ endMs, way: cardOfPod?.[pod] ?? '', isBad });
-      }
-      const startMs = Math.round(ms);
-      ms += Math.max(1, lengths[i] as number);
-      return {
-        ...shot,
-        scene: { width, height, boxes: boxes.map(shared), wires, ...(tints && { tints }) },
-        ways,
-        startMs,
-      };
-    },
-  );
+  const frames = shots.map((shot, i) => {
+    const { ended, beads } = shot;
+    const { cardOfPod } = shot.scene;
+    const before = lengths[i - 1] ?? 0;
+    const now = shot.position.at;
+    // A picture knows only its latest requests. They stand for all since the last shot, or they would come in bursts.
+    const oldest = beads.length >= MANY_BEADS ? Math.min(...beads.map(({ sentAt }) => sentAt)) : 0;
+    const since = Math.max(oldest, shots[i - 1]?.position.at ?? now);
+    for (const { sentAt, way } of before > 0 ? beads : []) {
+      const endMs = Math.round(ms - before * Math.min(1, (now - sentAt) / Math.max(1, now - since)));
+      if (endMs - (lastOnWay.get(way) ?? -Infinity) < REQUESTS_APART_MS) continue;
+      lastOnWay.set(way, endMs);
+      requests.push({ endMs, way, isBad: false });
+    }
+    const all = ended.reduce((sum, one) => sum + one.count, 0);
+    const count = Math.min(all, Math.ceil(before / REQUESTS_APART_MS));
+    for (let k = 0; k < count && cardOfPod !== undefined; k++) {
+      // The sample never hides that failures begin. After that they get only their share.
+      const first = requests.slice(-RECENT_BEADS).some((one) => one.isBad) ? undefined : ended.find((one) => one.isBad);
+      const { pod, isBad } = first ?? sampled(ended, all, requests.length);
+      const endMs = Math.round(ms - (before * (count - 1 - k)) / count);
+      if (first || endMs - (requests.at(-1)?.endMs ?? -Infinity) >= REQUESTS_APART_MS * 0.7)
+        requests.push({ endMs, way: cardOfPod?.[pod] ?? '', isBad });
+    }
+    const startMs = Math.round(ms);
+    ms += Math.max(1, lengths[i] as number);
+    const frame = frameOf(shot);
+    const scene = { ...frame.scene, boxes: frame.scene.boxes.map(shared) };
+    return { ...frame, scene, startMs, ...(unread.has(shot) && { caption: '', isFiller: true }) };
+  });
   return {
     frames,
     durationMs: frames.at(-1)?.startMs ?? 0,

@@ -1,11 +1,14 @@
 /** A figure after it was read: its short forms are spelled out. docs/reference/figures.md says what each field means. */
+
 import type { ClusterOptions, UsersSpec } from '../cluster.ts';
-import type { Conditions, Files, Finding, Reading, Slider, Step } from '../lessons/lesson.ts';
+import type { Conditions, Files, Finding, Reading, Step } from '../lessons/lesson.ts';
+import type { MapLayer } from '../map-layers.ts';
+import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable } from './controls.ts';
 
 export const MAX_FIGURE_BYTES = 200_000;
 export const MAX_FIGURE_FILE_BYTES = 1_000_000;
 
-export interface Figure {
+export interface Figure extends Controlled {
   /** As the author wrote it. Its size and the lines of its mistakes follow from this. */
   readonly text: string;
   readonly title: string;
@@ -23,6 +26,8 @@ export interface Figure {
   /** What is installed before the manifests. */
   readonly install: readonly AddOn[];
   readonly show: readonly string[];
+  /** Only a figure that is the map has them. */
+  readonly layers?: readonly MapLayer[];
   readonly look: readonly string[];
   /** What is left out, and the author's own words for those of the picture. */
   readonly hide?: readonly string[];
@@ -39,9 +44,6 @@ export interface Figure {
   readonly still?: 'start' | 'end';
   readonly counter?: Reading;
   readonly captions: readonly FigureCaption[];
-  readonly switch?: FigureSwitch;
-  readonly slider?: FigureSlider;
-  readonly button?: { readonly label: string; readonly run: readonly Step[] };
   readonly task?: { readonly text: string; readonly until: Conditions; readonly solution?: readonly Step[] };
 }
 
@@ -50,50 +52,14 @@ export type AddOn = (typeof ADD_ONS)[number];
 
 export interface FigureCaption {
   /** With `run`, it stands among the actions, and its path is that of its place there. */
-  readonly when: 'start' | 'end' | 'run' | Conditions;
+  readonly when: 'start' | 'throughout' | 'end' | 'run' | Conditions;
   readonly say: string;
   /** The parts that are highlighted while it is shown, beside those that it names in bold. */
   readonly look?: readonly string[];
-  /** It is shown only in this position of the switch. */
+  /** It is shown only in this position of the first switch. */
   readonly switch?: boolean;
   /** Where it stands in the text: `captions[request lost]`. */
   readonly path: string;
-}
-
-/** Its value is 1 for on and 0 for off. */
-export interface FigureSwitch {
-  readonly label: string;
-  readonly start: boolean;
-  /** Fields, or kinds of objects, that are removed from the manifests while it is off. */
-  readonly field?: readonly string[];
-  /** Files that are applied while it is on. Their objects replace those of the same name in the figure's manifests. */
-  readonly manifest?: readonly string[];
-  /** Done before the first frame while it is on. */
-  readonly prepare?: readonly Step[];
-}
-
-export interface FigureSlider extends Omit<Slider, 'free'> {
-  readonly label: string;
-  readonly start: number;
-  /** Set to the value in the manifests. */
-  readonly field?: string;
-  /** Set to 100 minus the value. */
-  readonly rest?: string;
-}
-
-/** What a player needs to know to draw the controls. */
-export interface FigureControls {
-  readonly title: string;
-  /** Whether anything happens by itself after Play. */
-  readonly canPlay: boolean;
-  /** Before Play it shows its last frame. */
-  readonly isAtEnd?: boolean;
-  readonly switch?: Pick<FigureSwitch, 'label'>;
-  readonly slider?: Omit<FigureSlider, 'field' | 'rest'>;
-  /** The first value of the switch or the slider. */
-  readonly value?: number;
-  readonly button?: string;
-  readonly task?: string;
 }
 
 export interface FigureMistake {
@@ -105,19 +71,20 @@ export interface FigureMistake {
   readonly level?: 'warning' | 'note';
 }
 
-export const firstValueOf = (figure: Figure): number | undefined =>
-  figure.switch ? Number(figure.switch.start) : figure.slider?.start;
-
 export function controlsOf(figure: Figure, hasUsers: boolean): FigureControls {
-  const { title, run = [], until, slider, button, task } = figure;
-  const { field: _, rest: __, ...range } = slider ?? {};
+  const { title, run = [], until, switches, sliders, buttons, task } = figure;
+  const waitsForReader = isPlayable(figure) || buttons.length > 0 || task !== undefined;
+  const ofSliders = sliders.map((slider) => {
+    const { label, from, to, step, unit } = slider;
+    return { label, from, to, step, unit, isLive: isLive(slider) };
+  });
   return {
     title,
-    canPlay: run.length > 0 || until !== undefined || (hasUsers && !button && !task),
-    switch: figure.switch && { label: figure.switch.label },
-    slider: slider && (range as FigureSlider),
+    canPlay: run.length > 0 || until !== undefined || (hasUsers && !waitsForReader),
+    ...(isPlayable(figure) && { isPlayable: true, hasUsers }),
+    buttons: buttons.map(({ label }) => label),
+    settings: [...switches.map((toggle) => ({ label: toggle.label, isLive: isLive(toggle) })), ...ofSliders],
     value: firstValueOf(figure),
-    button: button?.label,
     task: task?.text,
   };
 }

@@ -2,6 +2,7 @@
  * The films that a site's build records, so that a reader needs no engine to play them. One script has the films of one
  * figure in one layout. It is read only by the version of Orrery that wrote it.
  */
+import type { Values } from './controls.ts';
 import type { FigureLayout } from './size.ts';
 
 /** By `recordingKey`. */
@@ -12,7 +13,7 @@ export const RECORDINGS_FOLDER = 'recordings';
 /** The script's name in `figures/`, without its ending. */
 export const recordingsName = (id: string, layout: FigureLayout): string => `${RECORDINGS_FOLDER}/${id}-${layout}`;
 
-export const recordingKey = (value: number | undefined, moves: readonly unknown[]): string =>
+export const recordingKey = (value: Values | undefined, moves: readonly unknown[]): string =>
   JSON.stringify([value, moves]);
 
 /**

@@ -2,6 +2,7 @@
  * How large a figure is. It follows from the text alone, without a YAML parser, so that the small script in a page can
  * reserve the room before anything else has loaded.
  */
+import { panelRowsOf } from './panel.ts';
 
 /** A figure is drawn for one of two widths. Its player chooses by the room that it has. */
 export type FigureLayout = 'wide' | 'narrow';
@@ -12,6 +13,8 @@ export const PADDING = 16;
 /** Between parts that lie above each other. */
 const ROW_GAP = 28;
 export const CAPTION_LINE = 24;
+/** The room for a sentence that is not known beforehand. */
+export const NARRATED_LETTERS = 130;
 
 export interface FigureSize {
   /** Of the picture. */
@@ -20,6 +23,8 @@ export interface FigureSize {
   readonly captionHeight: number;
   /** The button stands beside the picture. */
   readonly hasSideButton: boolean;
+  /** Several controls stand together in so many rows below the caption. */
+  readonly panelRows: number;
   /** What has a row of its own above the bar at the bottom. */
   readonly rows: readonly ('prompt' | 'task' | 'button' | 'control')[];
   /** The picture of an idea is scaled to the figure's width. */
@@ -43,12 +48,11 @@ const areSideBySide = (columns: readonly string[], width: number): boolean =>
   width >= 500 && columns.length * 160 <= width;
 
 /** The height that a column or a strip gets beside others, or above and below them. */
-export function heightOfPart(part: string, isBeside: boolean, workers: number, isAlone: boolean): number {
+export function heightOfPart(part: string, isBeside: boolean, isAlone: boolean): number {
   const { length } = part.split(' ');
   if (isStrip(part)) return part === 'terminal' ? 170 : 116;
   if (/^(users|counter|clock)$/.test(part)) return isBeside ? 132 : 48;
-  if (/^(pods|nodes|zones)\b/.test(part) && isBeside && isAlone) return 164;
-  if (part === 'nodes') return Math.max(3, Math.min(workers, 5)) * (isBeside ? 80 : 64);
+  if (/^(pods|zones)\b/.test(part) && isBeside && isAlone) return 164;
   if (part === 'probes') return 80;
   if (/^(pods|zones)\b/.test(part)) return Math.max(part === 'zones' ? 3 : 2, length) * (isBeside ? 112 : 100);
   if (/^[a-z]+s$/.test(part) && part !== 'ingress') return isBeside ? 132 : 112;
@@ -62,7 +66,10 @@ const section = (text: string, key: string): string | undefined =>
 /** The parts that `show` names, and those that other keys bring with them. */
 export function partsIn(text: string): string[] {
   const has = (key: string): boolean => section(text, key) !== undefined;
-  const parts = (section(text, 'show') ?? 'pods').toLowerCase().match(/\w[\w./-]*/g) ?? ['pods'];
+  const written = section(text, 'show')
+    ?.toLowerCase()
+    .match(/\w[\w./-]*/g) ?? ['map'];
+  const parts = written.flatMap((part) => (part === 'map' ? ['nodes', 'pods', 'users'] : part));
   const more = [
     has('counter') && !parts.includes('users') && 'counter',
     has('task') && !has('button') && !parts.includes('output') && 'terminal',
@@ -70,8 +77,21 @@ export function partsIn(text: string): string[] {
   return [...new Set([...parts, ...more])].filter((part) => part !== false);
 }
 
-export const workersIn = (text: string): number =>
-  Number(/workers: *(\d+)/.exec(section(text, 'cluster') ?? '')?.[1] ?? 3);
+/** Pods are drawn on the map as soon as it matters where they run, or whose they are among several workloads. */
+export function usesMap(text: string): boolean {
+  const view = section(text, 'view')?.trim();
+  if (view !== undefined) return view === 'map' && section(text, 'show') === undefined;
+  const parts = partsIn(text);
+  const workloads = parts.filter((part) => /^(deploy(ment)?|statefulset|sts|daemonset|ds|job)\//.test(part));
+  return (
+    /^(layers *:|interactive *: *(true|yes|on))/m.test(text) ||
+    parts.some((part) => /^nodes?\b/.test(part)) ||
+    (parts.includes('pods') && workloads.length > 1)
+  );
+}
+
+/** Until a map has been measured, it has room for two rows. */
+const MAP_HEIGHT = 360;
 
 /** What a build has measured, where the text alone allows only an estimate. */
 export interface Measured extends Readonly<Record<FigureLayout, { readonly height: number }>> {
@@ -85,39 +105,37 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
   const isWide = layout === 'wide';
   const isPicture = /idea\/|labels/.test(section(text, 'view') ?? '');
   const parts = partsIn(text);
+  const isMap = usesMap(text);
   const cards = columnsOf(parts);
-  const hasSideButton = isWide && has('button') && !has('view') && cards.length < 3 && !parts.includes('nodes');
-  const width = isPicture ? (isWide ? 960 : 480) : hasSideButton ? 540 : isWide ? 680 : 320;
+  const panelRows = panelRowsOf((key) => section(text, key), layout);
+  const hasSideButton = panelRows === 0 && isWide && has('button') && !has('view') && cards.length < 3 && !isMap;
+  const width = isPicture ? (isWide ? 960 : 480) : hasSideButton ? 540 : isWide ? 680 : isMap ? 340 : 320;
   const isBeside = areSideBySide(cards, width);
-  const heights = (some: string[]): number[] =>
-    some.map((part) => heightOfPart(part, isBeside, workersIn(text), cards.length === 1));
+  const heights = (some: string[]): number[] => some.map((part) => heightOfPart(part, isBeside, cards.length === 1));
   const bands = [
-    ...(isBeside && cards[0] ? [Math.max(...heights(cards))] : heights(cards)),
+    ...(isMap ? [MAP_HEIGHT] : isBeside && cards[0] ? [Math.max(...heights(cards))] : heights(cards)),
     ...heights(parts.filter(isStrip)),
   ];
   const needed = bands.reduce((sum, band) => sum + band + ROW_GAP, 2 * PADDING - ROW_GAP);
   const asked = section(text, 'height')?.match(/\d+/g)?.map(Number);
   const height = isPicture
     ? (measured?.[layout].height ?? (isWide ? 540 : 660))
-    : (asked?.at(isWide ? 0 : -1) ?? (has('view') ? (isWide ? 480 : 560) : (measured?.[layout].height ?? needed)));
+    : (asked?.at(isWide ? 0 : -1) ??
+      (has('view') && !isMap ? (isWide ? 480 : 560) : (measured?.[layout].height ?? needed)));
   const captions = [
     section(text, 'captions')?.split(/^[ -]*\w[\w /=.-]*:/m) ?? [],
     text.match(/- say:.*/g) ?? [],
   ].flat();
   const letters =
-    measured?.letters ??
-    Math.max(
-      isPicture && captions.length === 0 ? 130 : 0,
-      ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length),
-    );
+    measured?.letters ?? Math.max(NARRATED_LETTERS, ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length));
   const captionHeight = letters && Math.ceil(letters / (isWide ? 68 : 33)) * CAPTION_LINE + 8;
   const runs = has('run') || has('until');
   const rows = (
     [
       has('task') && !has('button') && 'prompt',
       has('task') && (runs || !isWide) && 'task',
-      has('button') && !hasSideButton && runs && !isWide && 'button',
-      (has('switch') || has('slider')) && !isWide && 'control',
+      panelRows === 0 && has('button') && !hasSideButton && runs && !isWide && 'button',
+      panelRows === 0 && (has('switch') || has('slider')) && !isWide && 'control',
     ] as const
   ).filter((row) => row !== false);
   // A picture grows with its column up to a limit, and has a margin of its own.
@@ -127,13 +145,17 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     height,
     captionHeight,
     hasSideButton,
+    panelRows,
     rows,
     isPicture,
-    total: `${own}px + ${captionHeight + 44 * rows.length + 52}px`,
+    total: `${own}px + ${captionHeight + 44 * (rows.length + panelRows) + 52}px`,
   };
 }
 
 export type FigureSizes = Readonly<Record<FigureLayout, FigureSize>>;
+
+/** Gives a figure's sizes, and reserves that room in its page. */
+export type Measuring = (drawn?: Measured) => FigureSizes;
 
 export const sizesOf = (text: string, measured?: Measured): FigureSizes => ({
   wide: sizeOf(text, 'wide', measured),

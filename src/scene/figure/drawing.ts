@@ -1,13 +1,13 @@
 /** A scene as the SVG elements that a page makes of it, so that the still picture needs none of the code of scenes. */
-import type { FigureControls } from '../../model/figures/figure.ts';
+import type { FigureControls } from '../../model/figures/controls.ts';
 import type { Measured } from '../../model/figures/size.ts';
 import { markShapes, type Shape, wireShapes } from '../kit/drawing/shapes.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { Layer, Mark, Scene } from '../kit/scene.ts';
-import type { Spans, Tinted } from './film.ts';
+import type { Spans, Tinted, Touchable } from './film.ts';
 import type { Plan } from './plan.ts';
 
-export interface Drawing extends Size, Tinted {
+export interface Drawing extends Size, Tinted, Touchable {
   /** What a screen reader says of it. */
   readonly label: string;
   /** From the back to the front. A group keeps its id from one frame to the next, if it has one. */
@@ -82,7 +82,7 @@ function once(source: object, draw: () => DrawnShape[]): readonly DrawnShape[] {
   return shapes;
 }
 
-export function drawingOf({ width, height, boxes, wires, tints }: Scene & Tinted): Drawing {
+export function drawingOf({ width, height, boxes, wires, tints, touches }: Scene & Tinted & Touchable): Drawing {
   const layer = (name: Layer): Drawing['groups'] =>
     boxes
       .filter((box) => box.layer === name && box.marks.length > 0)
@@ -100,7 +100,10 @@ export function drawingOf({ width, height, boxes, wires, tints }: Scene & Tinted
       ] as const,
   );
   return {
-    ...{ width, height, tints },
+    width,
+    height,
+    tints,
+    ...(touches && { touches }),
     label: boxes
       .flatMap(({ label }) => label ?? [])
       .slice(0, MOST_DESCRIBED)

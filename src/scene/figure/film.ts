@@ -3,7 +3,7 @@ import type { FigureLayout } from '../../model/figures/size.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { BAD, ON_APP, SYSTEM_COLOUR } from '../kit/colours.ts';
 import { type Point, pathOf, pointAt, rect } from '../kit/geometry.ts';
-import type { Box, PipeBead, Scene } from '../kit/scene.ts';
+import type { Action, Box, PipeBead, Scene } from '../kit/scene.ts';
 import { disc } from '../kit/sheet/marks.ts';
 import { MOST_TRAVELLERS, travelMs, wayOf } from '../kit/travel.ts';
 
@@ -22,21 +22,42 @@ export interface Tinted {
   readonly tints?: Readonly<Record<string, string>>;
 }
 
+export type TouchAct =
+  | Extract<Action, { do: 'power' | 'scale' | 'heal' }>
+  | { readonly do: 'delete'; readonly key: string };
+
+/** A place in the picture of an interactive figure that the reader can press. */
+export interface Touch {
+  readonly id: string;
+  readonly label: string;
+  /** Its left edge, top, width and height. */
+  readonly area: readonly number[];
+  readonly act: TouchAct;
+}
+
+export interface Touchable {
+  readonly touches?: readonly Touch[];
+}
+
 export interface Film {
   /** The first one shows the cluster before anything has run. */
   readonly frames: readonly FilmFrame[];
   readonly durationMs: number;
   /** A sample of the users' requests, in the order in which they end. */
   readonly requests: readonly FilmRequest[];
+  /** The speed of their beads, if it is not the usual one. */
+  readonly pixelsAMs?: number;
   /** All acts, from the empty cluster on, so that the full page can continue from any frame. */
   readonly run: Pick<Run, 'options' | 'inputs'>;
 }
 
 export interface FilmFrame {
-  readonly scene: Scene & Tinted;
+  readonly scene: Scene & Tinted & Touchable;
   /** The pipes that requests take now. Among parts, a way has the id of the card at its end, and the first also has ''. */
   readonly ways?: Readonly<Partial<Record<string, Way>>>;
   readonly caption: string;
+  /** The caption only stands in for one of the author's, so nothing waits until it has been read. */
+  readonly isFiller?: boolean;
   /** When it is shown. Quick changes are slowed down, and long waits are shortened. */
   readonly startMs: number;
   /** The cluster's position. */
@@ -99,7 +120,7 @@ export function sceneAt(film: Film, ms: number): Scene {
   const marks = film.requests.flatMap(({ endMs, way: id, isBad }): Box['marks'] => {
     const way = ways?.[id];
     if (way === undefined || endMs <= ms || endMs > ms + LONGEST_CROSSING_MS) return [];
-    const [path, left] = [pathOf(way.points), (endMs - ms) * PIXELS_A_MS];
+    const [path, left] = [pathOf(way.points), (endMs - ms) * (film.pixelsAMs ?? PIXELS_A_MS)];
     if (left >= path.length) return [];
     const at = pointAt(path, 1 - left / path.length);
     // Requests for different pods share the first pipes, and would cover each other there.

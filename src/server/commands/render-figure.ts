@@ -1,7 +1,11 @@
 /** What `kube-orrery render` does with a figure. */
+
+import { playMoves } from '../../figures/controls/trials.ts';
 import { type Film, type FilmFrame, loadFigures, mistakeOf, record, sceneAt } from '../../figures/index.ts';
+import { type Recorded, type RecordOptions, usualMoves } from '../../figures/record.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { placeOfStep, type Rendering, type Wanted } from '../../headless/pictures.ts';
+import { firstValueOf, isPlayable, listOfValues } from '../../model/figures/controls.ts';
 import { type Figure, type FigureMistake, plainText } from '../../model/figures/figure.ts';
 import { WIDE_FROM } from '../../model/figures/size.ts';
 import { type FoundFigure, sourceOf } from '../figures/findings.ts';
@@ -13,7 +17,7 @@ interface Choices {
   readonly value?: string;
 }
 
-/** The figure at its end, after its button was pressed or its task was solved. */
+/** The figure at its end, after its buttons were pressed in turn or its task was solved. */
 export async function pictureOfFigure(
   path: string,
   blocks: readonly FoundFigure[],
@@ -32,14 +36,17 @@ export async function pictureOfFigure(
   const read = readFigureAt(text, place);
   if ('mistakes' in read) throw wrong(read.mistakes);
   const { figure } = read;
-  const value = choices.value === undefined ? undefined : valueIn(figure, choices.value);
-  const moves = figure.button ? [true as const] : figure.task?.solution ? [figure.task.solution] : [];
+  const value =
+    choices.value === undefined
+      ? undefined
+      : listOfValues(firstValueOf(figure)).with(0, valueIn(figure, choices.value));
+  const moves = usualMoves(figure);
   let film: Film;
   try {
     const options = { layout: width < WIDE_FROM ? 'narrow' : 'wide', value, moves } as const;
-    const first = record(figure, options);
+    const first = played(figure, options);
     const { plan } = first.recorder.camera;
-    ({ film } = plan ? record(figure, { ...options, plan }) : first);
+    ({ film } = plan ? played(figure, { ...options, plan }) : first);
   } catch (error) {
     throw wrong([mistakeOf(figure, error)]);
   }
@@ -52,6 +59,12 @@ export async function pictureOfFigure(
   return { scene: sceneAt(film, frame.startMs), caption: captionOf(frame), title };
 }
 
+function played(figure: Figure, options: RecordOptions): Recorded {
+  const script = record(figure, options);
+  const presses = figure.buttons.map((_, button) => ({ button }));
+  return isPlayable(figure) && presses.length > 0 ? playMoves(figure, options, script, presses) : script;
+}
+
 function chosen(blocks: readonly FoundFigure[], number = blocks.length === 1 ? 1 : 0): FoundFigure {
   const block = blocks[number - 1];
   if (block !== undefined) return block;
@@ -60,7 +73,8 @@ function chosen(blocks: readonly FoundFigure[], number = blocks.length === 1 ? 1
   throw new PictureError([{ file: 0, what: `Choose one of its figures with --block: ${list}.` }]);
 }
 
-function valueIn({ switch: toggle, slider }: Figure, given: string): number {
+/** Of the first switch, or else of the first slider. */
+function valueIn({ switches: [toggle], sliders: [slider] }: Figure, given: string): number {
   if (toggle !== undefined) {
     if (given === 'on' || given === 'off') return Number(given === 'on');
     throw new PictureError(`--value has to be on or off for this figure's switch, not ${given}.`);

@@ -4,13 +4,13 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Films } from '../../figures/index.ts';
-import type { FigureControls } from '../../model/figures/figure.ts';
+import { type FigureControls, listOfValues, type Values, valuesOf } from '../../model/figures/controls.ts';
 import { packed, recordingKey, recordingsName } from '../../model/figures/recordings.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 
 const LAYOUTS = ['wide', 'narrow'] as const;
-/** Each position costs the build two runs. Of a longer slider, only the first position is recorded. */
+/** Each combination of positions costs the build two runs. A setting that would exceed this stays at its first. */
 const MOST_POSITIONS = 6;
 
 export interface RecordedFigure {
@@ -19,18 +19,23 @@ export interface RecordedFigure {
   readonly scripts: Files;
 }
 
-function positionsOf({ switch: toggle, slider, value }: FigureControls): (number | undefined)[] {
-  if (slider === undefined) return toggle ? [1, 0] : [value];
-  const { from, to, step = 1 } = slider;
-  const length = Math.floor((to - from) / step) + 1;
-  return length > MOST_POSITIONS
-    ? [value]
-    : [...new Set([value, ...Array.from({ length }, (_, i) => from + i * step)])];
+function positionsOf({ settings = [], value }: FigureControls): (Values | undefined)[] {
+  let all = [listOfValues(value)];
+  for (const [index, { from = 0, to = 1, step = 1, isLive }] of settings.entries()) {
+    const length = Math.floor((to - from) / step) + 1;
+    if (isLive || all.length * length > MOST_POSITIONS) continue;
+    const own = Array.from({ length }, (_, i) => from + i * step);
+    all = all.flatMap((values) => [...new Set([values[index] ?? from, ...own])].map((one) => values.with(index, one)));
+  }
+  return all.map(valuesOf);
 }
 
 export function recordFigure(filmIn: Films, controls: FigureControls): RecordedFigure {
   const ways = positionsOf(controls).flatMap((value) =>
-    (controls.button ? [[], [true as const]] : [[]]).map((moves) => ({ value, moves })),
+    (controls.buttons?.length && !controls.isPlayable ? [[], [true as const]] : [[]]).map((moves) => ({
+      value,
+      moves,
+    })),
   );
   const tables = LAYOUTS.map((layout) => {
     const films = ways.flatMap(({ value, moves }) => {

@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { wiresOf } from '../../../model/machines/links.ts';
-import { hitByOutage } from '../../../model/machines/zones.ts';
+import { powerCutsOf } from '../../../model/machines/power-cuts.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { MachineCommand } from '../../../model/protocol/act.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
@@ -245,18 +245,8 @@ function inject(session: Session, fault: Fault): void {
   void attempt(session, { act: 'inject', fault });
 }
 
-const POWER_FAULTS = new Set(['node-power-off', 'node-reboot', 'cloud-vm-gone']);
-
 function healNode(session: Session, name: string | undefined): void {
-  const { mirror } = session;
-  const machines = mirror.machineNames().flatMap((one) => mirror.machine(one) ?? []);
-  // A machine whose zone has no power comes back only with its zone.
-  const off = mirror.faults.filter(({ fault }) =>
-    fault.kind === 'zone-outage'
-      ? hitByOutage(fault, machines).some((machine) => machine.name === name)
-      : POWER_FAULTS.has(fault.kind) && [fault.target].flat().includes(name),
-  );
-  for (const { id } of off) void attempt(session, { act: 'heal', id });
+  for (const { id } of powerCutsOf(session.mirror, name)) void attempt(session, { act: 'heal', id });
 }
 
 function machineOf(target: Selection | null): string | undefined {

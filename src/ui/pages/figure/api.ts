@@ -2,10 +2,10 @@
  * What the scripts of a figure know of each other. `kube-orrery.js` reserves its room, `figures/figure.js` shows its
  * first frame, `figures/player.js` comes with the first press, and `figures/export.js` with the first export.
  */
-import type { FigureSizes } from '../../../model/figures/size.ts';
+import type { Measuring } from '../../../model/figures/size.ts';
 import type { Files } from '../../../model/lessons/lesson.ts';
 import type { Still } from '../../../scene/figure/drawing.ts';
-import type { Film } from '../../../scene/figure/film.ts';
+import type { Film, Touch } from '../../../scene/figure/film.ts';
 import type { SiteLook } from './look.ts';
 import type { FigureView } from './view.ts';
 
@@ -23,15 +23,17 @@ export interface FigureData {
 }
 
 export type FigureCommand =
-  | { readonly command: 'play' | 'pause' | 'toggle' | 'next' | 'previous' | 'restart' | 'press' | 'menu' | 'still' }
+  | { readonly command: 'play' | 'pause' | 'toggle' | 'next' | 'previous' | 'restart' | 'menu' | 'still' }
   /** The reader's controls go from sentence to sentence, while `next` and `previous` go from step to step. */
   | { readonly command: 'forward' | 'back' }
   /** To a step by its number, or to `start` or `end`. */
   | { readonly command: 'seek'; readonly to: string | number }
   /** To a share of the whole run. */
   | { readonly command: 'scrub'; readonly share: number }
-  /** Sets the switch or the slider. */
-  | { readonly command: 'set'; readonly value: number }
+  /** Without an index, these are for the first button, and for the first switch or slider. */
+  | { readonly command: 'press'; readonly index?: number }
+  | { readonly command: 'set'; readonly index?: number; readonly value: number }
+  | { readonly command: 'touch'; readonly touch: Touch }
   | { readonly command: 'act'; readonly act: string | object };
 
 export interface FigurePlayer {
@@ -53,7 +55,7 @@ export interface FileOrder {
   readonly film: Film;
   readonly ms: number;
   readonly title: string;
-  /** What the switch or slider stands at, in words. */
+  /** What the switches and sliders stand at, in words. */
   readonly setting?: string;
   readonly look?: SiteLook;
   readonly signal: AbortSignal;
@@ -64,7 +66,7 @@ export interface FileOrder {
 export interface FigureScope {
   /** Packed films, compressed and in base64, by the names of their scripts. */
   orreryRecordings?: Record<string, string>;
-  orreryFigure?(host: HTMLElement, room: HTMLElement, data: FigureData, home: URL, sizes: FigureSizes): OpenFigure;
+  orreryFigure?(host: HTMLElement, room: HTMLElement, data: FigureData, home: URL, sizes: Measuring): OpenFigure;
   orreryFigurePlayer?(view: FigureView, data: FigureData, home: URL): FigurePlayer;
   orreryFigureFiles?(order: FileOrder): Promise<File>;
 }

@@ -1,7 +1,9 @@
 /** The controls of one figure. They only report what the reader does; the player decides what follows. */
-import type { FigureControls } from '../../../model/figures/figure.ts';
+
+import { type FigureControls, listOfValues, shownButtons, shownSettings } from '../../../model/figures/controls.ts';
 import type { FigureCommand } from './api.ts';
 import { h, icon, prose } from './dom.ts';
+import { fill, type SettingControl, settingControl } from './setting.ts';
 import { TEXT } from './text.ts';
 
 export const ICONS = {
@@ -16,20 +18,22 @@ export class Controls {
   readonly play?: HTMLButtonElement;
   readonly next?: HTMLButtonElement;
   readonly track?: HTMLInputElement;
-  /** The switch or the slider, with its label. */
-  readonly control?: HTMLElement;
-  readonly button?: HTMLButtonElement;
+  readonly settings: readonly SettingControl[];
+  readonly buttons: readonly HTMLButtonElement[];
+  /** It has the cluster's time while the reader plays. */
+  readonly clock = h('span', { className: 'clock' });
   readonly prompt?: HTMLElement;
   readonly task?: HTMLElement;
   readonly again?: HTMLButtonElement;
   readonly more: HTMLButtonElement;
   readonly done = h('b', { role: 'status' });
-  #showValue: ((value: number) => void) | undefined;
 
   constructor(controls: FigureControls, obey: (command: FigureCommand) => void) {
-    const { canPlay, button, task } = controls;
+    const { canPlay, isPlayable, hasUsers, task } = controls;
+    const labels = shownButtons(controls);
+    const canGoLive = isPlayable || labels.length > 0;
     const buttonFor = (
-      command: 'toggle' | 'forward' | 'restart' | 'press' | 'menu',
+      command: 'toggle' | 'forward' | 'restart' | 'menu',
       ...content: (Node | string)[]
     ): HTMLButtonElement => {
       const element: HTMLButtonElement = h(
@@ -44,10 +48,14 @@ export class Controls {
       );
       return element;
     };
+    if (canPlay || canGoLive) {
+      this.play = named(buttonFor('toggle', icon(ICONS.play)), TEXT.play);
+      this.play.className = canPlay || hasUsers ? 'main' : 'when-live';
+    }
     if (canPlay) {
-      this.play = Object.assign(named(buttonFor('toggle', icon(ICONS.play)), TEXT.play), { className: 'main' });
       this.next = named(buttonFor('forward', icon(ICONS.next)), TEXT.next);
-      const track = h('input', { type: 'range', step: 'any', ariaLabel: TEXT.position });
+      this.next.className = 'of-film';
+      const track = h('input', { className: 'of-film', type: 'range', step: 'any', ariaLabel: TEXT.position });
       track.oninput = () => obey({ command: 'scrub', share: track.valueAsNumber / 100 });
       track.onkeydown = (event) => {
         const command = /Right|Up/.test(event.key) ? 'forward' : 'back';
@@ -58,14 +66,21 @@ export class Controls {
       showShare(track, controls.isAtEnd ? 1 : 0);
       this.track = track;
     }
-    this.control = this.#controlOf(controls, (value) => obey({ command: 'set', value }));
-    if (button)
-      this.button = Object.assign(buttonFor('press', h('span', {}, ...prose(button))), {
-        className: canPlay ? '' : 'main',
-      });
+    this.settings = shownSettings(controls).map((setting, index) =>
+      settingControl(setting, (value) => obey({ command: 'set', index, value })),
+    );
+    this.showValues(listOfValues(controls.value));
+    this.buttons = labels.map((label, index) => {
+      const onclick = (): void => {
+        this.showPressed(index);
+        obey({ command: 'press', index });
+      };
+      const className = canPlay || isPlayable ? '' : 'main';
+      return h('button', { type: 'button', className, onclick }, h('span', {}, ...prose(label)));
+    });
     if (task)
       this.task = h('div', { className: 'task' }, icon(ICONS.tick), h('span', {}, ...prose(task), ' ', this.done));
-    if (task && !button) {
+    if (task && labels.length === 0) {
       const input = h('input', {
         ariaLabel: TEXT.command,
         placeholder: 'kubectl …',
@@ -82,7 +97,8 @@ export class Controls {
       };
       this.prompt = h('form', { className: 'prompt', onsubmit }, input, h('button', {}, TEXT.run));
     }
-    if (button || task) this.again = Object.assign(named(buttonFor('restart'), TEXT.again), { ariaDisabled: 'true' });
+    if (canGoLive || task)
+      this.again = Object.assign(named(buttonFor('restart'), TEXT.again), { ariaDisabled: 'true' });
     this.more = Object.assign(named(buttonFor('menu', icon(ICONS.more)), TEXT.more), {
       ariaHasPopup: 'menu',
       ariaExpanded: 'false',
@@ -95,36 +111,13 @@ export class Controls {
     (this.again ?? this.more).classList.add('end');
   }
 
-  showValue(value: number): void {
-    this.#showValue?.(value);
+  showValues(values: readonly number[]): void {
+    for (const [i, value] of values.entries()) this.settings[i]?.show(value);
   }
 
-  #controlOf(
-    { switch: toggle, slider, value = 0 }: FigureControls,
-    set: (value: number) => void,
-  ): HTMLElement | undefined {
-    const { label } = toggle ?? slider ?? {};
-    if (label === undefined) return undefined;
-    const said = h('b', { ariaHidden: 'true' });
-    const { from = 0, to = 1, step = 1, unit = '' } = slider ?? {};
-    const input = toggle
-      ? h('input', { type: 'checkbox', role: 'switch' })
-      : h('input', { type: 'range', min: `${from}`, max: `${to}`, step: `${step}` });
-    const current = (): number => (toggle ? Number(input.checked) : input.valueAsNumber);
-    this.#showValue = (shown) => {
-      if (toggle) input.checked = shown === 1;
-      else input.valueAsNumber = shown;
-      const position = shown ? TEXT.on : TEXT.off;
-      said.textContent = toggle ? position : withUnit(shown, unit);
-      if (slider) input.ariaValueText = said.textContent;
-      fill(input, (shown - from) / (to - from));
-    };
-    input.oninput = () => this.showValue(current());
-    input.onchange = () => set(current());
-    this.showValue(value);
-    return toggle
-      ? h('label', {}, input, h('span', {}, ...prose(label), ' ', said))
-      : h('label', {}, h('span', {}, ...prose(label)), input, said);
+  /** Marks the button of the reader's latest move, if that was a press. */
+  showPressed(index?: number): void {
+    for (const [i, button] of this.buttons.entries()) button.classList.toggle('pressed', i === index);
   }
 }
 
@@ -136,9 +129,3 @@ export function showShare(track: HTMLInputElement, share: number): void {
 
 export const named = (element: HTMLButtonElement, name: string): HTMLButtonElement =>
   Object.assign(element, { ariaLabel: name, title: name });
-
-/** A Kubernetes quantity has no space before its unit. */
-const withUnit = (value: number, unit: string): string =>
-  /^(m|[KMG]i?|%|)$/.test(unit) ? `${value}${unit}` : `${value} ${unit}`;
-
-const fill = (input: HTMLElement, share: number): void => input.style.setProperty('--filled', `${100 * share}%`);

@@ -1,5 +1,6 @@
 /** The frame of a figure: its picture, its caption and its controls, in the layout that its width allows. */
-import { type FigureLayout, type FigureSizes, WIDE_FROM } from '../../../model/figures/size.ts';
+
+import { type FigureLayout, type FigureSizes, type Measuring, WIDE_FROM } from '../../../model/figures/size.ts';
 import type { Drawing, Still } from '../../../scene/figure/drawing.ts';
 import type { FigureCommand } from './api.ts';
 import { Controls } from './controls.ts';
@@ -7,6 +8,7 @@ import { h, present, prose } from './dom.ts';
 import { lookOf, type SiteLook } from './look.ts';
 import { FilmScreen } from './picture.ts';
 import { TEXT } from './text.ts';
+import { Touches } from './touches.ts';
 
 /** A view that needs more room than it has is scaled down this far, and scrolls beyond that. */
 const LEAST_SCALE = 0.85;
@@ -20,9 +22,11 @@ export class FigureView {
   still: Still | undefined;
   controls: Controls | undefined;
   look: SiteLook | undefined;
-  readonly #sizes: FigureSizes;
+  #sizes: FigureSizes;
+  readonly #measure: Measuring;
   readonly #obey: (command: FigureCommand) => void;
   readonly #picture = new FilmScreen();
+  readonly #touches = new Touches(this.#picture.element, (touch) => this.#obey({ command: 'touch', touch }));
   readonly #scroller = h('div', { className: 'scroller' }, this.#picture.element);
   readonly #caption = h('figcaption', { ariaLive: 'polite' });
   readonly #note = h('p', { className: 'note', role: 'status' }, TEXT.loading);
@@ -30,9 +34,10 @@ export class FigureView {
   #drawing: Drawing | undefined;
   #sentence: string | undefined;
 
-  constructor(host: HTMLElement, sizes: FigureSizes, obey: (command: FigureCommand) => void) {
+  constructor(host: HTMLElement, measure: Measuring, obey: (command: FigureCommand) => void) {
     this.host = host;
-    this.#sizes = sizes;
+    this.#measure = measure;
+    this.#sizes = measure();
     this.#obey = obey;
   }
 
@@ -57,10 +62,16 @@ export class FigureView {
 
   showStill(still: Still): void {
     this.still = still;
+    this.#sizes = this.#measure(still);
     this.controls = new Controls(still.controls, this.#obey);
     this.element.ariaLabel = still.controls.title;
     if (this.#width) this.#arrange();
     this.tell('ready', { title: still.controls.title });
+  }
+
+  showFirstFrame(): void {
+    const { still } = this;
+    if (still) this.show({ ...still[this.layout], label: still.wide.label }, still.caption);
   }
 
   show(drawing: Drawing, sentence = ''): void {
@@ -74,6 +85,7 @@ export class FigureView {
     this.#scroller.tabIndex = scale > fitting && !isPicture ? 0 : -1;
     this.#drawing = drawing;
     this.#picture.draw(drawing);
+    this.#touches.show(drawing.touches);
     this.#note.hidden = true;
     if (sentence !== this.#sentence) this.#caption.replaceChildren(...prose(sentence));
     for (const name of this.#caption.querySelectorAll('b'))
@@ -94,19 +106,26 @@ export class FigureView {
   }
 
   #arrange(): void {
-    const { captionHeight, hasSideButton, rows, isPicture } = this.#sizes[this.layout];
+    const { captionHeight, hasSideButton, panelRows, rows, isPicture } = this.#sizes[this.layout];
     const { controls, still, element } = this;
+    const { buttons = [], prompt, task } = controls ?? {};
+    const settings = controls?.settings.map((setting) => setting.element) ?? [];
+    const hasPanel = panelRows > 0 || buttons.length + settings.length > 1;
+    const panel = hasPanel && h('div', { className: 'panel' }, ...settings, ...buttons);
+    const single = { prompt, task, button: !hasPanel && buttons[0], control: !hasPanel && settings[0] };
     const unlessInOwnRow = (row: (typeof rows)[number]): HTMLElement | false | undefined =>
-      !rows.includes(row) && controls?.[row];
+      !rows.includes(row) && single[row];
     const stage = h(
       'div',
       { className: 'stage' },
       isPicture ? this.#picture.element : this.#scroller,
-      hasSideButton && controls?.button,
+      hasSideButton && single.button,
     );
     this.#caption.style.height = `${captionHeight}px`;
     element.className = this.layout;
-    controls?.fit(this.layout === 'narrow' || controls.play !== undefined);
+    const isCrowded = this.layout === 'narrow' && Boolean(unlessInOwnRow('button'));
+    const hasHint = !controls?.track && !task && still?.wide.touches?.some(({ act }) => act.do === 'power');
+    controls?.fit(isCrowded || controls.track !== undefined);
     const { play, next, track, again, more } = controls ?? {};
     const bar = h(
       'footer',
@@ -114,14 +133,16 @@ export class FigureView {
       play,
       next,
       track,
+      hasHint && h('span', { className: 'hint of-film' }, TEXT.touch),
+      still?.controls.isPlayable && !isCrowded && controls?.clock,
       unlessInOwnRow('control'),
       !hasSideButton && unlessInOwnRow('button'),
       unlessInOwnRow('task'),
       again,
       more,
     );
-    const own = rows.map((row) => h('div', { className: 'row' }, controls?.[row]));
-    element.replaceChildren(...present([stage, captionHeight > 0 && this.#caption, ...own, bar, this.#note]));
-    if (still) this.show({ ...still[this.layout], label: still.wide.label }, still.caption);
+    const own = rows.map((row) => h('div', { className: 'row' }, single[row]));
+    element.replaceChildren(...present([stage, captionHeight > 0 && this.#caption, panel, ...own, bar, this.#note]));
+    this.showFirstFrame();
   }
 }

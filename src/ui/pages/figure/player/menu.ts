@@ -67,11 +67,8 @@ export class Menu {
     const more = this.#view.controls?.more;
     if (more === undefined || (performance.now() - this.#closedAt < JUST_CLOSED_MS && more.matches(':hover'))) return;
     const element = this.#element;
-    const { canPlay, button, task } = this.#view.still?.controls ?? {};
-    const movies =
-      canPlay || ((button || task) && this.#view.controls?.again?.ariaDisabled === 'false')
-        ? (['video', 'gif'] as const)
-        : [];
+    const { canPlay } = this.#view.still?.controls ?? {};
+    const movies = canPlay || this.#view.controls?.again?.ariaDisabled === 'false' ? (['video', 'gif'] as const) : [];
     this.#status.replaceChildren();
     this.#list.replaceChildren(
       this.#item('copy', TEXT.copySvg, () => this.#copy()),
@@ -132,7 +129,7 @@ export class Menu {
       ...moment,
       format,
       title: this.#view.still?.controls.title ?? '',
-      setting: this.#view.controls?.control?.textContent?.trim().replace(/\s+/g, ' '),
+      setting: this.#view.controls?.settings.map(({ element }) => element.textContent.trim()).join(', ') || undefined,
       look: this.#view.look,
       signal,
       onProgress,

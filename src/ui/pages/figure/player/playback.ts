@@ -1,16 +1,27 @@
-/** Plays a figure's film. Each value of its control and each move has one, which the build or the worker records. */
+/** Plays a figure's film: one that the build or the worker has recorded, or that of a live run while it grows. */
+
 import { ask, FigureMistakes, type Job } from '../../../../figures/client.ts';
+import {
+  type FigureControls,
+  listOfValues,
+  shownButtons,
+  shownSettings,
+  type Values,
+  valuesOf,
+} from '../../../../model/figures/controls.ts';
 import type { Files } from '../../../../model/lessons/lesson.ts';
 import { drawingOf } from '../../../../scene/figure/drawing.ts';
-import { type Film, type FilmFrame, frameAt, sceneAt } from '../../../../scene/figure/film.ts';
+import { type Film, type FilmFrame, frameAt, frameIndexAt, sceneAt } from '../../../../scene/figure/film.ts';
+import type { Move } from '../../../../scene/figure/live.ts';
 import type { FigureCommand, FigureData, FigurePlayer } from '../api.ts';
 import { TEXT } from '../text.ts';
 import type { FigureView } from '../view.ts';
+import { LiveFilm, type LiveSource } from './live-film.ts';
 import { Menu } from './menu.ts';
-import { showBusy, showProgress } from './progress.ts';
+import { showBusy, showClock, showProgress } from './progress.ts';
 import { recordedFilm } from './recorded.ts';
 import { fetchFiles } from './site-files.ts';
-import { sentenceTimes, ticksOf } from './steps.ts';
+import { placeAfter, stepTimes, ticksOf } from './steps.ts';
 
 /** A tab that was hidden does not catch up. */
 const LONGEST_TICK_MS = 100;
@@ -26,7 +37,9 @@ export class Playback implements FigurePlayer {
   readonly #menu: Menu;
   readonly #observer: IntersectionObserver;
   #opening: Promise<Files | undefined> | undefined;
-  #value: number | undefined;
+  /** What the figure begins with, once the reader has changed that. */
+  #value: Values | undefined;
+  #live: LiveFilm | undefined;
   #moves: NonNullable<Job['moves']> = [];
   /** `key` says what it was recorded for. */
   #recording: { readonly key: string; readonly film: Promise<Film | undefined> } | undefined;
@@ -44,7 +57,7 @@ export class Playback implements FigurePlayer {
     this.#data = data;
     this.#home = home;
     this.#menu = new Menu(view, home, async () => {
-      const film = await this.#load();
+      const film = this.#live?.film ?? (await this.#load());
       return film && { film, ms: this.#ms };
     });
     this.#observer = new IntersectionObserver((entries) => {
@@ -60,8 +73,17 @@ export class Playback implements FigurePlayer {
       if (said.command === 'pause' || (said.command === 'toggle' && playing === this)) return this.#setPlaying(false);
       await this.#open();
       if (said.command === 'still') return await this.#check();
-      if (said.command === 'set') this.#view.controls?.showValue(said.value);
-      if (said.command === 'set') this.#value = said.value;
+      const controls = this.#view.still?.controls;
+      if (controls === undefined) return;
+      if (said.command !== 'press') this.#view.controls?.showPressed();
+      const move = this.#liveMove(said, controls);
+      const isLivePlay =
+        /^(play|toggle)$/.test(said.command) && (this.#live || (controls.isPlayable && !controls.canPlay));
+      if (move || isLivePlay) return await this.#playLive(move);
+      if (said.command === 'set')
+        this.#value = valuesOf(this.#values.map((value, i) => (i === (said.index ?? 0) ? said.value : value)));
+      this.#endLive();
+      if (said.command === 'restart' && controls.isPlayable && this.#value === undefined) return this.#showStill();
       if (said.command === 'restart' || said.command === 'set') this.#moves = [];
       if (said.command === 'press' && this.#moves.length === 0) this.#moves = [true];
       if (said.command === 'act')
@@ -74,8 +96,9 @@ export class Playback implements FigurePlayer {
   }
 
   redraw(): void {
+    this.#live?.make();
     const before = this.#film;
-    if (before === undefined) return;
+    if (before === undefined || this.#live) return;
     const { position, moves } = frameAt(before, this.#ms);
     const isOver = this.#ms >= before.durationMs;
     this.#film = undefined;
@@ -98,9 +121,107 @@ export class Playback implements FigurePlayer {
     this.#setPlaying(false);
   }
 
+  get #values(): number[] {
+    return listOfValues(this.#value ?? this.#view.still?.controls.value);
+  }
+
+  /** What a command does to the running cluster. Undefined if a film that is recorded as a whole can show it. */
+  #liveMove(said: FigureCommand, controls: FigureControls): Move | undefined {
+    const isLive = controls.isPlayable || this.#live !== undefined;
+    const index = ('index' in said && said.index) || 0;
+    switch (said.command) {
+      case 'touch':
+        return { touch: said.touch.act, label: said.touch.label };
+      case 'set':
+        return shownSettings(controls)[index]?.isLive ? { setting: index, value: said.value } : undefined;
+      case 'act':
+        return isLive ? { step: typeof said.act === 'string' ? said.act : { act: said.act as never } } : undefined;
+      case 'press': {
+        const isUnderWay = this.#moves.length > 0 || (this.#ms > 0 && this.#ms < (this.#film?.durationMs ?? 0));
+        return (isLive || isUnderWay) && index < shownButtons(controls).length ? { button: index } : undefined;
+      }
+      default:
+        return undefined;
+    }
+  }
+
+  /** A live run begins at the frame that the reader sees, but not before their last move has taken effect. */
+  async #playLive(move: Move | undefined): Promise<void> {
+    const needsFilm = !this.#live && (this.#recording || this.#view.still?.controls.isAtEnd);
+    const film = needsFilm ? await this.#load() : undefined;
+    if (this.#live === undefined) {
+      const moved = film?.frames.findIndex(({ moves }) => moves > 0 && moves === this.#moves.length) ?? -1;
+      const frame = film && (film.frames[Math.max(moved + 1, frameIndexAt(film, this.#ms))] ?? film.frames.at(-1));
+      this.#live = new LiveFilm(this.#liveSource(), film && frame && { ...frame, inputs: film.run.inputs });
+    }
+    this.#live.make(move);
+    this.#setPlaying(true);
+  }
+
+  #liveSource(): LiveSource {
+    const view = this.#view;
+    return {
+      record: async (order) => {
+        const live = this.#live;
+        const job = {
+          want: 'tick',
+          text: this.#data.text,
+          files: await this.#open(),
+          ...this.#options,
+          order,
+        } as const;
+        const tick = ask(job, () => !this.#isClosed && this.#live === live);
+        return order.move || !live?.latest ? this.#whileBusy(tick) : tick;
+      },
+      arrived: () => {
+        const { latest, hasMovesLeft } = this.#live as LiveFilm;
+        if (latest === undefined || view.controls === undefined) return;
+        view.element.dataset.live = '';
+        showClock(view.controls, latest.elapsedMs);
+        // A setting whose action has failed goes back.
+        if (latest.hasFailed && !hasMovesLeft) view.controls.showValues(latest.moment.values ?? []);
+        if (playing !== this || !this.#isOnScreen) this.#setPlaying(playing === this);
+      },
+      failed: (error) => this.#fail(error),
+    };
+  }
+
+  #endLive(): void {
+    this.#view.controls?.showValues(this.#values);
+    if (this.#live === undefined) return;
+    this.#live = undefined;
+    this.#film = undefined;
+    this.#ms = 0;
+    delete this.#view.element.dataset.live;
+    this.#setPlaying(false);
+  }
+
+  #showStill(): void {
+    this.#film = this.#told = this.#recording = undefined;
+    this.#ms = 0;
+    this.#setPlaying(false);
+    this.#view.showFirstFrame();
+    const share = this.#view.still?.controls.isAtEnd ? 1 : 0;
+    showProgress(this.#view.controls, { state: 'play', share, moves: 0, isDone: false });
+  }
+
+  get #options(): Pick<Job, 'spans' | 'plan'> & Parameters<typeof recordedFilm>[1] {
+    const { spans, plan } = this.#data.still ?? {};
+    return { layout: this.#view.layout, spans, plan, value: this.#value, moves: this.#moves };
+  }
+
+  #whileBusy<Result>(work: Promise<Result>): Promise<Result> {
+    const { element } = this.#view;
+    showBusy(element, ++this.#busy > 0);
+    return work.finally(() => showBusy(element, --this.#busy > 0));
+  }
+
   #fail(error: unknown): void {
+    this.#endLive();
     this.#opening = this.#recording = undefined;
     this.#setPlaying(false);
+    // The message covers the other controls, so this one is the way to try again.
+    if (this.#view.controls?.again) this.#view.controls.again.ariaDisabled = 'false';
     this.#view.fail(
       `${TEXT.wrong}\n${(error as Error).message}`,
       error instanceof FigureMistakes ? error.mistakes : undefined,
@@ -132,14 +253,7 @@ export class Playback implements FigurePlayer {
   /** Undefined if the reader has asked for something else in the meantime. */
   async #load(): Promise<Film | undefined> {
     const files = await this.#open();
-    const { element, layout } = this.#view;
-    const options = {
-      layout,
-      spans: this.#data.still?.spans,
-      plan: this.#data.still?.plan,
-      value: this.#value,
-      moves: this.#moves,
-    };
+    const options = this.#options;
     const key = JSON.stringify(options);
     if (this.#recording?.key !== key) {
       const isWanted = (): boolean => !this.#isClosed && this.#recording?.key === key;
@@ -149,13 +263,10 @@ export class Playback implements FigurePlayer {
       this.#recording = { key, film };
     }
     const recording = this.#recording;
-    showBusy(element, ++this.#busy > 0);
-    const film = await recording.film.finally(() => {
-      showBusy(element, --this.#busy > 0);
-    });
+    const film = await this.#whileBusy(recording.film);
     if (this.#recording !== recording || film === undefined) return undefined;
     // The figure has been resized while its film was on the way.
-    if (layout !== this.#view.layout) return this.#load();
+    if (options.layout !== this.#view.layout) return this.#load();
     if (this.#told === undefined && this.#view.still?.controls.isAtEnd) this.#ms = film.durationMs;
     this.#film = film;
     this.#view.controls?.track?.style.setProperty('--ticks', ticksOf(film));
@@ -163,35 +274,11 @@ export class Playback implements FigurePlayer {
   }
 
   #go(film: Film, said: FigureCommand): void {
-    const { frames, durationMs } = film;
-    const steps = frames.filter(({ isStep }) => isStep).map(({ startMs }) => startMs);
-    const sentences = said.command === 'forward' || said.command === 'back' ? sentenceTimes(film) : [];
-    const stops = sentences.length > 0 ? sentences : steps;
-    const placeOf = (): number | undefined => {
-      switch (said.command) {
-        case 'play':
-        case 'toggle':
-          return this.#ms >= durationMs ? 0 : this.#ms;
-        case 'press':
-        case 'act':
-          return frames.findLast(({ moves }) => moves < this.#moves.length)?.startMs;
-        case 'next':
-        case 'forward':
-          return this.#told === undefined && this.#ms > 0 ? 0 : (stops.find((ms) => ms > this.#ms) ?? durationMs);
-        case 'previous':
-        case 'back':
-          return stops.findLast((ms) => ms < this.#ms) ?? 0;
-        case 'scrub':
-          return said.share * durationMs;
-        case 'seek':
-          return said.to === 'end' ? durationMs : steps[said.to === 'start' ? 0 : Number(said.to)];
-        default:
-          return 0;
-      }
-    };
-    const ms = placeOf();
+    const ms = placeAfter(said, film, { ms: this.#ms, moves: this.#moves.length, isStill: this.#told === undefined });
     if (ms === undefined) {
-      this.#view.tell('error', { message: `“seek” takes start, end, or a step from 0 to ${steps.length - 1}.` });
+      this.#view.tell('error', {
+        message: `“seek” takes start, end, or a step from 0 to ${stepTimes(film).length - 1}.`,
+      });
       return;
     }
     this.#ms = ms;
@@ -210,15 +297,22 @@ export class Playback implements FigurePlayer {
     this.#scene = undefined;
     let last = performance.now();
     const tick = (now: number): void => {
-      const durationMs = this.#film?.durationMs;
-      if (durationMs === undefined) return;
-      this.#ms = Math.min(durationMs, this.#ms + Math.min(LONGEST_TICK_MS, Math.max(0, now - last)));
+      if (this.#film === undefined && this.#live === undefined) return;
+      this.#advance(Math.min(LONGEST_TICK_MS, Math.max(0, now - last)));
       last = now;
-      if (this.#ms >= durationMs && playing === this) playing = undefined;
-      this.#draw();
+      if (this.#film !== undefined) this.#draw();
       if (playing === this && this.#isOnScreen) this.#tick = requestAnimationFrame(tick);
     };
     tick(last);
+  }
+
+  #advance(ms: number): void {
+    const live = this.#live;
+    if (playing === this) live?.advance(ms);
+    if (live) this.#film = live.film;
+    const durationMs = this.#film?.durationMs ?? 0;
+    this.#ms = live?.ms ?? Math.min(durationMs, this.#ms + ms);
+    if (playing === this && (live?.isOver ?? this.#ms >= durationMs)) playing = undefined;
   }
 
   #draw(): void {
@@ -232,12 +326,13 @@ export class Playback implements FigurePlayer {
     showProgress(view.controls, {
       state,
       share: ms / (film.durationMs || 1),
-      moves: this.#moves.length,
+      moves: this.#moves.length + (this.#live ? 1 : 0),
       isDone: frame.isDone,
     });
     if (frame === before) return;
     this.#told = frame;
-    const seconds = (frame.position.at - (film.frames[0] as FilmFrame).position.at) / 1000;
+    const seconds =
+      (this.#live?.latest?.elapsedMs ?? frame.position.at - (film.frames[0] as FilmFrame).position.at) / 1000;
     if (frame.caption !== (before?.caption ?? '')) view.tell('caption', { sentence: frame.caption, seconds });
     if (frame.isDone && !before?.isDone) view.tell('task', { place: 1, count: 1, text: view.still?.controls.task });
     if (isOver && ms > 0) view.tell('end');

@@ -30,7 +30,7 @@ export function showBusy(figure: HTMLElement, isBusy: boolean): void {
 
 export function showProgress(controls: Controls | undefined, { state, share, moves, isDone }: Progress): void {
   if (controls === undefined) return;
-  const { play, track, button, again, task, done } = controls;
+  const { play, track, again, task, done } = controls;
   if (play && play.title !== TEXT[state]) {
     const sign = icon(SIGNS[state]);
     if (state === 'replay') sign.style.fill = 'none';
@@ -41,8 +41,12 @@ export function showProgress(controls: Controls | undefined, { state, share, mov
     movedAt.set(track, now);
     showShare(track, share);
   }
-  if (button) button.ariaDisabled = `${moves > 0}`;
   if (again) again.ariaDisabled = `${moves === 0}`;
   task?.classList.toggle('done', isDone);
   if (isDone !== (done.textContent !== '')) done.textContent = isDone ? TEXT.done : '';
+}
+
+export function showClock({ clock }: Controls, elapsedMs: number): void {
+  const seconds = Math.floor(elapsedMs / 1000);
+  clock.textContent = `${TEXT.clock} ${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
 }

@@ -1,5 +1,6 @@
 /** Loads a film that the site's build has recorded (src/server/figures/recordings.ts). */
 
+import type { Values } from '../../../../model/figures/controls.ts';
 import { recordingKey, recordingsName, unpacked } from '../../../../model/figures/recordings.ts';
 import type { FigureLayout } from '../../../../model/figures/size.ts';
 import type { Film } from '../../../../scene/figure/film.ts';
@@ -7,7 +8,7 @@ import { type FigureData, type FigureScope, loadScript } from '../api.ts';
 
 interface Wanted {
   readonly layout: FigureLayout;
-  readonly value: number | undefined;
+  readonly value: Values | undefined;
   readonly moves: readonly unknown[];
 }
 

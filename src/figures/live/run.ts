@@ -1,0 +1,215 @@
+/**
+ * A figure's cluster while the reader plays with it. It is recorded one frame at a time and never runs ahead of the
+ * page, so a move always finds the cluster that the reader sees.
+ */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { controlActions, type FigureButton, type Setting, settingsOf } from '../../model/figures/controls.ts';
+import type { Figure } from '../../model/figures/figure.ts';
+import { filled, type Names, type Step } from '../../model/lessons/lesson.ts';
+import { LONGEST_TRAVEL_MS } from '../../scene/figure/film.ts';
+import type { LiveMoment, Move, Sequence, Tick } from '../../scene/figure/live.ts';
+import { unlessStuck } from '../../worker/lessons/stops.ts';
+import { TERMINAL } from '../../worker/lessons/watch.ts';
+import { sleepMsOf } from '../commands.ts';
+import { actionsAt, withValue } from '../controls/values.ts';
+import { withFlows } from '../lesson.ts';
+import { MOST_LETTERS } from '../narration.ts';
+import { type Beginning, begin, quietMsOf, type RecordOptions } from '../record.ts';
+import type { Recorder, Shot } from '../recorder.ts';
+import { TEXT } from '../text.ts';
+import { frameOf, requestsOf } from '../timing.ts';
+import { FRAME_MS, sliceMs } from './pace.ts';
+import { Sequences } from './sequences.ts';
+import { actsOf } from './touches.ts';
+import { withNamesFor } from './variables.ts';
+
+/** An error is shown for so many frames, or until the next move. */
+const ERROR_FRAMES = 28;
+/** A story tells the first consequences of an act. Later ones are shown as they come. */
+const STORY_MS = 15_000;
+const STORY_STEP_MS = 600;
+/** A sentence that follows an action waits until nothing has changed for so long. */
+const AT_REST_MS = 8_000;
+
+export interface Failure extends Pick<Sequence, 'path' | 'move' | 'index'> {
+  readonly why: string;
+}
+
+export class LiveRun {
+  readonly cluster: SimulatedCluster;
+  readonly recorder: Recorder;
+  readonly failures: Failure[] = [];
+  readonly #beginning: Beginning;
+  readonly #sequences: Sequences;
+  #names: Names;
+  #actedAt: number;
+  #error: { readonly sentence: string; readonly untilFrame: number } | undefined;
+  #frames = 0;
+
+  constructor(written: Figure, options: RecordOptions, from?: LiveMoment) {
+    this.#beginning = begin(written, options.value);
+    const { figure, variant, names, host, performer, recorderFor } = this.#beginning;
+    this.cluster = host.cluster;
+    this.recorder = recorderFor(options);
+    this.#names =
+      from?.names ?? unlessStuck(() => withNamesFor(controlActions(variant), names, variant, host.cluster)) ?? names;
+    this.#sequences = new Sequences(host, figure.files, performer.watch, {
+      complete: (step) => this.#complete(step),
+      waitsToSay: (sequence) => this.#waitsToSay(sequence),
+      acted: () => this.#acted(),
+      failed: (sequence, why) => this.#failed(sequence, why),
+    });
+    if (from !== undefined) this.#replay(from);
+    this.recorder.goLive((from ?? (this.recorder.shots[0] as Shot)).caption);
+    this.#actedAt = this.cluster.now;
+  }
+
+  /** Nothing has changed for as long as Kubernetes may wait, and no action waits for its turn. */
+  get isQuiet(): boolean {
+    const since = Math.max(this.#actedAt, this.recorder.changedAt);
+    const isWaiting = this.#sequences.running.some(({ terminal }) => terminal === undefined);
+    return !isWaiting && this.cluster.now > since + quietMsOf(this.#beginning.figure, this.cluster, since);
+  }
+
+  /** Makes the move, and records the next frame. It covers `leastMs`, unless a caption comes or goes sooner. */
+  tick(move?: Move, leastMs = 1): Tick {
+    const { recorder, cluster } = this;
+    const { figure, host, performer } = this.#beginning;
+    const failuresBefore = this.failures.length;
+    if (move !== undefined) this.#make(move);
+    this.#sequences.goOn();
+    this.#pass(leastMs);
+    const shot = recorder.shootNow();
+    if (++this.#frames > (this.#error?.untilFrame ?? 0)) this.#error = undefined;
+    const { position, caption, moves, isDone } = shot;
+    return {
+      frame: { ...frameOf(shot), caption: this.#error?.sentence ?? caption },
+      moment: {
+        position,
+        caption,
+        moves,
+        isDone,
+        inputs: [...host.inputs],
+        values: recorder.captions.values,
+        hasLeftScript: recorder.captions.hasLeftScript,
+        names: this.#names,
+        sequences: this.#sequences.running.map((sequence) => ({ ...sequence })),
+      },
+      options: figure.cluster,
+      requests: requestsOf(shot, this.#frames),
+      shownMs: shot.isFlight ? LONGEST_TRAVEL_MS : shot.endsStoryStep ? STORY_STEP_MS : FRAME_MS,
+      elapsedMs: cluster.now - performer.watch.since,
+      hasFailed: this.failures.length > failuresBefore,
+      isAtRest: this.isQuiet && !this.#hasUsers && this.#error === undefined,
+    };
+  }
+
+  get #hasUsers(): boolean {
+    return this.cluster.users().some(({ isScript, isAsking }) => isAsking && !isScript);
+  }
+
+  #replay({ inputs, position, moves, isDone, values, hasLeftScript = false, sequences = [] }: LiveMoment): void {
+    const { cluster, recorder } = this;
+    const { host, performer } = this.#beginning;
+    for (const { input, ...place } of inputs.slice(host.inputs.length).filter(({ at }) => at < position.at)) {
+      if (place.at >= cluster.now) cluster.advanceToPosition(place);
+      if (input.act === 'type' && input.terminal === TERMINAL) performer.watch.commands.push(input.text);
+      host.input(input, () => {});
+    }
+    if (position.at >= cluster.now) cluster.advanceToPosition(position);
+    recorder.moves = moves;
+    recorder.isDone = isDone;
+    recorder.captions.hasLeftScript = hasLeftScript;
+    recorder.captions.values = values ?? recorder.captions.values;
+    this.#sequences.running = sequences.map((sequence) => ({ ...sequence }));
+  }
+
+  #make(move: Move): void {
+    const { recorder } = this;
+    const { captions } = recorder;
+    const faults = this.cluster.faults.map(({ id }) => id);
+    const sequence = { ...this.#actionsOf(move), move: ++recorder.moves, faults, index: 0 };
+    if ('setting' in move) {
+      captions.values = captions.values.with(move.setting, move.value);
+      // What its last position has left undone would now contradict it.
+      this.#sequences.running = this.#sequences.running.filter(({ undo }) => undo?.setting !== move.setting);
+    }
+    this.#sequences.running.push(sequence);
+    this.#error = undefined;
+    captions.noteMove();
+    captions.hasLeftScript ||= 'touch' in move && Boolean(this.#beginning.figure.run?.length);
+    recorder.endStory();
+  }
+
+  #actionsOf(move: Move): Pick<Sequence, 'label' | 'path' | 'steps' | 'undo'> {
+    const { variant, state } = this.#beginning;
+    if ('step' in move) return { label: '', path: 'task.solution', steps: [move.step] };
+    if ('touch' in move)
+      return { label: move.label, path: 'interactive', steps: actsOf(move.touch, state).map((act) => ({ act })) };
+    if ('button' in move) {
+      const { label, path, run } = variant.buttons[move.button] as FigureButton;
+      return { label, path: `${path}.run`, steps: run };
+    }
+    const setting = settingsOf(variant)[move.setting] as Setting;
+    const undo = { setting: move.setting, value: this.recorder.captions.values[move.setting] ?? 0 };
+    return { ...actionsAt(setting, move.value), label: setting.label, undo };
+  }
+
+  #pass(leastMs: number): void {
+    const { recorder, cluster } = this;
+    const { now } = cluster;
+    const { story, changedAt } = recorder;
+    const latest = this.#sequences.running.find(({ move }) => move === recorder.moves);
+    const usualMs = sliceMs({ now, actedAt: this.#actedAt, changedAt, isQuiet: this.isQuiet, latest });
+    const ms = Math.min(Math.max(usualMs, leastMs), (story?.nextAt ?? Number.POSITIVE_INFINITY) - now);
+    let hasNews = false;
+    // Time always moves, so that a frame comes after the acts that lead to it.
+    this.#beginning.performer.pass(Math.max(ms, 0.01), () => {
+      hasNews = recorder.followCaptions() || hasNews;
+      return cluster.now > now && (hasNews || this.#sequences.isWaitOver);
+    });
+  }
+
+  #complete(written: Step): Step {
+    const { variant } = this.#beginning;
+    const { values } = this.recorder.captions;
+    const steps = variant.sliders.reduce(
+      (own, { name }, i) => withValue(own, name ? [name] : [], values[variant.switches.length + i] ?? 0),
+      withFlows(variant, [written]),
+    );
+    this.#names = withNamesFor(steps, this.#names, variant, this.cluster);
+    return filled(steps[0] as Step, this.#names);
+  }
+
+  /** A sentence after an action says what has come of it. A later move or an earlier fault may have changed that. */
+  #waitsToSay({ path, index, move, faults, steps }: Sequence): boolean {
+    const { recorder, cluster } = this;
+    const caption = recorder.captions.all.find((one) => one.path === `${path}[${index}]`);
+    if (caption === undefined || move !== recorder.moves) return false;
+    if (index > 0 && !('wait' in Object(steps[index - 1]))) {
+      if (cluster.faults.some(({ id }) => faults.includes(id))) return false;
+      const isAtRest = cluster.now > Math.max(this.#actedAt, recorder.changedAt) + AT_REST_MS;
+      if (!isAtRest && sleepMsOf(steps[index - 1]) === undefined) return true;
+    }
+    recorder.captions.say(caption);
+    return false;
+  }
+
+  #acted(): void {
+    this.#actedAt = this.cluster.now;
+    this.recorder.captions.noteAct();
+    // A story holds the clock, which would stop the requests.
+    if (!this.#hasUsers) this.recorder.story?.foresee(this.cluster, STORY_MS);
+  }
+
+  #failed({ label, path, move, index, undo }: Sequence, error: string): void {
+    const { captions } = this.recorder;
+    const why = `${error.trim().replace(/^error( from server( \(\w+\))?)?: |\.$/gi, '')}.`;
+    const whole = label === '' ? TEXT.controls.commandFailed(why) : TEXT.controls.failed(label, why);
+    const sentence = whole.length > MOST_LETTERS ? `${whole.slice(0, MOST_LETTERS)}…` : whole;
+    this.#error = { sentence, untilFrame: this.#frames + ERROR_FRAMES };
+    this.failures.push({ path, move, index, why });
+    if (undo !== undefined) captions.values = captions.values.with(undo.setting, undo.value);
+    captions.noteMove();
+  }
+}

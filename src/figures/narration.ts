@@ -1,0 +1,24 @@
+/** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
+import { appsOf } from '../health/apps/apps.ts';
+import { calmOf, troubleOf } from '../health/at-rest.ts';
+import type { Mirror } from '../mirror/mirror.ts';
+import { NARRATED_LETTERS } from '../model/figures/size.ts';
+import type { Situation } from '../scene/kit/scene.ts';
+
+/** A caption's lines hold more than the letters that are reckoned for them. */
+export const MOST_LETTERS = NARRATED_LETTERS + 25;
+
+/** With as many of the further sentences as there is room for. */
+export function sentenceOf({ lead, rest }: Situation): string {
+  const sentences = [lead, ...rest.split(/(?<=\.) (?=[A-Z])/)];
+  while (sentences.length > 1 && sentences.join(' ').length > MOST_LETTERS) sentences.pop();
+  return sentences.join(' ').trim();
+}
+
+export function narrationOf(state: Mirror): string {
+  const apps = appsOf(state);
+  const trouble = troubleOf(state.health, apps);
+  if (trouble !== undefined || apps.lines.length > 0) return sentenceOf(trouble ?? calmOf(apps));
+  // The rest of a calm verdict invites a click on the full page.
+  return apps.count > 0 ? calmOf(apps).lead : '';
+}
