@@ -1,5 +1,5 @@
 /** A schema as a table of fields. A nested object is a link if it has a section, and otherwise adds rows. */
-import { CLUSTER } from '../../src/lessons/schema/actions.ts';
+import { CLUSTER, FAULT } from '../../src/lessons/schema/actions.ts';
 import { CONDITION, WHERE } from '../../src/lessons/schema/conditions.ts';
 import type { Fields, Schema } from '../../src/lessons/schema/forms.ts';
 import { VIEW } from '../../src/lessons/schema/picture.ts';
@@ -18,8 +18,8 @@ function linkTo(schema: Schema, sections: Sections): string | undefined {
   if (isCondition(schema)) return '[condition](conditions.md)';
   if (schema === WHERE) return '[tests of fields](conditions.md#tests-of-fields)';
   if (schema.pattern === VIEW.pattern) return '[view](pictures.md#views)';
-  if (schema.enum?.includes('node-power-off'))
-    return `${schema.enum.includes('all') ? '`all` or ' : ''}[fault](faults.md)`;
+  const values = schema.enum ?? schema.examples;
+  if (values?.includes('node-power-off')) return `${values.includes('all') ? '`all` or ' : ''}[fault](faults.md)`;
   if (schema.anyOf?.some((form) => has(form, 'apply', 'heal'))) return '[action](lessons.md#action)';
   if (has(schema, 'to', 'perSecond')) return '[users](lessons.md#users)';
   if (schema === CLUSTER) return '[cluster](lessons.md#cluster)';
@@ -63,6 +63,7 @@ function innerOf(schema: Schema, sections: Sections, path: string): [Schema, str
   }
   if (linkTo(schema, sections)) return undefined;
   if (properties) return [schema, path];
+  if (schema.anyOf?.includes(FAULT)) return [FAULT, path];
   if (items) return innerOf(items, sections, `${path}[]`);
   return typeof entry === 'object' ? innerOf(entry, sections, `${path}.NAME`) : undefined;
 }

@@ -9,8 +9,8 @@ import { OUTCOME, WHERE } from '../../src/lessons/schema/conditions.ts';
 import { formOf, type Schema } from '../../src/lessons/schema/forms.ts';
 import { LESSON_SCHEMA } from '../../src/lessons/schema/lesson.ts';
 import { RAW_ACTS } from '../../src/lessons/schema/raw-acts.ts';
-import { MAP_LAYERS } from '../../src/model/map-layers.ts';
 import { MEASURES } from '../../src/model/lessons/lesson.ts';
+import { MAP_LAYERS } from '../../src/model/map-layers.ts';
 import { PART_WORDS } from '../../src/scene/figure/index.ts';
 import { fieldAt, fieldTable, only, type Sections } from './fields.ts';
 import { code, codes, explained, page, prose, table } from './markdown.ts';
@@ -121,10 +121,19 @@ const PARTS: Readonly<Record<string, string>> = {
 
 const CAPTION_RULES = [
   ['`start`', 'Until the first action takes effect.'],
-  ['a state, such as `pod pending`', 'From when it comes true, for as long as it holds. A fault that the reader begins or ends takes it down, because the API learns of faults late.'],
+  [
+    'a state, such as `pod pending`',
+    'From when it comes true, for as long as it holds. A fault that the reader begins or ends takes it down, because the API learns of faults late.',
+  ],
   ['`request lost`, `request answered`', 'Until six seconds after the last such request.'],
-  ['another event, such as `new pod` or `restart`', 'Until the next caption, or the reader’s next move. In a figure with `run`, no event has a caption once the reader has acted on the map.'],
-  ['`say`', 'From when the picture is at rest, or a `wait` or `sleep` is over, until the next action takes effect. After a control’s action, it is left out if another move has come between, or an earlier fault is still there.'],
+  [
+    'another event, such as `new pod` or `restart`',
+    'Until the next caption, or the reader’s next move. In a figure with `run`, no event has a caption once the reader has acted on the map.',
+  ],
+  [
+    '`say`',
+    'From when the picture is at rest, or a `wait` or `sleep` is over, until the next action takes effect. After a control’s action, it is left out if another move has come between, or an earlier fault is still there.',
+  ],
   ['`end`', 'At the end of `run`, of a task, or of the first press of a figure’s only button.'],
 ];
 

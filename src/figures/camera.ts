@@ -181,7 +181,8 @@ export class Camera {
     if (view === '') {
       const sight = this.#sight(requests);
       const planning = { plan: this.plan ?? exposure.plan, isFinal: exposure.plan !== undefined && !isMeasuring };
-      const paper = (exposure.plan || isMeasuring || this.#map) && !/^height *:/m.test(this.#figure.text) ? { width } : size;
+      const paper =
+        (exposure.plan || isMeasuring || this.#map) && !/^height *:/m.test(this.#figure.text) ? { width } : size;
       const { plan, ...scene }: FigureScene = answered(
         (state, own) =>
           this.#map?.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }) ??

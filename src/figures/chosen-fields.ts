@@ -21,7 +21,7 @@ function written(value: unknown): string {
   );
 }
 
-function isPart(part: string, { kind, metadata: { name, generateName = '' } }: KubernetesObject): boolean {
+export function isPart(part: string, { kind, metadata: { name, generateName = '' } }: KubernetesObject): boolean {
   const [word = '', own = name] = part.toLowerCase().split('/');
   const owners = kind === 'Pod' ? [/-$/, /-\w+-$/].map((ending) => generateName.replace(ending, '')) : [];
   return kindNamed(word, [kind]) === kind && [name, ...owners].includes(own);

@@ -6,10 +6,11 @@ import type { Colour } from '../scene/kit/scene.ts';
 import { objectsIn } from './files.ts';
 
 const IN_TURN = ['aqua', 'lilac', 'ocean', 'sand', 'iris', 'sky'];
+const OF_VERSIONS = ['var(--app-sand)', 'var(--app-iris)', 'var(--app-sky)'];
 /** The two halves of a blue-green release look as they are called. */
 const NAMED: Readonly<Partial<Record<string, Colour>>> = { blue: 'var(--app-ocean)', green: '#7fdca0' };
 
-export function coloursOf({ files }: Figure): (workload: KubernetesObject) => Colour {
+export function coloursOf({ files }: Figure): (workload: KubernetesObject, version?: number) => Colour {
   const names = new Set(
     Object.values(files)
       .flatMap(objectsIn)
@@ -17,9 +18,11 @@ export function coloursOf({ files }: Figure): (workload: KubernetesObject) => Co
         ({ kind = '', metadata }) => (/^(Deployment|StatefulSet|DaemonSet)$/.test(kind) && metadata?.name) || [],
       ),
   );
-  return ({ metadata: { name, ownerReferences } }) =>
-    ownerReferences?.[0]?.kind === 'Gateway'
-      ? SYSTEM_COLOUR
-      : (NAMED[/\b(blue|green)\b/.exec(name)?.[0] ?? ''] ??
-        `var(--app-${IN_TURN[[...names.add(name)].indexOf(name) % IN_TURN.length]})`);
+  const inTurn = (name: string): Colour => `var(--app-${IN_TURN[[...names.add(name)].indexOf(name) % IN_TURN.length]})`;
+  return ({ metadata: { name, ownerReferences } }, version) => {
+    if (ownerReferences?.[0]?.kind === 'Gateway') return SYSTEM_COLOUR;
+    const own = NAMED[/\b(blue|green)\b/.exec(name)?.[0] ?? ''] ?? inTurn(name);
+    const others = OF_VERSIONS.filter((colour) => colour !== own);
+    return version === undefined ? own : (others[(version - 1) % others.length] as Colour);
+  };
 }

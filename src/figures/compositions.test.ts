@@ -44,7 +44,7 @@ until: 3 requests lost`,
 });
 
 it('a call may pass a tier, and one that closes a circle is reported', () => {
-  const { last, warnings } = built('a b c', 'users: a -> b -> c -> a, a -> c\nuntil: request answered');
+  const { last, warnings } = built('a b c', 'show: [pods]\nusers: a -> b -> c -> a, a -> c\nuntil: request answered');
   expect(linesIn(last.boxes)).toHaveLength(3);
   expect(warnings).toEqual([expect.stringContaining('closes a circle')]);
 });
@@ -90,7 +90,8 @@ run: { break: { kind: node-power-off, target: $node } }
 until: node not ready
 captions: { node not ready: Noticed. }`,
   );
-  expect(textOf(wide.find(({ caption }) => caption !== '')?.scene.boxes ?? [])).toContain('no endpoints');
+  const { boxes = [] } = wide.find(({ caption }) => caption === 'Noticed.')?.scene ?? {};
+  expect(boxes.find(({ id }) => id === 'Service/default/web')?.label).toContain('0 of 1');
 });
 
 it('an ExternalName Service shows the name that it stands for', () => {
@@ -105,7 +106,8 @@ it('an ExternalName Service shows the name that it stands for', () => {
 it('an object of any kind that is created anew is not old', () => {
   const { last } = built(
     'a b',
-    `run: [kubectl delete svc a, kubectl expose deploy a --port=80]
+    `show: [pods]
+run: [kubectl delete svc a, kubectl expose deploy a --port=80]
 until: { objects: Service, are: new, count: 1 }
 counter: { label: kept, objects: Service, are: old }`,
   );
@@ -118,22 +120,21 @@ it('nodes name their apps, and stay in place when pods begin to wait', () => {
     `show: [nodes]
 run: [kubectl set resources deploy/mail --requests=cpu=9, sleep 3]`,
   );
-  expect(textOf(last.boxes)).toMatch(/(shop mail|mail shop).*1 pending/);
+  expect(textOf(last.boxes)).toMatch(/mail.*too little CPU/);
   for (const frames of [wide, narrow]) {
     expect(new Set(frames.map(({ scene }) => scene.boxes.find(({ id }) => id === 'node/kind-worker')?.y)).size).toBe(1);
     expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
   }
 });
 
-it('a crowded card of waiting pods says how many wait', () => {
+it('a crowded row says how many wait', () => {
   const { figure, wide, narrow } = built(
     'shop mail',
     `show: [nodes]
 run: [kubectl cordon -l kubernetes.io/os=linux, kubectl scale deploy/shop --replicas=4, sleep 2, kubectl scale deploy/shop --replicas=13, sleep 3]`,
   );
   for (const frames of [wide, narrow, record(figure, {}).film.frames]) {
-    expect(textOf(frames.at(-1)?.scene.boxes ?? [])).toContain('12 pending');
-    expect(frames.map(({ scene }) => textOf(scene.boxes)).join()).not.toContain('0 ready');
+    expect(textOf(frames.at(-1)?.scene.boxes ?? [])).toContain('× 12');
     expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
   }
 });
@@ -196,6 +197,6 @@ it('a highlight does not cover a dashed outline', () => {
 });
 
 it('fields of pods that have no card are reported', () => {
-  const { warnings } = built('web', 'show: [nodes]\nfields: { pods: priority }\nrun: none');
+  const { warnings } = built('web', 'show: [deploy/web]\nfields: { pods: priority }\nrun: none');
   expect(warnings).toEqual([expect.stringContaining('No card of "pods"')]);
 });

@@ -56,10 +56,10 @@ it('the picture of the cluster shows who acts, step by step', () => {
 });
 
 it.each([
-  ['users, service/shop, nodes', /Users.*shop.*endpoints.*worker3/],
+  ['users, service/shop, nodes', /worker3.*(\d%|\d.8).*Service shop.*served/],
   ['deployment/shop, replicasets, pods, output', /Deployment.*ReplicaSet.*Pods.*scaled/],
   ['pod, probes, containers, logs', /Running.*No probes.*Container/],
-  ['nodes, pods, apiserver, etcd, clock, events', /worker3.*Pods.*API server.*etcd.*minutes.*Started/],
+  ['nodes, pods, apiserver, etcd, clock, events', /worker3.*shop(?=.*API server)(?=.*etcd).*Time.*Started/],
 ])('the parts %s can be read in both layouts', (parts, wanted) => {
   for (const layout of ['wide', 'narrow'] as const) {
     const scenes = filmOf(

@@ -47,7 +47,8 @@ it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id
   if (figure.view !== undefined) return;
   expect(new Set(frames.map(({ scene }) => scene.height)).size).toBe(1);
   expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit, onlyNarrow(films))).height);
-  if (!figure.layers) expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
+  if (!figure.layers)
+    expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
   const marks = frames.flatMap(({ scene }) => scene.boxes.flatMap((box) => box.marks));
   expect(marks.filter((mark) => mark.type === 'text' && mark.size < 14)).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { areOneTypoApart } from '../model/text/typos.ts';
+import { flawOfAction } from './check-action.ts';
 import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { TEXT } from './text.ts';
 
@@ -12,6 +13,8 @@ export function* complaintsOf(
   path = '',
   name: string = TEXT.whole,
 ): Generator<Complaint> {
+  const flaw = schema.title === 'action' ? flawOfAction(value, schema, firstFlaw) : undefined;
+  if (flaw !== undefined) return yield [path, flaw];
   const form = formOf(schema, typeOf(value));
   const required = typeof value === 'string' ? formOf(schema, 'object')?.required?.[0] : undefined;
   if (form === undefined && required !== undefined) {
@@ -37,6 +40,9 @@ export function* complaintsOf(
     if (what !== undefined) yield [path, what];
   }
 }
+
+const firstFlaw = (value: unknown, schema: Schema, name: string): string | undefined =>
+  [...complaintsOf(value, schema, '', name)][0]?.[1];
 
 function* ofFields(value: object, form: Schema, path: string, name: string): Generator<Complaint> {
   let hasUnknown = false;

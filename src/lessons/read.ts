@@ -15,8 +15,9 @@ import {
 import { variablesOf } from '../model/lessons/variation.ts';
 import { type Complaint, complaintsOf } from './check.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
-import { typeOf } from './schema/forms.ts';
+import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
+import { longFormOf } from './schema/short-actions.ts';
 import { TEXT } from './text.ts';
 
 const MOST_MISTAKES = 12;
@@ -43,7 +44,7 @@ export function readLesson(text: string, examples: Files = {}): Read {
     return wrong(1, TEXT.noLesson);
   if (second !== undefined) return { mistakes: [mistakeAt(second.line, TEXT.oneDocument)] };
   const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
-  const whole = ofForm.length > 0 ? lesson : withExamples(lesson, examples);
+  const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
   if (complaints.length === 0) return { lesson: whole };
   return {
@@ -57,6 +58,17 @@ export const lineIn = (text: string, path: string): number => lineOfField({ valu
 const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, message, what: message }] });
 
 const mistakeAt = (line: number, what: string): Mistake => ({ line, message: TEXT.at(line, what), what });
+
+/** A valid value, with the long form of each action in it. */
+function spelledOut(value: unknown, schema: Schema | undefined): unknown {
+  if (schema?.title === 'action') return longFormOf(value);
+  const form = schema && formOf(schema, typeOf(value));
+  if (form?.items) return (value as unknown[]).map((item) => spelledOut(item, form.items));
+  if (form?.properties === undefined) return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([name, field]) => [name, spelledOut(field, fieldOf(form, name))]),
+  );
+}
 
 function withExamples(lesson: Lesson, examples: Files): Lesson {
   const applied = lesson.stops

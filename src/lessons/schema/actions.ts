@@ -2,6 +2,7 @@
 import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
 import { conditions, OUTCOME } from './conditions.ts';
 import { choice, either, type Fields, fields, list, map, number, oneOf, type Schema, text, whole } from './forms.ts';
+import { SHORT_ACTIONS } from './short-actions.ts';
 
 const SIDE = either(
   'A machine, a zone, a component (scheduler, kubelet@kind-worker), a pod (default/web) or an image.',
@@ -9,7 +10,7 @@ const SIDE = either(
   list('Several.', { type: 'string' }),
 );
 
-const USERS = fields(
+export const USERS = fields(
   'Users begin to send requests.',
   {
     to: text('The name of a Service, Service/default/web, http://HOST:PORT/PATH or dns:NAME.'),
@@ -33,24 +34,39 @@ const USERS = fields(
   'to',
 );
 
+export const FAULT: Schema = {
+  ...fields(
+    'A fault, with its options.',
+    {
+      kind: choice('What breaks.', Object.keys(FAULT_KINDS)),
+      target: SIDE,
+      to: { ...SIDE, description: 'The other side of a fault of the network.' },
+    },
+    'kind',
+  ),
+  additionalProperties: true,
+};
+
 const ACTS: Fields = {
   apply: text('Applies an inline manifest, one of the "files", an example of the editor, or metrics-server.yaml.'),
   write: map('Writes files on the laptop: the text of each, by its name. They replace the "files" of the same names.', {
     type: 'string',
   }),
-  break: {
-    ...fields(
-      'A fault, with its options.',
-      {
-        kind: choice('What breaks.', Object.keys(FAULT_KINDS)),
-        target: SIDE,
-        to: { ...SIDE, description: 'The other side of a fault of the network.' },
-      },
-      'kind',
-    ),
-    additionalProperties: true,
+  ...Object.fromEntries(
+    Object.entries(SHORT_ACTIONS).map(([name, { description, example }]) => [
+      name,
+      { ...text(description), examples: [example] },
+    ]),
+  ),
+  break: either(
+    'Any fault: its kind and its target, as in `break: zone-outage b`, or a map with `kind`, `target` and its options.',
+    FAULT,
+    { type: 'string', examples: Object.keys(FAULT_KINDS) },
+  ),
+  heal: {
+    ...text('Ends all faults, those of one kind, or those of one kind and target, as in `heal: zone-outage b`.'),
+    examples: ['all', ...Object.keys(FAULT_KINDS)],
   },
-  heal: choice('Ends all faults, or those of one kind.', ['all', ...Object.keys(FAULT_KINDS)]),
   users: either('Users begin to send requests, or stop.', USERS, choice('They stop.', ['stop'])),
   act: {
     ...map('Any action, in the format of saved runs: `{ act: cordon, node: kind-worker, unschedulable: true }`.', true),
@@ -59,10 +75,13 @@ const ACTS: Fields = {
 };
 
 const stepsOf = (description: string, kinds: Fields): Schema =>
-  list(
-    description,
-    either('One action.', text('A command line.'), { ...fields('One action.', kinds), ...oneOf(Object.keys(kinds)) }),
-  );
+  list(description, {
+    ...either('One action.', text('A command line.'), {
+      ...fields('One action.', kinds),
+      ...oneOf(Object.keys(kinds)),
+    }),
+    title: 'action',
+  });
 export const acts = (description: string): Schema => stepsOf(description, ACTS);
 export const steps = (description: string): Schema =>
   stepsOf(description, {

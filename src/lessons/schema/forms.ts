@@ -22,6 +22,8 @@ export interface Schema {
   readonly maxLength?: number;
   /** `sentence`: words for the reader, without markup. */
   readonly format?: 'sentence';
+  /** `action`: a mistake in it is answered with the nearest valid action. */
+  readonly title?: 'action';
 }
 
 export type Fields = Readonly<Record<string, Schema>>;

@@ -13,7 +13,6 @@ export interface FigureSight {
   readonly notes: Readonly<Record<string, string>>;
   /** The fields of an object that the author has chosen, each from long to short. */
   fieldsOf(object: KubernetesObject): string[][];
-  readonly workers: number;
   readonly namespace: string;
   /** The key of the pod that `pod`, `probes`, `containers` and `logs` are about. */
   readonly pod?: string;
@@ -76,6 +75,4 @@ export interface FigurePart {
   readonly cards: readonly Card[];
   /** The width that it would like beside other parts. */
   readonly weight: number;
-  /** Its cards stand side by side where they fit, as nodes do. */
-  readonly isRow?: boolean;
 }

@@ -118,7 +118,7 @@ export function counterCard(context: FigureContext): Card {
   return numberCard(context, 'counter', `${value}`, label, isBad);
 }
 
-function timeOf(ms: number): string {
+export function timeOf(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
 }

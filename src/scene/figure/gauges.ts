@@ -1,21 +1,15 @@
 /** Amounts as lengths: how much of a quota, a budget or a target is used. */
-import type {
-  HorizontalPodAutoscaler,
-  Pod,
-  PodDisruptionBudget,
-  ResourceQuota,
-} from '../../model/api/generated/types.ts';
+import type { HorizontalPodAutoscaler, PodDisruptionBudget, ResourceQuota } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
 import { usesOf } from '../../model/api/workload-status.ts';
-import { requestedOn, requestsOf } from '../../model/pods/resource-requests.ts';
-import { INK, OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, TRACK, WARN } from '../kit/colours.ts';
-import { type Point, type Rect, rect } from '../kit/geometry.ts';
+import { INK, SOFT, TRACK, WARN } from '../kit/colours.ts';
+import { type Point, rect } from '../kit/geometry.ts';
 import type { Colour } from '../kit/scene.ts';
 import { box, type Drawing } from '../kit/sheet/marks.ts';
 import { tightestUse } from '../kit/sheet/quota-use.ts';
 import type { Summary } from '../kit/summaries.ts';
-import type { FigureContext, Gauge } from './context.ts';
+import type { Gauge } from './context.ts';
 import { WORDS } from './text.ts';
 
 export function gaugeBar({ x, y }: Point, width: number, gauge: Gauge, colour: Colour = SOFT): Drawing {
@@ -26,28 +20,6 @@ export function gaugeBar({ x, y }: Point, width: number, gauge: Gauge, colour: C
     threshold !== undefined &&
       box(rect(x + (width - 3) * Math.min(1, threshold), y - 8, 3, 16), { radius: 1, fill: INK }),
   ];
-}
-
-/** A node's CPU, with a piece for what each of these pods requests, after a grey one for all its other pods. */
-export function cpuBar(
-  { sheet: { state, apps } }: FigureContext,
-  area: Rect,
-  node: string,
-  pods: readonly Pod[],
-): Drawing {
-  const requested = requestedOn(node, state).cpuMillis;
-  const unit = area.width / Math.max(1, requested, state.machine(node)?.cpuMillis ?? 0);
-  const own = pods
-    .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed')
-    .map((pod) => ({ millis: requestsOf(pod).cpuMillis, fill: apps.ofPod(pod)?.colour ?? SYSTEM_COLOUR }));
-  const others = { millis: own.reduce((rest, { millis }) => rest - millis, requested), fill: SYSTEM_COLOUR };
-  let { x } = area;
-  const pieces = [others, ...own].map(({ millis, fill }) => {
-    const width = millis * unit;
-    x += width;
-    return width > 0 && box({ ...area, x: x - width, width: width > 8 ? width - 2 : width }, { radius: 2, fill });
-  });
-  return [box(area, { radius: 3, fill: SURFACE }), pieces, box(area, { radius: 3, stroke: OUTLINE, strokeWidth: 1.5 })];
 }
 
 export function gaugeOf(object: KubernetesObject, summary: Summary | undefined): Gauge | undefined {

@@ -5,7 +5,6 @@ import { LINE } from './card.ts';
 import type { FigurePart } from './context.ts';
 import { NOTE_WIDTH, type NoteSide } from './notes.ts';
 import { FLAT_FROM, type Join, type Need } from './plan.ts';
-import { UNPLACED, WAITING } from './pods.ts';
 import { holdsPods } from './tiers.ts';
 
 export const CARD_GAP = 14;
@@ -42,7 +41,6 @@ export interface Room {
   readonly width: number;
   /** Of the lines that pass a tier. */
   readonly lanes: number;
-  readonly workers: number;
   readonly scale: number;
 }
 
@@ -66,13 +64,8 @@ function gapBetween(before: Tier | undefined, tier: Tier, isBeside: boolean): nu
 
 const gapsOf = (band: readonly Tier[]): number[] => band.map((tier, i) => gapBetween(band[i - 1], tier, true));
 
-/** Several cards without lines to the nodes stand above them, as their legend. */
-const isAboveNodes = ([cards, nodes, other]: readonly Tier[]): boolean =>
-  Boolean(cards && countOf(cards) > 1 && nodes?.members[0]?.isRow && nodes.entries.length === 0 && !other);
-
 function bandsOf(tiers: readonly Tier[], { width, lanes }: Room): (readonly Tier[])[] {
   if (tiers.length === 0) return [];
-  if (isAboveNodes(tiers)) return tiers.map((tier) => [tier]);
   if (width > 500 && sum([...tiers.map(widthOf), ...gapsOf(tiers)]) <= width) return [tiers];
   const rows = tiers.flatMap((_, i) => (i % IN_A_ROW === 0 ? [tiers.slice(i, i + IN_A_ROW)] : []));
   const canWind =
@@ -92,7 +85,7 @@ type Column = readonly [x: number, width: number];
 /** Lines get some of the room that is left, and the tiers share the rest by how far they are from their weights. */
 function columnsOf(band: readonly Tier[], width: number): Column[] {
   const least = gapsOf(band);
-  // The widest parts, such as nodes or a single pod, need the room more than a label does.
+  // The widest parts, such as a single pod, need the room more than a label does.
   const hasRoom = band.every((tier) => weightOf(tier) <= WIDEST);
   const labelled = band.filter(({ entries }) => hasRoom && entries.length > 0 && entries.every((by) => by === 'arrow'));
   const more = (0.7 * (width - sum([...band.map(widthOf), ...least]))) / labelled.length;
@@ -118,16 +111,13 @@ export function gridOf(tiers: readonly Tier[], room: Room, stretch: number): { c
   // Lines from a row to a pile would merge, so the last two tiers are piled together.
   const ending = tiers.slice(-2);
   const arePiled =
-    ending.every((tier) => countOf(tier) > 1 && !tier.members[0]?.isRow) &&
-    Boolean(ending[1]?.entries.length) &&
-    !ending.every(fitsInRow);
+    ending.every((tier) => countOf(tier) > 1) && Boolean(ending[1]?.entries.length) && !ending.every(fitsInRow);
   const isRow = (tier: Tier): boolean => fitsInRow(tier) && !(arePiled && ending.includes(tier));
   const columnOf = (band: number, i: number, tier: Tier): Column => {
     if (isBeside && bands.length === 1) return columnsOf(tiers, width)[i] as Column;
     const each = windingWidth(width);
     if (isBeside) return [(i + (IN_A_ROW - (bands[band]?.length ?? 0)) / 2) * (each + WINDING_GAP), each];
-    const own =
-      tiers.length === 1 || isAboveNodes(tiers) ? width : Math.min(width, Math.max(WIDEST, 340 * countOf(tier)));
+    const own = tiers.length === 1 ? width : Math.min(width, Math.max(WIDEST, 340 * countOf(tier)));
     return [(width - own) / 2, own];
   };
   const noteSideOf = (tier: Tier): NoteSide | undefined => {
@@ -147,16 +137,14 @@ export function gridOf(tiers: readonly Tier[], room: Room, stretch: number): { c
       const own = cardHeight(tier, member, each);
       if (own > 0) return count * (own + CARD_GAP) - CARD_GAP;
       const isWide = isBeside || (tiers.length === 1 && width > 500);
-      const queue = member.cards[0]?.id === UNPLACED ? WAITING + CARD_GAP : 0;
-      return queue + heightOfPart(member.name, isWide, room.workers, tiers.length === 1) / room.scale;
+      return heightOfPart(member.name, isWide, tiers.length === 1) / room.scale;
     });
     return isPile(tier) ? sum([...heights, ...notesOf(tier)]) + CARD_GAP * (heights.length - 1) : Math.max(...heights);
   };
   let y = 0;
   const cells = bands.flatMap((own, band) => {
     const columns = own.map((tier, i) => columnOf(band, i, tier));
-    const factor = band === 0 && isAboveNodes(tiers) ? 1 : stretch;
-    const heights = own.map((tier, i) => factor * heightOf(tier, columns[i]?.[1] ?? 0));
+    const heights = own.map((tier, i) => stretch * heightOf(tier, columns[i]?.[1] ?? 0));
     const [top, height] = [
       y +
         gapBetween(bands[band - 1]?.at(-1), own[0] as Tier, false) +

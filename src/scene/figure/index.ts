@@ -26,6 +26,7 @@ import { WORDS } from './text.ts';
 
 /** The words of `show` that are not kinds. */
 export const PART_WORDS = [
+  'map',
   ...['users', 'pods', 'nodes', 'zones', 'pod', 'probes', 'containers', 'output', 'logs', 'events', 'clock', 'counter'],
   ...Object.keys(WORDS.components),
 ];
@@ -43,6 +44,8 @@ export interface FigureScene extends Scene, Tinted, Pick<FilmFrame, 'ways'> {
   readonly unwired?: readonly string[];
   /** With room for this frame and all before it. */
   readonly plan?: Plan;
+  /** Of the map: a frame is a step if this has changed. */
+  readonly gist?: string;
   /** It says which share of the requests each card gets. */
   readonly isDivided?: boolean;
   /** Of the picture of an idea: the parts of its sheet that it has drawn on, and why it has nothing to show. */
@@ -99,7 +102,7 @@ export function figureScene(
   addArrowLabels(sheet, routes, rect(0, 0, size.width / scale, height / scale));
   const boxes = new Map<string, Box>();
   for (const box of sheet.boxes) {
-    // The same thing may be drawn twice, as with `pods` and `nodes`.
+    // The same thing may be drawn twice, as with `pods` and `zones`.
     let { id } = box;
     while (boxes.has(id)) id += '+';
     const [x, y, width, height] = [box.x * scale, box.y * scale, box.width * scale, box.height * scale];

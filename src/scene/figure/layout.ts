@@ -5,7 +5,7 @@ import type { Card, FigureContext, FigurePart } from './context.ts';
 import { type Cell, countOf, gridOf, type Member, sum } from './grid.ts';
 import { idleLink, linksBetween, withShares } from './links.ts';
 import type { NoteSide } from './notes.ts';
-import { type Fitted, fitted, isPileBelow, memberOf, placesOf } from './places.ts';
+import { type Fitted, fitted, memberOf, placesOf } from './places.ts';
 import type { Need, Plan } from './plan.ts';
 import { type Route, routesOf } from './routes.ts';
 import { drawnJoins, standsAside, tiersOf } from './tiers.ts';
@@ -54,10 +54,10 @@ export function layoutOf(
   const lanes = new Set(joins.flatMap(([from, to]) => (tierOf(to) > tierOf(from) + 1 ? tierOf(from) : []))).size;
   const [margin, padding, inner] = [(paper.width < 500 ? 10 : 19) / scale, PADDING / scale, frame ? FRAME_PADDING : 0];
   const width = paper.width / scale - 2 * margin;
-  const room = { x: margin + inner, width: width - 2 * inner, lanes, workers: context.workers, scale };
+  const room = { x: margin + inner, width: width - 2 * inner, lanes, scale };
   const [top, below] = [padding + (frame ? frame.need[3] + 8 : 0), inner + (frame?.need[4] ?? 0)];
   const stripHeight = ({ name, need }: Member): number =>
-    isStrip(name) ? Math.max(need[width < 700 ? 2 : 3], heightOfPart(name, false, 0, false) / scale) : need[3];
+    isStrip(name) ? Math.max(need[width < 700 ? 2 : 3], heightOfPart(name, false, false) / scale) : need[3];
   const heightAt = (stretch: number): number =>
     sum([top, gridOf(tiers, room, stretch).height, below, padding, tiers.length > 0 ? 0 : -STRIP_GAP]) +
     sum(strips.map((strip) => STRIP_GAP + stretch * stripHeight(strip) + strip.need[4]));
@@ -82,9 +82,7 @@ export function layoutOf(
   const fits = cells.map((cell) => fitted(context, cell));
   const cardsOf = (part: number): Card[] => {
     const fit = fits[tierOf(part)] as Fitted;
-    return [...(isPileBelow(fit) ? [] : fit.pile), ...fit.row].filter(
-      (card) => memberOf(fit.cell, card) === members[part],
-    );
+    return [...fit.pile, ...fit.row].filter((card) => memberOf(fit.cell, card) === members[part]);
   };
   const links = indexes.flatMap((tier) => {
     const own = joins.filter(([, to]) => tier.includes(to));

@@ -1,4 +1,4 @@
-/** Says whose pods are on the nodes, where there are several apps and no card says it. */
+/** Says whose pods are in the zones, where there are several apps and no card says it. */
 import { keyIn } from '../../model/objects/keys.ts';
 import { type Point, point } from '../kit/geometry.ts';
 import { appTile, tile } from '../kit/sheet/pods.ts';
@@ -12,10 +12,10 @@ const SIGN = 26;
 
 const widthOf = (name: string): number => SIGN + 8 + widthFor([name], false);
 
-/** The names of the apps that have pods on nodes or in zones. Pods without a workload are left out. */
+/** The names of the apps that have pods in zones. Pods without a workload are left out. */
 export const placedApps = ({ sheet }: FigureContext, parts: readonly FigurePart[]): string[] =>
   parts
-    .flatMap(({ name, cards }) => (/^(nodes?|zones)\b/.test(name) ? cards : []))
+    .flatMap(({ name, cards }) => (name === 'zones' ? cards : []))
     .flatMap(({ objects }) => objects)
     .flatMap((one) => (one.kind === 'Pod' && sheet.apps.of(keyIn(one))?.object) || [])
     .flatMap(({ kind, metadata }) => (kind === 'Pod' ? [] : metadata.name));

@@ -3,6 +3,7 @@
 import type { Pod, ReplicaSet, RoleBinding } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyIn, keyOf } from '../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { podTemplateOf, referencesOf } from '../../model/objects/references.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
 import { calledService, endpointsOf, mainUsers } from '../../model/traffic/requests.ts';
@@ -11,7 +12,7 @@ import { SYSTEM_COLOUR } from '../kit/colours.ts';
 import type { Colour } from '../kit/scene.ts';
 import { callBetween, usersAmong } from './calls.ts';
 import type { Card, FigureContext } from './context.ts';
-import { isComponent } from './objects.ts';
+import { isComponent, kindNamed } from './objects.ts';
 import { UNPLACED } from './pods.ts';
 import { refusalOf } from './refusals.ts';
 import { shareOf } from './shares.ts';
@@ -50,6 +51,10 @@ export const linksBetween = (context: FigureContext, sources: readonly Card[], t
 /** Two single cards that are joined in other frames keep a thin line while one of them is missing. */
 export function idleLink([from, ...sources]: readonly Card[], [to, ...targets]: readonly Card[]): Link[] {
   if (!from || !to || sources.length + targets.length > 0 || (from.objects[0] && to.objects[0])) return [];
+  // The pods of one workload have nothing to do with another that does not exist yet.
+  const isMissingWorkload = ({ id, objects }: Card): boolean =>
+    objects.length === 0 && WORKLOAD_KINDS.includes(kindNamed(id.split('/')[0] ?? '') ?? '');
+  if ([from, to].some(isMissingWorkload) && [from, to].some((card) => podsIn(card).length > 0)) return [];
   return [{ from, to, colour: SYSTEM_COLOUR, shape: 'thin', carries: false, isFailing: false, isDead: false }];
 }
 

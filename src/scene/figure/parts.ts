@@ -7,7 +7,7 @@ import { clockCard, counterCard, usersCard } from './counts.ts';
 import { addFrame } from './namespace-frame.ts';
 import { absentCard, componentCard, isComponent, kindNamed, objectCard, objectsNamed } from './objects.ts';
 import { containerCards, lonePodCard, probeCards } from './one-pod.ts';
-import { nodeCards, podCards, zoneCards } from './pods.ts';
+import { podCards, zoneCards } from './pods.ts';
 import { stripCard } from './strips.ts';
 
 /** Apps that call each other become parts of their own, and so do their Services. The clock stands with the users. */
@@ -68,12 +68,6 @@ function partOf(context: FigureContext, part: string): Omit<FigurePart, 'name'> 
       return one(clockCard(context), 130);
     case 'pods':
       return { cards: podCards(context, wanted), weight: 370 };
-    case 'nodes':
-    case 'node': {
-      const cards = nodeCards(context, wanted);
-      if (cards.length === 0) return one(absentCard(context, part, 'Node', wanted), 300);
-      return { cards, weight: wanted ? 300 : 425, isRow: wanted === undefined };
-    }
     case 'zones': {
       const cards = zoneCards(context);
       return cards.length > 0 ? { cards, weight: 400 } : one(absentCard(context, part, 'Zone'), 300);

@@ -5,30 +5,26 @@ import type { Card, FigureContext } from './context.ts';
 import { CARD_GAP, type Cell, cardHeight, countOf, GUTTER, type Member, sum } from './grid.ts';
 import type { Link } from './links.ts';
 import { noteHeight } from './notes.ts';
-import { UNPLACED, WAITING } from './pods.ts';
-import { BUS, type Place } from './routes.ts';
+import type { Place } from './routes.ts';
 import { WORDS } from './text.ts';
 
 const LEAST_HEIGHT = 32;
 
-/** The cards that a tier has room for. A `pile` lies above or below the `row`. */
+/** The cards that a tier has room for, in a row or in a pile. */
 export interface Fitted {
   readonly cell: Cell;
   readonly row: readonly Card[];
   readonly pile: readonly Card[];
 }
 
-/** Where lines come down to a row of nodes, the pods that wait keep out of their way, and get no line. */
-export const isPileBelow = ({ cell, row }: Fitted): boolean =>
-  row.length > 0 && cell.isAlone && cell.entries.length > 0;
-
 export const memberOf = ({ members }: Cell, card: Card): Member =>
   members.find(({ cards }) => cards.includes(card)) ?? (members.at(-1) as Member);
 
 /** The last card counts those that have no room. */
 export function fitted(context: FigureContext, cell: Cell): Fitted {
-  const { members, area, isAlone } = cell;
-  const [{ name, isRow }, cards] = [members[0] as Member, members.flatMap((member) => member.cards)];
+  const { members, area } = cell;
+  const { name } = members[0] as Member;
+  const cards = members.flatMap((member) => member.cards);
   const down = Math.max(1, Math.floor((area.height + 5) / (LEAST_HEIGHT + 5)));
   const few = (some: readonly Card[], most: number): readonly Card[] => {
     if (some.length <= most || most === 1 || name === 'probes') return some.slice(0, most);
@@ -36,18 +32,8 @@ export function fitted(context: FigureContext, cell: Cell): Fitted {
     const [label, objects] = [WORDS.more(rest.length), rest.flatMap((card) => card.objects)];
     return [...some.slice(0, most - 1), plainCard(context, `${name}/more`, objects, { name: label, label })];
   };
-  const piled = { cell, row: [], pile: few(cards, down) };
-  if (!isRow) {
-    const across = Math.max(countOf(cell), Math.floor(area.width / 190));
-    return cell.isRow ? { cell, row: few(cards, across), pile: [] } : piled;
-  }
-  const across = Math.floor((area.width + 6) / 103);
-  const waiting = cards.filter(({ id }) => id === UNPLACED && area.height >= 190);
-  const others = cards.filter((card) => !waiting.includes(card));
-  // Lines reach a pile directly, and a row only by a detour.
-  const isBetterPiled = !isAlone && others.length <= 4 && cards.length <= down && area.width < 170 * others.length;
-  const isInRow = !isBetterPiled && (others.length <= across || across > down) && area.height >= 120;
-  return isInRow ? { cell, row: few(others, across), pile: waiting } : piled;
+  const across = Math.max(countOf(cell), Math.floor(area.width / 190));
+  return cell.isRow ? { cell, row: few(cards, across), pile: [] } : { cell, row: [], pile: few(cards, down) };
 }
 
 export function placesOf(fits: readonly Fitted[], links: readonly Link[]): Map<Card, Place> {
@@ -66,9 +52,7 @@ function place(places: Map<Card, Place>, { cell, row, pile }: Fitted, links: rea
     earlier.findIndex((one) => links.some(({ from, to }) => from === one && to === card));
   const turn = (card: Card): number => links.find(({ to }) => to === card)?.turn ?? 0;
   const isFree =
-    !members.some(({ name }) => /^(nodes|zones)$/.test(name)) &&
-    new Set(entries).size === 1 &&
-    !entries.includes('call');
+    !members.some(({ name }) => name === 'zones') && new Set(entries).size === 1 && !entries.includes('call');
   const sorted = (cards: readonly Card[]): readonly Card[] =>
     isFree && cards.every((card) => rank(card) >= 0)
       ? cards.toSorted((one, other) => rank(one) - rank(other) || turn(one) - turn(other))
@@ -78,40 +62,27 @@ function place(places: Map<Card, Place>, { cell, row, pile }: Fitted, links: rea
   const isQueued = isAlone && row.length === 0 && pile.length > 1;
   const left = isQueued && entries.length > 0 ? GUTTER : 0;
   const width = area.width - left - (isQueued && hasExit ? GUTTER / 2 : 0);
-  const height = row.length > 0 ? WAITING : area.height;
+  const { height } = area;
   const gap = height / pile.length < 64 ? 5 : CARD_GAP;
   const after = (card: Card): number => gap + (countOf(cell) > 1 ? noteHeight(card, width) : 0);
   const free = height + gap - sum(pile.map(after));
   // Pods fill some of the room that is kept for a second card.
   const growth = pile.length === 1 && countOf(cell) > 1 && pile[0]?.height === Infinity ? 1.5 : 1;
-  const hasQueue = pile[0]?.id === UNPLACED && free > WAITING * pile.length;
-  const each = hasQueue ? (free - WAITING) / (pile.length - 1) : free / pile.length;
   const heightOf = (card: Card): number =>
-    wanted(card, width) === Infinity
-      ? each
-      : Math.min(card.id === UNPLACED && members[0]?.isRow ? each : free, growth * wanted(card, width));
+    wanted(card, width) === Infinity ? free / pile.length : Math.min(free, growth * wanted(card, width));
   const squeeze = Math.min(1, free / sum(pile.map(heightOf)));
   let y = area.y + (isAlone ? 0 : (free - squeeze * sum(pile.map(heightOf))) / 2);
-  const isBelow = isPileBelow({ cell, row, pile });
-  if (isBelow) y = bottom(area) - WAITING;
   for (const card of sorted(pile)) {
     places.set(card, { cell, isQueued, area: rect(area.x + left, y, width, squeeze * heightOf(card)) });
     y += squeeze * heightOf(card) + after(card);
   }
 
-  const hasBus = !isAlone && (entries.length > 0 || hasExit);
-  const taken = (pile.length > 0 ? WAITING + CARD_GAP : 0) + (hasBus ? BUS : 0);
   const hanging = Math.max(0, ...row.map((card) => noteHeight(card, area.width / row.length - 10)));
   const notes = Math.max(0, hanging - (cell.isRow ? Math.max(...members.map(({ need }) => need[4])) : 0));
-  const rest = rect(area.x, area.y + (isBelow ? 0 : taken), area.width, area.height - taken - notes);
-  const slots = columns(rest, row.length, members[0]?.isRow ? (row.length > 3 ? 6 : 10) : CARD_GAP);
+  const slots = columns({ ...area, height: area.height - notes }, row.length, CARD_GAP);
   for (const [i, card] of sorted(row).entries()) {
     const slot = slots[i] as Rect;
-    // Beside the nodes, the card of waiting pods is too narrow for a single line.
-    const own =
-      card.id === UNPLACED && card.height === WAITING
-        ? Math.min(slot.height, row.at(-1)?.height ?? slot.height)
-        : Math.min(slot.height, card.height === Infinity ? Infinity : wanted(card, slot.width));
+    const own = Math.min(slot.height, card.height === Infinity ? Infinity : wanted(card, slot.width));
     places.set(card, { cell, isQueued: !isAlone, area: { ...slot, y: slot.y + (slot.height - own) / 2, height: own } });
   }
 }

@@ -1,5 +1,5 @@
 /** What a figure's parts need in all of its frames. The layout follows this, so that nothing jumps while a film plays. */
-import { isStrip } from '../../model/figures/size.ts';
+import { type FigureLayout, isStrip } from '../../model/figures/size.ts';
 import type { Card, FigureContext, FigurePart } from './context.ts';
 import { placedApps } from './legend.ts';
 import { linksBetween } from './links.ts';
@@ -21,9 +21,15 @@ export interface Plan {
   readonly joins: readonly Join[];
   /** Pods wait for a node at some time. */
   readonly hasWaiting?: boolean;
-  /** The names of the apps on nodes or in zones, and of those among them that have a card of their own. */
+  /** The names of the apps in zones, and of those among them that have a card of their own. */
   readonly apps?: readonly string[];
   readonly named?: readonly string[];
+  /** Of a figure that is the map. Its `parts` are the cards below that. */
+  readonly map?: {
+    readonly heights: Readonly<Partial<Record<FigureLayout, number>>>;
+    readonly nodeLines: number;
+    readonly versions: Readonly<Record<string, readonly string[]>>;
+  };
 }
 
 /** A strip takes the whole width, which is at least this on a phone and on a wide page. */

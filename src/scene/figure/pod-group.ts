@@ -186,7 +186,7 @@ export function groupCard(
 }
 
 /** As large as they can be. Those that are not ready are the last to be left out. */
-export function addPods(
+function addPods(
   context: FigureContext,
   id: string,
   pods: readonly Pod[],
@@ -221,7 +221,7 @@ export function addPods(
 }
 
 /** How the pods are, from long to short. Requests that fail come first. */
-export function verdictOf({ sheet, failing }: FigureContext, pods: readonly Pod[]): { says: string[]; isBad: boolean } {
+function verdictOf({ sheet, failing }: FigureContext, pods: readonly Pod[]): { says: string[]; isBad: boolean } {
   const ends = pods.flatMap((pod) => failing[keyIn(pod)] ?? []);
   // A pod without power does not answer either, although no request may have timed out on it yet.
   const { length } = pods.filter(

@@ -20,7 +20,7 @@ export interface Place {
 }
 
 /** The room for lines above cards that stand side by side. */
-export const BUS = 32;
+const BUS = 32;
 /** A line ends straight for so long, to have room for its arrowhead. */
 const STRAIGHT = 16;
 /** A line returns to the start of the next row so far above it. */

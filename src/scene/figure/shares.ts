@@ -1,6 +1,8 @@
 /** Which share of the requests a card gets, and how that is written. */
+import type { Pod } from '../../model/api/generated/types.ts';
 import { rateOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
+import { workersOf } from '../kit/sheet/nodes.ts';
 import type { FigureContext, Gauge } from './context.ts';
 import { type Portion, portionsOf } from './routing.ts';
 import { WORDS } from './text.ts';
@@ -37,6 +39,18 @@ export function shareOf(
   );
   const [part = 0, all = 0] = [own, portions].map((some) => total(some.map(({ amount }) => amount)));
   return all === 0 ? undefined : { share: part / all, isSampled };
+}
+
+/** What each worker's pods get, from long to short. */
+export function sharesOfNodes(context: FigureContext): [node: string, notes: readonly string[]][] {
+  const { state } = context.sheet;
+  const shares = workersOf(context.sheet).flatMap((node) => {
+    const pods = state.keysOfKind('Pod').filter((key) => state.object<Pod>(key)?.spec.nodeName === node);
+    const share = shareOf(context, pods);
+    return share?.share ? { ...share, node } : [];
+  });
+  const gauges = gaugesOf(shares);
+  return shares.map(({ node }, i) => [node, gauges[i]?.notes ?? []]);
 }
 
 const DENOMINATORS = Array.from({ length: 22 }, (_, i) => i + 3);

@@ -5,7 +5,7 @@ import type { Join, Plan } from './plan.ts';
 export const leadsTo = (joins: readonly Join[], start: number, end: number): boolean =>
   start === end || joins.some(([from, to]) => from === start && leadsTo(joins, to, end));
 
-export const holdsPods = (part = ''): boolean => /^(pods|nodes?|zones)\b/.test(part);
+export const holdsPods = (part = ''): boolean => /^(pods|zones)\b/.test(part);
 
 const WORKLOAD = /^(deploy|sts|statefulset|ds|daemonset|rs|replicaset)/;
 
@@ -53,20 +53,20 @@ export function drawnJoins(plan: Plan): Join[] {
           one === from && next !== to && (first === 'call') === (by === 'call') && leadsTo(onward, next, to),
       ),
   );
-  // Arrows from several workloads to each node would cross. Colours and icons say whose pods are where.
+  // Arrows from several workloads to each zone would cross. Colours and icons say whose pods are where.
   const spread = direct.filter(
     ([from, to, by]) =>
       by === 'arrow' &&
       [from, to].some((one) => WORKLOAD.test(parts[one] ?? '') && !/^(rs|replicaset)/.test(parts[one] ?? '')) &&
-      [from, to].some((one) => /^(nodes|zones)$/.test(parts[one] ?? '')),
+      [from, to].some((one) => parts[one] === 'zones'),
   );
   return (plan.named?.length ?? 0) > 1 ? direct.filter((join) => !spread.includes(join)) : direct;
 }
 
-/** It stands below the others without lines: a namespace, or a budget whose arrows to each node would cross the pipes. */
+/** It stands below the others without lines: a namespace, or a budget whose arrows to each zone would cross the pipes. */
 export function standsAside(parts: readonly string[], joins: readonly Join[], part: number): boolean {
   const isPiped = (other: number): boolean =>
-    /^(nodes|zones)$/.test(parts[other] ?? '') && joins.some(([, to, by]) => to === other && by !== 'arrow');
+    parts[other] === 'zones' && joins.some(([, to, by]) => to === other && by !== 'arrow');
   const own = joins.filter(([from, to]) => from === part || to === part);
   if (own.length === 0) return joins.length > 0 && /^(ns|namespace)\//.test(parts[part] ?? '');
   return own.every(([from, to, by]) => by === 'arrow' && isPiped(from === part ? to : from));

@@ -25,6 +25,8 @@ export interface CellStyle {
   readonly hasAddresses: boolean;
   /** The column stands for several nodes, so a pod is known by its node. */
   readonly isFolded?: boolean;
+  /** Words give way before tiles shrink to dots. */
+  readonly keepsTiles?: boolean;
   /** The captions of a tile share a line. */
   readonly hasOneLine?: boolean;
   /** Where pods bring their own names: which of them is written, and the width that each pod has. */
@@ -84,6 +86,10 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
       yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
     for (const each of [size, medium, ...(style.isFolded ? [small] : [])])
       yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
+    for (const each of style.keepsTiles && !style.isBeside ? [medium, Math.min(size, 40)] : []) {
+      yield singles.map((group) => withCaptions(group, each));
+      yield singles.map((group) => withCaptions([{ ...group[0], word: undefined }, ...group.slice(1)], each));
+    }
     for (const each of [medium, small, DOT])
       yield singles.map((group) => withCaptions(group, group[0].word ? Math.max(small, each) : each));
   }

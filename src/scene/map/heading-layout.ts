@@ -26,6 +26,8 @@ export interface Heading extends Size {
   readonly waiting?: Rect;
   readonly chips: readonly (Chip & { readonly area: Rect })[];
   readonly scaling?: Rect;
+  /** The width of the − and + at the end of its first line. */
+  readonly stepper?: number;
 }
 
 export interface HeadingRoom {
@@ -33,6 +35,7 @@ export interface HeadingRoom {
   readonly cellWidth: number;
   readonly isThin: boolean;
   readonly hasGutter: boolean;
+  readonly stepper?: number;
 }
 
 export const HEADING_INDENT = 12;
@@ -47,12 +50,12 @@ export function headingOf(
   sheet: Sheet,
   contents: Contents,
   row: ShownRow,
-  { width: whole, cellWidth, isThin, hasGutter }: HeadingRoom,
+  { width: whole, cellWidth, isThin, hasGutter, stepper = 0 }: HeadingRoom,
 ): Heading {
   const isFailing = row.bars.some(({ key }) => contents.failures.has(key));
   const hasTab = isThin && hasGutter && contents.rows.length > FEW_ROWS && hasNamesake(row) && !isFailing;
   const onBar =
-    !hasGutter && !contents.isPlain && hasNamesake(row) ? placeOnBar(sheet, row, whole, isFailing) : undefined;
+    !hasGutter && !contents.isPlain && hasNamesake(row) ? placeOnBar(sheet, row, whole, isFailing, stepper) : undefined;
   const width = whole - (hasTab ? TAB_WIDTH - 6 : 0);
   if (!row.hasHeading) return { width, height: 0, isOneLine: true, notes: [], chips: [] };
   const isOneLine = isThin || !hasGutter || row.type === 'band';
@@ -74,7 +77,7 @@ export function headingOf(
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
   const scaling = isScaled ? take(44) : undefined;
-  return { width, height, isOneLine, hasTab, onBar, notes, waiting, chips, scaling };
+  return { width, height, isOneLine, hasTab, onBar, notes, waiting, chips, scaling, stepper };
 }
 
 /** Whether a workload's only Service has its name. */
@@ -82,9 +85,15 @@ export const hasNamesake = ({ type, bars, object }: ShownRow): boolean =>
   type === 'owner' && bars.length === 1 && bars[0]?.service.metadata.name === object.metadata.name;
 
 /** The workload's kind gives way to the Service's name, and to the cause of failing requests. */
-function placeOnBar({ state }: Sheet, row: ShownRow, barWidth: number, isFailing: boolean): Heading['onBar'] {
+function placeOnBar(
+  { state }: Sheet,
+  row: ShownRow,
+  barWidth: number,
+  isFailing: boolean,
+  stepper: number,
+): Heading['onBar'] {
   const { kind, metadata } = row.object;
-  const alone = Math.min(barWidth / 3, widestOf([statusOf(state, row).short]) + 2 * HEADING_INDENT);
+  const alone = stepper + Math.min(barWidth / 3, widestOf([statusOf(state, row).short]) + 2 * HEADING_INDENT);
   const withKind = alone + widestOf([kind]) + GAP;
   const fits = !isFailing && withKind + widestOf([`Service ${metadata.name}`]) + 3 * HEADING_INDENT <= barWidth;
   return fits ? { width: withKind, kind } : { width: alone, kind: '' };

@@ -134,7 +134,7 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const isSlim = across / shown.length < AGENTS_SIDE_BY_SIDE;
   const feet = feetOf(contents, isSlim, isLow);
   const planeHeight = contents.plane && !isPlaneBeside ? heightBelow(contents.plane) : 0;
-  const hasHistory = hasPlane && sheet.focus.hasControls === true;
+  const hasHistory = hasPlane && sheet.focus.hasControls === true && !sheet.focus.guided?.isPresented;
   const historyHeight = hasHistory && !isPlaneBeside ? sheet.by(0, 4 * LINE + 2) : 0;
   const belowColumns = (hasPlane ? WIRE_ROOM : 0) + planeHeight + historyHeight;
   // The users' way to the rules passes above the first row.
@@ -198,7 +198,11 @@ export const isCountedInHeading = ({ isSystem, folded }: Row, hasGutter: boolean
 
 export const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';
 
-function feetOf(contents: Contents, isSlim: boolean, isLow: boolean): Record<'capacity' | 'rules' | 'agents', number> {
+export function feetOf(
+  contents: Contents,
+  isSlim: boolean,
+  isLow: boolean,
+): Record<'capacity' | 'rules' | 'agents', number> {
   const { layers, service } = contents;
   const ruleLines = isLow ? RULE_LINES - 1 : RULE_LINES;
   return {
@@ -208,7 +212,7 @@ function feetOf(contents: Contents, isSlim: boolean, isLow: boolean): Record<'ca
   };
 }
 
-const agentLinesOf = ({ agents }: Contents, isSlim: boolean): string[][] => [
+export const agentLinesOf = ({ agents }: Contents, isSlim: boolean): string[][] => [
   ...groupBy(agents, (agent) => (agent === 'containerd' && !isSlim ? 'kubelet' : agent)).values(),
 ];
 
@@ -271,7 +275,7 @@ export function placeRow(row: ShownRow, heading: Heading, room: Rect, { isThin, 
 }
 
 /** Side by side where they fit, and a long one in several lines. */
-function placeAlerts(alerts: readonly Alert[], room: Rect): Placed<Alert>[] {
+export function placeAlerts(alerts: readonly Alert[], room: Rect): Placed<Alert>[] {
   const rest = alerts.length > MOST_ALERTS ? alerts.slice(MOST_ALERTS - 1) : [];
   const shown = alerts.slice(0, alerts.length - rest.length);
   if (rest.length > 0) shown.push({ id: 'fault/more', words: TEXT.moreFaults(rest.length) });

@@ -35,8 +35,8 @@ const MOST_CARDS = 6;
 /** To the right of the components, for their wires. */
 const RAILS = 40;
 
-const cardWidth = ({ width }: Rect, isBeside: boolean): number =>
-  (isBeside ? width - GAP - RAILS : width / 2 - 10) - 12;
+const cardWidth = ({ sideWidth }: Plane, { width }: Rect, isBeside: boolean): number =>
+  (isBeside ? width - GAP - RAILS : width - (sideWidth ?? width / 2 + 10)) - 12;
 
 const endOf = ({ frame, spokes, outside }: Arrangement): number =>
   Math.max(bottom(frame), ...[...spokes, ...outside].map(({ area }) => bottom(area)));
@@ -46,7 +46,7 @@ export const heightBelow = (plane: Plane): number => endOf(arrange(plane, rect(0
 export function planeLayoutOf(sheet: Sheet, plane: Plane, room: Rect, isBeside: boolean): PlaneLayout {
   const entries = sheet.ask('trail', { notBefore: sheet.focus.commandsFrom }) ?? [];
   const { slots, ...parts } = fitted(plane, room, isBeside, entries.length);
-  const cards = cardsOf(sheet, entries, slots.length, cardWidth(room, isBeside) - CARD_INDENT);
+  const cards = cardsOf(sheet, entries, slots.length, cardWidth(plane, room, isBeside) - CARD_INDENT);
   return { ...parts, cards: cards.map((card, i) => ({ ...card, area: slots[i] as Rect })) };
 }
 
@@ -60,7 +60,7 @@ function fitted(plane: Plane, room: Rect, isBeside: boolean, cardCount: number):
 }
 
 function arrange(plane: Plane, room: Rect, isBeside: boolean, isBrief: boolean, slots: number): Arrangement {
-  const apiWidth = cardWidth(room, isBeside) + 12;
+  const apiWidth = cardWidth(plane, room, isBeside) + 12;
   const x = isBeside ? room.x + GAP : room.x + apiWidth + 30;
   const width = isBeside ? apiWidth : right(room) - GAP - x;
   let { y } = room;

@@ -6,6 +6,7 @@ import {
   perform,
   type SimulatedCluster,
 } from '../../engine/cluster.ts';
+import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
 import { part } from '../../engine/kernel/parts.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
@@ -202,11 +203,21 @@ export class Performer {
     if ('break' in step) return [{ act: 'inject', fault: step.break }];
     if ('users' in step)
       return [step.users === 'stop' ? { act: 'stopAsking' } : { act: 'ask', users: this.inFull(step.users, path) }];
-    if ('heal' in step)
-      return lessonHost.cluster.faults
-        .filter(({ fault, by }) => by === undefined && ['all', fault.kind].includes(step.heal))
-        .map(({ id }) => ({ act: 'heal', id }));
+    if ('heal' in step) return this.healing(step.heal, path);
     return 'act' in step ? [step.act] : [];
+  }
+
+  /** `which` is `all`, a kind of fault, or a kind and a target. What is not broken needs no act. */
+  private healing(which: string, path: string): Act[] {
+    const { cluster } = this.lessonHost;
+    const [kind = '', target] = which.split(' ');
+    if (target !== undefined && FAULT_KINDS[kind]?.on === 'machine' && !cluster.kernel.machines.has(target))
+      throw new LessonError({ why: 'refused', path, what: `there is no machine named ${target}` });
+    const plain = (name = ''): string => `${name.replace(/^kube-/, '')}@`;
+    return cluster.faults
+      .filter(({ fault, by }) => by === undefined && ['all', fault.kind].includes(kind))
+      .filter(({ fault }) => !target || [fault.target].flat().some((one) => plain(one).startsWith(plain(target))))
+      .map(({ id }) => ({ act: 'heal', id }));
   }
 
   /** Senders and targets may have plain names, which the engine does not take. */

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { virtualTime } from '../api-time.ts';
 import type { App } from '../apps.ts';
 import { workersOf } from './nodes.ts';
 import { fewOf } from './pods.ts';
@@ -58,3 +59,8 @@ export const isAdjustable = ({ object }: App): boolean => object.kind === 'Deplo
 export const isPreempted = ({ metadata, status }: Pod): boolean =>
   metadata.deletionTimestamp !== undefined &&
   status?.conditions?.some(({ reason }) => reason === 'PreemptionByScheduler') === true;
+
+/** A pod that is placed at once needs no room among those that wait, which would push the rest aside for a moment. */
+export const isKeptWaiting = ({ spec, status, metadata }: Pod, now: number): boolean =>
+  spec.nodeName === undefined &&
+  (Boolean(status?.conditions?.length) || now - (virtualTime(metadata.creationTimestamp) ?? 0) > 2_000);

@@ -54,7 +54,9 @@ export function alertsOf(state: ClusterState, columns: readonly Column[], showsC
     .map((one) => ({ id: `fault/${one.id}`, words: brokenText(one), fault: one.id }));
   const hasOwnAlert = (component: Component): boolean =>
     replicasOf(state, component).every(({ address }) =>
-      state.faults.some(({ fault }) => fault.kind === 'component-crash' && fault.target === address),
+      state.faults.some(
+        ({ fault }) => fault.kind === 'component-crash' && (fault.target === address || fault.target === component),
+      ),
     );
   const down = showsComponents
     ? []

@@ -24,13 +24,16 @@ import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf, stillAnswering } from './failures.ts';
 import { missingCallNotes, type Note, notesOf } from './notes.ts';
 import { byArrival, type Call, callsAmong, inOrder, settledOrder } from './order.ts';
-import { type Plane, planeOf } from './parts.ts';
+import { forProjector, type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
 
 export interface Contents {
   /** See ../plain/picture.ts. */
   readonly isPlain: boolean;
+  /** See ../compact/index.ts. */
+  readonly isCompact?: boolean;
+  readonly nodeNotes?: ReadonlyMap<string, Note>;
   readonly hasPlugs: boolean;
   readonly layers: ReadonlySet<MapLayer>;
   readonly roles: Roles;
@@ -148,6 +151,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
   const hasComponent = (part: string): boolean => layers.has('components') && showsPart(focus.only, part);
   const nodes = nodesOf(sheet, rows, entry);
+  const plane = hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined;
   return {
     isPlain: false,
     hasPlugs: true,
@@ -158,9 +162,12 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
     arrivals: unordered.map(({ id }) => id),
     nodes,
     important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
-    plane: hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined,
+    plane: plane && focus.guided?.isPresented && !focus.only ? forProjector(sheet, plane) : plane,
     agents: ['kube-proxy', 'kubelet', 'containerd', 'cni'].filter(hasComponent),
-    hasUsers: layers.has('traffic') && showsPart(focus.only, 'users') && (users !== undefined || sheet.canAct),
+    hasUsers:
+      layers.has('traffic') &&
+      showsPart(focus.only, 'users') &&
+      (users !== undefined || (sheet.canAct && !focus.guided?.isInFrame)),
     calls,
     shelf: shelfOf(state, others, shownRows),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),

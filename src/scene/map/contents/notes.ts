@@ -20,6 +20,8 @@ export interface Note {
   /** For where the words do not fit. */
   readonly short?: string;
   readonly colour: Colour;
+  /** A figure leaves it out. */
+  readonly isDetail?: boolean;
 }
 
 export function titleOf({ type, object, isSystem, namespace }: Row): readonly [kind: string, name: string] {
@@ -62,13 +64,13 @@ export function notesOf(state: ClusterState, row: Row, evictions: Evictions): No
     ({ type, reason }) => type === 'ReplicaFailure' || reason === 'ProgressDeadlineExceeded',
   );
   const notes: Note[] = [];
-  if (unnoticed.length > 0) notes.push({ words: TEXT.row.unnoticed(unnoticed.length), colour: BAD });
+  if (unnoticed.length > 0) notes.push({ words: TEXT.row.unnoticed(unnoticed.length), colour: BAD, isDetail: true });
   if (isOutOfDate(state, row)) notes.push({ words: TEXT.row.outOfDate, colour: WARN });
-  if (countdown !== undefined) notes.push({ words: TEXT.row.evictsIn(countdown), colour: SOFT });
+  if (countdown !== undefined) notes.push({ words: TEXT.row.evictsIn(countdown), colour: SOFT, isDetail: true });
   if (problem?.reason !== undefined) notes.push({ words: problem.reason, colour: BAD });
   for (const { tag, isOld, pods } of row.apps[0]?.revisions.slice(0, MOST_REVISIONS) ?? []) {
     const ready = pods.filter((pod) => podState(pod).look === 'running').length;
-    notes.push({ words: TEXT.row.revision(tag, isOld, ready, pods.length), colour: SOFT });
+    notes.push({ words: TEXT.row.revision(tag, isOld, ready, pods.length), colour: SOFT, isDetail: true });
   }
   return notes;
 }

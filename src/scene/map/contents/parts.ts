@@ -13,6 +13,7 @@ import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../kit/heartbeats.ts'
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { foremost, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
 import { COMPONENT_NAMES, type Component, outageOf } from './components.ts';
 
 export interface Part {
@@ -39,6 +40,8 @@ export interface Plane {
   readonly etcd?: Part;
   /** The cloud, and its offer of a public address while no Service has asked for one. */
   readonly outside: readonly Part[];
+  /** Below the nodes: the room beside the API server, if that is not half of all. */
+  readonly sideWidth?: number;
 }
 
 const MOST_PROGRAMS = 2;
@@ -65,6 +68,18 @@ export function planeOf(sheet: Sheet, nodes: readonly string[]): Plane {
     apiserver: componentPart(sheet, 'apiserver', nodes),
     etcd: shows('etcd') ? componentPart(sheet, 'etcd', nodes) : undefined,
     outside: cloud ? [cloudPart(cloud), ...addressOffer(sheet)] : [],
+  };
+}
+
+/** A projector has room for the components. The rest is left out for as long as it works. */
+export function forProjector({ state }: Sheet, plane: Plane): Plane {
+  const isDown = ({ mode }: Part): boolean => mode === 'down';
+  return {
+    ...plane,
+    clients: plane.clients.filter((part) => isDown(part) || programAt(part.id)),
+    machines: plane.machines.filter((name) => state.machine(name)?.role === 'control-plane' || isOff(state, name)),
+    controllers: plane.controllers.filter(({ mode }) => mode !== 'absent'),
+    outside: plane.outside.filter(isDown),
   };
 }
 

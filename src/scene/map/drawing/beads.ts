@@ -33,7 +33,7 @@ export function addBeads(map: MapDrawing, pods: ReadonlyMap<string, PodPlace>, r
     const target = pods.get(request.pod ?? '');
     if (request.sender.startsWith('Pod/') && sender === undefined) continue;
     const way = rules ? throughRule(map, request, sender, target, rules) : alongBar(map, request, sender, target);
-    if (way !== undefined && (sender ? calls++ < MOST_CALLS : contents.hasUsers)) {
+    if (way !== undefined && (sender ? contents.isCompact || calls++ < MOST_CALLS : contents.hasUsers)) {
       const colour = request.end === 'answered' ? (target?.row.colour ?? BRAND) : BAD;
       sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points: way, colour, radius: 7 });
     }

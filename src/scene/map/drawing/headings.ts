@@ -4,7 +4,7 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { BAD, CANVAS, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
@@ -26,7 +26,7 @@ export function addRowGround(map: MapDrawing, row: PlacedRow): void {
   const { sheet, contents } = map;
   if (!row.hasHeading) return;
   const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
-  const fill = mix(row.colour, stepsBack ? 7 : 20, 'transparent');
+  const fill = contents.isCompact ? undefined : mix(row.colour, stepsBack ? 7 : 20, 'transparent');
   sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), {
     glides: true,
     connectsTo: connectable(map, row),
@@ -36,7 +36,7 @@ export function addRowGround(map: MapDrawing, row: PlacedRow): void {
 export function addHeading(map: MapDrawing, row: PlacedRow): void {
   if (!row.hasHeading) return;
   const { sheet } = map;
-  const { area, chips, waiting, scaling } = row.heading;
+  const { area, chips, waiting, scaling, stepper, onBar } = row.heading;
   // Across the columns, neither a heading nor the pods that wait in it may seem to be on a node.
   const paint = waiting
     ? { fill: SURFACE, stroke: SOFT, strokeWidth: 1.5, isDashed: true }
@@ -54,7 +54,11 @@ export function addHeading(map: MapDrawing, row: PlacedRow): void {
     const isFirst = sheet.boxes.every(({ id }) => id !== chip.key);
     addChip(map, isFirst ? chip.key : `${chip.key}#${row.id}`, chip, within(area, chip.area));
   }
-  if (scaling !== undefined) addScaling(sheet, row, within(area, scaling));
+  if (scaling !== undefined) addScaling(sheet, row, rect(area.x + scaling.x, area.y + scaling.y + 2, 120, 36));
+  if (stepper) {
+    const y = onBar ? row.area.y : area.y - 5;
+    addScaling(sheet, row, rect(right(area) - stepper, y, stepper, 34));
+  }
 }
 
 export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, ...shifted(outer, inner.x, inner.y) });
@@ -64,10 +68,10 @@ function addTitle(map: MapDrawing, row: PlacedRow): void {
   const { area, isOneLine, notes, chips, waiting, scaling } = row.heading;
   const [kind, name] = titleOf(row);
   const status = (contents.isPlain && wishOf(sheet, row)) || statusOf(sheet.state, row);
-  const width = area.width - HEADING_INDENT - 6;
+  const width = area.width - HEADING_INDENT - 6 - (row.heading.stepper ?? 0);
   const first = shifted(area, HEADING_INDENT, isOneLine ? 13 : 18);
   const second = shifted(first, 0, isOneLine ? 0 : LINE + 2);
-  const hidden = row.chips.length - chips.length;
+  const hidden = contents.isCompact ? 0 : row.chips.length - chips.length;
   const clip = hidden > 0 ? 24 : 0;
   const words = fitting(
     width - clip - (isOneLine ? widestOf([row.heading.hasTab ? name : `${kind} ${name}`]) + GAP : 0),
@@ -95,11 +99,11 @@ function addTitleOnBar(map: MapDrawing, row: PlacedRow, { width, kind }: NonNull
   const area = { ...bar, x: right(bar) - width, width };
   const { y } = centre(area);
   const status = statusOf(sheet.state, row);
-  const room = width - 2 * HEADING_INDENT;
+  const room = width - 2 * HEADING_INDENT - (row.heading.stepper ?? 0);
   const drawing = [
     box(area, { radius: 17, fill: SURFACE, stroke: SOFT, strokeWidth: 1.5 }),
     text(point(area.x + HEADING_INDENT, y), kind, { width: room, align: 'start', colour: SOFT }),
-    noteText(point(right(area) - HEADING_INDENT, y), { ...status, words: status.short }, room + 1, 'end'),
+    noteText(point(area.x + HEADING_INDENT + room, y), { ...status, words: status.short }, room + 1, 'end'),
   ];
   sheet.add(row.id, drawing, { ...titleOptions(map, row, status), area });
   const { area: below, notes } = row.heading;
@@ -141,7 +145,7 @@ function closeUpOf({ id, type, object, apps }: Row): string | undefined {
   return isBuiltIn(object) ? `idea/owners/${id}` : `idea/replicas/${id}`;
 }
 
-function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
+function addBandTitle({ sheet, contents, layout }: MapDrawing, row: PlacedRow): void {
   const { id, folded, heading, pods } = row;
   const [kind, name] = titleOf(row);
   const area = { ...heading.area, height: LINE + 2 };
@@ -162,8 +166,13 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
         : '';
   const width = area.width - widestOf([count]) - 48;
   const drawing = [
-    icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
-    named(point(area.x + 34, y), kind, name, { width, size: SMALL, align: 'start', colour: row.isSystem ? SOFT : INK }),
+    !contents.isCompact && icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
+    named(point(area.x + (contents.isCompact ? HEADING_INDENT : 34), y), kind, name, {
+      width,
+      size: SMALL,
+      align: 'start',
+      colour: row.isSystem ? SOFT : INK,
+    }),
     text(point(right(area) - 6, y), count, {
       width: area.width,
       align: 'end',
@@ -178,18 +187,20 @@ function addBandTitle({ sheet, layout }: MapDrawing, row: PlacedRow): void {
     aliases: row.isSystem ? ['lists/system'] : [],
     pods: elsewhere.map(({ key }) => key),
     action: { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
+    ...(contents.isCompact && { label: title, action: undefined }),
   });
 }
 
-function addScaling(sheet: Sheet, { id: key, object }: Row, { x, y }: Rect): void {
+function addScaling(sheet: Sheet, { id: key, object }: Row, area: Rect): void {
+  const [minus, plus] = columns(area, 2, GAP) as [Rect, Rect];
   const { replicas = 0 } = summaryOf(sheet.state, object) ?? {};
   const { name } = object.metadata;
   if (replicas > 0)
-    addButton(sheet, `scale-down/${key}`, rect(x, y + 2, 56, 36), '−', {
+    addButton(sheet, `scale-down/${key}`, minus, '−', {
       label: SHARED.lists.scaleDown(name),
       action: { do: 'scale', key, replicas, by: -1 },
     });
-  addButton(sheet, `scale-up/${key}`, rect(x + 64, y + 2, 56, 36), '+', {
+  addButton(sheet, `scale-up/${key}`, plus, '+', {
     label: SHARED.lists.scaleUp(name),
     action: { do: 'scale', key, replicas, by: 1 },
   });

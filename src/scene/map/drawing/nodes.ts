@@ -13,7 +13,7 @@ import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../..
 import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
 import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
-import { named } from '../../kit/sheet/type.ts';
+import { named, widestOf } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Note } from '../contents/notes.ts';
@@ -30,7 +30,7 @@ export function addNodes(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
   const { state } = sheet;
   const { isPlain } = contents;
-  const isPinned = !isPlain && !layout.street;
+  const isPinned = !isPlain && !contents.isCompact && !layout.street;
   const pod = contents.layers.has('capacity') || (sheet.focus.step && !isPlain) ? judgedPod(sheet) : undefined;
   const decision = pod && decisionFor(sheet, pod);
   const ground = rect(0, 0, right(layout.agents) + 4, layout.headEnd - 2);
@@ -61,7 +61,9 @@ export function addNodes(map: MapDrawing): void {
             sheet,
             node,
             bar,
-            hasPlug || (!sheet.focus.guided?.isPresented && trays.some((one) => one.isDead)) ? PLUG_WIDTH : 0,
+            hasPlug || (!contents.isCompact && !sheet.focus.guided?.isPresented && trays.some((one) => one.isDead))
+              ? PLUG_WIDTH
+              : 0,
             true,
           );
     const isInTitle = ({ words }: Note): boolean =>
@@ -69,6 +71,7 @@ export function addNodes(map: MapDrawing): void {
     const lines = isPlain ? 0 : Math.floor((head.height - NODE_HEAD) / LINE);
     const notes = headNotes(map, column, verdict)
       .filter((note) => note.words !== column.zone || !isInTitle(note))
+      .filter(({ words, short = words }, i) => !contents.isCompact || i === 0 || widestOf([short]) <= area.width + 6)
       .slice(0, lines);
     const isChosen = nodes.includes(decision?.node ?? '');
     sheet.add(
@@ -97,7 +100,7 @@ export function addNodes(map: MapDrawing): void {
         label: [columnLabel(state, column), verdict?.words].filter(Boolean).join(', '),
         ...(node === undefined
           ? {
-              action: isPlain && sheet.focus.guided ? undefined : { do: 'open', view: 'fleet' },
+              action: (isPlain || contents.isCompact) && sheet.focus.guided ? undefined : { do: 'open', view: 'fleet' },
               aliases: ['more-nodes'],
               tooltip: nodes.slice(0, 30).join(', '),
             }
@@ -125,7 +128,7 @@ export const machineBar = (area: Rect, kind: string, name: string, fill: Colour,
 export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: Rect, isPinned = false): boolean {
   const isDead = isOff(sheet.state, machine);
   const works = contents.hasPlugs && sheet.offers(`plug/${machine}`);
-  if (!sheet.state.machine(machine) || !(isDead || works)) return false;
+  if (!sheet.state.machine(machine) || !(works || (isDead && !contents.isCompact))) return false;
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
   const control: BoxOptions = { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } };
   addNodePlug(sheet, machine, bar, { glides: true, isPinned, ...(works && !contents.isPlain && control) });
@@ -133,9 +136,15 @@ export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: R
 }
 
 /** The most important first. */
-function headNotes({ sheet, contents }: MapDrawing, column: Column, verdict: Verdict | undefined): Note[] {
+export function headNotes(
+  { sheet, contents }: Omit<MapDrawing, 'layout'>,
+  column: Column,
+  verdict: Verdict | undefined,
+): Note[] {
   const { users, layers } = contents;
   const notes = troublesOf(sheet.state, column);
+  const own = contents.nodeNotes?.get(column.node ?? '');
+  if (own !== undefined) notes.push(own);
   if (verdict !== undefined) notes.push({ ...verdict, colour: SCHEDULER });
   // During an upgrade, its kubelet has another version than that of the first node.
   const version = versionOf(sheet.state, column.node);

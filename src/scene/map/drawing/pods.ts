@@ -45,6 +45,7 @@ type Places = Map<string, PodPlace>;
 
 /** A local volume has a caption only in a cell that is three times as wide as that. */
 const VOLUME_WIDTH = { bare: 44, captioned: 104 };
+const DISK = 36;
 /** Below the first height captions have to stand beside their tiles. Below the second they do if the cells are wide. */
 const BESIDE = { always: 96, ifWide: 150, width: 215, plainWidth: 170 };
 
@@ -55,6 +56,8 @@ interface Cell extends Rect {
   /** On the plain map: how many pods the fullest cell has. */
   readonly most: number;
   readonly isFolded?: boolean;
+  /** No tile is larger than this. */
+  readonly largest?: number;
 }
 
 /** Returns their places by their keys. */
@@ -73,12 +76,20 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
       ? !layout.plane &&
         row.cells.height < BESIDE.ifWide &&
         layout.columns.every(({ area }) => most * BESIDE.plainWidth <= area.width)
-      : row.cells.height < (isWide ? BESIDE.ifWide : BESIDE.always);
+      : row.cells.height < (isWide && !contents.isCompact ? BESIDE.ifWide : BESIDE.always);
     for (const column of isCountedInHeading(row, layout.hasGutter) ? [] : layout.columns) {
       const id = `${row.id}/${column.id}`;
       const pods = byColumn.get(column) ?? [];
       const local = volumes.filter(({ node }) => columnOf.get(node) === column);
       const cell = partOf(column.area, row.cells);
+      if (contents.isCompact && !isBeside && pods.length === 1 && local.length > 0) {
+        // The disk stands beside the tile, and leaves the whole width to the words below.
+        addCell(map, row, { ...cell, id, pods, isBeside, most, largest: cell.width - 2 * DISK - 8 }, places);
+        const square = places.get(pods[0]?.key ?? '')?.tile ?? cell;
+        const width = Math.min(VOLUME_WIDTH.bare, right(cell) - right(square));
+        addVolumes(sheet, id, local, { ...square, x: right(square) + 4, width });
+        continue;
+      }
       const hasRoom = cell.width >= 3 * VOLUME_WIDTH.captioned && cell.height > 70;
       const width = cell.width - (local.length === 0 ? 0 : hasRoom ? VOLUME_WIDTH.captioned : VOLUME_WIDTH.bare);
       if (row.folded) addCount(sheet, id, pods, cell, row.isSystem);
@@ -116,7 +127,7 @@ function addCell(map: MapDrawing, row: PlacedRow, cell: Cell, places: Places): v
     ? plainMeasures(map, row, cell)
     : usualMeasures(cell, bar !== undefined);
   const { size } = measures;
-  const style = { ...measures, isBeside, hasAddresses, isFolded: cell.isFolded };
+  const style = { ...measures, isBeside, hasAddresses, isFolded: cell.isFolded, keepsTiles: contents.isCompact };
   const items = itemsOf(pods, cell.width, style);
   const free = cell.width - totalWidth(items, style);
   const spare = clamp(free / (items.length + 1), 0, 16);
@@ -135,10 +146,13 @@ function addCell(map: MapDrawing, row: PlacedRow, cell: Cell, places: Places): v
 /** `drop` is the room above the tiles. */
 type Measures = Pick<CellStyle, 'size' | 'naming' | 'hasOneLine'> & { readonly drop: number };
 
-function usualMeasures({ height, isBeside }: Cell, hasBar: boolean): Measures {
+function usualMeasures({ height, isBeside, largest = 96 }: Cell, hasBar: boolean): Measures {
   if (height < 44) return { drop: hasBar ? 8 : 2, size: Math.max(22, height - 10), hasOneLine: true };
   const drop = hasBar ? Math.round(height * (isBeside ? 0.24 : 0.16)) : 6;
-  return { drop, size: Math.min(isBeside ? 68 : 96, height - drop - (isBeside ? 3 : 2 * LINE + 4)) };
+  return {
+    drop,
+    size: Math.min(isBeside ? 68 : clamp(largest, 24, 96), height - drop - (isBeside ? 3 : 2 * LINE + 4)),
+  };
 }
 
 /** The fullest cell decides how large all pods are. */
@@ -259,7 +273,7 @@ function addVolumes(sheet: Sheet, id: string, volumes: readonly LocalVolume[], r
   const label = TEXT.localVolumes(volumes.length);
   const hasCaption = room.width > VOLUME_WIDTH.bare + 1;
   const at = shifted(centre(room), 0, hasCaption ? -10 : 0);
-  const area = around(at, 36);
+  const area = around(at, DISK);
   const drawing = [
     box(area, { radius: 7, fill: mix(MANILA, 40), stroke: SOFT, strokeWidth: 1.5 }),
     glyph(at, GLYPHS.hardDrive, 26, INK),

@@ -42,7 +42,7 @@ export function addUsers(map: MapDrawing): void {
   const earlier = isUndecided ? TEXT.users.lostOrWaiting : TEXT.users.lostEarlier;
   const total = lost > 0 ? { words: (hasRecovered ? earlier : TEXT.users.lost)(lost), colour: SOFT } : undefined;
   const control = controlOf(map, isBad);
-  const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
+  const isInside = !contents.isCompact && users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
   const origin = isInside ? { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT } : undefined;
   const notes = [title, cause, total, origin].flatMap((note) => note ?? []);
   const room = area.width - FACES_WIDTH - GAP;
@@ -95,7 +95,7 @@ export function addUsers(map: MapDrawing): void {
   const pipes = pipesOf(map);
   sheet.wires.push(...pipes);
   // The pinned head covers the beginning of the pipes.
-  for (const { points, colour, width: strokeWidth } of layout.street ? [] : pipes.slice(-1)) {
+  for (const { points, colour, width: strokeWidth } of layout.street || contents.isCompact ? [] : pipes.slice(-1)) {
     const top = points[0] as Point;
     const stub = line([top, point(top.x, layout.headEnd)], { stroke: colour, strokeWidth });
     sheet.add('users/pipe', stub, { layer: 'card', isPinned: true });

@@ -1,0 +1,68 @@
+/** Which parts of `show` the map draws itself, and which layers a figure needs. */
+
+import { controlActions } from '../model/figures/controls.ts';
+import type { Figure } from '../model/figures/figure.ts';
+import type { Step } from '../model/lessons/lesson.ts';
+import { MAP_LAYERS, type MapLayer, shownLayers } from '../model/map-layers.ts';
+import { isComponent, kindNamed } from '../scene/figure/objects.ts';
+
+export const kindOfPart = (part: string): string => kindNamed(part.split('/')[0] ?? '') ?? '';
+
+export const WORKLOADS = /^(Deployment|StatefulSet|DaemonSet|Job|CronJob)$/;
+export const ENTRANCES = /^(Service|Ingress|Gateway|HTTPRoute)$/;
+
+/** Any other part is a card below the map. */
+export const isOnMap = (part: string): boolean =>
+  /^(users|pods|nodes?|zones|clock|counter)(\/|$)/.test(part) ||
+  isComponent(part) ||
+  WORKLOADS.test(kindOfPart(part)) ||
+  ENTRANCES.test(kindOfPart(part));
+
+const allActions = (figure: Figure): Step[] => [...(figure.run ?? []), ...controlActions(figure)];
+
+const AGENT_OF_FAULT: Readonly<Partial<Record<string, string>>> = {
+  'kubelet-stop': 'kubelet',
+  'runtime-stop': 'containerd',
+  'kube-proxy-stop': 'kube-proxy',
+  'etcd-slow-disk': 'etcd',
+  'etcd-disk-loss': 'etcd',
+};
+
+/** The components that an action is done to. Nearly every action sets all of them to work, which is no reason to draw them. */
+function componentsOf(step: Step): string[] {
+  if (typeof step === 'string')
+    return /\b(systemctl|etc\/kubernetes\/manifests)\b/.test(step)
+      ? (step.match(/apiserver|scheduler|controller-manager|etcd|kubelet|containerd/g) ?? [])
+      : [];
+  if ('act' in step && step.act.act === 'etcd') return ['etcd'];
+  if ('act' in step && step.act.act === 'inject') return componentsOf({ break: step.act.fault });
+  if (!('break' in step)) return [];
+  const { kind, target = [], to = [] } = step.break;
+  return [AGENT_OF_FAULT[kind] ?? target, to].flat().map((one) => one.replace(/^kube-(?!proxy)|@.*/g, ''));
+}
+
+export const componentsIn = (figure: Figure): string[] => [
+  ...figure.show.filter(isComponent),
+  ...[...figure.prepare, ...allActions(figure)].flatMap(componentsOf),
+];
+
+/** Those of a story in which the figure's components act, and those that show what its manifests and commands change. */
+export function layersOf(figure: Figure): MapLayer[] {
+  const { text, files, show } = figure;
+  const actors = componentsIn(figure).map((component) => (component === 'containerd' ? 'kubelet' : component));
+  const ofStory = shownLayers({ story: [{ actors, objects: [] }] });
+  const all = [text, ...Object.values(files)].join('\n');
+  const commands = JSON.stringify(allActions(figure));
+  const hasRequests = /\brequests"?:\s*\{?\s*"?(cpu|memory)|--requests\b/.test(all);
+  const hasTraffic = show.some((part) => part === 'users' || ENTRANCES.test(kindOfPart(part)));
+  const isAboutRoom = /--requests\b|\brequests\.(cpu|memory)|\bpods? (pending|unschedulable|preempted)\b/.test(text);
+  const isOn: Record<MapLayer, boolean> = {
+    traffic: hasTraffic || Boolean(figure.users?.length),
+    components: ofStory.includes('components'),
+    rules: ofStory.includes('rules'),
+    capacity:
+      /kubectl taint\b/.test(commands) || (hasRequests && (ofStory.includes('capacity') || isAboutRoom || !hasTraffic)),
+    storage: /PersistentVolume|volumeClaimTemplates/.test(all) || /\b(configmaps?|cm|secrets?)[ /]/.test(commands),
+  };
+  return MAP_LAYERS.filter((layer) => isOn[layer]);
+}

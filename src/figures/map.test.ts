@@ -1,0 +1,101 @@
+/** Figures that are the map, among them the first tries of an author. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import type { Figure } from '../model/figures/figure.ts';
+import type { Scene } from '../scene/kit/scene.ts';
+import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { checkFigure, loadFigures, readFigure, record } from './index.ts';
+
+await loadFigures();
+
+const FOLDER = 'src/figures/testdata';
+const FILES = Object.fromEntries(
+  readdirSync(FOLDER).map((name) => [`./${name}`, readFileSync(`${FOLDER}/${name}`, 'utf8')]),
+);
+const saved = (name: string): string => FILES[`./${name}.figure.yaml`] ?? '';
+
+function figureOf(text: string): Figure {
+  const read = readFigure(text, FILES);
+  if ('mistakes' in read) throw new Error(JSON.stringify(read.mistakes));
+  return read.figure;
+}
+
+function onPhone(text: string): { first: Scene; last: Scene; scenes: Scene[] } {
+  const figure = figureOf(text);
+  const { mistakes, remarks, fit } = checkFigure(figure);
+  const warnings = remarks.filter(({ level, what }) => level === 'warning' && !what.includes('guess'));
+  expect([...mistakes, ...warnings]).toEqual([]);
+  const scenes = record(figure, { layout: 'narrow', ...fit }).film.frames.map(({ scene }) => scene);
+  expect(new Set(scenes.map(({ height }) => height)).size).toBe(1);
+  // A highlight tints the words below it.
+  expect(scenes.flatMap(flawsOf).filter((flaw) => !flaw.startsWith('outline/'))).toEqual([]);
+  expect(scenes.some(({ boxes }) => boxes.some(({ action }) => action))).toBe(Boolean(figure.interactive));
+  return { first: scenes[0] as Scene, last: scenes.at(-1) as Scene, scenes };
+}
+
+const idsIn = ({ boxes }: Scene, start: string): string[] =>
+  boxes.flatMap(({ id }) => (id.startsWith(start) ? id : []));
+
+it.each([
+  ['', ['traffic']],
+  ['run: { unplug: $node }', ['traffic']],
+  ['button: { label: Stop, run: { stop: scheduler } }', ['traffic', 'components']],
+  ['run: { stop: kube-proxy@$node }', ['traffic', 'components', 'rules']],
+  ['run: kubectl set resources deploy/api --requests=cpu=3', ['traffic', 'capacity']],
+  ['run: { apply: ./tiers.yaml }', ['traffic', 'storage']],
+  ['view: map\nlayers: rules', ['rules']],
+  ['show: [pods]', undefined],
+])('a manifest with %j has the layers %j', (rest, layers) => {
+  expect(figureOf(`manifest: ./api.yaml\n${rest}`).layers).toEqual(layers);
+});
+
+it('a manifest alone has users at its Ingress, and controls where the reader may act', () => {
+  const { first } = onPhone('manifest: [./images.yaml, ./tiers.yaml]\ninteractive: true');
+  expect(textOf(first.boxes)).toMatch(/Ingress.*web.*api.*postgres.*100\s% served/);
+  expect(textOf(first.boxes)).not.toMatch(/System|nginx|orrery-images/);
+  for (const control of ['plug/', 'scale-up/']) expect(idsIn(first, control)).toHaveLength(3);
+});
+
+it('three tiers have each pod once, and lose all requests with the database', () => {
+  const { first, last } = onPhone(saved('three-tiers'));
+  expect(idsIn(first, 'Pod/')).toHaveLength(5);
+  expect(textOf(last.boxes)).toMatch(/\b0\s% served/);
+});
+
+it('a migration has no Job before it is applied, and its versions differ', () => {
+  const { first, last } = onPhone(saved('migration'));
+  expect([first, last].map((scene) => idsIn(scene, 'Job/').length)).toEqual([0, 1]);
+  const [before, after] = [first, last].map(({ boxes }) => boxes.filter(({ id }) => id.startsWith('Pod/default/api')));
+  expect(textOf(before ?? [])).toMatch(/(1\.0.*){3}/);
+  expect(textOf(after ?? [])).toMatch(/(2\.0.*){3}/);
+  expect(JSON.stringify(before)).toContain('app-aqua');
+  expect(JSON.stringify(after)).not.toContain('app-aqua');
+});
+
+it('a node joins, and a guess at that action is told its form', () => {
+  const { first, last } = onPhone(saved('node-joins'));
+  for (const start of ['node/', 'Pod/']) expect([first, last].map((one) => idsIn(one, start).length)).toEqual([2, 3]);
+  expect(readFigure(saved('node-joins').replace('add-node', 'act: { act: add-node }'), FILES)).toEqual({
+    mistakes: [{ line: 5, what: expect.stringContaining('form is "add-node"') }],
+  });
+});
+
+it('two buttons stop the scheduler and scale', () => {
+  expect(checkFigure(figureOf(saved('two-buttons'))).mistakes).toEqual([]);
+});
+
+it('the map takes the words of its author', () => {
+  const { last } = onPhone(`manifest: [./api.yaml, ./ds.yaml]
+show: [deployment/api, nodes, output]
+notes: { deployment/api: Ours, node/kind-worker2: Rented }
+fields: { deployment/api: spec.replicas }
+words: { Node: Host }
+hide: log-collector
+look: deployment/api
+counter: ready pods
+run: kubectl scale deploy/api --replicas=4
+until: new pod ready`);
+  expect(textOf(last.boxes)).toMatch(/Host.*Ours replicas: 4.*Rented 7 ready pods.*scaled/);
+  expect(textOf(last.boxes)).not.toContain('log-collector');
+  expect(idsIn(last, 'outline/')).toContain('outline/Deployment/default/api');
+});
