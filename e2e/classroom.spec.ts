@@ -32,10 +32,8 @@ for (const view of ['machines', 'idea/cluster'])
     await asReturning(wall);
     await wall.goto(own.url);
     await button(wall, pattern`^${say('commands.present')}`).click();
-    // The bar hides from the pointer after a few seconds, but the keyboard always reaches it.
-    await button(wall, say('app/presenter.withKey', { label: say('app/presenter.labels.lessons'), key: 'L' })).press(
-      'Enter',
-    );
+    await button(wall, say('app/presenter.moreTools')).click();
+    await wall.getByRole('menuitem', { name: say('app/presenter.labels.lessons') }).click();
     const [chooser] = await Promise.all([
       wall.waitForEvent('filechooser'),
       button(wall, say('app/presenter.lessons.file')).click(),
@@ -76,6 +74,15 @@ for (const view of ['machines', 'idea/cluster'])
       say('teach/poll.share', { percent: 50, count: 1 }),
     );
     expect(await findings(student)).toEqual([]);
+
+    await wall.keyboard.press('t');
+    await wall.locator('[data-prompt]').fill('kubectl delete pod hello --force');
+    await wall.keyboard.press('Enter');
+    await expect(student.getByRole('heading', { name: say('teach/student.whatIf') })).toBeVisible();
+    await expect(student.getByText(/force deleted/)).toBeVisible();
+    await expect(pod(student)).toBeHidden();
+    await button(notes, say('teach/notes.returnTo', { slide: 1 })).click();
+    for (const page of [wall, student]) await expect(pod(page)).toBeVisible();
 
     await wall.keyboard.press('s');
     await pod(wall).click();

@@ -30,7 +30,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: pattern`^${say('app/presenter.labels.leave')}` })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
-  await expect(clock(page)).toContainText(say('app/presenter.paused'));
+  await expect(page.getByRole('button', { name: say('app/presenter.paused') })).toBeVisible();
 
   // On a busy computer the story has gone on before the pause.
   await expect(told(page)).toHaveText(/^\d \/ 9$/);
@@ -108,7 +108,7 @@ test.describe('from the back row', () => {
     await expect(page.locator('[data-part^="Pod/default/web"]').first()).toBeVisible();
     await expect.poll(async () => (await textBelow(page, 20)).join()).toMatch(/1\d\.\d px: kind-worker/);
     await page.keyboard.press('p');
-    for (const view of ['machines', 'apps', 'idea/cluster']) {
+    for (const view of ['machines', 'apps']) {
       await expect(page.locator(`[data-view="${view}"] [data-part^="Pod/default/web"]`).first()).toBeVisible();
       await isReadable(page);
       await page.keyboard.press('v');
@@ -116,8 +116,64 @@ test.describe('from the back row', () => {
     await page.keyboard.press('t');
     await expect(page.locator('[data-prompt]')).toBeFocused();
     await page.keyboard.type('kubectl get pods -o wide\n');
-    await expect(page.locator('samp', { hasText: /Running.*kind-worker2/ })).toBeVisible();
+    await expect(page.getByRole('log')).toContainText(/Running.*kind-worker2/);
     await isReadable(page);
+  });
+
+  test('a student’s question takes three clicks or one command, and Escape returns to the slide', {
+    tag: '@long',
+  }, async ({ page }) => {
+    test.slow();
+    const part = (id: string) => page.locator(`[data-part="${id}"]`);
+    const whatIf = button(page, say('app/presenter.labels.whatIf'));
+    const headline = wall(page).locator('header');
+    async function goTo(slide: number): Promise<void> {
+      await page.keyboard.press('g');
+      await button(page, stopAt(LECTURE, slide).name).click();
+      await expect(headline).toContainText(shown(stopAt(LECTURE, slide).intro));
+      await expect(wall(page)).toHaveAttribute('aria-busy', 'false');
+    }
+    async function returnTo(slide: number): Promise<void> {
+      await expect(button(page, say('app/presenter.returnTo', { slide }))).toBeVisible();
+      await isReadable(page);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('application')).toHaveAttribute('data-view', stopAt(LECTURE, slide).view ?? '');
+      await expect(told(page)).toHaveText(`${slide} / ${LECTURE.stops.length}`);
+    }
+    await page.goto('index.html?teach');
+    await button(page, say('app/presenter.lessons.ready.present')).click();
+    await expect(page.getByRole('heading', { name: stopAt(LECTURE, 1).name })).toBeVisible();
+
+    await goTo(3);
+    await page.keyboard.press('t');
+    await page.locator('[data-prompt]').fill('kubectl create deployment blog --image=nginx');
+    await page.keyboard.press('Enter');
+    await expect(part('Deployment/default/blog')).toBeInViewport();
+    await returnTo(3);
+
+    await goTo(7);
+    await whatIf.click();
+    await part('etcd').click();
+    await button(page, say('free-play.stop', { name: 'etcd', count: 2, all: 3 })).click();
+    await expect(part('etcd')).toHaveAccessibleName(/1 of 3/);
+    await expect(part('Deployment/default/blog')).toBeHidden();
+    await returnTo(7);
+
+    await goTo(16);
+    await press(page);
+    await page.keyboard.press('Space');
+    await whatIf.click();
+    await part('plug/kind-worker2').click();
+    await page.keyboard.press('Space');
+    await expect(button(page, say('app/presenter.paused'))).toBeVisible();
+    await button(page, say('diagram.showLayers')).click();
+    await page.getByRole('menuitemradio', { name: say('diagram.layers.rules') }).click();
+    await expect(page.locator('[data-part^="rules"]').first()).toBeInViewport();
+    await page.keyboard.press('End');
+    await expect(part('node/kind-worker2')).toHaveAccessibleName(/NotReady/);
+    await returnTo(16);
+    await expect(wall(page)).toHaveAttribute('data-phase', 'playing');
+    await expect(clock(page)).toContainText(say('app/presenter.paused'));
   });
 
   test('a clicker does the task of a chapter, and stays for its result', { tag: '@long' }, async ({ page }) => {

@@ -11,7 +11,7 @@ import { sentence, TEXT } from './text.ts';
 export function troubleOf(health: readonly HealthLine[], { lines: [worst] }: Apps): Situation | undefined {
   if (worst?.state === 'fails') return ofApp(worst);
   const { state, text, line } = summaryOf(health);
-  const ofCluster = line && { lead: stopped(text), rest: say(line.fact) };
+  const ofCluster = line && withoutRepeat(text, say(line.fact));
   if (state === 'stopped' || worst?.state !== 'waits') return ofCluster;
   return ofApp(worst);
 }
@@ -21,6 +21,9 @@ export function calmOf({ count, lines: [first] }: Apps): Situation {
   if (count === 0) return { lead: TEXT.rest.empty, rest: TEXT.rest.emptyHint };
   return { lead: TEXT.rest.fine(count), rest: TEXT.rest.fineHint };
 }
+
+const withoutRepeat = (brief: string, whole: string): Situation =>
+  whole.startsWith(brief) ? { lead: whole, rest: '' } : { lead: stopped(brief), rest: whole };
 
 const ofApp = ({ brief, why }: AppLine): Situation => ({ lead: stopped(sentence(say(brief))), rest: say(why) });
 

@@ -8,6 +8,7 @@ import {
 } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { BridgeRequest, BridgeResponse } from '../model/protocol/bridge.ts';
+import type { Detours } from './detours.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { Input } from './protocol.ts';
@@ -18,6 +19,7 @@ import { SlowReplay } from './slow-replay.ts';
 interface BridgeHost {
   readonly clock: Clock;
   readonly player: Player;
+  readonly detours: Detours;
   history(): History | undefined;
   returnToNewest(): void;
   /** Runs what may make the engine fail; `stop` says when the processor has had enough. */
@@ -73,6 +75,7 @@ export class BridgeClients {
 
   /** Whether time is theirs just now. The past can be looked at in peace, and a pause counts once all have hung up. */
   get haveTime(): boolean {
+    if (this.host.detours.guardsSlide) return false;
     if (!this.areThere || this.host.history()?.isPast !== false) return false;
     return this.exchanges.size > 0 || this.host.player.playing || this.slowReplay.isFlying(this.now);
   }
@@ -91,7 +94,7 @@ export class BridgeClients {
     if (visit?.do === 'allowWebhooks') return;
     this.ticker.catchUp(2 * BUSY_MS);
     this.dropStale();
-    this.heardAt = visit === null ? Number.NEGATIVE_INFINITY : this.host.clock.now();
+    this.heardAt = visit === null || this.host.detours.guardsSlide ? Number.NEGATIVE_INFINITY : this.host.clock.now();
     this.ticker.wake(BUSY_MS);
     if (visit === null) for (const id of [...this.exchanges.keys()]) this.take({ do: 'close', id });
     else this.take(visit);
@@ -111,8 +114,9 @@ export class BridgeClients {
       if (this.webhooks.delete(`${answer.server} ${answer.call}`) && !history.isPast)
         history.input({ act: 'answerWebhook', answer }, () => {});
     } else if (visit.do === 'open') {
-      if (history.isPast) this.host.returnToNewest();
-      if (this.allowsWebhooks && !history.cluster.calls.allowsWebhooks)
+      const { guardsSlide } = this.host.detours;
+      if (history.isPast && !guardsSlide) this.host.returnToNewest();
+      if (this.allowsWebhooks && !guardsSlide && !history.cluster.calls.allowsWebhooks)
         history.input({ act: 'allowWebhooks' }, () => {});
       this.listenForWebhooks(history);
       if (isRead(visit.request)) this.read(history, id, visit.request);
@@ -145,7 +149,9 @@ export class BridgeClients {
         return;
       }
       this.exchanges.set(id, { readOnlyCall, isWaiting: true });
-      this.slowReplay.add(readOnlyCall.way, cluster.now, this.host.player.visitedRate);
+      // A slide's clock does not run for a read, so the answer cannot wait for its time.
+      if (this.host.detours.guardsSlide) for (const piece of readOnlyCall.take(cluster, Infinity)) this.tell(id, piece);
+      else this.slowReplay.add(readOnlyCall.way, cluster.now, this.host.player.visitedRate);
     } catch {
       stopIfPartMissed();
       // Only the copy has failed.
@@ -154,6 +160,7 @@ export class BridgeClients {
   }
 
   private write(history: History, id: number, request: RestRequest): void {
+    if (this.host.detours.holds({ type: 'visit', visit: { do: 'open', id, request } }, true)) return;
     const { cluster } = history;
     this.act(history, id, { act: 'request', request }, () => {
       const call = cluster.calls.expect(request, (piece) => {
@@ -208,11 +215,13 @@ export class BridgeClients {
     const { cluster } = history;
     this.host.work((stop) => {
       if (!this.areThere) cluster.publish();
-      if (!this.haveTime) return;
-      this.listenForWebhooks(history);
-      const open = this.webhooks.size;
-      const ms = open > 0 ? realMs / this.host.player.visitedRate : realMs;
-      this.host.player.advanceVisited(history, ms, () => this.webhooks.size > open || stop());
+      if (this.haveTime) {
+        this.listenForWebhooks(history);
+        const open = this.webhooks.size;
+        const ms = open > 0 ? realMs / this.host.player.visitedRate : realMs;
+        this.host.player.advanceVisited(history, ms, () => this.webhooks.size > open || stop());
+      }
+      if (history.isPast) return;
       for (const [id, exchange] of this.exchanges)
         if ('readOnlyCall' in exchange) for (const piece of exchange.readOnlyCall.take(cluster)) this.tell(id, piece);
     });

@@ -118,6 +118,7 @@ export function createWorkerSource({ inPage = false, startsAfter, after }: Worke
     beat: (to, still) => send({ type: 'beat', to, still }),
     visible: (visible) => configure({ type: 'visible', visible }),
     seek: (at, branch) => send({ type: 'seek', at, branch }),
+    detour: (order) => configure({ type: 'detour', order }),
     renameBranch: (branch, name) => send({ type: 'renameBranch', branch, name }),
     deleteBranch: (branch) => send({ type: 'deleteBranch', branch }),
     compare: (what) => send({ type: 'compare', what }),

@@ -292,6 +292,12 @@ export class History {
     this.current.lastChoice = this.cluster.kernel.choices.last;
   }
 
+  /** Goes on from the shown moment in a new branch, so that the present one stays as it is. */
+  branchOff(title: string): void {
+    if (!this.isPast) this.keep();
+    this.fork(this.cluster.position, title);
+  }
+
   /** Shows a new branch that ends just before the last thing that was done. False if nothing was. */
   undoLast(): boolean {
     const done = this.current.inputs.slice(0, this.head.entered);

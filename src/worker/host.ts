@@ -3,6 +3,7 @@ import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
+import { Detours } from './detours.ts';
 import { Follower } from './follower.ts';
 import type { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
@@ -25,6 +26,7 @@ const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
   'inspect',
   'oneByOne',
   'speed',
+  'detour',
 ]);
 
 type Post = (message: FromWorker) => void;
@@ -43,6 +45,7 @@ export class Host {
   private readonly parts: PartLoader;
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.shown.number, ...part }));
   private readonly bridgeClients: BridgeClients;
+  private readonly detours: Detours;
   private comparison: SideBySide | undefined;
   private follower: Follower | undefined;
   private options: ClusterOptions = {};
@@ -74,7 +77,15 @@ export class Host {
       speed: () => player.speed,
       begin: (history, start, record) => this.begin(history, start, record),
     });
+    this.detours = new Detours({
+      shown: this.shown,
+      player,
+      post,
+      receive: (message) => this.receive(message),
+      show: () => this.show(),
+    });
     this.bridgeClients = new BridgeClients({
+      detours: this.detours,
       clock,
       player,
       history: () => this.shown.history,
@@ -98,7 +109,7 @@ export class Host {
   }
 
   private handle(message: ToWorker): void {
-    if (this.longTasks.holds(message)) return;
+    if (this.longTasks.holds(message) || this.detours.holds(message)) return;
     if (!WHILE_LED.has(message.type)) this.follower = undefined;
     const { shown, opening, player } = this;
     const { history } = shown;
@@ -157,6 +168,9 @@ export class Host {
         break;
       case 'seek':
         if (history !== undefined) this.longTasks.seek(history, message.at, message.branch, () => this.show());
+        break;
+      case 'detour':
+        this.detours.receive(message.order);
         break;
       case 'renameBranch':
         history?.rename(message.branch, message.name);

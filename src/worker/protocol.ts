@@ -6,6 +6,7 @@ import type { ClusterOptions } from '../model/cluster.ts';
 import type { Act as Input, Outcome } from '../model/protocol/act.ts';
 import type { BridgeRequest } from '../model/protocol/bridge.ts';
 import type { CompareWith } from '../model/protocol/comparison.ts';
+import type { DetourOrder } from '../model/protocol/detour.ts';
 import type { LeaderPosition } from '../model/protocol/lead.ts';
 import type { Speed, Start } from '../model/protocol/playback.ts';
 import type { Query, QueryAnswers } from '../model/protocol/query.ts';
@@ -62,6 +63,7 @@ export type ToWorker =
   | { readonly type: 'visible'; readonly visible: boolean }
   /** Show another time of a branch (the shown one, when none is named); it goes on from there when it plays. */
   | { readonly type: 'seek'; readonly at: number; readonly branch?: number }
+  | { readonly type: 'detour'; readonly order: DetourOrder }
   | { readonly type: 'renameBranch'; readonly branch: number; readonly name: string }
   /** The branch that is shown cannot be deleted. */
   | { readonly type: 'deleteBranch'; readonly branch: number }

@@ -4,6 +4,7 @@ import type { LedRun, LoadReport, Run, RunRecord } from '../runs/run.ts';
 import type { Act, Outcome } from './act.ts';
 import type { BridgeRequest, BridgeResponse } from './bridge.ts';
 import type { CompareWith, Difference } from './comparison.ts';
+import type { DetourOrder, DetourStart } from './detour.ts';
 import type { Frame } from './frame.ts';
 import type { LeaderPosition } from './lead.ts';
 import type { FramePosition, HistoryView, Playback, Progress, Speed, Start } from './playback.ts';
@@ -55,6 +56,8 @@ export interface ClusterSource {
   visible(visible: boolean): void;
   /** Shows another time of a branch, by default of the current one. */
   seek(at: number, branch?: number): void;
+  /** Leaves a slide for a branch of its own, or returns to it. */
+  detour?(order: DetourOrder): void;
   renameBranch(branch: number, name: string): void;
   deleteBranch(branch: number): void;
   /** Runs a second cluster on the same clock; null stops it. */
@@ -112,6 +115,9 @@ export type EngineEvent =
   /** A script of the engine has not arrived; whatever needs it waits for `retryScript`. */
   | { readonly type: 'scriptMissing' }
   | ({ readonly type: 'visited' } & BridgeResponse)
+  /** An act on a guarded slide waits for a detour. */
+  | { readonly type: 'unscripted' }
+  | { readonly type: 'detourBegun'; readonly start: DetourStart }
   | { readonly type: 'history'; readonly history: HistoryView }
   /** Without `progress`, the work has ended or was cancelled. */
   | { readonly type: 'making'; readonly progress?: Progress }

@@ -76,7 +76,7 @@ export function headingOf(
   const chips = flow(shownChips(sheet, contents, row, isThin), take(0), chipSize);
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
-  const scaling = isScaled ? take(44) : undefined;
+  const scaling = isScaled && !sheet.focus.guided?.isPresented ? take(44) : undefined;
   return { width, height, isOneLine, hasTab, onBar, notes, waiting, chips, scaling, stepper };
 }
 

@@ -20,6 +20,7 @@ import { LayerSwitches } from './LayerSwitches.tsx';
 
 export { sentenceOf, whileMoving } from '../../scene/kit/sentence.ts';
 export { useAnswers } from '../session/use-answers.ts';
+export { useHasEnded } from './band/Band.tsx';
 export { situationStore } from './band/situation.ts';
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';

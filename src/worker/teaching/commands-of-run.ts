@@ -39,12 +39,12 @@ interface Terminal {
 const INTERRUPT = '\x03';
 const END_OF_INPUT = '\x04';
 
-/** What was done in a run, in the order in which it began. What was typed ahead and discarded by Ctrl-C is not in it. */
-export function doneIn(run: Run): (Command | OtherAct)[] {
+/** What was done in a run from its `first` input on, in the order in which it began. What was typed ahead and discarded by Ctrl-C is not in it. */
+export function doneIn(run: Run, first = 0): (Command | OtherAct)[] {
   const cluster = createCluster(run.options, run.choices).outlive(() => {});
   const follower = new TerminalFollower(cluster);
   const head = new Playhead(cluster);
-  head.onEnter = ({ input, refused }) => void (refused || follower.hear(input));
+  head.onEnter = ({ input, refused }) => void (refused || head.entered < first || follower.hear(input));
   const script = scriptOf(run);
   head.replayTo(script, script.end.at, ({ to }: Message) => {
     if (to.startsWith('kubectl@')) follower.look();
@@ -79,7 +79,7 @@ class TerminalFollower {
       this.done.push({ at: cluster.now, act, ...(isOnly && { healed: kind }) });
       return;
     }
-    const terminal = this.terminals.get(act.terminal) ?? { history: [], waiting: [] };
+    const terminal = this.terminals.get(act.terminal) ?? { history: cluster.commandHistory(act.terminal), waiting: [] };
     this.terminals.set(act.terminal, terminal);
     const { running } = terminal;
     const { editor, download } = cluster.terminal(act.terminal, Number.MAX_SAFE_INTEGER);

@@ -1,4 +1,5 @@
 /** "Make a lesson of this run". A stop is kept only if it plays, with as many seeds as `kube-orrery check` tries. */
+
 import { type ClusterOptions, createCluster, Lookahead, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { readLesson } from '../../lessons/read.ts';
@@ -24,6 +25,7 @@ import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play, rehearse } from '../lessons/stops.ts';
 import { TERMINAL } from '../lessons/watch.ts';
 import { type Command, doneIn, type OtherAct } from './commands-of-run.ts';
+import { playLeadIn } from './lead-in.ts';
 import { stepOf, waysBefore, waysOf, waysToFinish } from './steps-of-run.ts';
 import { stoppedIn } from './stopped-parts.ts';
 import { findingsOf, withVariables } from './variables.ts';
@@ -63,7 +65,7 @@ export function goOnDrafting(run: RunToDraft | null): Draft | DraftProgress {
 
 /** Minutes of waiting, as for a bad image, are slow with ten seeds. So a draft with the run's own seed is offered first. */
 function* withEarlyDraft(run: RunToDraft): Generator<DraftProgress, Draft> {
-  const done = doneIn(run);
+  const done = doneIn(run, run.detour?.start.inputs);
   const early = yield* stepsOfDraft(run, done, 1);
   return dependsOnSeed(run, done) ? yield* stepsOfDraft(run, done, CHECKED_SEEDS, early) : early;
 }
@@ -78,7 +80,7 @@ function dependsOnSeed(run: RunToDraft, done: Done): boolean {
 }
 
 export function draftOf(run: RunToDraft, seeds = CHECKED_SEEDS): Draft {
-  const done = doneIn(run);
+  const done = doneIn(run, run.detour?.start.inputs);
   const steps = stepsOfDraft(run, done, dependsOnSeed(run, done) ? seeds : 1);
   for (;;) {
     const step = steps.next();
@@ -89,7 +91,7 @@ export function draftOf(run: RunToDraft, seeds = CHECKED_SEEDS): Draft {
 function* stepsOfDraft(run: RunToDraft, done: Done, seeds: number, early?: Draft): Generator<DraftProgress, Draft> {
   const isAllowed = ([key, value]: [string, unknown]): boolean => isValid({ cluster: { [key]: value } });
   const cluster: ClusterOptions = Object.fromEntries(Object.entries(run.options).filter(isAllowed));
-  const drafter = new Drafter(cluster, seeds, findingsOf(run.choices));
+  const drafter = new Drafter(cluster, seeds, run);
   const leftOut = Object.keys(run.options).filter((key) => !(key in cluster));
   const groups = groupsOf(done);
   for (const [tried, group] of groups.entries()) {
@@ -132,12 +134,16 @@ class Drafter {
   private variables = new Map<string, string>();
   private readonly generated: ReadonlyMap<string, Finding>;
 
-  constructor(options: ClusterOptions, seeds: number, generated: ReadonlyMap<string, Finding>) {
-    this.generated = generated;
-    this.played = Array.from({ length: seeds }, (_, i) => ({
-      cluster: createCluster({ ...options, seed: (options.seed ?? 1) + i }),
-      names: {},
-    }));
+  constructor(options: ClusterOptions, seeds: number, { choices, detour }: RunToDraft) {
+    // A lead-in leaves out earlier slides and the objects that they created, so a detour's objects cannot be counted.
+    this.generated = new Map(
+      [...findingsOf(choices)].map(([name, finding]) => [name, detour ? { ...finding, nth: undefined } : finding]),
+    );
+    this.endedAt = detour?.start.at;
+    this.played = Array.from({ length: seeds }, (_, i) => {
+      const cluster = createCluster({ ...options, seed: (options.seed ?? 1) + i });
+      return { cluster, names: detour ? playLeadIn(cluster, detour.leadIn) : {} };
+    });
   }
 
   /** A lesson has one terminal, where a run may have had one on each node. */

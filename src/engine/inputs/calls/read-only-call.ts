@@ -70,10 +70,10 @@ export class ReadOnlyCall {
     return this.heard.some(({ piece }) => isLastPiece(piece));
   }
 
-  /** The pieces of the response that are due at the original's current time. */
-  take({ kernel }: Pick<Cluster, 'kernel'>): Piece[] {
+  /** The pieces of the response that are due at the original's current time, or at that one. */
+  take({ kernel }: Pick<Cluster, 'kernel'>, now = kernel.now): Piece[] {
     if (this.heard.length === 0) return this.tail?.(kernel) ?? [];
-    const due = this.heard.findLastIndex(({ at }) => at <= kernel.now) + 1;
+    const due = this.heard.findLastIndex(({ at }) => at <= now) + 1;
     return this.heard.splice(0, due).map(({ piece }) => piece);
   }
 }

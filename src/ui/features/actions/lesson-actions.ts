@@ -69,7 +69,7 @@ export function followLessonOfAddress(session: Session, isAtOnce: boolean): void
 /** While a lesson leads, the keys that go on and back are its own; says whether one does. */
 export function turnLesson(session: Session, way: 'next' | 'previous'): boolean {
   const stop = stopOf(lessonStore(session).getState());
-  if (stop === undefined || stop.goal !== undefined) return false;
+  if (stop === undefined || stop.goal !== undefined || lessonStore(session).getState().isHeld) return false;
   void import('../lesson/runner.ts').then((runner) => runner[way](session));
   return true;
 }

@@ -29,7 +29,7 @@ const COMMAND_MS = 10_000;
 const LONG_LABEL = 16;
 
 /** The buttons for the selection, for a call that is being drawn, or else for the cluster. */
-export default function Choices(): ReactNode {
+export default function Choices({ foldsSuggestions = false }: { readonly foldsSuggestions?: boolean }): ReactNode {
   const session = useSession();
   const selection = useView((state) => state.selection);
   const connecting = useView((state) => state.connecting);
@@ -39,7 +39,7 @@ export default function Choices(): ReactNode {
   const isSelection = connecting === null && selection !== null;
   const questions = isSelection ? questionsFor(session, selection.type === 'object' && !isGone) : [];
   // A phone has no room for a row of buttons, so one menu holds them all.
-  const isFolded = useMedia(PHONE) && connecting === null;
+  const isFolded = (useMedia(PHONE) || (foldsSuggestions && !isSelection)) && connecting === null;
   const direct = offered.filter(({ menu }) => menu === undefined);
   const menus = [...groupBy(offered, ({ menu }) => menu)];
   const buttons = isFolded ? [] : direct;
@@ -85,10 +85,14 @@ export default function Choices(): ReactNode {
           {icon ? undefined : label}
         </Button>
       ))}
-      {isFolded && folded.length > 0 && <Menu label={isSelection ? TEXT.actions : TEXT.suggestions} items={folded} />}
+      {isFolded && folded.length > 0 && (
+        <Menu label={isSelection ? TEXT.actions : TEXT.suggestions} items={() => folded} />
+      )}
       {!isFolded && (
         <>
-          {menus.map(([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={items.map(itemOf)} />)}
+          {menus.map(
+            ([menu, items]) => menu && <Menu key={menu} label={TEXT.menus[menu]} items={() => items.map(itemOf)} />,
+          )}
           {questions.map(({ id, label, run }) => (
             <Button key={id} onClick={run}>
               {label}
@@ -157,9 +161,16 @@ const itemOf = ({ id, label, effect, isDanger, run }: Choice): MenuItem => ({
   run,
 });
 
-function Menu({ label, items }: { readonly label: string; readonly items: readonly MenuItem[] }): ReactNode {
+export function Menu({
+  label,
+  items,
+}: {
+  readonly label: string;
+  items(session: Session): readonly MenuItem[];
+}): ReactNode {
+  const session = useSession();
   return (
-    <MenuButton label={label} className={styles.menu} up items={() => items}>
+    <MenuButton label={label} className={styles.menu} up items={() => items(session)}>
       {label}
       <Icon name="chevronUp" size={12} />
     </MenuButton>

@@ -1,12 +1,15 @@
 /** What the bar offers for the thing that is selected. */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { tcpPortsOf } from '../../../model/apps/users-port.ts';
+import { componentOf } from '../../../model/machines/address.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
+import { replicasOf } from '../../../scene/kit/status.ts';
 import { followOne } from '../../session/followed-request.ts';
 import { enterView, insideOf } from '../../session/inside.ts';
 import type { Session } from '../../session/session.ts';
@@ -21,6 +24,7 @@ import { type Choice, choiceOf } from './choice.ts';
 import { asking, connect, USERS } from './connect.ts';
 import { carryOut } from './last-act.ts';
 import { selectorRepairs } from './selectors.ts';
+import { CONTROL_PLANE, waysToStop } from './stopping.ts';
 import { TEXT } from './text.ts';
 import { LONG_RUNNING, othersThan, type Workload } from './workloads.ts';
 
@@ -35,6 +39,7 @@ export function choicesFor(session: Session, selection: Selection): Choice[] {
   return [
     ...(object ? ofObject(session, object) : []),
     ...(isUsers ? ofUsers(session) : []),
+    ...(selection.type === 'component' ? ofReplicas(session, componentOf(selection.address)) : []),
     ...faults(session, selection),
     ...closeUps(session, selection),
   ];
@@ -129,6 +134,11 @@ function ofUsers(session: Session): Choice[] {
     ...targets(session, USERS),
   ];
 }
+
+const ofReplicas = (session: Session, component: string): Choice[] =>
+  CONTROL_PLANE.includes(component) && replicasOf(session.mirror, component).length > 1
+    ? waysToStop(session, component)
+    : [];
 
 const faults = (session: Session, selection: Selection): Choice[] =>
   actionsFor(session, selection, 'fault').map(({ id, label, run }) => ({

@@ -1,9 +1,9 @@
-import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
-import { type LessonPlace } from './store.ts';
 import { dump } from 'js-yaml';
 import type { Draft, DraftedStop } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Step, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
+import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
 import { slideOf } from './recorded-slide.ts';
+import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 
 const [NAME_LENGTH, SENTENCE_LENGTH] = [80, 380];
@@ -33,7 +33,9 @@ export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
 
 /** The stops that a slide needs, and the slide itself as far as it had come at that time. */
 export function leadInOf(lesson: Lesson, { index, phase, visits }: LessonPlace, at: number): Lesson {
-  const stops = lesson.stops.map((stop, i): Stop => ({ ...stop, view: viewAt(lesson, i), show: shownAt(lesson, i) ?? ['all'] }));
+  const stops = lesson.stops.map(
+    (stop, i): Stop => ({ ...stop, view: viewAt(lesson, i), show: shownAt(lesson, i) ?? ['all'] }),
+  );
   const slide = stops[index] as Stop;
   const { name, view, show, choices, prepare, intro } = slide;
   const opening: Stop = { name, view, show, choices, prepare, let: slide.let, intro };
@@ -45,8 +47,13 @@ export function leadInOf(lesson: Lesson, { index, phase, visits }: LessonPlace, 
 
 /** A detour becomes a lesson of its own, because what it has done to the cluster would make later slides false. */
 export function textOfDetour(leadIn: Lesson, draft: Draft, title: string, layers: string): string {
-  const stops = draft.stops.map(withSentences).map((stop): Stop => ({ ...stop, view: 'map', show: ['all'], objects: ['all'], choices: { layers } }));
-  return commentOn(draft.leftOut) + yamlOf({ ...leadIn, title: plain(title, NAME_LENGTH), cluster: draft.cluster, stops: [...leadIn.stops, ...stops] });
+  const stops = draft.stops
+    .map(withSentences)
+    .map((stop): Stop => ({ ...stop, view: 'map', show: ['all'], objects: ['all'], choices: { layers } }));
+  return (
+    commentOn(draft.leftOut) +
+    yamlOf({ ...leadIn, title: plain(title, NAME_LENGTH), cluster: draft.cluster, stops: [...leadIn.stops, ...stops] })
+  );
 }
 
 function commentOn(leftOut: Draft['leftOut']): string {

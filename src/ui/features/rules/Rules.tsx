@@ -42,7 +42,13 @@ export function Rules(): ReactNode {
   const [compared, setCompared] = useState<string>();
   // The counters move where the requests come in.
   const entry = useMirror('users', () => entryOf(mirror, mainUsers(mirror.users)));
-  const node = chooseNode(nodes, chosen, selected, entry);
+  const living = useMirror('frame', () =>
+    chooseNode(
+      nodes.filter((name) => mirror.machine(name)?.powered),
+      entry,
+    ),
+  );
+  const node = chooseNode(nodes, chosen, selected, living);
   const others = nodes.filter((name) => name !== node);
   const other = chooseNode(others, compared);
   return (

@@ -9,6 +9,7 @@ import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
 import { openView, select, setChoice } from '../../session/view.ts';
+import { detourStore, restoreDetour } from '../lesson/detour.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonAsSaved } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
@@ -37,6 +38,7 @@ export function sightNow(session: Session): Sight {
     layers: session.view.getState().choices.layers,
     camera: session.camera.getState().shown,
     lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
+    detour: detourStore(session).getState().detour,
   };
 }
 
@@ -55,10 +57,14 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   if (!(await loadRun(session, moment))) return;
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
-  const { selection = null, lesson } = sight;
+  const { selection = null, lesson, detour } = sight;
   closeLesson(session);
-  if (lesson && source)
-    await openLesson(session, source, { id: lesson.id, release, place: lesson.place, auto: 'nothing' });
+  if (lesson && source) {
+    // A stop that was playing must not go on in the detour's cluster.
+    const place = detour ? { ...lesson.place, phase: 'before' as const } : lesson.place;
+    const isOpen = await openLesson(session, source, { id: lesson.id, release, place, auto: 'nothing' });
+    if (isOpen && detour) restoreDetour(session, detour, lesson.place);
+  }
   if (release !== undefined) say(session, TEXT.lessonRewritten);
   else if (saved && source === undefined) say(session, TEXT.lessonGone);
   if (sight.view !== undefined) openView(session, sight.view);

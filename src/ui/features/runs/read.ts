@@ -5,6 +5,7 @@ import type { Run } from '../../../worker/protocol.ts';
 import { readRun } from '../../../worker/run-file.ts';
 import type { Camera } from '../../session/camera.ts';
 import { TELLINGS } from '../../session/preferences.ts';
+import type { Detour } from '../lesson/detour.ts';
 import type { LessonPlace } from '../lesson/store.ts';
 
 /** How somebody looked at a run. */
@@ -18,6 +19,8 @@ export interface Sight {
   readonly camera?: Camera;
   /** By its name, or with its text. */
   readonly lesson?: { readonly id?: string; readonly text?: string; readonly place: LessonPlace };
+  /** The run is a detour from that place. */
+  readonly detour?: Detour;
 }
 
 /** A saved run with one more field, which versions that do not know it pass over. */
@@ -28,7 +31,7 @@ export interface Moment extends Run {
 /** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
 export function readMoment(text: string): Moment {
   const run = readRun(text);
-  const { telling, selection, view, layers, camera, lesson } = Object(JSON.parse(text).sight);
+  const { telling, selection, view, layers, camera, lesson, detour } = Object(JSON.parse(text).sight);
   const sight: Sight = {
     ...(TELLINGS.includes(telling) && { telling }),
     ...(SELECTIONS.has(selection?.type) && has(selection, SELECTIONS.get(selection.type)) && { selection }),
@@ -36,6 +39,7 @@ export function readMoment(text: string): Moment {
     ...(typeof layers === 'string' && { layers }),
     ...(has(camera, { x: 'number', y: 'number', zoom: 'number' }) && camera.zoom > 0 && { camera }),
     ...(typeof (lesson?.text ?? lesson?.id) === 'string' && isPlace(lesson.place) && { lesson }),
+    ...(isDetour(detour) && { detour }),
   };
   return { ...run, sight };
 }
@@ -52,6 +56,13 @@ const SELECTIONS = new Map<string, Shape>([
 
 const has = (value: unknown, shape: Shape = {}): boolean =>
   Object.entries(shape).every(([name, type]) => typeof (Object(value)[name] ?? undefined) === type);
+
+const isDetour = (detour: Detour): boolean =>
+  has(detour, { auto: 'string' }) &&
+  has(detour.start, { at: 'number', after: 'number', inputs: 'number' }) &&
+  has(detour.held, { at: 'number' }) &&
+  has(detour.held.view, { address: 'string', choices: 'object', outer: 'string' }) &&
+  isViewAddress(detour.held.view.address);
 
 const isPlace = (place: LessonPlace): boolean =>
   has(place, { index: 'number', phase: 'string', answers: 'object' }) &&

@@ -11,7 +11,13 @@ const FRAGMENT = '#run=';
 
 const moments = () => import('./moment.ts');
 const textOfRun = async (run: Moment): Promise<string> => (await import('../../../worker/run-file.ts')).writeRun(run);
-const currentRun = async (session: Session): Promise<Moment> => (await moments()).takeMoment(session);
+
+/** Whoever is given a detour gets its cluster, without the slides. */
+async function currentRun(session: Session): Promise<Moment> {
+  const moment = await (await moments()).takeMoment(session);
+  const { detour, lesson: _, ...sight } = moment.sight;
+  return detour ? { ...moment, sight } : moment;
+}
 
 /** Rejects if the user decides to keep it private. */
 async function runToShare(session: Session): Promise<Moment> {

@@ -1,7 +1,7 @@
 /** What a presenting page and its window with the notes say to each other, within one browser. */
 import type { Asked } from './scene.ts';
 
-export type Move = 'next' | 'previous' | 'beat' | 'result' | 'blank';
+export type Move = 'next' | 'previous' | 'beat' | 'result' | 'blank' | 'return';
 
 /** What clickers send, and the keys beside them. */
 export const MOVE_KEYS: Readonly<Record<string, Move>> = {
@@ -10,6 +10,7 @@ export const MOVE_KEYS: Readonly<Record<string, Move>> = {
   ArrowRight: 'beat',
   ArrowLeft: 'previous',
   End: 'result',
+  Escape: 'return',
   b: 'blank',
   B: 'blank',
   '.': 'blank',
@@ -19,6 +20,7 @@ export const MOVE_KEYS: Readonly<Record<string, Move>> = {
 export interface Notes {
   readonly title?: string;
   readonly isBlank: boolean;
+  readonly isDetour?: boolean;
   readonly stops: readonly string[];
   readonly index: number;
   /** The minutes of the plan at which the stop begins and ends, and at which the lesson ends. */

@@ -22,6 +22,8 @@ export interface Asked {
 /** What a stage shows besides its run. */
 export interface TeachersScreen {
   readonly title?: string;
+  /** The teacher has left the slides to try something out. */
+  readonly isDetour?: boolean;
   readonly direction: Direction;
   readonly selection: Selection | null;
   readonly question?: Asked;
@@ -50,7 +52,7 @@ export function countsOf(session: Session, { id, answers }: Asked): number[] {
 /** The question of the present stop, unless the cluster is answering it. */
 export function questionNow(session: Session): Asked | undefined {
   const state = lessonStore(session).getState();
-  const question = state.visits[state.index] && stopOf(state)?.question;
+  const question = state.isHeld ? undefined : state.visits[state.index] && stopOf(state)?.question;
   if (question === undefined || state.phase === 'playing' || (state.phase === 'before' && !isAsking(state)))
     return undefined;
   const asked = {
@@ -59,22 +61,15 @@ export function questionNow(session: Session): Asked | undefined {
     answers: question.answers.map(({ text }) => text),
   };
   if (state.phase === 'before') return asked;
-  // The teacher has gone on to something of their own.
-  if (isUndirected(session)) return undefined;
   return { ...asked, right: question.answers.findIndex(({ right }) => right), counts: countsOf(session, asked) };
 }
 
-/** Whether the stage tells something that the teacher did between the stops. */
-export const isUndirected = (session: Session): boolean =>
-  Object.keys(session.direction.getState()).every((key) => key === 'commandsFrom');
-
 /** The control of the present stop, unless the teacher works on the cluster itself. */
 export function experimentNow(session: Session): TeachersScreen['experiment'] {
-  const { lesson, visits, index, phase, value } = lessonStore(session).getState();
+  const { lesson, visits, index, phase, value, isHeld } = lessonStore(session).getState();
   const { name = '', control } = lesson?.stops[index] ?? {};
   const visit = visits[index];
-  if (!lesson || !control || !visit || phase === 'playing' || isUndirected(session) || preferences.getState().dockOpen)
-    return undefined;
+  if (!lesson || !control || !visit || phase === 'playing' || isHeld) return undefined;
   return {
     lesson: { ...lesson, stops: [{ name, control }] },
     visits: [{ at: visit.at, names: visit.names }],
@@ -86,12 +81,13 @@ export function experimentNow(session: Session): TeachersScreen['experiment'] {
 /** What this page's stage shows just now. */
 export function sceneNow(session: Session): TeachersScreen {
   const state = lessonStore(session).getState();
-  const lead = isUndirected(session) ? undefined : sentenceOf(state)?.replaceAll('`', '');
-  const stop = isUndirected(session) ? undefined : stopOf(state);
+  const lead = state.isHeld ? undefined : sentenceOf(state)?.replaceAll('`', '');
+  const stop = state.isHeld ? undefined : stopOf(state);
   const { isBlank, spot } = wallStore(session).getState();
   const { selection, dockTab, address, choices } = session.view.getState();
   return {
     title: state.lesson?.title,
+    isDetour: state.isHeld,
     direction: { ...session.direction.getState(), ...(lead !== undefined && { says: { lead } }) },
     selection,
     question: questionNow(session),

@@ -1,6 +1,7 @@
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { showTerminal, terminalsStore, type } from './terminals.ts';
 
 /** A line waits this long for the one that a click has run just before it, so that quick clicks share a terminal. */
@@ -29,8 +30,9 @@ async function runNow(session: Session, line: string): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
   const all = [current, ...ids];
   showTerminal(session, all[(await Promise.all(all.map(isFree))).indexOf(true)]);
-  // Present mode shows the command and its output by itself.
-  if (!session.view.getState().presenting) showTab(session, 'terminal');
+  // In Present mode, a slide shows the command and its output by itself.
+  const { lesson, isHeld } = lessonStore(session).getState();
+  if (!session.view.getState().presenting || !lesson || isHeld) showTab(session, 'terminal');
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
 }

@@ -77,7 +77,7 @@ export function NotesPage() {
   );
 }
 
-function Script({ notes: { stops, index, text, coming, isBlank } }: { readonly notes: Notes }) {
+function Script({ notes: { stops, index, text, coming, isBlank, isDetour } }: { readonly notes: Notes }) {
   const session = useSession();
   const names = stops.map((name, i) => `${i + 1}/${stops.length} · ${name}`);
   return (
@@ -94,6 +94,7 @@ function Script({ notes: { stops, index, text, coming, isBlank } }: { readonly n
           ))}
         </select>
       )}
+      {isDetour && <Button onClick={() => move(session, 'return')}>{NOTES.returnTo(index + 1)}</Button>}
       <h2>{NOTES.notes}</h2>
       <p className={styles.notes}>{text ?? (stops.length > 0 ? NOTES.none : NOTES.noLesson)}</p>
       <h2>{NOTES.coming}</h2>

@@ -39,7 +39,7 @@ export function StudentPage() {
       <header className={styles.bar}>
         <Logo />
         <div className={styles.heading}>
-          <h1>{scene?.title ?? STUDENT.title}</h1>
+          <h1>{scene?.isDetour ? STUDENT.whatIf : (scene?.title ?? STUDENT.title)}</h1>
           {isShown && (
             <p role="status" data-live={state === 'live'}>
               {isRough && state === 'live' ? STUDENT.otherVersion : sentence}

@@ -81,6 +81,9 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
         <Dialogs />
         <LateContextMenu />
         <Boundary isFloating>
+          <DropZone />
+        </Boundary>
+        <Boundary isFloating>
           <Explanation />
         </Boundary>
       </>

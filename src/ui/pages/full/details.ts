@@ -21,11 +21,11 @@ function isActedOn(selection: Selection): boolean {
 export function useShowsDetails(): boolean {
   const hasLesson = useLesson(isOpened);
   const isComparing = useComparison(({ what }) => what !== null);
-  const isWanted = usePreferences(({ detailsOpen }) => detailsOpen) || hasLesson || isComparing;
+  const isPresenting = useView(({ presenting }) => presenting);
+  const isWanted = usePreferences(({ detailsOpen }) => detailsOpen) || (hasLesson && !isPresenting) || isComparing;
   return useView(
-    ({ selection, sheet, presenting, address }) =>
-      sheet === 'inspector' ||
-      (selection !== null && (isWanted || presenting || !isMap(address) || !isActedOn(selection))),
+    ({ selection, sheet, address }) =>
+      sheet === 'inspector' || (selection !== null && (isWanted || !isMap(address) || !isActedOn(selection))),
   );
 }
 

@@ -93,7 +93,7 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
 );
 
 /** Whether the story's last step has stood long enough to be read. While the clock is paused, it keeps standing. */
-function useHasEnded(): boolean {
+export function useHasEnded(): boolean {
   const { story } = useSession();
   const last = useStore(story, (state) => (state.told?.isShown && !hasNextBeat(state) ? state.told : undefined));
   const standsMs = useStore(story, (state) => state.standsMs);

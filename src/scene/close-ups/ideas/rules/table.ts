@@ -60,7 +60,9 @@ export function tableOf(sheet: Sheet): RuleTable | undefined {
   const last = all.at(-1);
   const sender = last?.sender ?? callerFor(sheet, key) ?? 'outside';
   const first = last?.places.find((place) => state.object(`Node//${place}`) !== undefined);
-  const node = first ?? sheet.apps.of(sender)?.sample[0]?.spec.nodeName ?? workersOf(sheet)[0] ?? '';
+  const workers = workersOf(sheet);
+  const worker = workers.find((name) => state.machine(name)?.powered) ?? workers[0];
+  const node = first ?? sheet.apps.of(sender)?.sample[0]?.spec.nodeName ?? worker ?? '';
   const trees = sheet.questions.ask({ ask: 'serviceRules', node, service: key.slice('Service/'.length) }) ?? [];
   const tree =
     trees.find(({ entries }) => entries.some(({ address }) => address.endsWith(`:${last?.port}`))) ?? trees[0];

@@ -1,4 +1,5 @@
 /** Everything that the search box finds. */
+
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course.ts?titles';
 import { phrase } from '../../../../lessons/overlay.ts';
@@ -10,6 +11,7 @@ import { faultWords } from '../../../../words/index.ts';
 import { ACTIONS } from '../../../features/actions/actions.ts';
 import { addItems } from '../../../features/free-play/add-items.ts';
 import { choicesFor } from '../../../features/free-play/choices.ts';
+import { CONTROL_PLANE, waysToStop } from '../../../features/free-play/stopping.ts';
 import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
 import { openPicture } from '../../../features/pictures/open.ts';
 import { QUESTIONS } from '../../../kit/picture-text.ts';
@@ -65,7 +67,7 @@ function objectEntry(session: Session, key: string): Entry {
 }
 
 function actions(session: Session): Entry[] {
-  const { selection } = session.view.getState();
+  const { selection, presenting } = session.view.getState();
   const general = ACTIONS.filter((one) => one.id !== 'search' && !one.needsTarget && one.enabled(session, selection));
   return [
     ...(selection === null ? [] : choicesFor(session, selection)).map(({ id, label, line, run }) => ({
@@ -74,6 +76,7 @@ function actions(session: Session): Entry[] {
       hint: line,
       run,
     })),
+    ...(presenting ? CONTROL_PLANE.flatMap((component) => waysToStop(session, component)) : []),
     ...addItems(session)
       .filter(({ disabled }) => !disabled)
       .map(({ id, label, hint, run }) => ({ id: `add ${id}`, label: FREE_PLAY.add.named(label), hint, run })),

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { beginDetour } from '../../../features/lesson/detour.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { ClassButton } from '../../../features/teach/ClassButton.tsx';
@@ -22,10 +23,18 @@ export function Bar() {
   return (
     <div className={styles.bar}>
       <Place />
+      <button
+        type="button"
+        className={styles.whatIf}
+        title={TEXT.withKey(TEXT.labels.whatIf, 'W')}
+        onClick={() => beginDetour(session)}
+      >
+        {TEXT.labels.whatIf}
+      </button>
       <Waiting />
       <nav className={styles.tools} aria-label={TEXT.tools} data-awake={useIsAwake()}>
         <Status />
-        {TOOLS.map(({ id, key, icon, run }) => (
+        {TOOLS.filter(({ id }) => id !== 'whatIf').map(({ id, key, icon, run }) => (
           <Button
             key={id}
             small
@@ -50,14 +59,11 @@ export function Bar() {
   );
 }
 
-/** The number of the stop, or of the step of a story, and whether a stop that is under way goes on by itself. */
+/** The number of the stop, and whether a stop that is under way goes on by itself. */
 function Place() {
   const session = useSession();
   const { lesson, index, preparing, phase, auto } = useStore(lessonStore(session));
-  const { told, story } = useStore(session.story);
-  const [place, count] = lesson
-    ? [preparing ?? index, lesson.stops.length]
-    : [told?.beat, story?.isWhole && story.beats.length];
+  const { told } = useStore(session.story);
   const waits = (auto === 'nothing' || lesson?.stops[index]?.stepwise) && told?.isShown !== false;
   return (
     <p className={styles.place}>
@@ -66,7 +72,7 @@ function Place() {
           {waits ? '→' : '…'}
         </b>
       )}
-      <span>{place !== undefined && [place + 1, count].filter(Boolean).join(' / ')}</span>
+      <span>{`${(preparing ?? index) + 1} / ${lesson?.stops.length}`}</span>
     </p>
   );
 }
@@ -86,8 +92,8 @@ function Status() {
   const isPlaying = usePlayback(({ playing, rate }) => playing || rate > 0);
   const { lesson, index, auto } = useStore(lessonStore(session));
   const isAiming = useStore(wallStore(session), ({ tool, spot }) => tool === 'spotlight' && spot === undefined);
-  const isAtStart = lesson !== undefined && index === 0;
-  const isPaused = !isPlaying && (lesson === undefined || auto === 'nothing');
+  const isAtStart = index === 0;
+  const isPaused = !isPlaying && auto === 'nothing';
   const stop = useStore(lessonStore(session), isAsking) ? TEXT.countHands : lesson?.stops[index]?.name;
   return (
     <p className={styles.status}>
@@ -101,7 +107,7 @@ function Status() {
 }
 
 function useIsAwake(): boolean {
-  const [isAwake, setAwake] = useState(true);
+  const [isAwake, setAwake] = useState(false);
   const session = useSession();
   // The click that jumps to a stop does not ask for the tools.
   useEffect(
@@ -118,7 +124,7 @@ function useIsAwake(): boolean {
       setAwake(true);
       timer = setTimeout(() => setAwake(false), AWAKE_MS);
     };
-    wake();
+    if (lessonStore(session).getState().index === 0) wake();
     addEventListener('pointermove', wake);
     addEventListener('pointerdown', wake);
     return () => {
@@ -126,6 +132,6 @@ function useIsAwake(): boolean {
       removeEventListener('pointermove', wake);
       removeEventListener('pointerdown', wake);
     };
-  }, []);
+  }, [session]);
   return isAwake;
 }

@@ -1,13 +1,10 @@
 /** The top of a slide: its sentence, and below that the task, the command or the right answer. */
-import { coloured } from './coloured.ts';
-import { createElement, Fragment, type ReactNode, useEffect } from 'react';
+
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../../model/protocol/story.ts';
 import { isMap } from '../../../../model/view-addresses.ts';
-import { hueOf } from '../../../../scene/kit/colours.ts';
-import { componentName } from '../../../../scene/kit/components.ts';
-import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { Goal } from '../../../features/lesson/Goal.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
@@ -21,9 +18,9 @@ import { wallStore } from '../../../features/teach/wall.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useDrawnView, useMirror, useView } from '../../../session/selectors.ts';
-import { sentenceOf, situationStore, useSentence } from '../../../stage/Diagram.tsx';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { Customers } from './Customers.tsx';
+import { coloured } from './coloured.ts';
 import { Fitted } from './Fitted.tsx';
 import { endWait } from './moves.ts';
 import { changeIn, isBrief, withoutEcho } from './output.ts';
@@ -74,11 +71,7 @@ export function Head({ slide }: { readonly slide: Slide }) {
   return (
     <header className={styles.head}>
       {stop && page === 'picture' && <Stopwatch />}
-      <Fitted
-        className={styles.words}
-        most={1.9}
-        content={JSON.stringify([lead, rest, task, right, commands])}
-      >
+      <Fitted className={styles.words} most={1.9} content={JSON.stringify([lead, rest, task, right, commands])}>
         {hasName && <h2 className={styles.name}>{stop.name}</h2>}
         <div className={styles.sentence} aria-live="polite">
           {right >= 0 && (
@@ -99,9 +92,9 @@ export function Head({ slide }: { readonly slide: Slide }) {
         {stop?.goal && <Goal goal={stop.goal} />}
         {commands.length > 0 && <Rows rows={withoutEcho(commands)} />}
       </Fitted>
-      {page === 'picture' &&
-        !(drawsUsers && (view === 'idea/cluster' || showsMap)) &&
-        !HAS_OWN_USERS.test(view) && <Customers />}
+      {page === 'picture' && !(drawsUsers && (view === 'idea/cluster' || showsMap)) && !HAS_OWN_USERS.test(view) && (
+        <Customers />
+      )}
     </header>
   );
 }
@@ -147,4 +140,3 @@ function useWords({ stop, rows, page }: Slide): Words {
   const [lead, rest] = wordsOfStep(beat, { isPlain: stop?.choices?.cards === 'own', saysWait: !hasStopwatch });
   return [lead, rest, statesResult(fact) && !isHurried ? beat : undefined];
 }
-

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
-import { goTo } from '../../../features/lesson/runner.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import { useSession } from '../../../session/context.ts';
+import { goToSlide } from './moves.ts';
 import styles from './Presenter.module.css';
 import { TEXT } from './text.ts';
 
@@ -15,7 +15,7 @@ export function Overview() {
   const close = (): void => session.view.setState({ dialog: null });
   const choose = (place: number): void => {
     close();
-    void goTo(session, place);
+    void goToSlide(session, place);
   };
   return (
     <Dialog title={TEXT.overview} closeLabel={TEXT.lessons.close} className={styles.overview} onClose={close}>

@@ -17,7 +17,9 @@ import { Dock } from '../parts/Dock.tsx';
 import { Notices } from '../parts/Notices.tsx';
 import { Bar } from './Bar.tsx';
 import { ComingHead, Head } from './Head.tsx';
-import { setBlank, showQuestion, tellAsides, watchSkipping } from './moves.ts';
+import { LiveBar } from './LiveBar.tsx';
+import { setBlank, showQuestion, watchSkipping } from './moves.ts';
+import { Narration } from './Narration.tsx';
 import { serveNotes } from './notes.ts';
 import { Overview } from './Overview.tsx';
 import { Bullets, Listing, ShowOfHands } from './Pages.tsx';
@@ -28,6 +30,7 @@ import { type Slide, slideNow } from './slide.ts';
 import { TEXT } from './text.ts';
 import { fullScreen, listenToPresenterKeys } from './tools.ts';
 import { useRehearsal } from './use-rehearsal.ts';
+import { isLive, narrateDemo, watchForDetours } from './what-if.ts';
 
 interface PresenterProps {
   /** The two diagrams of a comparison, which bring their own sentence. */
@@ -46,11 +49,10 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   const { stop, hasNothingToTell } = slide;
   // While a stop is being prepared, nothing of the one before stays on the wall.
   const coming = lesson.preparing === undefined ? undefined : lesson.lesson?.stops[lesson.preparing];
+  const live = isLive(lesson);
   const page = coming ? undefined : slide.page;
   const showsStops = useView((state) => state.dialog === 'stops');
   const isComparing = useComparison((state) => state.what !== null);
-  const isDockOpen = usePreferences((state) => state.dockOpen);
-  const dockTab = useView((state) => state.dockTab);
   useMarking(isAsking(lesson));
   useRehearsal();
   useLayoutEffect(() => clearWall(session), [session]);
@@ -58,7 +60,8 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   useEffect(() => fullScreen(session), [session]);
   useEffect(() => listenToPresenterKeys(session), [session]);
   useEffect(() => serveNotes(session), [session]);
-  useEffect(() => tellAsides(session), [session]);
+  useEffect(() => watchForDetours(session), [session]);
+  useEffect(() => narrateDemo(session), [session]);
   useEffect(() => watchSkipping(session), [session]);
   useEffect(() => (page === 'question' ? showQuestion(session) : undefined), [session, page]);
   useEffect(() => followEngine(session), [session]);
@@ -76,7 +79,8 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
     >
       <h1 className="visually-hidden">{TEXT.title}</h1>
       {coming && <ComingHead stop={coming} />}
-      {!(coming || isComparing || isAsked || page === 'bullets') && <Head slide={slide} isTyping={isDockOpen} />}
+      {live && !isComparing && <Narration />}
+      {!(live || coming || isComparing || isAsked || page === 'bullets') && <Head slide={slide} />}
       <div className={styles.columns}>
         <div
           className={styles.diagram}
@@ -98,19 +102,20 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
           {spot !== undefined && <Spotlight part={spot} />}
           {tool === 'pen' && <Pen />}
         </div>
+        <div className={styles.dock}>
+          <Dock isBeside />
+        </div>
         {details}
-        <Bar />
+        {!live && <Bar />}
       </div>
       {below}
+      {live && <LiveBar />}
       {showsStops && <Overview />}
       {lesson.problems.length > 0 && (
         <p role="alert" className={styles.problem}>
           {lesson.problems.join(' ')}
         </p>
       )}
-      <div className={styles.dock} data-tab={dockTab}>
-        <Dock />
-      </div>
       {isBlank && (
         <div
           className={styles.blank}
@@ -126,7 +131,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
 function useSlide(): Slide {
   const session = useSession();
   const { mirror } = session;
-  useStore(session.direction);
+  usePreferences(({ dockOpen }) => dockOpen);
   useStore(terminalsStore(session), ({ shown }) => shown?.text);
   useMirror('frame', () => mirror.marks.findLast(({ at }) => at <= mirror.now)?.at);
   return slideNow(session);
@@ -135,17 +140,17 @@ function useSlide(): Slide {
 /** Puts away what is not the stage and lets all type grow, for it is read from the last row; what comes back undoes that. */
 function clearWall(session: Session): () => void {
   const { dataset } = document.documentElement;
-  const { dockOpen } = preferences.getState();
+  const { dockOpen, detailsOpen } = preferences.getState();
   const lesson = lessonStore(session);
   if (lesson.getState().lesson) lesson.setState({ saysOnStage: false });
   dataset.presenting = '';
-  preferences.setState({ dockOpen: false });
+  preferences.setState({ dockOpen: false, detailsOpen: false });
   session.view.setState({ selection: null, sheet: null });
   return () => {
     delete dataset.presenting;
     setBlank(session, false);
     wallStore(session).setState({ tool: undefined, spot: undefined });
-    preferences.setState({ dockOpen });
+    preferences.setState({ dockOpen, detailsOpen });
     if (lesson.getState().lesson) lesson.setState({ saysOnStage: true });
   };
 }

@@ -2,25 +2,22 @@ import { useEffect } from 'react';
 import { objectsAt, type Stop } from '../../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../../model/lessons/tasks.ts';
 import { withOnly } from '../../../../model/objects/only-objects.ts';
-import { isIdea } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
-import { useView } from '../../../session/selectors.ts';
 import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
 
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */
 export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   const { view } = useSession();
-  const showsIdea = useView(({ address }) => isIdea(address));
   // That picture's buttons would try other requests than the one that the stop sends.
   const sendsRequest = stop?.do !== undefined && !stop.touch && /^idea\/access/.test(stop.view ?? '');
-  const isSilent = useLesson(isAsking) || sendsRequest;
+  const isSilent = (useLesson(isAsking) && stop !== undefined) || sendsRequest;
   const objects = useLesson(({ lesson, index }) => lesson && objectsAt(lesson, index));
   const hasTasks = useLesson(({ lesson }) => lesson !== undefined && isHandsOn(lesson));
-  const isPlaying = useLesson((state) => state.phase === 'playing' && playsWithoutBeats(state));
+  const isPlaying = useLesson((state) => state.phase === 'playing' && !state.isHeld && playsWithoutBeats(state));
   const crop = useCrop();
   useEffect(() => {
     const allowed = stop === undefined || (!isSilent && stop.touch);
@@ -35,7 +32,7 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   return (
     <Boundary>
       <ClusterDiagram
-        isEmbedded={!showsIdea || stop !== undefined}
+        isEmbedded={stop !== undefined}
         hasWords={false}
         hasBreadcrumb={false}
         renderOver={(scene) => <KeepCrop scene={scene} />}

@@ -1,5 +1,6 @@
 import { DONT_KNOW } from '../../../../model/lessons/lesson.ts';
 import { runAction } from '../../../features/actions/actions.ts';
+import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import {
   answer,
   goTo,
@@ -11,21 +12,19 @@ import {
   solveTask,
 } from '../../../features/lesson/runner.ts';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
-import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { call, isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import type { Move } from '../../../features/teach/notes-line.ts';
-import { isUndirected } from '../../../features/teach/scene.ts';
 import { wallStore } from '../../../features/teach/wall.ts';
 import { explainNothing } from '../../../kit/terms/explaining.ts';
-import { direct } from '../../../session/direction.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
-import { hasNextBeat } from '../../../session/story.ts';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { isMeantFor, type Press } from './presses.ts';
 import { slideNow, turnPage } from './slide.ts';
 import { TEXT } from './text.ts';
+import { isLive } from './what-if.ts';
 
 interface Pause {
   /** Lets time go on as it did before the screen was blanked. */
@@ -53,27 +52,6 @@ export function setBlank(session: Session, isBlank: boolean): void {
     if (playing) session.source.play();
   };
 }
-
-/** Whether what is told follows from something that the teacher did between the lesson's stops. */
-function isAside(session: Session): boolean {
-  const state = lessonStore(session).getState();
-  // Acting is what a stop with tasks asks for, and the story of a solution may arrive after the task is ticked off.
-  if (stopOf(state)?.tasks) return false;
-  const { visits, index, phase, isBusy } = state;
-  const visit = visits[index];
-  const since = session.story.getState().story?.since ?? -1;
-  if (visit === undefined || phase === 'playing' || isBusy || since === visit.stopRun?.since) return false;
-  const at = phase === 'reached' ? (visit.stopRun?.end ?? visit.at) : visit.at;
-  return since >= at && session.playback.getState().frameNow > at;
-}
-
-/** Then the stage tells that, with all its parts, until the lesson goes on; what comes back ends this. */
-export const tellAsides = (session: Session): (() => void) =>
-  session.story.subscribe(() => {
-    // What has prepared the stop stays out of sight.
-    const { commandsFrom } = session.direction.getState();
-    if (!isUndirected(session) && isAside(session)) direct(session, { commandsFrom });
-  });
 
 const questionOf = perSession((): { shownAt?: number } => ({}));
 
@@ -122,6 +100,10 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   wallStore(session).setState({ spot: undefined, tool: undefined });
   explainNothing();
   const state = lessonStore(session).getState();
+  if (isLive(state) || to === 'return') {
+    moveInStory(session, to);
+    return;
+  }
   const { lesson, phase, index } = state;
   const stop = stopOf(state);
   // The head of a stop that is being prepared is on the wall already, so End is meant for that stop.
@@ -146,9 +128,7 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   }
   if (turnPage(session, to === 'previous' ? -1 : 1)) return;
   if (to === 'next') setAuto(session, 'beats');
-  if (lesson === undefined) runAction(session, to === 'previous' ? 'step-back' : 'step');
-  else if (to === 'previous') void goBack(session);
-  else if (to === 'beat' && isAside(session) && hasNextBeat(session.story.getState())) session.source.beat('next');
+  if (to === 'previous') void goBack(session);
   else if (isAtEnd(state)) say(session, TEXT.over);
   else if (stop?.tasks && isAsking(state)) void answer(session, DONT_KNOW, true);
   else if (stop?.tasks && phase === 'before') void solveTask(session, openTaskOf(state));
@@ -158,11 +138,41 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   } else void next(session);
 }
 
+/** Without a slide, the clicker steps through the story. */
+function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
+  const { story, told, list, beat } = session.story.getState();
+  const { frameNow, rate, playing } = session.playback.getState();
+  const { detour } = detourStore(session).getState();
+  const coming = told?.isShown && story?.beats[told.beat + 1];
+  if (to === 'return') void endDetour(session);
+  else if (to === 'result') runAction(session, 'run-until-idle');
+  else if (to === 'previous') {
+    // What was told before a detour belongs to its slide.
+    const hasEarlier =
+      (told?.beat ?? 0) > 0 ||
+      list.some(({ since }) => since >= (detour?.start.at ?? 0) && since < (story?.since ?? frameNow));
+    if (!detour || hasEarlier) runAction(session, 'step-back');
+  } else if (told?.isShown === false && beat && (isStillAhead(beat, frameNow) || statesResult(beat.fact))) {
+    // The room has yet to see this step's sentence. Only a paused step can be finished without beginning the next.
+    session.source.pause();
+    session.source.beat(told.beat, true);
+    if (playing) session.source.play();
+  }
+  // While the clock runs in real time for a command, the story only keeps up with it.
+  else if (coming && rate === 1) void call(session, 'pass', coming.to);
+  else runAction(session, 'step');
+}
+
+export async function goToSlide(session: Session, index: number): Promise<void> {
+  if (lessonStore(session).getState().isHeld) await endDetour(session);
+  await goTo(session, index);
+}
+
 /** Notes when a skipped stop has reached its result. What comes back ends this. */
 export function watchSkipping(session: Session): () => void {
   const end = (): void => wallStore(session).setState({ isSkipping: false });
-  const unsubscribe = lessonStore(session).subscribe(({ phase, problems }) => {
-    if (phase !== 'playing' || problems.length > 0) end();
+  const unsubscribe = lessonStore(session).subscribe(({ phase, problems, isHeld }) => {
+    if (isHeld || phase !== 'playing' || problems.length > 0) end();
   });
   return () => {
     unsubscribe();
@@ -172,8 +182,9 @@ export function watchSkipping(session: Session): () => void {
 
 /** A lesson that was paused and then stepped to the end of a stop goes on by itself again, without starting the clock. */
 export function playOrPause(session: Session): void {
-  const { phase, auto } = lessonStore(session).getState();
+  const state = lessonStore(session).getState();
+  const { phase, auto } = state;
   const { playing } = session.playback.getState();
-  if (!playing && phase !== 'playing' && auto === 'nothing') setAuto(session, 'beats');
+  if (!isLive(state) && !playing && phase !== 'playing' && auto === 'nothing') setAuto(session, 'beats');
   else runAction(session, 'play-pause');
 }

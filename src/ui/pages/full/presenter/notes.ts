@@ -1,5 +1,3 @@
-import { isLive } from './what-if.ts';
-import { STORY_TEXT } from '../../../kit/story-text.ts';
 import type { Question } from '../../../../model/lessons/lesson.ts';
 import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
@@ -13,12 +11,14 @@ import { countsOf, questionNow } from '../../../features/teach/scene.ts';
 import { NOTES, ROOM } from '../../../features/teach/text.ts';
 import { wallStore } from '../../../features/teach/wall.ts';
 import { store, stored } from '../../../kit/stored.ts';
+import { STORY_TEXT } from '../../../kit/story-text.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { goToSlide, move, setBlank } from './moves.ts';
 import { slideNow } from './slide.ts';
 import { copyWall } from './wall-copy.ts';
+import { isLive } from './what-if.ts';
 
 /** The window finds this tab again after a reload. */
 const KEY = 'orrery.stage';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allRowsOf, inPages, isBrief, isLastIn, onlyConfirms, rowsOf, typedLines } from './output.ts';
+import { allRowsOf, inPages, isBrief, onlyConfirms, rowsOf, typedLines } from './output.ts';
 
 const printed = (command: string, ...lines: string[]) => [
   { text: command, isCommand: true },
@@ -40,7 +40,6 @@ it('the pages of a typed command have all of its output', () => {
 it('a command gets only its own output', () => {
   const terminal = '$ ls\na.yaml\n$ kubectl get ns\nNAME\ndefault\n$ ';
   expect(typedLines('kubectl get ns', terminal).map(({ text }) => text)).toEqual(['kubectl get ns', 'NAME', 'default']);
-  expect(['ls', 'kubectl get ns'].map((command) => isLastIn(command, terminal))).toEqual([false, true]);
   expect(typedLines('ls', terminal)).toHaveLength(1);
   expect(typedLines('kubectl scale', terminal)).toHaveLength(1);
 });

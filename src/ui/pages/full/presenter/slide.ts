@@ -6,30 +6,20 @@ import { isPrediction } from '../../../../model/lessons/stop-kinds.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { type LessonState, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
-import { countsOf, isUndirected, questionNow } from '../../../features/teach/scene.ts';
+import { countsOf, questionNow } from '../../../features/teach/scene.ts';
 import { wallStore } from '../../../features/teach/wall.ts';
 import { plain } from '../../../features/terminal/paint.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import {
-  allRowsOf,
-  changeIn,
-  inPages,
-  isBrief,
-  isLastIn,
-  onlyConfirms,
-  type Row,
-  rowsOf,
-  typedLines,
-} from './output.ts';
+import { allRowsOf, changeIn, inPages, isBrief, onlyConfirms, type Row, rowsOf, typedLines } from './output.ts';
 
 /** What takes the room below the sentence. A question has a page of its own, so nothing beside it gives its answer away. */
 export type Page = 'picture' | 'bullets' | 'example' | 'question' | 'output' | 'answer';
 
 export interface Slide {
   readonly id: string;
-  /** Absent outside of a lesson, and while the teacher shows something of their own. */
+  /** Absent outside of a lesson, and during a detour. */
   readonly stop?: Stop;
   readonly pages: readonly Page[];
   readonly place: number;
@@ -45,11 +35,11 @@ export interface Slide {
 export function slideNow(session: Session): Slide {
   const state = lessonStore(session).getState();
   const { index, phase, visits } = state;
-  const stop = visits[index] && !isUndirected(session) ? stopOf(state) : undefined;
+  const stop = visits[index] && !state.isHeld ? stopOf(state) : undefined;
   const task = stop?.tasks?.at(Math.max(-1, openTaskOf(state) - 1));
   const mark = (phase === 'reached' ? stop?.question?.evidence?.mark : undefined) ?? task?.mark ?? stop?.mark;
   const terminal = plain(terminalsStore(session).getState().shown?.text ?? '');
-  const own = ownCommandOf(session, stop && state, terminal);
+  const own = stop?.tasks || stop?.goal || stop?.touch ? ownCommandOf(session, state) : undefined;
   const printed = stop && phase !== 'before' ? visits[index]?.stopRun?.printed : undefined;
   const typed = own && inPages(allRowsOf(typedLines(own.command, terminal), mark));
   // That picture says "Forbidden" itself, in larger type.
@@ -87,19 +77,13 @@ function exampleOf({ lesson, visits, index }: LessonState, stop: Stop | undefine
   );
 }
 
-/** The teacher's last command, if nothing else has been done since. What has prepared a stop is not theirs. */
-function ownCommandOf(
-  { mirror }: Session,
-  lesson: LessonState | undefined,
-  terminal: string,
-): { command: string; at: number } | undefined {
+/** The last command in a stop that asks for one, if nothing else has been done since. What has prepared a stop is not theirs. */
+function ownCommandOf({ mirror }: Session, lesson: LessonState): { command: string; at: number } | undefined {
   const { at = 0, fact } = mirror.marks.findLast((mark) => mark.at <= mirror.now) ?? {};
-  const visit = lesson?.visits[lesson.index];
+  const visit = lesson.visits[lesson.index];
   if (fact?.say !== 'command' || fact.command.includes("<<'END_OF_FILE")) return undefined;
-  const isOfLesson = visit && (at <= (visit.stopRun?.since ?? visit.at) || lesson?.phase === 'playing');
-  // Time stands still in a stop, so only the terminal can tell what the teacher has typed at its very beginning.
-  const isJustTyped = preferences.getState().dockOpen && at >= (visit?.at ?? 0) && isLastIn(fact.command, terminal);
-  return isOfLesson && !isJustTyped ? undefined : { command: fact.command, at };
+  const isOfLesson = visit && (at <= (visit.stopRun?.since ?? visit.at) || lesson.phase === 'playing');
+  return isOfLesson ? undefined : { command: fact.command, at };
 }
 
 /** `typedPages` is the number of pages that the teacher's own command needs, if there is one. */
@@ -107,10 +91,11 @@ function pagesOf(session: Session, slide: Pick<Slide, 'stop' | 'rows' | 'example
   const { stop, rows } = slide;
   const state = lessonStore(session).getState();
   const isOwn = typedPages > 0;
-  // The open terminal has room for a command, one line and the prompt.
-  const isLong = !isBrief(rows) || (isOwn && preferences.getState().dockOpen && rows.length > 2);
+  if (stop === undefined) return ['picture'];
+  // An open terminal shows the output itself.
+  const isLong = !isBrief(rows) && !(isOwn && preferences.getState().dockOpen);
   const output = Array<Page>(Math.max(1, typedPages)).fill('output');
-  if (stop === undefined || (isOwn && !stop.tasks)) {
+  if (isOwn && !stop.tasks) {
     const own: Page[] = isLong && !onlyConfirms(rows) ? [...output, 'picture'] : ['picture'];
     return isAsking(state) && questionNow(session) ? [...own, 'question'] : own;
   }

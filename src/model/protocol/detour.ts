@@ -1,0 +1,16 @@
+/** Where a detour has left its slide. */
+export interface DetourStart {
+  readonly at: number;
+  /** How many messages had been delivered. */
+  readonly after: number;
+  /** How many inputs the run had. */
+  readonly inputs: number;
+  /** The slide's branch. A run that was saved during the detour does not have it. */
+  readonly branch?: number;
+}
+
+export type DetourOrder =
+  /** While a slide is guarded, an act that is not its lesson's is reported as `unscripted`, and waits for a detour. */
+  | { readonly do: 'guard'; readonly isOn: boolean }
+  | { readonly do: 'begin' }
+  | { readonly do: 'return'; readonly to: DetourStart };

@@ -1,0 +1,132 @@
+import { type ReactNode, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { MAP_LAYERS } from '../../../../model/map-layers.ts';
+import { isInside } from '../../../../model/view-addresses.ts';
+import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { runAction } from '../../../features/actions/actions.ts';
+import { LABELS } from '../../../features/actions/labels.ts';
+import actionBar from '../../../features/free-play/ActionBar.module.css';
+import { addItems } from '../../../features/free-play/add-items.ts';
+import Choices, { Menu } from '../../../features/free-play/Choices.tsx';
+import { CONTROL_PLANE, waysToStop } from '../../../features/free-play/stopping.ts';
+import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
+import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { ClassButton } from '../../../features/teach/ClassButton.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import type { MenuItem } from '../../../kit/Menu.tsx';
+import { minuteText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
+import { leaveView } from '../../../session/inside.ts';
+import { useNow, usePlayback, useView } from '../../../session/selectors.ts';
+import type { Session } from '../../../session/session.ts';
+import styles from './LiveBar.module.css';
+import { chooseLayer, layerNow, limitLayers } from './layers.ts';
+import { playOrPause } from './moves.ts';
+import { TEXT } from './text.ts';
+import { leave, TOOLS, toggleTerminal } from './tools.ts';
+
+/** The foot of a detour or a demo: what can be done to the selection or to the cluster, and the way back. */
+export function LiveBar(): ReactNode {
+  const session = useSession();
+  const slide = useLesson(({ lesson, index }) => lesson && index + 1);
+  const isChoosing = useView(({ selection, connecting }) => (selection ?? connecting) !== null);
+  const isCloseUp = useView(({ address }) => isInside(address));
+  useLayoutEffect(() => limitLayers(session), [session]);
+  return (
+    <nav className={styles.bar} aria-label={TEXT.tools}>
+      {isChoosing && (
+        <div className={`${actionBar.choices} ${styles.ofSelection}`}>
+          <Choices />
+        </div>
+      )}
+      {slide !== undefined && <b>{TEXT.labels.whatIf}</b>}
+      <Clock />
+      <div className={styles.choices}>
+        <Menu label={TEXT.labels.break} items={breakItems} />
+        <Menu label={FREE_PLAY.add.title} items={addItems} />
+        <Menu label={DIAGRAM.showLayers} items={layerItems} />
+        {!isChoosing && <Choices foldsSuggestions />}
+        <Button
+          icon="terminal"
+          label={TEXT.withKey(TEXT.labels.terminal, 'T')}
+          onClick={() => toggleTerminal(session)}
+        />
+        <Menu label={TEXT.moreTools} items={toolItems} />
+        {slide === undefined && <ClassButton />}
+      </div>
+      {isCloseUp ? (
+        <Button look="plain" onClick={() => leaveView(session)}>
+          {TEXT.withKey(TEXT.labels.previous, 'Esc')}
+        </Button>
+      ) : (
+        <Button look="plain" onClick={() => (slide === undefined ? leave(session) : endDetour(session))}>
+          {slide === undefined ? TEXT.withKey(TEXT.labels.leave, 'Esc') : TEXT.returnTo(slide)}
+        </Button>
+      )}
+    </nav>
+  );
+}
+
+/** The cluster's time since the slide was left, and the step of the story. */
+function Clock(): ReactNode {
+  const session = useSession();
+  const now = useNow(500);
+  const since = useStore(detourStore(session), ({ detour }) => detour?.start.at ?? 0);
+  const isPlaying = usePlayback(({ playing }) => playing);
+  const { told, story } = useStore(session.story);
+  return (
+    <>
+      <Button
+        look="plain"
+        icon={isPlaying ? 'pause' : 'play'}
+        title={LABELS['play-pause']}
+        onClick={() => playOrPause(session)}
+      >
+        <time>{minuteText(Math.max(0, now - since))}</time>
+        {!isPlaying && <span className="visually-hidden">{TEXT.paused}</span>}
+      </Button>
+      <span className={styles.step}>
+        {told && told.beat >= 0 && story?.isWhole && `${told.beat + 1} / ${story.beats.length}`}
+      </span>
+    </>
+  );
+}
+
+const breakItems = (session: Session): MenuItem[] => [
+  ...CONTROL_PLANE.flatMap((component) => waysToStop(session, component)),
+  { id: 'cut', label: LABELS['draw-cut'], keyHint: 'X', run: () => runAction(session, 'draw-cut') },
+  { id: 'other', label: LABELS['break-more'], keyHint: 'K', run: () => runAction(session, 'break') },
+  {
+    id: 'heal',
+    label: FREE_PLAY.suggest.heal,
+    disabled: session.mirror.faults.length === 0,
+    run: () => runAction(session, 'heal-all'),
+  },
+];
+
+const layerItems = (session: Session): MenuItem[] =>
+  MAP_LAYERS.map((id) => ({
+    id,
+    label: DIAGRAM.layers[id],
+    checked: id === layerNow(session),
+    keyHint: id === 'rules' ? 'R' : undefined,
+    run: () => chooseLayer(session, id),
+  }));
+
+/** These have a place of their own in the bar. */
+const IN_BAR = ['whatIf', 'terminal', 'break', 'leave'];
+
+function toolItems(session: Session): MenuItem[] {
+  const keep = (): void => void import('./keep-detour.ts').then(({ keepDetour }) => keepDetour(session));
+  return [
+    ...(detourStore(session).getState().detour ? [{ id: 'keep', label: TEXT.keep.label, run: keep }] : []),
+    { id: 'search', label: LABELS.search, keyHint: '/', run: () => runAction(session, 'search') },
+    ...TOOLS.filter(({ id }) => !IN_BAR.includes(id)).map(({ id, key, run }) => ({
+      id,
+      label: TEXT.labels[id],
+      keyHint: key,
+      run: () => run(session),
+    })),
+  ];
+}

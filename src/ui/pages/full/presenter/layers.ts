@@ -1,0 +1,45 @@
+/** A projector has room for the traffic and one more layer of the map. */
+import { type MapLayer, parseLayers } from '../../../../model/map-layers.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { createImmerStore } from '../../../kit/immer-store.ts';
+import { perSession } from '../../../session/per-session.ts';
+import { preferences } from '../../../session/preferences.ts';
+import type { Session } from '../../../session/session.ts';
+import { setChoice } from '../../../session/view.ts';
+
+const USUAL: MapLayer = 'components';
+
+/** `traffic` stands for no further layer. */
+export const layerStore = perSession(() => createImmerStore<{ readonly chosen?: MapLayer }>({}));
+
+export function chooseLayer(session: Session, chosen: MapLayer): void {
+  if (chosen === 'components') preferences.setState({ dockOpen: false });
+  layerStore(session).setState({ chosen });
+}
+
+export const toggleRules = (session: Session): void =>
+  layerStore(session).setState(({ chosen }) => ({ chosen: chosen === 'rules' ? USUAL : 'rules' }));
+
+/** An open panel takes the place of the control plane, whose outages the map then lists above the nodes. */
+export function layerNow(session: Session): MapLayer {
+  const { chosen = USUAL } = layerStore(session).getState();
+  return chosen === 'components' && preferences.getState().dockOpen ? 'traffic' : chosen;
+}
+
+/** Keeps the map to those layers, until the returned function is called. */
+export function limitLayers(session: Session): () => void {
+  const store = layerStore(session);
+  const before = session.view.getState().choices.layers;
+  const isDetour = lessonStore(session).getState().isHeld;
+  const apply = (): void => setChoice(session, 'layers', [...new Set(['traffic', layerNow(session)])].join());
+  store.setState(({ chosen }) => ({ chosen: chosen ?? parseLayers(before ?? '')?.at(-1) }));
+  const stops = [store.subscribe(apply), preferences.subscribe(apply)];
+  apply();
+  return () => {
+    for (const stop of stops) stop();
+    store.setState({ chosen: undefined });
+    const state = lessonStore(session).getState();
+    // After a detour, the lesson has put back the slide's own choices.
+    if (!isDetour) setChoice(session, 'layers', state.lesson ? stopOf(state)?.choices?.layers : before);
+  };
+}

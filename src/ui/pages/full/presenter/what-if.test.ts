@@ -1,0 +1,110 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { RestRequest } from '../../../../model/api/rest.ts';
+import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import { createWorkerSource } from '../../../../worker/client.ts';
+import type { LineListeners } from '../../../../worker/engine-connection.ts';
+import { openEngine } from '../../../../worker/open.ts';
+import type { ToWorker } from '../../../../worker/protocol.ts';
+import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
+import { draftText } from '../../../features/lesson/draft.ts';
+import { goTo, next, openLesson } from '../../../features/lesson/runner.ts';
+import { call, lessonStore } from '../../../features/lesson/store.ts';
+import { openMoment, takeMoment } from '../../../features/runs/moment.ts';
+import { createSession } from '../../../session/create-session.ts';
+import type { Session } from '../../../session/session.ts';
+import { keepDetour } from './keep-detour.ts';
+import { watchForDetours } from './what-if.ts';
+
+vi.stubGlobal('document', { addEventListener: () => {} });
+vi.stubGlobal('addEventListener', () => {});
+vi.stubGlobal('matchMedia', () => ({ matches: true }));
+vi.mock('../../../../worker/engine-connection.ts', () => ({
+  openLine({ hear }: LineListeners) {
+    const post = openEngine((message) => queueMicrotask(() => hear(message)));
+    return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => {} };
+  },
+}));
+
+const LESSON: Lesson = {
+  lesson: 1,
+  title: 'Slides',
+  cluster: { workers: 1 },
+  stops: [
+    { name: 'Deploy', view: 'idea/cluster', stepwise: true, do: ['kubectl create deployment web --image=nginx'] },
+    { name: 'Scale', do: ['kubectl scale deployment web --replicas=2'] },
+  ],
+};
+const BLOG = 'Pod/default/blog';
+
+let session: Session;
+const until = (holds: () => unknown) => vi.waitUntil(holds, { timeout: 60_000, interval: 5 });
+const detour = () => detourStore(session).getState().detour;
+
+async function slide(): Promise<object> {
+  const digest = await session.source.query({ ask: 'digest' });
+  const { index, phase, auto, beat } = lessonStore(session).getState();
+  return { digest, index, phase, auto, step: beat?.fact, view: session.view.getState().address };
+}
+
+async function runBlog(): Promise<void> {
+  await session.source.input({ act: 'type', terminal: '1', text: 'kubectl run blog --image=nginx\n' });
+  await until(detour);
+  await call(session, 'pass', session.mirror.now + 5_000);
+  expect(session.mirror.object(BLOG)).toBeDefined();
+}
+
+beforeEach(async () => {
+  session = createSession(createWorkerSource());
+  session.view.setState({ presenting: true });
+  watchForDetours(session);
+  await openLesson(session, JSON.stringify(LESSON));
+  await next(session);
+  await until(() => lessonStore(session).getState().beat && session.story.getState().told?.isShown);
+}, 60_000);
+
+afterEach(() => session.source.pause());
+
+it.each([false, true])('an act in the middle of a slide leaves no trace (reloaded: %s)', async (isReloaded) => {
+  const before = await slide();
+  await runBlog();
+  expect(session.view.getState().address).toBe('map');
+  if (isReloaded) await openMoment(session, JSON.stringify(await takeMoment(session, true)));
+  expect(session.mirror.object(BLOG)).toBeDefined();
+  await endDetour(session);
+  expect(await slide()).toEqual(before);
+  await goTo(session, 1, 'reached');
+  expect(session.mirror.object('Deployment/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
+  expect(session.mirror.object(BLOG)).toBeUndefined();
+});
+
+it('a real client reads a slide without moving it, and its write begins a detour', async () => {
+  const path = '/api/v1/namespaces/default/configmaps';
+  const ask = (id: number, request: RestRequest): Promise<unknown> =>
+    new Promise((resolve) => {
+      session.source.subscribe((event) => event.type === 'visited' && event.id === id && resolve(event.piece));
+      session.source.visit({ do: 'open', id, request });
+    });
+  const before = await slide();
+  expect(await ask(1, { method: 'GET', path })).toMatchObject({ response: { status: 200 } });
+  expect(await slide()).toEqual(before);
+  expect(await ask(2, { method: 'POST', path, body: { metadata: { name: 'a' } } })).toMatchObject({
+    response: { status: 201 },
+  });
+  expect(detour()).toBeDefined();
+  await endDetour(session);
+  expect(await ask(3, { method: 'GET', path: `${path}/a` })).toMatchObject({ response: { status: 404 } });
+  expect(await slide()).toEqual(before);
+});
+
+it('a detour that is kept plays as a lesson, which begins with its slide', async () => {
+  await runBlog();
+  await keepDetour(session);
+  await openLesson(session, draftText() ?? '');
+  expect(lessonStore(session).getState()).toMatchObject({
+    problems: [],
+    lesson: { stops: [{ name: 'Deploy' }, { view: 'map', do: ['kubectl run blog --image=nginx'] }] },
+  });
+  await goTo(session, 1, 'reached');
+  expect(session.mirror.object(BLOG)).toMatchObject({ status: { phase: 'Running' } });
+  expect(session.mirror.object('Deployment/default/web')).toBeDefined();
+});

@@ -1,0 +1,66 @@
+/** Decides when a slide gives way to a detour. */
+import { isIdea } from '../../../../model/view-addresses.ts';
+import { beginDetour, detourStore, endDetour } from '../../../features/lesson/detour.ts';
+import { type LessonState, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { preferences } from '../../../session/preferences.ts';
+import type { Session } from '../../../session/session.ts';
+
+/** Whether the wall shows the cluster with the engine's narration: in a detour, and in a demo without slides. */
+export const isLive = ({ lesson, isHeld }: LessonState): boolean => lesson === undefined || isHeld === true;
+
+/** Acting is part of the script where a stop has an open task, or offers the controls of its picture. */
+function asksForActs(session: Session): boolean {
+  const state = lessonStore(session).getState();
+  const { tasks, goal, exam, touch } = stopOf(state) ?? {};
+  if (tasks ?? goal ?? exam) return state.phase !== 'reached';
+  return Boolean(touch) && !preferences.getState().dockOpen && session.view.getState().dialog === null;
+}
+
+/**
+ * Begins a detour when the engine reports an unscripted act, whatever control it has come from. Selecting something and
+ * opening a panel lead to one as well, because a slide has no room for either. The returned function ends this.
+ */
+export function watchForDetours(session: Session): () => void {
+  const { source, view } = session;
+  let isGuarded = false;
+  const guard = (isAnew: boolean): void => {
+    const isOnSlide = lessonStore(session).getState().lesson !== undefined && !detourStore(session).getState().detour;
+    const isOn = isOnSlide && !asksForActs(session);
+    if (isAnew || isOn !== isGuarded) source.detour?.({ do: 'guard', isOn });
+    isGuarded = isOn;
+  };
+  const stops = [
+    source.subscribe(({ type }) => type === 'unscripted' && beginDetour(session)),
+    detourStore(session).subscribe(() => guard(true)),
+    lessonStore(session).subscribe(() => guard(false)),
+    view.subscribe(({ selection }, before) => {
+      guard(false);
+      if (selection !== null && before.selection === null) void beginDetour(session);
+    }),
+    preferences.subscribe(({ dockOpen }, before) => {
+      guard(false);
+      if (isGuarded && dockOpen && !before.dockOpen && view.getState().presenting) void beginDetour(session);
+    }),
+  ];
+  guard(false);
+  return () => {
+    for (const stop of stops) stop();
+    if (!view.getState().presenting) void endDetour(session).then(() => source.detour?.({ do: 'guard', isOn: false }));
+  };
+}
+
+/** A demo is narrated, whatever speed free play had. The returned function gives that speed back. */
+export function narrateDemo(session: Session): (() => void) | undefined {
+  const { speed } = session.playback.getState();
+  const isDemo = (): boolean => lessonStore(session).getState().lesson === undefined;
+  // Looking ahead takes too long in a large cluster, and a close-up sets its own pace.
+  if (speed === 'story' || !isDemo() || session.mirror.isCrowded || isIdea(session.view.getState().address))
+    return undefined;
+  session.source.speed('story');
+  return () => {
+    if (isDemo()) session.source.speed(speed);
+  };
+}
+
+export const toggleDetour = (session: Session): void =>
+  void (lessonStore(session).getState().isHeld ? endDetour(session) : beginDetour(session));
