@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../model/api/object.ts';
 import { ENTRANCE, workloadsIn } from '../model/apps/app-map.ts';
 import { DECLARED_ROLES, declaredRoleOf, ROLE, roleOf, unknownRoleOf } from '../model/apps/app-roles.ts';
 import { annotationsFor, type CallEdits, type Caller, callersIn, usersIn, withEdit } from '../model/apps/edit-calls.ts';
+import { possibleCallsOf } from '../model/apps/possible-calls.ts';
 import { dataPlaceOf } from '../model/apps/workload-data.ts';
 import { isSystemKey, keyOf, splitKey } from '../model/objects/keys.ts';
 import { type ObjectStore, storeOf } from '../model/objects/object-store.ts';
@@ -59,6 +60,7 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
         ...servicesIn(replay),
         // A workload is meant only if no Service is.
         ...(servicesIn(replay).some((one) => one.endsWith(to)) ? [] : others),
+        ...possibleCallsOf(store, workload).map(({ service }) => service),
         ...calls.flatMap(({ target }) => (target.includes('/') ? target : [])),
       ]);
       const target = /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(to) ? to : oneOf([...known], to, flag, 'Service');

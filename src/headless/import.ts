@@ -119,12 +119,16 @@ function withGivenNames(omission: Omission, { renamed = new Map() }: WantedImpor
   return { ...omission, detail: omission.detail?.replace(/[\w.-]+/g, (word) => renamed.get(word) ?? word) };
 }
 
-function othersOf({ sources, chosen }: ImportPlan, listOf: typeof someOf): string[] {
-  const others = sources
+/** The sources that were not taken. Paths may have decided that, so another edition of the same workloads counts too. */
+export const leftOutOf = ({ sources, chosen }: ImportPlan): string[] =>
+  sources
     .flatMap(({ kind, path, workloads, isIncluded }) =>
       (workloads > 0 || kind !== 'manifests') && !isIncluded ? path : [],
     )
     .filter((path) => path !== '-' && !chosen.sources.includes(path));
+
+function othersOf(plan: ImportPlan, listOf: typeof someOf): string[] {
+  const others = leftOutOf(plan);
   return others.length > 0 ? [`Left out: ${listOf(others)}. Choose with --source, which can be repeated.`] : [];
 }
 
@@ -165,9 +169,9 @@ export function headlinesOf(
 
 export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: string): string => path): string[] {
   const { chosen, needs, omissions, rest, declaredBy } = plan;
-  const variants = omissions.filter(({ why }) => why === 'variant');
+
   const hooks = omissions.filter(({ why }) => why === 'test-hook');
-  const grouped = [...variants, ...(hooks.length > 1 ? hooks : [])];
+  const grouped = hooks.length > 1 ? hooks : [];
   const variables = Object.entries(chosen.variables).map((pair) => pair.join('='));
   return [
     ...headlinesOf(plan, result, shown, allOf),
@@ -189,9 +193,7 @@ export function notesOf(plan: ImportPlan, result: ImportResult, shown = (path: s
           ? `Assumed: ${TEXT.needs[need.kind]}. ${assumptionOf(need)}`
           : `Missing: ${TEXT.needs[need.kind]} (${someOf(need.names)}). To assume that, add --assume all.`,
       ),
-    ...(variants.length > 0
-      ? [`Left out as variants of other files: ${someOf(variants.map(({ path }) => shown(path)))}.`]
-      : []),
+
     ...(hooks.length > 1 ? [`Left out as Helm's test hooks: ${someOf(hooks.map(({ detail = '' }) => detail))}.`] : []),
     ...[...condensed(omissions), ...result.refused]
       .filter((one) => !grouped.includes(one))

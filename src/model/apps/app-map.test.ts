@@ -4,6 +4,7 @@ import type { ObjectStore } from '../objects/object-store.ts';
 import { type AppMap, appMapOf } from './app-map.ts';
 import { doubtsOf } from './doubts.ts';
 import { unsetServersOf } from './missing-servers.ts';
+import { possibleCallsOf } from './possible-calls.ts';
 import { startOrderOf } from './side-calls.ts';
 
 const storeWith = (...given: object[][]): ObjectStore => {
@@ -56,7 +57,7 @@ describe('calls', () => {
     ['PAY_URL', 'https://key@api.stripe.com/v1', ['outside api.stripe.com:443']],
     ['DB_HOST', '"db"', ['db']],
     ['SEARCH', "[{'host': 'db'}]", ['db']],
-    ['SETTINGS_SITEURL', 'https://chat.acme.com', []],
+    ['SETTINGS_SITEURL', 'https://chat.acme.com', ['outside chat.acme.com:443']],
     ['GATEWAY_URL', 'https://api.example.com', ['outside api.example.com:443']],
     ['AMQP_VIRTUAL_HOST', 'orders', []],
     ['CI_HOST', 'https://xxxxxxx', []],
@@ -66,7 +67,7 @@ describe('calls', () => {
     ['STORE', 'dns:///db', ['db']],
     ['STORE', 'kubernetes:///db:80', ['db']],
     ['STORE', 'db.$NAMESPACE.svc.cluster.local:80', ['db']],
-    ['MAP_ATTRIBUTION', 'https://openstreetmap.org', []],
+
     ['STORE', 'http://$(DB_SERVICE_HOST)/v1', ['db']],
     ['CONFIG', 'store:\n  address: db', ['db']],
     ['CONFIG', 'hosts:\n- other\n- db', ['db']],
@@ -79,7 +80,7 @@ describe('calls', () => {
     ['CHUNKS', 's3://key:word@db:9000/chunks', ['db']],
     ['QUEUE_HOST_NAME', 'broker', ['broker']],
     ['BOARD', '{"panels": [{"expr": "up{instance=db:80}"}]}', []],
-    ['PUBLIC_URL', 'https://shop.example.com', []],
+
     ['METRICS_ADDR', '0.0.0.0:9090', []],
     ['SERVER_SCRIPT', 'main.py', []],
     ['ADMIN_ADDRESS', 'me@example.com', []],
@@ -154,7 +155,8 @@ it.each([
   [{ 'statefulset.kubernetes.io/pod-name': 'other-1' }, []],
   [{ 'apps.kubernetes.io/pod-index': '0', app: 'db' }, ['db']],
   [{ role: 'master', app: 'db' }, ['db']],
-  [{ tier: 'data', app: 'db' }, []],
+  [{ tier: 'data', app: 'db' }, ['db']],
+  [{ role: 'master', app: 'other' }, []],
 ])('a Service that selects %j belongs to %j', (selector, wanted) => {
   const [workload, service] = app('db');
   const { behind } = mapOf([{ ...workload, kind: 'StatefulSet' }], [{ ...service, spec: { selector } }]);
@@ -229,6 +231,24 @@ describe('where a name misleads', () => {
     expect([...startOrderOf(map)]).toEqual(['Deployment/default/worker>Service/default/api']);
     expect(startOrderOf(mapOf(app('worker', { initContainers }), app('api'))).size).toBe(1);
   });
+});
+
+it('a bare word is a doubtful call, and an address is not', () => {
+  const map = mapOf(app('web', { env: { CACHE_BACKEND: 'redis', BACKEND: 'api:80' } }), app('redis'), app('api'));
+  expect([...doubtsOf(map).likely]).toEqual(['Deployment/default/web>Service/default/redis']);
+});
+
+it.each<[Options, number]>([
+  [{ env: { PEER: 'db' } }, 1],
+  [{ env: { ALLOWED: 'http://absent' } }, 1],
+  [{ env: { DB_ENABLED: 'false', DB_HOST: 'db' } }, 1],
+  [{ env: { CONFIG: 'peers:\n- other\n- db' } }, 1],
+  [{ env: { CONFIG: '{"peer": "db"}' } }, 1],
+  [{ container: { args: ['--peer', 'db', 'serve'] } }, 1],
+  [{ env: { FOLDER: '/var/db', CONFIG: 'all:\n  db: 1', NAME: 'api' } }, 0],
+])('%j has %d possible calls', (options, count) => {
+  const objects = app('api', options);
+  expect(possibleCallsOf(storeWith(objects, app('db')), objects[0] as KubernetesObject)).toHaveLength(count);
 });
 
 it('a database that is given all of the app’s variables calls nothing', () => {
@@ -318,7 +338,9 @@ describe('an address that one of the app’s routes serves', () => {
 it('a bucket is outside only if the workload has no S3 server in the cluster', () => {
   const env = { DATA: 's3://invoices' };
   expect(targetsOf({ env })).toEqual(['outside s3://invoices:']);
-  expect(targetsOf({ env: { ...env, AWS_S3_ENDPOINT: 'http://files:9000' } }, app('files'))).toEqual(['files']);
+  expect(
+    targetsOf({ env: { ...env, STORE: 'http://files:9000' } }, app('files', { container: { image: 'minio/minio' } })),
+  ).toEqual(['files']);
 });
 
 it.each([

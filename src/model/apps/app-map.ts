@@ -7,6 +7,7 @@ import { isAssumed } from '../import/assumed.ts';
 import { routesIn, rulesOf } from '../network/route-rules.ts';
 import { isProxy } from '../network/routes.ts';
 import { workloadsMeantBy } from '../network/selected-workloads.ts';
+import { ownersOfSelectedPods } from '../network/service-workloads.ts';
 import { isSystemKey, keyIn, splitKey } from '../objects/keys.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
@@ -95,10 +96,13 @@ function withPortOfRecord(store: ObjectStore, workload: KubernetesObject, call: 
 
 export function knownOf(store: ObjectStore, workloads: readonly KubernetesObject[]): Known {
   const calls = workloads.flatMap((one) => callsOf(store, one).map((call) => ({ ...call, from: keyIn(one) })));
-  const behind = workloadsBySelector(servicesIn(store), workloads);
+  const behind = workloadsBySelector(store, workloads);
   const entered = entrancesIn(store, { behind }).flatMap(({ service }) => behind.get(service) ?? []);
   const rings = ringsIn(store, { behind });
-  const made = calls.filter(({ service, source }) => source.in === 'annotation' || !rings.includes(service));
+  const isOwn = ({ from, service }: AppCall): boolean => (behind.get(service) ?? []).some((one) => keyIn(one) === from);
+  const made = calls.filter(
+    (call) => !isOwn(call) && (call.source.in === 'annotation' || !rings.includes(call.service)),
+  );
   return { workloads, behind, calls: made, entered: new Set(entered.map(keyIn)) };
 }
 
@@ -123,7 +127,7 @@ export const workloadsIn = (store: ObjectStore): KubernetesObject[] =>
     .filter((one) => !WORKLOAD_KINDS.includes(controllerOf(one)?.kind ?? '') && isPeoples(one));
 
 /** An index of the labels keeps hundreds of workloads cheap. */
-function workloadsBySelector(services: readonly Service[], workloads: readonly KubernetesObject[]): AppMap['behind'] {
+function workloadsBySelector(store: ObjectStore, workloads: readonly KubernetesObject[]): AppMap['behind'] {
   const byLabel = new Map<string, KubernetesObject[]>();
   for (const one of workloads)
     for (const label of Object.entries(podTemplateOf(one)?.metadata?.labels ?? {})) {
@@ -131,10 +135,13 @@ function workloadsBySelector(services: readonly Service[], workloads: readonly K
       if (byLabel.get(id)?.push(one) === undefined) byLabel.set(id, [one]);
     }
   return new Map(
-    services.map((service) => {
+    servicesIn(store).map((service) => {
       const likely = byLabel.get([service.metadata.namespace, Object.entries(service.spec.selector ?? {})[0]].join());
       const found = workloadsMeantBy(service, likely ?? []);
-      return [keyIn(service), found.length > 0 ? found : workloadsMeantBy(service, workloads)];
+      if (found.length > 0) return [keyIn(service), found];
+      const owners = ownersOfSelectedPods(store, service).map(keyIn);
+      const running = owners.length > 0 ? workloads.filter((one) => owners.includes(keyIn(one))) : [];
+      return [keyIn(service), running.length > 0 ? running : workloadsMeantBy(service, workloads)];
     }),
   );
 }

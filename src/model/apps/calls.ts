@@ -6,7 +6,7 @@
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { isAssumed } from '../import/assumed.ts';
-import { labelsLeftToApp } from '../network/selected-workloads.ts';
+import { labelsLacking } from '../network/selected-workloads.ts';
 import { keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf, referencesOf } from '../objects/references.ts';
@@ -30,6 +30,9 @@ export interface InferredCall {
   readonly port?: number;
   readonly scheme?: string;
   readonly isPassedOn?: Mention['isPassedOn'];
+  readonly isBareWord?: Mention['isBareWord'];
+  /** Requests follow it only if `UsersSpec.callSwitches` says so. */
+  readonly needsSwitch?: true;
   readonly source: CallSource;
 }
 
@@ -58,19 +61,26 @@ export function inferCalls(store: ObjectStore, workload: KubernetesObject, owner
 }
 
 /** The same with each host name once, such as two members of one headless Service. */
-export function callsByHost(store: ObjectStore, workload: KubernetesObject, owner = workload): InferredCall[] {
+export const callsByHost = (store: ObjectStore, workload: KubernetesObject, owner = workload): InferredCall[] =>
+  callsAmong(store, hostsNamedBy(store, workload, owner), workload, owner);
+
+/** Those of the hosts that mean a Service, unless it is the workload's own or the call is hidden. */
+export function callsAmong(
+  store: ObjectStore,
+  hosts: Iterable<NamedHost>,
+  workload: KubernetesObject,
+  owner = workload,
+): InferredCall[] {
   const namespace = workload.metadata.namespace ?? 'default';
   const hidden = listedIn(owner, HIDDEN_CALLS).map((one) => serviceNamed(store, hostIn(one), namespace)?.join());
   const calls = new Map<string, InferredCall>();
   const servers = operatedIn(store);
-  for (const { isCertain, mayBeLogin, ...call } of [
-    ...hostsNamedBy(store, workload, owner),
-    ...byOwnSecrets(workload, servers),
-  ]) {
+  for (const { isCertain, mayBeLogin, ...call } of [...hosts, ...byOwnSecrets(workload, servers)]) {
     const named = serviceNamed(store, call.host, namespace);
     if (named === undefined || hidden.includes(named.join()) || calls.has(call.host)) continue;
     const found = store.get('Service', ...named) as Service | undefined;
-    const isOwn = found && [workload, owner].some((one) => labelsLeftToApp(found, one));
+    const isOwn = found && [workload, owner].some((one) => labelsLacking(found, one)?.length === 0);
+    const needsSwitch = found && [workload, owner].some((one) => isOffInSavedRuns(found, one));
     const isOwnName = owner.metadata.name === call.host;
     // The client of a server with a port of its own usually adds that port to a URL that has none.
     const lacksPort = call.scheme?.startsWith('http') && call.source.text.endsWith(call.host);
@@ -89,12 +99,18 @@ export function callsByHost(store: ObjectStore, workload: KubernetesObject, owne
     if (server && (found || isCertain || call.port || call.host !== server.metadata.name))
       calls.set(call.host, { service, exists: found !== undefined, isOperated: true, ...call });
     else if (found ? !isOwn : isExpected && !isOwnName && !isOptional(store, named[1], call.source))
-      calls.set(call.host, { service, exists: found !== undefined, ...call });
+      calls.set(call.host, { service, exists: found !== undefined, ...(needsSwitch && { needsSwitch }), ...call });
   }
   return [...calls.values()];
 }
 
-type NamedHost = Mention & Pick<InferredCall, 'source'>;
+/** Saved runs do not list their calls, and have to replay without these. No arrow and no drill depends on this. */
+const isOffInSavedRuns = (service: Service, caller: KubernetesObject): boolean =>
+  labelsLacking(service, caller)?.every((name) =>
+    /role$|master|primary|leader|active|standby/im.test(`${name}\n${service.spec.selector?.[name]}`),
+  ) === true;
+
+export type NamedHost = Mention & Pick<InferredCall, 'source'>;
 
 /** CloudNativePG would write the address of a database into a Secret that is named after it. */
 const byOwnSecrets = (workload: KubernetesObject, servers: readonly KubernetesObject[]): NamedHost[] =>
@@ -128,6 +144,10 @@ export function* hostsNamedBy(store: ObjectStore, workload: KubernetesObject, ow
     ...settingsOf(store, workload, template),
     ...listedIn(owner, FOUND_CALLS).map((one) => listed(one.replace(/=.*/, ''), one.replace(/.*?=/, ''), 'repository')),
   ];
+  yield* hostsIn(settings);
+}
+
+export function* hostsIn(settings: readonly Setting[]): Generator<NamedHost> {
   for (const { value, name, mentions, portBeside, ...source } of settings)
     for (const { host, port: written, scheme, ...signs } of mentions ?? mentionsIn(value, name, source.in)) {
       const address = written === undefined ? host : `${host}:${written}`;
@@ -155,8 +175,8 @@ export const callId = (from: string, to: string): string => `${from}>${to}`;
 export const isCallMade = (
   { callSwitches }: UsersSpec,
   from: string,
-  { service, exists, isOperated }: InferredCall,
-): boolean => callSwitches?.[callId(from, service)] ?? (exists && !isOperated);
+  { service, exists, isOperated, needsSwitch }: InferredCall,
+): boolean => callSwitches?.[callId(from, service)] ?? (exists && !isOperated && !needsSwitch);
 
 /** The port that is written, or else the Service's first. Undefined for UDP and for servers outside the cluster. */
 export function portOfCall({ port }: Pick<InferredCall, 'port'>, service: Service | undefined): number | undefined {

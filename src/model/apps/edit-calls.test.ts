@@ -35,7 +35,7 @@ it('calls are added and hidden, and an edit that is taken back leaves no annotat
   const change = (target: string, isMade: boolean): void => {
     edits = annotationsFor(store, api().workload, target.includes('.') ? target : `Service/default/${target}`, isMade);
   };
-  expect(shown(api())).toEqual(['db', 'pay.example.com']);
+  expect(shown(api())).toEqual(['db', 'pay.example.com?']);
   expect(api().others).toEqual(['Service/default/cache', 'Service/default/api-redis']);
   change('cache', true);
   for (const target of ['db', 'pay.example.com', 'api-redis']) change(target, false);
@@ -43,7 +43,7 @@ it('calls are added and hidden, and an edit that is taken back leaves no annotat
   change('cache', false);
   for (const target of ['db', 'pay.example.com', 'api-redis']) change(target, true);
   expect(edits).toEqual({ 'kube-orrery/calls': 'api-redis', 'kube-orrery/hide-calls': null });
-  expect(shown(api())).toEqual(['api-redis', 'db', 'pay.example.com']);
+  expect(shown(api())).toEqual(['api-redis', 'db', 'pay.example.com?']);
 });
 
 it('a feature that is turned off, and telemetry that is not deployed, make no call', () => {

@@ -8,7 +8,7 @@ import { isAddOn } from './add-ons.ts';
 import { type AppMap, appMapOf, ENTRANCE, FOUND_ENTRANCE, knownOf, workloadsIn } from './app-map.ts';
 import { ADDED_CALLS, callId, FOUND_CALLS, HIDDEN_CALLS, hostIn, inferCalls, listedIn, serviceNamed } from './calls.ts';
 import { doubtsOf } from './doubts.ts';
-import { outsideHostsOf } from './outside-calls.ts';
+import { mayBeLink, outsideHostsOf } from './outside-calls.ts';
 import { namesWorkload, POD_CALLS, podCallsOf } from './pod-calls.ts';
 
 /** By the key of a workload or a Service. */
@@ -92,7 +92,9 @@ export function callersIn(store: ObjectStore, edits: CallEdits): Caller[] {
           isGuess: [doubtful, likely].some((some) => some.has(callId(key, service))),
         };
       }),
-      ...map.outside.filter(isOwn).map(({ host, source }) => ({ target: host, evidence: source.text })),
+      ...map.outside
+        .filter(isOwn)
+        .map((call) => ({ target: call.host, evidence: call.source.text, ...(mayBeLink(call) && { isGuess: true }) })),
       ...map.guesses.filter(isOwn).map(({ service }) => ({ target: service, isGuess: true })),
       ...podCallsOf(workload, map.workloads).map((one) => ({ target: keyIn(one), evidence: POD_CALLS })),
     ];

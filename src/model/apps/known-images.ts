@@ -21,6 +21,8 @@ export interface Software {
   readonly password?: string;
   /** It works only while more than half of its members do. */
   readonly votes?: true;
+  /** The `s3://` addresses of its clients lead to it. */
+  readonly servesBuckets?: true;
 }
 
 /** By the name that its Helm charts have. */
@@ -128,6 +130,7 @@ export const SOFTWARE: Readonly<Record<string, Software>> = {
     data: '/data',
     bitnamiData: '/bitnami/minio/data',
     dataSettings: ['server'],
+    servesBuckets: true,
     sharesPort: true,
   },
   qdrant: { role: 'store', images: ['qdrant/qdrant:latest'], port: 6333, data: '/qdrant/storage' },

@@ -1,4 +1,7 @@
-/** Finds what may be a host name in a variable, a command line or a file. */
+/**
+ * Finds what may be a host name in a variable, a command line or a file. Saved runs replay with the hosts that it finds,
+ * so these must not change. A drill asks about those that it passes over (see possible-calls.ts).
+ */
 
 export const withoutComments = (text: string): string =>
   text.replace(/^[ \t]*(?:#|;|\/\/|\/?\* (?!=)).*|<!--[\s\S]*?(?:-->|$(?!\s))/gm, '');
@@ -12,6 +15,8 @@ export interface Mention {
   readonly isCertain: boolean;
   /** It follows the start of a manifest that a script builds, so it may be meant for another program. */
   readonly isPassedOn?: true;
+  /** Its value does not look like an address. Only the name of its variable or flag suggests that it is one. */
+  readonly isBareWord?: true;
   /** It stands where a URL may have its credentials. */
   readonly mayBeLogin?: boolean;
 }
@@ -101,13 +106,15 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const isLikely = isWhole ? MAY_NAME_A_HOST.test(purpose) : (isVariable ? AFTER_KEY : AFTER_CLIENT).test(before);
     const isArgument = where === 'command' && isHostFlag(before, host);
     const isSetting = !isWhole && isComplete && AFTER_SETTING.test(before);
-    if (isCertain || isSpelledOut || isInUrl || isLookedUp || isSetting || isLikely || isArgument || port !== undefined)
+    const isAddress = isCertain || isSpelledOut || isInUrl || isLookedUp || isSetting || port !== undefined;
+    if (isAddress || isLikely || isArgument)
       yield {
         host,
         port,
         isCertain,
         mayBeLogin: before.endsWith('://') && !isSpelledOut,
         ...(isComplete && { scheme }),
+        ...(!isAddress && (isWhole || !isLikely) && { isBareWord: true }),
         ...(manifest && index > manifest.index && { isPassedOn: true }),
       };
   }

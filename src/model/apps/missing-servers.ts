@@ -11,7 +11,7 @@ import { type CallSource, HIDDEN_CALLS, type InferredCall, listedIn } from './ca
 import { entriesIn, isTurnedOff } from './idle-addresses.ts';
 import { dataServerAt, serverOfChart, softwareOfImage } from './known-images.ts';
 import { outsideHostsOf } from './outside-calls.ts';
-import { daprComponentsOf, type Setting, settingsOf } from './workload-settings.ts';
+import { daprComponentsOf } from './workload-settings.ts';
 
 /** A Service that exists in another namespace is a mistake instead, which its caller's card points out. */
 export function isMissingStore(
@@ -37,23 +37,18 @@ export interface UnsetServer {
 /** A host that the user has to fill in, as in `_HOST_:3306`. One that a variable or a script fills in looks different. */
 const PLACEHOLDER = /(?:^["']?|@|\/\/)(_[A-Z]+_|<[\w -]+>|change[-_]?me|CHANGE[-_]?ME):(\d+)/;
 
-/** A chart that leaves its database to the user renders a placeholder, `postgresql://:5432/shop`, or an empty `DB_HOST` beside a `DB_PORT`. */
+const WITHOUT_HOST = /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/;
+
+/** A chart that leaves its database to the user renders a placeholder, or `postgresql://:5432/shop`. */
 export const unsetServersOf = remembered((store, workload): UnsetServer[] => {
   const template = podTemplateOf(workload);
   if (template === undefined || /store|queue/.test(roleOf(workload) ?? '')) return [];
-  const variables = settingsOf(store, workload, template).filter((one) => one.in === 'env');
+
   const found = new Map<string, UnsetServer>();
-  for (const variable of variables) {
-    const name = serverWithoutHost(
-      variable,
-      variables.filter((one) => one !== variable),
-    );
-    if (name && !listedIn(workload, HIDDEN_CALLS).includes(name))
-      found.set(name, { name, source: { text: variable.name, in: 'env' } });
-  }
+
   for (const { path, value, setting } of entriesIn(store, workload)) {
     const [, host = '', port = ''] = PLACEHOLDER.exec(value) ?? [];
-    const name = dataServerAt({ port: Number(port) });
+    const name = dataServerAt({ port: Number(port), scheme: WITHOUT_HOST.exec(value)?.[1] });
     const source = { text: setting.in === 'env' ? setting.name : path.join('.'), in: setting.in };
     if (!name || found.has(name) || listedIn(workload, HIDDEN_CALLS).includes(name)) continue;
     if (!isTurnedOff(store, workload, { host, source })) found.set(name, { name, source });
@@ -79,13 +74,3 @@ const isProvided = (store: ObjectStore, workload: KubernetesObject, product: str
   workloadsIn(store).some(
     (one) => softwareOfImage(podTemplateOf(one)?.spec?.containers[0]?.image)?.port === serverOfChart(product)?.port,
   );
-
-function serverWithoutHost({ name, value, portBeside }: Setting, all: readonly Setting[]): string | undefined {
-  if (value)
-    return dataServerAt({ scheme: /^(?:jdbc:)?(\w+)(?:\+\w+)?:\/\/(?:[^/@]*@)?:\d+(?:\/|$)/.exec(value)?.[1] });
-  const server = portBeside ? /([A-Z]+)_HOST(?:_?NAME)?$/.exec(name)?.[1] : undefined;
-  if (server === undefined) return undefined;
-  const address = new RegExp(`(${server === 'DB' ? 'DB|DATABASE' : server}).*_(UR[LI]|DSN|HOSTS?|SOCKET)$`);
-  const hasOther = all.some((one) => one.value && (address.test(one.name) || /^sqlite/i.test(one.value)));
-  return hasOther ? undefined : dataServerAt({ port: portBeside });
-}

@@ -1,15 +1,16 @@
 /** The hosts outside the cluster that a workload's settings name. They are drawn, and never called. */
 
-import type { Ingress } from '../api/generated/types.ts';
+import type { Ingress, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf, type Template } from '../api/pod-template.ts';
 import { routesIn, rulesOf } from '../network/route-rules.ts';
+import { workloadsBehind } from '../network/service-workloads.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { remembered } from '../objects/remembered.ts';
 import { type CallSource, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, serviceNamed } from './calls.ts';
 import { isTurnedOff } from './idle-addresses.ts';
-import { dataServerAt } from './known-images.ts';
+import { dataServerAt, softwareOfImage } from './known-images.ts';
 
 export interface OutsideHost {
   /** For a host in a Secret, this is the name of the variable or the file instead, so that pictures can be published. */
@@ -23,15 +24,9 @@ const DOMAIN =
   /^(?:[a-z\d][a-z\d-]*\.)+(?:com|net|org|edu|gov|info|biz|dev|app|cloud|tech|site|xyz|aws|goog|internal|corp|lan|local|example|(?!sh|py|js|ts|rb|go|md|so|db|gz|id|pb)[a-z]{2})$/;
 const ADDRESS = /^(?!0\.|127\.|255\.)(?:\d{1,3}\.){3}\d{1,3}$/;
 const INSIDE = /(?:\.svc|(?:^|\.)cluster\.local|\.localhost)$/;
-/** These say where the app itself is found, or are links for its users' browsers. */
-const NAMES_NO_CALL =
-  /public|external|advertis|redirect|callback|cors|domain|audience|logo|docs|homepage|website|trusted|attribution|tiles|terms|privacy|imprint|(?:help|support|about)_url|_link=|(?:^|_)site_?(?:[a-z]+_)?(?:url|host)|(?:^|_)(?:root|app|web|ui|front|frontend|nextauth)_(?:base_)?(?:url|host)|^(?:base_url|url|host|host_?name|server_name)=/i;
 
 /** What charts have in the place of the app's own domain. */
 const PLACEHOLDER = /^(?:example\.(?:com|org)|(?:my|your)-?domain\.\w+|[^.]+\.local)$/;
-
-/** A setting for the address of a server that holds the workload's `s3://` buckets. */
-const SPEAKS_S3 = /minio|(?:s3|aws)\w*endpoint/i;
 
 const isBucket = (host: string): boolean => host.includes('://');
 
@@ -39,7 +34,11 @@ const isBucket = (host: string): boolean => host.includes('://');
 export const keepsData = ({ host, port }: OutsideHost): boolean =>
   isBucket(host) || dataServerAt({ port }) !== undefined;
 
-const [MOST_CALLS, MOST_CALLERS] = [16, 2];
+/** A web address may be the app's own, or a link for its users, until an annotation says that it is called. */
+export const mayBeLink = (host: OutsideHost): boolean => !keepsData(host) && host.source.in !== 'annotation';
+
+const MOST_CALLS = 16;
+const MOST_CALLERS = 2;
 
 /** Any other host is only named where its arrows would cross the whole app. `calls` counts those inside the cluster. */
 export const hasArrows = (host: OutsideHost, callers: number, calls: number): boolean =>
@@ -49,15 +48,14 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   const hidden = listedIn(workload, HIDDEN_CALLS).map(hostIn);
   const found = new Map<string, OutsideHost>();
   const named = [...hostsNamedBy(store, workload)];
-  const isOwn = (host: string): boolean => named.some((one) => one.host === host && saysOwnAddress(one));
-  const serviceAt = (host: string): string[] | undefined =>
+
+  const serviceAt = (host: string): ReturnType<typeof serviceNamed> =>
     serviceNamed(store, host, workload.metadata.namespace ?? 'default');
-  const hasOwnBuckets = named.some(
-    ({ host, source }) =>
-      serviceAt(host) &&
-      SPEAKS_S3.test(source.text.replace(/[=:].*/, '')) &&
-      !isTurnedOff(store, workload, { host, source }),
-  );
+  const hasOwnBuckets = named.some(({ host }) => {
+    const place = serviceAt(host);
+    const service = place && (store.get('Service', ...place) as Service | undefined);
+    return service && workloadsBehind(store, service).some(servesBuckets);
+  });
   for (const { host, port, scheme, source } of named) {
     if (INSIDE.test(host) || serviceAt(host) || (hasOwnBuckets && /^s3a?:/.test(host))) continue;
     const [setting = ''] = source.text.split(/[=:]/);
@@ -66,9 +64,8 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
     const isWeb = !isBucket(host) && port === undefined && (scheme === undefined || scheme.startsWith('http'));
     const isLink = source.in === 'file' && (isWeb || /\.(sql|md|html)$/.test(setting));
     const isCalled = (): boolean =>
-      !saysOwnAddress({ host, port, source }) &&
+      (!PLACEHOLDER.test(host) || keepsData({ host, port, source })) &&
       !isTurnedOff(store, workload, { host, source }) &&
-      (keepsData({ host, port, source }) || !host.includes('example') || !isOwn(host)) &&
       (source.in !== 'command' || !isOnlyText(workload, host));
     if (source.in !== 'annotation' && (!isHost || isLink || !isCalled())) continue;
     const one = source.secret
@@ -80,11 +77,8 @@ export const outsideHostsOf = remembered((store, workload): OutsideHost[] => {
   return [...found.values()];
 });
 
-const saysOwnAddress = ({ host, port, source }: OutsideHost): boolean =>
-  source.in === 'env' &&
-  !isBucket(host) &&
-  (NAMES_NO_CALL.test(source.text.replace(/=.*/, '=')) ||
-    (PLACEHOLDER.test(host) && !keepsData({ host, port, source })));
+const servesBuckets = (workload: KubernetesObject): boolean =>
+  softwareOfImage(podTemplateOf(workload)?.spec?.containers[0]?.image)?.servesBuckets === true;
 
 /** A comment, a message for people, or what `sed` deletes. */
 const TEXT_LINE = /^\s*(?:#|(?:echo|printf) [^>|;&(`]*$|sed .*\Wd["'])/;
@@ -96,14 +90,13 @@ function isOnlyText(workload: KubernetesObject, host: string): boolean {
   return lines.length > 0 && lines.every((line) => TEXT_LINE.test(line));
 }
 
-/** One of the app's routes serves the host. Or it is a `.local` name, as charts have for a route that is turned off. */
+/** One of the app's routes serves the host. */
 function isOfApp(store: ObjectStore, named: OutsideHost): boolean {
   const { host, port = 80 } = named;
   const routed = ownHostsIn(store);
   if (routed.includes(host)) return true;
   const isWeb = [80, 443, 8080, 8443].includes(port) && !keepsData(named);
-  if (isWeb && routed.includes(host.replace(/^[^.]+/, '*'))) return true;
-  return isWeb && host.endsWith('.local') && PLACEHOLDER.test(host);
+  return isWeb && routed.includes(host.replace(/^[^.]+/, '*'));
 }
 
 /** The hosts that the routes serve or have certificates for, each also with `www.` in front. */

@@ -27,6 +27,8 @@ export interface Setting extends Omit<CallSource, 'text'> {
   readonly value: string;
   /** The value of `DB_PORT`, for `DB_HOST`. */
   readonly portBeside?: number;
+  /** Its name suggests that the container ignores it. */
+  readonly seemsUnused?: true;
   /** Of a file, which is searched only once. */
   readonly mentions?: readonly Mention[];
 }
@@ -60,7 +62,10 @@ function filesIn(data: Data, holder: Holder): readonly Setting[] {
   return files.map((file) => ({ ...file, ...holder }));
 }
 
-export function settingsOf(store: ObjectStore, workload: KubernetesObject, template: Template): Setting[] {
+export const settingsOf = (store: ObjectStore, workload: KubernetesObject, template: Template): Setting[] =>
+  allSettingsOf(store, workload, template).filter(({ seemsUnused }) => !seemsUnused);
+
+export function allSettingsOf(store: ObjectStore, workload: KubernetesObject, template: Template): Setting[] {
   const { namespace = 'default' } = workload.metadata;
   const dataOf = (holder: Holder): Data => dataIn(store, namespace, holder);
   const files = referencesOf(workload).flatMap(({ kind, name }) => {
@@ -120,6 +125,7 @@ function settingsOfContainer(
   read: RegExp,
 ): Setting[] {
   const variables = new Map<string, Setting>();
+  const unread: Setting[] = [];
   // A Secret's value does not get into other settings, whose hosts may be shown.
   const expand = (value: string): string =>
     value.replace(/\$[({](\w+)[)}]/g, (whole, name: string) => {
@@ -130,6 +136,7 @@ function settingsOfContainer(
     const holder = secretRef ? { secret: secretRef.name } : { configMap: configMapRef?.name };
     for (const [key, value] of Object.entries(dataOf(holder)))
       if (read.test(key)) variables.set(prefix + key, { name: prefix + key, value, in: 'env', ...holder });
+      else unread.push({ name: prefix + key, value, in: 'env', ...holder });
   }
   for (const { name, value = '', valueFrom } of env) {
     const from = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef;
@@ -148,8 +155,10 @@ function settingsOfContainer(
   };
   const off = [...variables.values()].flatMap(featureTurnedOffBy);
   const isOn = ({ name }: Setting): boolean => !off.some((feature) => name.startsWith(`${feature}_`));
+  const unused = [...unread, ...[...variables.values()].filter((one) => !isOn(one))];
   return [
     ...[...variables.values()].filter(isOn).map(withPort),
+    ...unused.map((one): Setting => ({ ...one, seemsUnused: true })),
     { name: 'command', value: withPortFlags(expand([...command, ...args].join(' '))), in: 'command' },
   ];
 }

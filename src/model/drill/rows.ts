@@ -45,6 +45,8 @@ export interface Cause {
     | 'published'
     /** A Service selects only one of its several pods. */
     | 'single-pod'
+    /** A Service has selected its old pods by a label that the new ones lack. */
+    | 'unselected'
     /** An old pod is still within its grace period. */
     | 'slow-stop'
     /** The run has ended while a new pod was still within its usual time to start. */

@@ -29,7 +29,7 @@ export interface DrillCall {
   readonly to: string;
   /** The setting from which it is inferred. */
   readonly source: string;
-  /** Only a shared list of addresses, or the order of a Compose file, suggests it. */
+  /** Only a shared list of addresses, the name of a setting, or the order of a Compose file, suggests it. */
   readonly isDoubtful?: true;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
   readonly off?: 'reader' | 'telemetry' | 'side' | 'members' | 'start' | 'missing' | 'failing';
@@ -189,6 +189,8 @@ export interface Survey {
   readonly perSecond: number;
   readonly entrances: readonly DrillEntrance[];
   readonly calls: readonly DrillCall[];
+  /** A setting of a workload that gets requests names these Services, but perhaps not to call them. They are not played. */
+  readonly possibleCalls: readonly DrillCall[];
   readonly absent: readonly AbsentServer[];
   /** The workloads that no request reaches. */
   readonly unreached: readonly string[];
@@ -215,7 +217,7 @@ export interface Survey {
   readonly undeployed?: readonly string[];
   /** What the input lacks and the import has assumed in its place, in sentences. */
   readonly madeUp?: readonly string[];
-  /** The paths of sources with further workloads, if the user has not said which sources make up the app. */
+  /** The paths of the sources that were left out, if the user has not said which sources make up the app. */
   readonly unchosen?: readonly string[];
   /** The keys of the custom resources of which nothing says whether an operator would run pods for them. */
   readonly unknownResources?: readonly string[];

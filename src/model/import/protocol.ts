@@ -126,7 +126,6 @@ export interface Omission {
     | 'duplicate'
     | 'rendered-twice'
     | 'repeated-key'
-    | 'variant'
     | 'dump'
     | 'secret-values'
     | 'unknown-kinds'

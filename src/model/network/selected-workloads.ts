@@ -21,22 +21,26 @@ function isAddedByController({ kind, metadata: { name } }: KubernetesObject, lab
   }
 }
 
-/** The members of a replicated database label themselves after an election, as in `role: master`. */
-const ELECTED = /role$|master|primary|leader|active|standby/i;
-
 /**
- * The labels of the selector that only the running app or its operator can set. Mostly there are none.
+ * The labels of the selector that the pod template lacks, and that the members of a StatefulSet may set themselves, as
+ * a database does after an election. Mostly there are none.
  * Undefined if the Service is not meant for the workload.
  */
-export function labelsLeftToApp({ metadata, spec }: Service, workload: KubernetesObject): string[] | undefined {
+export function labelsLeftToApp(service: Service, workload: KubernetesObject): string[] | undefined {
+  const lacking = labelsLacking(service, workload);
+  return workload.kind === 'StatefulSet' || lacking?.length === 0 ? lacking : undefined;
+}
+
+/** Undefined if the workload's pods contradict the selector, or have none of its labels. */
+export function labelsLacking({ metadata, spec }: Service, workload: KubernetesObject): string[] | undefined {
   if (spec.type === 'ExternalName' || metadata.namespace !== workload.metadata.namespace) return undefined;
   const labels = podTemplateOf(workload)?.metadata?.labels ?? {};
   const wanted = Object.entries(spec.selector ?? {});
   const lacking = wanted.filter(
     ([name, value]) => labels[name] !== value && !isAddedByController(workload, name, value),
   );
-  const areElected = lacking.every(([name, value]) => !(name in labels) && (ELECTED.test(name) || ELECTED.test(value)));
-  return areElected && lacking.length < wanted.length ? lacking.map(([name]) => name) : undefined;
+  const areAbsent = lacking.every(([name]) => !(name in labels));
+  return areAbsent && lacking.length < wanted.length ? lacking.map(([name]) => name) : undefined;
 }
 
 /** Charts often give a Job the labels of the server that it prepares, so a Job counts only if nothing else is selected. */

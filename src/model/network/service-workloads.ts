@@ -1,5 +1,6 @@
 import type { DaemonSet, Deployment, Job, Pod, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import { controllerOf } from '../api/object.ts';
 import { endOf } from '../api/workload-status.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
@@ -21,6 +22,18 @@ export function workloadsBehind(store: ObjectStore, service: Service): Kubernete
       .filter((one) => isMeantToRun(one) && labelsLeftToApp(service, one)?.length === 0);
   const workloads = among(WORKLOAD_KINDS);
   return workloads.length > 0 ? workloads : among(['Pod']);
+}
+
+/** The workloads whose present pods it selects, also by labels that are in no template, such as `pod-template-hash`. */
+export function ownersOfSelectedPods(store: ObjectStore, service: Service): KubernetesObject[] {
+  const { namespace = '' } = service.metadata;
+  const ownerOf = (object: KubernetesObject): KubernetesObject => {
+    const { kind = '', name = '' } = controllerOf(object) ?? {};
+    return (WORKLOAD_KINDS.includes(kind) && store.get(kind, namespace, name)) || object;
+  };
+  const pods = service.spec.selector ? store.list('Pod', namespace) : [];
+  const selected = pods.filter((pod) => isMeantToRun(pod) && labelsLeftToApp(service, pod));
+  return [...new Set(selected.map((pod) => ownerOf(ownerOf(pod))))];
 }
 
 /** Whether a Service selects pods, and none of them runs or is meant to. */

@@ -74,7 +74,7 @@ it('counts a Job as done that has failed once, and has succeeded after it was as
 
 it('names the databases that a chart has turned off', () => {
   const off = (name: string) => `{name: ${name}, version: 1.0.0, condition: ${name}.enabled}`;
-  const web = deployment('web', 'env: [{name: DB_HOST, value: ""}, {name: DB_PORT, value: "5432"}]');
+  const web = deployment('web', 'env: [{name: DB_HOST, value: "<host>:5432"}]');
   const files = {
     ...chart('shop', web, `dependencies: [${['postgresql', 'redis'].map(off)}]`),
     'shop/values.yaml': 'postgresql: {enabled: false}\nredis: {enabled: false}',

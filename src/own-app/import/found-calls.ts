@@ -134,14 +134,25 @@ const DAPR_INVOCATION =
 /** The kubelet sets such a variable for each Service. */
 const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
 
+const FOR_BROWSERS = /cors|origin|allowed|redirect/i;
+
+/** Such a word does not count where it is a part of a Service's name. */
+function isForBrowsers(line: string, services: readonly string[]): boolean {
+  if (!FOR_BROWSERS.test(line)) return false;
+  return FOR_BROWSERS.test(
+    services.reduce((rest, name) => rest.replaceAll(name, ''), line.toLowerCase().replaceAll('_', '-')),
+  );
+}
+
 function inCode({ behind, store }: Search, files: readonly SourceFile[]): Found[] {
+  const services = [...behind.keys()].map((key) => splitKey(key).name).filter((name) => FOR_BROWSERS.test(name));
   return files.flatMap(({ path, text: whole, callers }) => {
     return callers.flatMap((caller): Found[] => {
       const { namespace = 'default' } = caller.metadata;
       // A Dockerfile's `ENV` has one default on each of its continued lines.
       const text = withoutComments(whole)
         .replace(/ +\\\r?$/gm, '')
-        .replace(/^.*(?:cors|origin|allowed|redirect).*/gim, '');
+        .replace(/^.+/gm, (line) => (isForBrowsers(line, services) ? '' : line));
       const addressed = IN_CODE.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ 0: said, groups }) => {
         const named = serviceNamed(store, groups?.host ?? '', namespace);
         const service = named && (store.get('Service', ...named) as Service | undefined);

@@ -51,7 +51,7 @@ export function groupsOf(declaration: Declaration, { candidates, headings, names
     const same = candidates.find(
       (one) => one.kind === 'manifests' && String(one.files.toSorted()) === String(files.toSorted()),
     );
-    found.set(same ?? { ...plain(by, files, namesIn), isDeclared: true, variants: [] }, placed.slice(0, 1));
+    found.set(same ?? { ...plain(by, files, namesIn), isDeclared: true }, placed.slice(0, 1));
   }
   const parts = [...found].map(([candidate, targets]) => ({ candidate, targets }));
   return parts.map((first) => {

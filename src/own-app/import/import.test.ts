@@ -171,13 +171,20 @@ it('applies a large definition server-side, before its custom resources', () => 
   expect(done.cluster.list('Big')).toHaveLength(1);
 });
 
-it('takes a folder with variants of its files as one source, and warns when one file of it is chosen', () => {
+it('applies a folder with variants of its files as kubectl does, and warns when one file of it is chosen', () => {
   const files = Object.fromEntries(
-    [...'abcde'].flatMap((name) => ['-istio', ''].map((variant) => [`k8s/${name}${variant}.yaml`, deployment(name)])),
+    [...'abcde'].flatMap((name) =>
+      ['-istio', ''].map((variant) => [`k8s/${name}${variant}.yaml`, deployment(name, `workingDir: /app${variant}`)]),
+    ),
   );
   const plan = planOf(files);
-  expect(commandsOf(plan)).toEqual([`kubectl apply ${[...'abcde'].map((name) => `-f k8s/${name}.yaml`).join(' ')}`]);
-  expect(plan.omissions).toContainEqual({ why: 'variant', path: 'k8s/a-istio.yaml', detail: 'k8s/a.yaml' });
+  expect(commandsOf(plan)).toEqual(['kubectl apply -f k8s']);
+  expect(plan.omissions).toContainEqual({
+    why: 'duplicate',
+    path: 'k8s/a-istio.yaml',
+    line: 1,
+    detail: 'k8s/a.yaml:1',
+  });
   expect(plan.rest).toBeUndefined();
   expect(planOf(files, { sources: ['k8s/a.yaml'] }).rest).toEqual([{ path: 'k8s', workloads: [...'bcde'] }]);
 });

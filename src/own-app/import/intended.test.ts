@@ -29,8 +29,7 @@ it.each(['-f k8s/db.yaml', '-f k8s/db.yaml -f k8s/api.yaml -f k8s/web.yaml -f $M
 );
 
 it('the plan names the servers that are expected, and the value that deploys one', () => {
-  const env =
-    'env: [{name: CACHE, value: "redis://:6379/0"}, {name: DB_HOST, value: ""}, {name: DB_PORT, value: "5432"}]';
+  const env = 'env: [{name: CACHE, value: "redis://:6379/0"}, {name: DB_HOST, value: "<host>:5432"}]';
   const files = chart(
     'blog',
     deployment('web', env),

@@ -5,8 +5,9 @@ import { containersOf } from '../../model/api/pod-template.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
+import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 import { foundIn, type KnownApp } from './app-calls.ts';
-import { type App, type Assumption, distinct, IMAGES, keyOfImage } from './needs.ts';
+import { type App, type Assumption, distinct } from './needs.ts';
 import { fieldsOf } from './survey.ts';
 
 interface Undeclared {
@@ -57,8 +58,7 @@ export function undeclaredPorts(app: App, earlier: readonly object[]): Assumptio
     if (own.length === 0 || app.objects.some(isIt)) return [];
     for (const { image } of own) {
       const ports = distinct(own.flatMap((one) => (one.image === image ? one.port : [])));
-      const { assumeHealthy, startMs } = fieldsOf(String(data[keyOfImage(image)] ?? ''));
-      data[keyOfImage(image)] = JSON.stringify({ image, ports, assumeHealthy, inherit: true, startMs });
+      data[keyOfImage(image)] = descriptionOf(image, data[keyOfImage(image)], { ports });
     }
     return { own, object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: IMAGES, namespace }, data } };
   });

@@ -9,6 +9,7 @@ import type { Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/objects/references.ts';
 import type { Act } from '../../model/protocol/act.ts';
+import { IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 
 /** The objects of the app, each with its namespace, and the cluster that is to get them. */
 export interface App {
@@ -116,7 +117,7 @@ export function definitions(app: App): Assumption {
       kind,
       plural,
       spec: OPEN,
-      isClusterScoped: isClusterScoped(kind),
+      isClusterScoped: isClusterScoped(apiVersion, kind),
       versions: distinct(some.map((one) => one.apiVersion.slice(group.length + 1))),
       ...(/\b(k8s|kubernetes)\.io$/.test(group) && { annotations: { 'api-approved.kubernetes.io': 'unapproved' } }),
     });
@@ -126,8 +127,18 @@ export function definitions(app: App): Assumption {
   return { kind: 'definitions', names: distinct([...byKind.values()].flat().map(({ kind }) => kind)), objects };
 }
 
-/** Without its definition, only the name of a kind tells. */
-export const isClusterScoped = (kind: string): boolean => /^Cluster[A-Z]|Class$/.test(kind);
+/** Without its definition, any other custom resource is taken to belong to a namespace. */
+const CLUSTER_SCOPED = [
+  'ClusterExternalSecret.external-secrets.io',
+  'ClusterIssuer.cert-manager.io',
+  'ClusterPolicy.kyverno.io',
+  'ClusterSecretStore.external-secrets.io',
+  'GatewayClass.gateway.networking.k8s.io',
+  'VolumeSnapshotClass.snapshot.storage.k8s.io',
+];
+
+export const isClusterScoped = (apiVersion: string, kind: string): boolean =>
+  CLUSTER_SCOPED.includes(`${kind}.${groupOf(apiVersion)}`);
 
 export const placeholders = (kind: string, keys: readonly string[]): Record<string, Record<string, string>> => ({
   [kind === 'Secret' ? 'stringData' : 'data']: Object.fromEntries(keys.map((key) => [key, 'placeholder'])),
@@ -182,10 +193,6 @@ export function priorities(app: App): Assumption {
   const objects = names.map((name) => ({ apiVersion: 'scheduling.k8s.io/v1', kind, metadata: { name }, value: 0 }));
   return { kind, names, objects };
 }
-
-export const IMAGES = 'orrery-images';
-/** The key of an image's description in that ConfigMap. */
-export const keyOfImage = (image: string): string => image.replace(/[^\w.-]/g, '_');
 
 /** Images that a pipeline would build: their repository is in no registry. A wrong tag of a known image stays wrong. */
 export function images(app: App): Assumption {

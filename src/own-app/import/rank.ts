@@ -1,6 +1,6 @@
 /**
  * The order in which a repository's ways to deploy are offered. The first is only a suggestion: the page asks, and a
- * drill passes no threshold while a suggestion leaves workloads out.
+ * drill passes no threshold while a suggestion leaves a source out.
  */
 
 import { groupedBy } from '../../model/grouped.ts';

@@ -4,7 +4,8 @@ import type { Container } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import { type App, type Assumption, distinct, IMAGES, keyOfImage, podSpecOf } from './needs.ts';
+import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
+import { type App, type Assumption, distinct, podSpecOf } from './needs.ts';
 import { hasScript, type Stuck } from './stuck.ts';
 import { fieldsOf, textsAt } from './survey.ts';
 
@@ -36,13 +37,7 @@ export function describingAsHealthy(cluster: SimulatedCluster, stuck: readonly S
         const key = Object.keys(data).find((one) => fieldsOf(String(data[one])).image === image) ?? keyOfImage(image);
         const before = fieldsOf(String(data[key] ?? ''));
         const assumeHealthy = distinct([...textsAt(before, 'assumeHealthy'), name]);
-        data[key] = JSON.stringify({
-          image,
-          ports: before.ports,
-          assumeHealthy,
-          inherit: true,
-          startMs: before.startMs,
-        });
+        data[key] = descriptionOf(image, data[key], { assumeHealthy });
       }
     const metadata = { name: IMAGES, namespace, annotations: { 'kube-orrery/assumed': 'true' } };
     return applying({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });

@@ -47,7 +47,7 @@ export function builtOf(
       !KUSTOMIZATION_NAME.test(other)
     )
       build.omissions.push({ why: 'other', path: other });
-  for (const [other, detail] of candidate.variants ?? []) build.omissions.push({ why: 'variant', path: other, detail });
+
   const entries = withoutDumps(
     build,
     files.flatMap((file) => entriesOfFile(build, file)),
@@ -95,7 +95,8 @@ export function placed(
   );
   return objects.map((object) => {
     const { apiVersion, kind, metadata } = object;
-    const isNamespaced = served.get(`${apiVersion}/${kind}`) ?? scopes.get(kind) ?? !needs.isClusterScoped(kind);
+    const isNamespaced =
+      served.get(`${apiVersion}/${kind}`) ?? scopes.get(kind) ?? !needs.isClusterScoped(apiVersion, kind);
     const namespace = isNamespaced ? String(metadata.namespace || usual) : undefined;
     return { ...object, metadata: { ...metadata, namespace } };
   });

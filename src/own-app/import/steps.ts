@@ -226,7 +226,7 @@ function commandsOf(
   const isMixed = named.some((one) => one && one !== namespace);
   const apply = `kubectl apply${entries.some(isLarge) ? ' --server-side' : ''}${isNeeded && !isMixed ? ` -n ${quoted(namespace)}` : ''}`;
   const pairs = Object.entries(variables.values);
-  const isFolder = path !== NAMED && files[0] !== path && candidate.variants === undefined;
+  const isFolder = path !== NAMED && files[0] !== path && !candidate.isDeclared;
   const isDeep = isFolder && files.some((file) => folderOf(file) !== path);
   const tops = distinct(files.map((file) => file.split('/')[0] as string));
   const targets = (!isFolder ? files : path === '.' ? tops : [path]).map(quoted);

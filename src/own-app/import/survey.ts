@@ -28,8 +28,6 @@ export interface Candidate extends Source {
   readonly isObsolete?: boolean;
   /** The names of the charts that a chart depends on. */
   readonly dependencies?: readonly string[];
-  /** The files of its folder that it leaves out, each with the one that it has instead. */
-  readonly variants?: readonly (readonly [path: string, instead: string])[];
 }
 
 export interface Survey {
@@ -258,11 +256,20 @@ function manifestsIn(
   }
   const inners = [...below].map(([inner, some]) => ({ inner, ...manifestsIn(inner, some, context) }));
   const found = inners.flatMap((inner) => inner.found);
-  const keys = own.flatMap((path) => (headings.get(path) ?? []).filter(isWorkload).map((one) => JSON.stringify(one)));
   const single = own.map((path) => plain(path, [path], namesIn));
-  if (taken.includes(folder)) return { found: [...single, ...found] };
-  if (new Set(keys).size < (keys.length * 2) / 3)
-    return { found: [...withoutVariants(folder, own, context), ...single, ...found] };
+  const keysIn = (path: string): string[] => [
+    ...new Set(
+      headings
+        .get(path)
+        ?.filter(isWorkload)
+        .map((one) => JSON.stringify(one)),
+    ),
+  ];
+  const keys = own.flatMap(keysIn);
+  const count = new Set(keys).size;
+  // Several files that each have all of the folder's workloads are editions of one app.
+  const hasEditions = count > 0 && own.filter((path) => keysIn(path).length === count).length > 1;
+  if (taken.includes(folder) || hasEditions) return { found: [...single, ...found] };
   const isOfApp = (inner: string): boolean =>
     !isAside(plain(baseNameOf(inner), below.get(inner) ?? [], namesIn)) &&
     !below.get(inner)?.every((path) => headings.get(path)?.some(({ kind }) => OF_PIPELINE.test(kind)));
@@ -272,31 +279,13 @@ function manifestsIn(
     !parts.includes(undefined) && new Set(names).size === names.length && !taken.some((one) => isWithin(one, folder));
   const whole = isWhole ? parts.flatMap((part) => part ?? []) : undefined;
   const isOffered = own.length > 0 || (isWhole && parts.filter((part) => part?.length).length > 1);
-  // A file with a whole app in it is offered by itself, too.
-  const bundles = own.filter((path) => (whole ?? own).length > 1 && namesIn([path]).length > 2);
+  // A file with a whole app in it is offered by itself too, and so is every file if two define the same workload.
+  const bundles = own.filter(
+    (path) => count < keys.length || ((whole ?? own).length > 1 && namesIn([path]).length > 2),
+  );
   const offered = [
     ...(isOffered ? [plain(folder, whole ?? own, namesIn)] : []),
     ...bundles.map((path) => plain(path, [path], namesIn)),
   ];
   return { found: [...offered, ...found], whole };
-}
-
-/**
- * A folder that has several variants of its files, such as `web.yaml` and `web-istio.yaml`, with the plainest of each.
- * Nothing if one file is all that remains.
- */
-function withoutVariants(folder: string, files: readonly string[], { headings, namesIn }: Context): Candidate[] {
-  const definers = new Map<string, string>();
-  const variants = new Map<string, string>();
-  for (const path of files.toSorted((a, b) => a.length - b.length)) {
-    const all = headings.get(path) ?? [];
-    // Files of different workloads may well repeat their namespace or a ConfigMap.
-    const keys = (all.some(isWorkload) ? all.filter(isWorkload) : all).map(({ kind, name }) => `${kind}/${name}`);
-    const instead = keys.map((key) => definers.get(key)).find(Boolean);
-    if (instead) variants.set(path, instead);
-    else for (const key of keys) definers.set(key, path);
-  }
-  const kept = files.filter((path) => !variants.has(path));
-  const isOffered = kept.filter((path) => namesIn([path]).length > 0).length > 1;
-  return isOffered ? [{ ...plain(folder, kept, namesIn), variants: [...variants] }] : [];
 }

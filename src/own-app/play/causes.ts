@@ -13,6 +13,7 @@ import {
   type Minority,
 } from '../../model/drill/rows.ts';
 import type { DrillFailure, Standing, Survey } from '../../model/drill/survey.ts';
+import { labelsLacking, labelsLeftToApp } from '../../model/network/selected-workloads.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
@@ -215,7 +216,7 @@ export class Evidence {
     for (const one of breaks()) {
       const isMeant = ({ status }: Pod): boolean => one.request.endpoint?.startsWith(`${status?.podIP}:`) === true;
       const [pod, old] = [pods.find(isMeant), earlier.find(isMeant)];
-      const behind = workloadsOfService(cluster, one.service);
+      const behind = this.#behind(one.service);
       const own = [pod, old]
         .flatMap((one) => (one ? workloadOf(cluster, one) : []))
         .find((key) => behind.length === 0 || behind.includes(key));
@@ -233,6 +234,30 @@ export class Evidence {
     }
   }
 
+  /** A Service may have lost all of its pods since the failure. */
+  #behind(key: string): string[] {
+    const service = objectAt<Service>(this.#cluster, key);
+    const present = workloadsOfService(this.#cluster, key);
+    if (service === undefined || present.length > 0) return present;
+    return [...this.#before].flatMap(([workload, pods]) =>
+      pods.some((pod) => labelsLeftToApp(service, pod)) ? workload : [],
+    );
+  }
+
+  /** The label of a selector that is not in the workload's template, and that none of its pods has any more. */
+  #lostLabel(service: Service, workload: string): string | undefined {
+    const object = objectAt(this.#cluster, workload);
+    const lacking = object && labelsLacking(service, object);
+    if (lacking?.length === 0 || !this.#hasNewPod(workload)) return undefined;
+    const pods =
+      podsByWorkload(this.#cluster)
+        .get(workload)
+        ?.filter((pod) => !isBeingDeleted(pod)) ?? [];
+    return Object.entries(service.spec.selector ?? {})
+      .find(([name, value]) => pods.every(({ metadata }) => metadata.labels?.[name] !== value))
+      ?.join(': ');
+  }
+
   #hits(workload: string, { spec }: Pod): boolean {
     return this.#failure.target === workload || this.#course.nodes.includes(spec.nodeName ?? '');
   }
@@ -241,7 +266,7 @@ export class Evidence {
     const pods = this.#before.get(workload) ?? [];
     const [only, second] = pods.filter(({ metadata }) => selectsLabels(service, metadata.labels));
     if (pods.length < 2 || only === undefined || second !== undefined) return false;
-    return this.#hits(workload, only) && workloadsOfService(this.#cluster, keyIn(service)).join() === workload;
+    return this.#hits(workload, only) && this.#behind(keyIn(service)).join() === workload;
   }
 
   hitsOnlyUnreached({ workloads, unreached }: Survey): boolean {
@@ -253,6 +278,8 @@ export class Evidence {
   #explained(why: Why, { service, request }: Break, workload: string): [Why, detail: string | undefined] {
     const called = objectAt<Service>(this.#cluster, service);
     const spec = called?.spec;
+    const label = called && this.#lostLabel(called, workload);
+    if (label) return ['unselected', label];
     if (called && /unnoticed|stops-early|starts-late|other/.test(why) && this.#hitsOnlyPodOf(called, workload))
       return ['single-pod', called.metadata.name];
     if (spec?.publishNotReadyAddresses && /unnoticed|stops-early|starts-late/.test(why))
@@ -344,7 +371,7 @@ export class Evidence {
     for (const [workload, seen] of this.#seen)
       for (const [why, detail] of seen)
         if (
-          !this.#down.has(workload) &&
+          (why === 'unselected' || !this.#down.has(workload)) &&
           (why !== 'other' || seen.size === 1 || this.#failingLate.has(workload)) &&
           !(why === 'unnoticed' && seen.has('lingers'))
         )

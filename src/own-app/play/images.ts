@@ -4,10 +4,9 @@ import type { ConfigMap } from '../../model/api/generated/types.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { splitKey } from '../../model/objects/keys.ts';
+import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 import type { Actor } from './copy.ts';
 import { podsByWorkload } from './workloads.ts';
-
-const IMAGES = 'orrery-images';
 
 /** With these fields, an import or a copy says only that an image exists and works. */
 const ASSUMED_FIELDS = ['image', 'inherit', 'ports', 'assumeHealthy'];
@@ -38,9 +37,8 @@ export function assumeStart(actor: Actor, workloads: readonly string[], startMs:
     const own = workloads.filter((key) => splitKey(key).namespace === namespace);
     const { data } = (actor.cluster.get('ConfigMap', namespace, IMAGES) ?? {}) as ConfigMap;
     const described = unknownImages(actor.cluster, own).images.map((image) => {
-      const key = image.replace(/[^\w.-]/g, '_');
-      const { ports, assumeHealthy } = fieldsAt(parseYaml(data?.[key] ?? '').documents[0]?.value);
-      return [key, JSON.stringify({ image, ports, assumeHealthy, inherit: true, startMs })];
+      const key = keyOfImage(image);
+      return [key, descriptionOf(image, data?.[key], { startMs })];
     });
     if (described.length === 0) continue;
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: IMAGES, namespace } };

@@ -9,7 +9,9 @@ import { ENTRANCE } from '../../model/apps/app-map.ts';
 import { declaredRoleOf, roleOf } from '../../model/apps/app-roles.ts';
 import { callId, callsByHost, HIDDEN_CALLS, hostIn, listedIn, serviceNamed } from '../../model/apps/calls.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
+import { ringsIn } from '../../model/apps/gossip-rings.ts';
 import { hostPortsOf } from '../../model/apps/host-ports.ts';
+import { possibleCallsOf } from '../../model/apps/possible-calls.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill/protocol.ts';
 import type { DrillCall, DrillEntrance } from '../../model/drill/survey.ts';
@@ -94,6 +96,32 @@ function namesSeveralMembers(cluster: SimulatedCluster, from: string, to: string
     ({ service }) => service === to,
   );
   return new Set(calls.flatMap(({ host }) => /^[^.]+-\d+\./.exec(host)?.[0] ?? [])).size > 1;
+}
+
+/** The Services that a workload's settings name, although no call to them is known and the reader has ruled none out. */
+export function possibleCallsIn(
+  cluster: SimulatedCluster,
+  map: AppMap,
+  { calls }: Traffic,
+  settings: DrillSettings,
+): DrillCall[] {
+  const rings = ringsIn(cluster, map);
+  return map.workloads.flatMap((workload) => {
+    const from = keyIn(workload);
+    const settled = new Set([
+      ...rings,
+      ...calls.flatMap((one) => (one.from === from && one.off !== 'start' ? one.to : [])),
+    ]);
+    return possibleCallsOf(cluster, workload).flatMap((call): DrillCall | [] => {
+      const { service: to, source } = call;
+      if (settled.has(to) || (call.exists && !map.behind.has(to)) || map.behind.get(to)?.includes(workload)) return [];
+      settled.add(to);
+      const isOn = settings.calls?.[callId(from, to)];
+      const off = whyOff(cluster, map, { ...call, from }, isOn);
+      const isOpen = isOn === undefined && (off === undefined || off === 'missing');
+      return isOpen ? { from, to, source: source.text, off: 'reader' } : [];
+    });
+  });
 }
 
 /** The workloads that the users' requests need. */

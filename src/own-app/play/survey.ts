@@ -19,7 +19,7 @@ import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
 import { autoscalerOf } from './intent.ts';
 import { operatedIn, unknownResourcesIn } from './operated.ts';
-import { reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
+import { possibleCallsIn, reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { standingsOf } from './standings.ts';
 import { CLUSTER_DNS } from './traffic.ts';
@@ -85,6 +85,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     obstacle,
     unready: [...unready, ...blockedJobsIn(cluster)],
     standings,
+    possibleCalls: possibleCallsIn(cluster, map, wanted, settings).filter(({ from }) => reached.has(from)),
     uncalled: uncalledIn(cluster, map, wanted),
     unserved: settings.entrances ? [] : unservedIn(cluster, map),
     absent: absentServersIn(cluster),

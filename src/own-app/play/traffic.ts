@@ -27,10 +27,15 @@ export function startUsers(
   { entrances, calls, perSecond, denied }: Traffic,
 ): ReadonlyMap<string, string> {
   const used = entrances.filter(({ isUsed }) => isUsed);
-  const callSwitches = switchedOff([
-    ...calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
-    ...idleCallsOf(actor.cluster, knownOf(actor.cluster, workloadsIn(actor.cluster))),
-  ]);
+  const known = knownOf(actor.cluster, workloadsIn(actor.cluster));
+  const switchedOn = known.calls.filter(({ needsSwitch }) => needsSwitch);
+  const callSwitches = {
+    ...Object.fromEntries(switchedOn.map(({ from, service }) => [callId(from, service), true])),
+    ...switchedOff(
+      calls.flatMap(({ from, to, off }) => (off === undefined || off === 'missing' ? [] : callId(from, to))),
+    ),
+    ...switchedOff(idleCallsOf(actor.cluster, known)),
+  };
   const closed = used.filter(({ service }) => denied?.includes(service));
   for (const { service } of closed) actor.act(admitting(actor.cluster, service));
   if (closed.length > 0) actor.advance(POLICY_MS);

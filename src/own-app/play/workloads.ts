@@ -6,7 +6,7 @@ import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model
 import { appMapOf } from '../../model/apps/app-map.ts';
 import type { Unready } from '../../model/drill/survey.ts';
 import { isAssumed } from '../../model/import/assumed.ts';
-import { isMeantToRun, workloadsBehind } from '../../model/network/service-workloads.ts';
+import { isMeantToRun, ownersOfSelectedPods, workloadsBehind } from '../../model/network/service-workloads.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { podState } from '../../model/pods/pod-status.ts';
@@ -121,9 +121,11 @@ function lastWarning(cluster: SimulatedCluster, key: string): string | undefined
 
 export function workloadsOfService(cluster: SimulatedCluster, key: string): string[] {
   const service = objectAt<Service>(cluster, key);
-  return service === undefined
-    ? []
-    : workloadsBehind(cluster, service).flatMap((one) => (controllerOf(one)?.kind === 'Deployment' ? [] : keyIn(one)));
+  if (service === undefined) return [];
+  const meant = workloadsBehind(cluster, service).filter(
+    (one) => one.kind !== 'Pod' && controllerOf(one)?.kind !== 'Deployment',
+  );
+  return [...new Set([...meant, ...ownersOfSelectedPods(cluster, service)].map(keyIn))];
 }
 
 /** The workers, and any node of the control plane that the app runs on. */

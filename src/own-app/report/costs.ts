@@ -1,7 +1,7 @@
 /** What runs have cost. Each statement is measured, and names the assumption on which its number rests. */
 
 import type { Cause, Downtime, DrillRow } from '../../model/drill/rows.ts';
-import { LONGEST_SECONDS, outageOf } from '../../model/drill/rows.ts';
+import { LONGEST_SECONDS, losesQuorum, outageOf } from '../../model/drill/rows.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { isWhole } from '../../model/drill/survey.ts';
 import { reasonsOf } from './causes.ts';
@@ -101,8 +101,16 @@ export function wordsOfRow(row: DrillRow, survey: Survey, say: Namer): RowWords 
     failure: say.failure(row.failure),
     cost,
     facts: [...more.map((one) => `${one}.`), ...admissionWithout(keysOf(row.down), survey, say)],
-    why: reasonsOf(survey, row.causes, row.failure.kind, say).join(' '),
+    why: [...reasonsOf(survey, row.causes, row.failure.kind, say), ...unexplainedIn(row, say)].join(' '),
   };
+}
+
+function unexplainedIn(row: DrillRow, say: Namer): string[] {
+  const explained = keysOf(row.causes);
+  const others = keysOf(row.down).filter((key) => !explained.includes(key));
+  if (others.length > 0) return [TEXT.unknownDowntime(say.names(others))];
+  const needsCause = row.lost > 0 || row.unfinished !== undefined || losesQuorum(row);
+  return when(needsCause && row.causes.every(({ why }) => why === 'doubled'), () => TEXT.unknownCause);
 }
 
 /** What the API server does while the admission webhooks of these workloads do not answer. */

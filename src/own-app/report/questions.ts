@@ -26,11 +26,16 @@ export function questionsOf(
   say: Namer,
   mostNames = 1,
 ): Question[] {
-  const { workloads, standings, calls, storage } = survey;
-  const ask = (id: Question['id'], keys: readonly string[], affects: readonly Measure[]): Question[] => {
+  const { workloads, standings, calls, possibleCalls, storage, unchosen = [] } = survey;
+  const ask = (
+    id: Question['id'],
+    keys: readonly string[],
+    affects: readonly Measure[],
+    names?: readonly string[],
+  ): Question[] => {
     if (keys.length === 0) return [];
-    const paths = { names: listOf(keys.map(code), mostNames), count: keys.length };
-    const question = TEXT.questions.ask[id](id === 'sources' ? paths : say.about(keys, mostNames));
+    const about = names ? { names: listOf(names, mostNames), count: names.length } : say.about(keys, mostNames);
+    const question = TEXT.questions.ask[id](about);
     return [{ id, about: [...new Set(keys)], question, answer: TEXT.questions.answer[id], affects }];
   };
   const hasUsers = survey.entrances.some(({ isUsed }) => isUsed);
@@ -59,10 +64,16 @@ export function questionsOf(
     (key) => !survey.unreached.includes(key) && !standings[key]?.hasPreStop && standings[key]?.hasUnknownImage,
   );
   return [
-    ...ask('sources', survey.unchosen ?? [], ALL_MEASURES),
+    ...ask('sources', unchosen, ALL_MEASURES, unchosen.map(code)),
     ...ask('custom', survey.unknownResources ?? [], ALL_MEASURES),
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),
+    ...ask(
+      'possible',
+      possibleCalls.map(({ to }) => to),
+      ['requests'],
+      possibleCalls.map((call) => `${say.call(call)} (${code(call.source)})`),
+    ),
     ...ask('callers', hasUsers ? survey.uncalled : [], ['requests']),
     ...ask(
       'role',
@@ -79,6 +90,7 @@ export function questionsOf(
     ...ask('majority', outvoted, ['requests', 'downtime']),
     ...ask('rate', missed, ['requests']),
     ...ask('operator', ofOperators(survey, rows), ALL_MEASURES),
+    ...ask('labels', unselectedIn(rows), ['requests']),
     ...ask('doubled', doubled, ['data']),
     ...ask('held', held, ALL_MEASURES),
     // These calls are followed, so the answer can only lower the cost.
@@ -89,6 +101,10 @@ export function questionsOf(
     ),
   ];
 }
+
+/** The workloads whose new pods lack a label of their Service. In a real cluster, something may see to that. */
+export const unselectedIn = (rows: readonly DrillRow[]): string[] =>
+  keysOf(rows.flatMap(({ causes }) => causes.filter(({ why }) => why === 'unselected')));
 
 /** The pods that went down, and stayed down only because their operator does not run here. */
 export const ofOperators = ({ standings }: Survey, rows: readonly DrillRow[]): string[] =>

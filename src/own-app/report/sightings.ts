@@ -27,7 +27,8 @@ function weaknessOf(survey: Survey, cause: Cause): Weakness | undefined {
   if (fate === 'shared') return 'sharedClaim';
   if (survey.standings[workload] === undefined || fate === 'operator') return undefined;
   if (why === 'doubled') return survey.sharingVolumes.includes(workload) ? undefined : why;
-  if (why === 'published' || why === 'overload') return why;
+  if (why === 'published' || why === 'overload' || why === 'unselected') return why;
+  if (why === 'single-pod') return 'singlePod';
   if (why === 'local-policy') return 'localPolicy';
   if (field === 'tolerations') return 'tolerant';
   if (field === 'failurePolicy') return 'webhook';

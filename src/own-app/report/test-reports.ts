@@ -42,6 +42,7 @@ export function reportOf(
     survey: {
       ...known,
       calls: [],
+      possibleCalls: [],
       entrances: [],
       failures: [],
       unready: [],

@@ -5,7 +5,7 @@ import type { DrillRow } from '../../model/drill/rows.ts';
 import { outageOf } from '../../model/drill/rows.ts';
 import { Namer } from './names.ts';
 import type { Measure } from './questions.ts';
-import { ofOperators, questionsOf } from './questions.ts';
+import { ofOperators, questionsOf, unselectedIn } from './questions.ts';
 import { warningsOf } from './warnings.ts';
 import { plain, TEXT, when } from './words.ts';
 
@@ -56,10 +56,8 @@ export function checkOf(report: DrillReport, thresholds: Thresholds): Check {
   const reasons = [...exceeded, ...unmeasured].map(plain);
   // The part that is missing may be the cause of an excess.
   const isWhole = !survey.undeployed?.length && survey.unready.length === 0;
-  if (
-    isWhole &&
-    rows.some((row) => excessesOf(row, thresholds, say).length > 0 && ofOperators(survey, [row]).length === 0)
-  )
+  const isCertain = (row: DrillRow): boolean => ofOperators(survey, [row]).length + unselectedIn([row]).length === 0;
+  if (isWhole && rows.some((row) => excessesOf(row, thresholds, say).length > 0 && isCertain(row)))
     return { exitCode: 1, reasons };
   return reasons.length > 0 ? { exitCode: 2, reasons } : { exitCode: 0, reasons: ['Every threshold holds.'] };
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { deployment, imported, object } from '../import/test-repositories.ts';
+import { findingsOf } from '../report/findings.ts';
 import { checkOf } from '../report/thresholds.ts';
 import { app, GRACEFUL } from './test-apps.ts';
 import { answerOf, drilled, wordsOf } from './test-drills.ts';
@@ -12,6 +13,12 @@ it('follows a Service to one pod of a StatefulSet, and counts no requests where 
   expect(report.survey.unreached).toEqual(['Deployment/default/idle']);
   expect(answerOf(report, 'rollout')).toContain('selects a single pod of `back`');
   expect(wordsOf(report, report.rows[1]).cost).toContain('requests were not counted');
+
+  expect(findingsOf(report, report.say)[0]).toMatchObject({
+    weakness: 'singlePod',
+    cost: expect.stringContaining('request'),
+  });
+  expect(wordsOf(report, { ...report.worst, causes: [] }).why).toContain('has not found the cause');
 
   const unready = [{ workload: 'StatefulSet/default/back', ready: 1, wanted: 2 }];
   const { reasons } = checkOf({ ...report, survey: { ...report.survey, unready } }, { 'fail-if-data-lost': true });

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { run as drill } from '../../server/commands/drill.ts';
+import { type DrillArguments, run as drill } from '../../server/commands/drill.ts';
 import { run as render } from '../../server/commands/render.ts';
-import { folderWith, printedBy } from '../../server/commands/test-command.ts';
+import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
 import { app, GRACEFUL, redis } from './test-apps.ts';
 
 type Files = Record<string, string>;
@@ -68,4 +68,65 @@ it.each([
   expect(plain).toContainEqual(expect.stringMatching(/ lostRequests [1-9]/));
   // These names suggest roles, and sort in the opposite order.
   expect(await resultsFor(['postgres', 'operator', 'image', 'docs', 'bind', 'nginx-gateway'], filesOf)).toEqual(plain);
+});
+
+const checked = (files: Files, flags: Partial<DrillArguments> = {}): Promise<Printed> =>
+  printedBy(() =>
+    drill({
+      files: [folderWith(files)('k8s')],
+      only: 'rollout',
+      workers: 1,
+      'no-remedies': true,
+      'max-lost': 0,
+      'start-seconds': 1,
+      ...flags,
+    }),
+  );
+
+const RECREATED = { spec: { strategy: { type: 'Recreate' } } };
+const webWith = (variables: Record<string, string>): string =>
+  app('web', {
+    isEntrance: true,
+    container: { ...GRACEFUL, env: Object.entries(variables).map(([name, value]) => ({ name, value })) },
+  });
+/** Its annotation keeps the drill from asking who calls it. */
+const CART = app('cart', { ...RECREATED, isEntrance: false });
+
+it.each<[Record<string, string>, Partial<DrillArguments>, number]>([
+  [{ CART_HOST: 'cart' }, {}, 1],
+  [{ PEER: 'cart' }, {}, 2],
+  [{ PEER: 'cart' }, { call: ['web=cart'] }, 1],
+  [{ PEER: 'cart' }, { 'hide-call': ['web=cart'] }, 0],
+  [{ CART_URL: 'http://cart', USE_CART: 'false' }, {}, 2],
+  [{ ORIGIN: 'http://absent' }, {}, 2],
+  [{ ORIGIN: 'http://absent' }, { 'hide-call': ['web=absent'] }, 0],
+])('no name of a variable passes a check: %j with %j gives %d', async (variables, flags, code) => {
+  const printed = await checked({ 'k8s/app.yaml': webWith(variables) + CART }, flags);
+  expect(printed.code).toBe(code);
+  expect(printed.err.includes('the possible call web')).toBe(code === 2);
+});
+
+it.each([
+  ['tier', 'http'],
+  ['role', 'metrics'],
+])('no name of a label or a port passes a check: %s, %s', async (label, port) => {
+  const text =
+    webWith({ CART_HOST: 'cart' }).replaceAll('"app":"web"', '"app":"shop","side":"front"') +
+    CART.replaceAll('"app":"cart"', `"app":"shop","${label}":"back"`).replace(
+      '"port":80',
+      `"name":"${port}","port":80`,
+    );
+  expect(await checked({ 'k8s/app.yaml': text })).toMatchObject({ code: 1 });
+});
+
+it.each<[string, Files]>([
+  ['part of the app?', {}],
+  ['defines the same object', { 'k8s/mail.yaml': app('mail', { role: 'worker' }) }],
+])('no name of a file passes a check: %s', async (reason, others) => {
+  const fragile = app('web', { ...RECREATED, isEntrance: true });
+  for (const name of ['a', 'z']) {
+    const { code, err } = await checked({ ...others, 'k8s/m.yaml': webWith({}), [`k8s/${name}.yaml`]: fragile });
+    expect(code).not.toBe(0);
+    expect(err).toContain(reason);
+  }
 });

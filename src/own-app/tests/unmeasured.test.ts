@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
 import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
-import { deployment, listOf, node, statefulSet } from '../import/cluster/test-dumps.ts';
+import { deployment, dumped, listOf, node, statefulSet } from '../import/cluster/test-dumps.ts';
 import { chart, deployment as manifest } from '../import/test-repositories.ts';
 import { app, budget, CLAIM, DB, GRACEFUL, redis } from './test-apps.ts';
 
@@ -180,3 +180,27 @@ it('asks whether an unknown custom resource stands for pods', async () => {
   expect(await checked({})).toMatchObject(open('Does an operator run pods for the custom resource main?'));
   expect(await checked({ 'kube-orrery/role': 'tool' })).toMatchObject({ code: 0 });
 });
+
+it.each(['pod-template-hash', 'turn'])(
+  'follows a Service that selects pods by %s, which is in no template',
+  async (label) => {
+    const objects = WEB.filter(({ kind }) => kind !== 'Service').map((one) =>
+      one.kind === 'Pod'
+        ? { ...one, metadata: { ...one.metadata, labels: { ...one.metadata.labels, turn: 'mine' } } }
+        : one,
+    );
+    const labels: Record<string, string> = objects.find(({ kind }) => kind === 'Pod')?.metadata.labels ?? {};
+    const ports = [{ port: 80, targetPort: 8080, nodePort: 30080, protocol: 'TCP' }];
+    const spec = { ...service, clusterIP: '10.100.0.7', selector: { [label]: labels[label] }, ports };
+    const text = dumpOf(
+      node(0),
+      node(1),
+      ...objects,
+      dumped('v1', 'Service', { name: 'web', namespace: 'shop' }, { spec }),
+    );
+    const printed = await checked(text, { only: 'rollout', 'max-lost': 0, rate: 2, format: 'json' });
+    expect(printed).toMatchObject(open('Does something label the new pods of web'));
+    expect(printed.out).not.toContain('do not reach');
+    expect(JSON.parse(printed.out).failures[0].why).toContain(`by the label \`${label}: `);
+  },
+);

@@ -3,7 +3,7 @@
 import { checkOptions } from '../../engine/setup/options.ts';
 import type { Replay } from '../../export/replay.ts';
 import { entranceNamed } from '../../headless/corrections.ts';
-import { gapsIn, headlinesOf, importInto, notesOf } from '../../headless/import.ts';
+import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
@@ -72,7 +72,9 @@ export async function run(given: DrillArguments): Promise<number> {
       const notes = notesOf(plan, { ...result, unready: [] }, wanted.shown);
       const mainNotes = [...headlinesOf(plan, result, wanted.shown), ...assumedOf(result)];
       const gaps = gapsIn(plan, result, wanted.shown);
-      const unchosen = given.source ? [] : plan.rest?.map(({ path }) => path);
+      const unchosen = given.source
+        ? []
+        : [...new Set([...(plan.rest ?? []).map(({ path }) => path), ...leftOutOf(plan)])];
       const report = { ...drilled, survey: { ...drilled.survey, ...gaps, unchosen } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);

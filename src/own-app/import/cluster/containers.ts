@@ -14,7 +14,7 @@ import { matchesAll } from '../../../model/api/selectors.ts';
 import { inheritedKeyOf, OBSERVED, type Observation, wasDown } from '../../../model/dump/cluster-copy.ts';
 import { groupedBy } from '../../../model/grouped.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
-import { IMAGES, keyOfImage } from '../needs.ts';
+import { IMAGES, keyOfImage } from '../../shared/image-descriptions.ts';
 import type { Dump } from './dump.ts';
 import { ownerKeyOf } from './owners.ts';
 import { ASSUMED } from './placeholders.ts';

@@ -5,7 +5,7 @@ import { callId } from '../../../model/apps/calls.ts';
 import { doubtsOf } from '../../../model/apps/doubts.ts';
 import { unsetServersOf } from '../../../model/apps/missing-servers.ts';
 import { isOperated } from '../../../model/apps/operated.ts';
-import { hasArrows, keepsData } from '../../../model/apps/outside-calls.ts';
+import { hasArrows, keepsData, mayBeLink } from '../../../model/apps/outside-calls.ts';
 import { podCallsOf } from '../../../model/apps/pod-calls.ts';
 import { setupJobsOf, startOrderOf } from '../../../model/apps/side-calls.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
@@ -28,8 +28,9 @@ export function addArrows(graph: GraphBuilder, mayMerge: MayMerge = () => true):
     const { from, host, port, source } = call;
     // The name of a variable says too little for a card of its own, unless it leads to data.
     const isNamed = !source.secret || keepsData(call);
+    const type = mayBeLink(call) ? 'guess' : 'call';
     if (isNamed && hasArrows(call, map.outside.filter((one) => one.host === host).length, map.calls.length))
-      graph.join(graph.part(from), [graph.outside(host, port, source.secret, keepsData(call))], 'call', { source });
+      graph.join(graph.part(from), [graph.outside(host, port, source.secret, keepsData(call))], type, { source });
     else graph.part(from).rows.push({ sign: 'outside', name: host, isObject: true });
   }
   for (const server of customs.filter(isOperated)) {

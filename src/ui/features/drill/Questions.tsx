@@ -8,7 +8,7 @@ import { PAGE } from './text.ts';
 
 const BY_ROLE: readonly Question['id'][] = ['role', 'volume', 'majority'];
 /** No form of the drill answers these. */
-const BY_MANIFEST: readonly Question['id'][] = ['missing', 'held', 'operator', 'doubled'];
+const BY_MANIFEST: readonly Question['id'][] = ['missing', 'held', 'operator', 'doubled', 'labels', 'custom', 'stop'];
 
 /** Each leads to the form that answers it. */
 export function Questions({ questions }: { readonly questions: readonly Question[] }): ReactNode {

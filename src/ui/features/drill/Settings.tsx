@@ -37,7 +37,8 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
   const hasNodes = machines === undefined && workers <= MOST_WORKERS;
   const known = survey.calls.filter(({ off }) => off !== 'missing');
   const [added, setAdded] = useState<readonly DrillCall[]>([]);
-  const calls = [...known, ...added];
+  const offered = [...survey.possibleCalls, ...added];
+  const calls = [...known, ...offered];
   const add = (form: HTMLFormElement): void => {
     const [from = '', to = ''] = ['addFrom', 'addTo'].map((name) => String(new FormData(form).get(name)));
     if (!calls.some((call) => call.from === from && call.to === to))
@@ -65,12 +66,13 @@ export function Settings({ survey, say, order, options, onRun }: SettingsProps):
     const switched = known.flatMap(({ from, to, off }) =>
       form.has(callId(from, to)) === (off === undefined) ? [] : [[callId(from, to), off !== undefined]],
     );
+    const answered = offered.map(({ from, to }) => [callId(from, to), form.has(callId(from, to))]);
     onRun({
       ...order,
       perSecond: number('rate'),
       entrances: form.getAll('entrance') as string[],
-      addedCalls: [...(order.addedCalls ?? []), ...added.filter(({ from, to }) => form.has(callId(from, to)))],
-      calls: { ...order.calls, ...Object.fromEntries(switched) },
+      addedCalls: [...(order.addedCalls ?? []), ...offered.filter(({ from, to }) => form.has(callId(from, to)))],
+      calls: { ...order.calls, ...Object.fromEntries([...switched, ...answered]) },
       ...(form.has('start') && startMs !== survey.startMs && { startMs }),
       ...(areNew && {
         nodes: {

@@ -22,14 +22,7 @@ import {
 } from './text.ts';
 
 /** These do not make the app any different from what its author means. */
-const HARMLESS: readonly Omission['why'][] = [
-  'other',
-  'test-hook',
-  'dump',
-  'secret-values',
-  'unknown-kinds',
-  'variant',
-];
+const HARMLESS: readonly Omission['why'][] = ['other', 'test-hook', 'dump', 'secret-values', 'unknown-kinds'];
 
 /** What the import would deploy, assume and leave out, and the commands that do the same. */
 export function Plan({ plan, choice, onChoice, children }: PropsWithChildren<ChoiceProps>): ReactNode {
