@@ -58,7 +58,7 @@ export function undeclaredPorts(app: App, earlier: readonly object[]): Assumptio
     if (own.length === 0 || app.objects.some(isIt)) return [];
     for (const { image } of own) {
       const ports = distinct(own.flatMap((one) => (one.image === image ? one.port : [])));
-      data[keyOfImage(image)] = descriptionOf(image, data[keyOfImage(image)], { ports });
+      data[keyOfImage(image)] = descriptionOf(image, fieldsOf(String(data[keyOfImage(image)] ?? '')), { ports });
     }
     return { own, object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: IMAGES, namespace }, data } };
   });

@@ -37,7 +37,7 @@ export function describingAsHealthy(cluster: SimulatedCluster, stuck: readonly S
         const key = Object.keys(data).find((one) => fieldsOf(String(data[one])).image === image) ?? keyOfImage(image);
         const before = fieldsOf(String(data[key] ?? ''));
         const assumeHealthy = distinct([...textsAt(before, 'assumeHealthy'), name]);
-        data[key] = descriptionOf(image, data[key], { assumeHealthy });
+        data[key] = descriptionOf(image, before, { assumeHealthy });
       }
     const metadata = { name: IMAGES, namespace, annotations: { 'kube-orrery/assumed': 'true' } };
     return applying({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });

@@ -38,7 +38,7 @@ export function assumeStart(actor: Actor, workloads: readonly string[], startMs:
     const { data } = (actor.cluster.get('ConfigMap', namespace, IMAGES) ?? {}) as ConfigMap;
     const described = unknownImages(actor.cluster, own).images.map((image) => {
       const key = keyOfImage(image);
-      return [key, descriptionOf(image, data?.[key], { startMs })];
+      return [key, descriptionOf(image, fieldsAt(parseYaml(data?.[key] ?? '').documents[0]?.value), { startMs })];
     });
     if (described.length === 0) continue;
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: IMAGES, namespace } };

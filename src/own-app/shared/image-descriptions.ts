@@ -1,7 +1,6 @@
 /** The ConfigMap in which an import and a drill describe the images that the model does not know. */
 
-import { parseYaml } from '../../engine/cluster.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
+import type { Fields } from '../../model/dump/dumped.ts';
 
 export const IMAGES = 'orrery-images';
 
@@ -9,7 +8,7 @@ export const IMAGES = 'orrery-images';
 export const keyOfImage = (image: string): string => image.replace(/[^\w.-]/g, '_');
 
 /** Adds to what an `earlier` description has assumed about an image. */
-export function descriptionOf(image: string, earlier: unknown, added: object): string {
-  const { ports, assumeHealthy, startMs } = fieldsAt(parseYaml(String(earlier ?? '')).documents[0]?.value);
+export function descriptionOf(image: string, earlier: Fields, added: object): string {
+  const { ports, assumeHealthy, startMs } = earlier;
   return JSON.stringify({ image, ports, assumeHealthy, inherit: true, startMs, ...added });
 }
