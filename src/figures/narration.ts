@@ -1,9 +1,12 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
+
 import { appsOf } from '../health/apps/apps.ts';
 import { calmOf, troubleOf } from '../health/at-rest.ts';
+import { summaryOf } from '../health/summary.ts';
 import type { Mirror } from '../mirror/mirror.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
 import type { Situation } from '../scene/kit/scene.ts';
+import { brokenText } from '../words/index.ts';
 
 /** A caption's lines hold more than the letters that are reckoned for them. */
 export const MOST_LETTERS = NARRATED_LETTERS + 25;
@@ -18,7 +21,13 @@ export function sentenceOf({ lead, rest }: Situation): string {
 export function narrationOf(state: Mirror): string {
   const apps = appsOf(state);
   const trouble = troubleOf(state.health, apps);
-  if (trouble !== undefined || apps.lines.length > 0) return sentenceOf(trouble ?? calmOf(apps));
+  const [worst] = apps.lines;
+  // The reason why an app suffers already names the part of the cluster that is to blame.
+  if (worst !== undefined && (worst.state !== 'starts' || trouble === undefined)) return sentenceOf(calmOf(apps));
+  // The line about pods also counts the system's own, which a figure does not show.
+  const fault = summaryOf(state.health).line?.id === 'pods' ? state.faults.at(-1) : undefined;
+  if (fault !== undefined) return brokenText(fault);
+  if (trouble !== undefined) return trouble.rest;
   // The rest of a calm verdict invites a click on the full page.
   return apps.count > 0 ? calmOf(apps).lead : '';
 }

@@ -96,7 +96,8 @@ export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs
   for (const span of sentences) {
     const first = shots[span[0]];
     const shownMs = lengths.slice(...span).reduce((all, one) => all + one);
-    if (first?.isFiller || read.has(first?.caption)) {
+    if (read.has(first?.caption)) continue;
+    if (first?.isFiller) {
       if (span[0] > 0 && shownMs < GLANCE_MS) for (const shot of shots.slice(...span)) unread.add(shot);
       continue;
     }

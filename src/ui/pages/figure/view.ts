@@ -87,7 +87,12 @@ export class FigureView {
     this.#picture.draw(drawing);
     this.#touches.show(drawing.touches);
     this.#note.hidden = true;
-    if (sentence !== this.#sentence) this.#caption.replaceChildren(...prose(sentence));
+    if (sentence !== this.#sentence) {
+      // A share of requests changes several times a second, which a screen reader could not keep up with.
+      const isNews = sentence.replace(/\d+\s?%/, '') !== this.#sentence?.replace(/\d+\s?%/, '');
+      this.#caption.ariaLive = isNews ? 'polite' : 'off';
+      this.#caption.replaceChildren(...prose(sentence));
+    }
     for (const name of this.#caption.querySelectorAll('b'))
       name.style.borderColor = drawing.tints?.[name.textContent] ?? '';
     this.#sentence = sentence;

@@ -96,9 +96,14 @@ export class Playback implements FigurePlayer {
   }
 
   redraw(): void {
-    this.#live?.make();
+    if (this.#live) {
+      // Its last frame stands in until there is one for the new layout.
+      this.#live.make();
+      this.#setPlaying(playing === this);
+      return;
+    }
     const before = this.#film;
-    if (before === undefined || this.#live) return;
+    if (before === undefined) return;
     const { position, moves } = frameAt(before, this.#ms);
     const isOver = this.#ms >= before.durationMs;
     this.#film = undefined;
@@ -177,7 +182,7 @@ export class Playback implements FigurePlayer {
         const { latest, hasMovesLeft } = this.#live as LiveFilm;
         if (latest === undefined || view.controls === undefined) return;
         view.element.dataset.live = '';
-        showClock(view.controls, latest.elapsedMs);
+        showClock(view.controls, latest);
         // A setting whose action has failed goes back.
         if (latest.hasFailed && !hasMovesLeft) view.controls.showValues(latest.moment.values ?? []);
         if (playing !== this || !this.#isOnScreen) this.#setPlaying(playing === this);

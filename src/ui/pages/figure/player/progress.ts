@@ -1,4 +1,5 @@
 /** Keeps a figure's controls in step with its film. */
+import type { Tick } from '../../../../scene/figure/live.ts';
 import { type Controls, ICONS, named, showShare } from '../controls.ts';
 import { h, icon } from '../dom.ts';
 import { TEXT } from '../text.ts';
@@ -46,7 +47,9 @@ export function showProgress(controls: Controls | undefined, { state, share, mov
   if (isDone !== (done.textContent !== '')) done.textContent = isDone ? TEXT.done : '';
 }
 
-export function showClock({ clock }: Controls, elapsedMs: number): void {
+/** Shows the cluster's time, unless the picture does. */
+export function showClock({ clock }: Controls, { elapsedMs, frame }: Tick): void {
+  clock.hidden = frame.scene.boxes.some(({ id }) => id === 'clock');
   const seconds = Math.floor(elapsedMs / 1000);
   clock.textContent = `${TEXT.clock} ${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`;
 }
