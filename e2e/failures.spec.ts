@@ -104,7 +104,7 @@ test("an embed's player and engine are asked for again, and a diagram that throw
     [/embed-player/, 'player'],
     [/Flow\.embed/, 'a part of the player'],
     [/engine\.worker/, 'engine'],
-    [/terminal\.worker/, 'a part of'],
+    [/lessons\.worker/, 'a part of'],
   ] as const) {
     const restore = await lose(page, files);
     await button(page, say('embed.play')).click();

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Action } from '../../../../scene/kit/scene.ts';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
+import { viewOf } from '../../../features/lesson/stop-view.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
@@ -28,6 +29,8 @@ interface EmbedStageProps {
 export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
   const session = useSession();
   const stop = useStore(lessonStore(session), (state) => stopOf(state));
+  const address = useView((state) => state.address);
+  const own = useStore(lessonStore(session), viewOf);
   const pod = useView(({ selection }) =>
     selection?.type === 'object' && selection.key.startsWith('Pod/') ? selection.key : undefined,
   );
@@ -43,6 +46,7 @@ export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
     <Diagram
       isEmbedded
       hasWords={hasWords}
+      hasBreadcrumb={address !== own}
       caption={(isTelling || options.speed !== 'story') && <CaptionStrip />}
       perform={perform}
       renderFollowed={renderFollowed}

@@ -16,7 +16,7 @@ const MOST_TICKS = 16;
 /** A figure's Play button and timeline. A lesson has a tick for each stop, and a single story for each step. */
 export function Timeline({ show, hasTrack }: { readonly show: Show; readonly hasTrack: boolean }) {
   const session = useSession();
-  const { isPlaying } = useStore(showingStore(session));
+  const { isPlaying, isOver } = useStore(showingStore(session));
   const { lesson, index } = useStore(lessonStore(session));
   const { told, story, beat } = useStore(session.story);
   const hasStops = lesson !== undefined && lesson.stops.length > 1;
@@ -39,7 +39,7 @@ export function Timeline({ show, hasTrack }: { readonly show: Show; readonly has
   useLayoutEffect(() => {
     const track = controls.track as HTMLInputElement;
     const last = Math.max(1, (count ?? 1) - 1);
-    const share = count === undefined ? 0 : place / last;
+    const share = count === undefined ? Number(isOver) : place / last;
     const showPlace = (): void => {
       showShare(track, share);
       Object.assign(track, { ariaLabel: TEXT.position, ariaValueText: STORY_TEXT.placeOf(place + 1, count) });
@@ -56,6 +56,6 @@ export function Timeline({ show, hasTrack }: { readonly show: Show; readonly has
       if (hasStops) show.seek(wanted + 1);
       else show.goToStep(wanted);
     };
-  }, [controls, show, isPlaying, hasStops, place, count]);
+  }, [controls, show, isPlaying, isOver, hasStops, place, count]);
   return <div ref={host} className="timeline" />;
 }

@@ -8,7 +8,7 @@ import type { EmbedOptions } from '../options.ts';
 import type { Bookmark } from '../player-api.ts';
 import { openLessonShow } from './lesson-show.ts';
 import { openRunShow, showFromNow } from './run-show.ts';
-import type { Show } from './show.ts';
+import { isStory, type Show, showingStore } from './show.ts';
 
 interface Directing {
   readonly show: Show;
@@ -63,7 +63,11 @@ export class Director {
       if (teller === 'reader') session.direction.setState({ only });
       send();
       this.store.setState({ show: await showFromNow(session, this.show.title) });
-      if (teller === 'reader') this.show.setPlaying(true);
+      if (teller === 'page') return;
+      // The engine tells an act's first step by itself, and asking for it as well would skip it.
+      if (isStory(session) && session.story.getState().beat === undefined)
+        showingStore(session).setState({ isPlaying: true });
+      else this.show.setPlaying(true);
     });
   }
 

@@ -5,7 +5,7 @@ import { when } from '../../../session/when.ts';
 import { guidanceAt, isExercise } from '../guidance.ts';
 import { STILL_SIZES } from '../picture.ts';
 import type { Director } from './director.ts';
-import { showingStore } from './show.ts';
+import { isStory, showingStore } from './show.ts';
 import { sceneNow } from './still.ts';
 import { touch } from './touch.ts';
 
@@ -15,7 +15,7 @@ export async function repeatPress(session: Session, director: Director, id: stri
   // Going on would solve an exercise, or give away an answer.
   if (isExercise(stop) || stop?.question !== undefined) return;
   session.view.setState({ guided: guidanceAt(stop) });
-  if (!isResumed && session.playback.getState().speed === 'story') await showFirstStep(session, director);
+  if (!isResumed && isStory(session)) await showFirstStep(session, director);
   const box = (await sceneNow(session, STILL_SIZES.wide)).boxes.find((one) => one.id === id);
   if (box?.action !== undefined) await touch(session, director, box.action);
   else if (box?.selects !== undefined) select(session, box.selects);
