@@ -16,7 +16,7 @@ test('a figure loads its parts from another origin where a policy forbids worker
   });
   try {
     await page.goto(docs.url);
-    await expect(page.getByRole('img', { name: /once/ }).first()).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByRole('img').getByText('once', { exact: true })).toBeVisible({ timeout: 60_000 });
     await expect(page.locator('script[src*="/controllers.worker-"]')).toHaveCount(1);
     await expect(page.locator('script[src*="/helm.worker-"]')).toHaveCount(0);
     expect(orrery.missing).toEqual([]);

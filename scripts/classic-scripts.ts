@@ -72,6 +72,12 @@ export const classicParts = (environment: string, owner: PartsOwner): Plugin => 
   ...partScripts(owner),
   apply: 'build',
   applyToEnvironment: ({ name }) => name === environment,
+  // Vite's helper has nothing to preload here, and would report a failure to a `window`, which a worker lacks.
+  load: {
+    order: 'pre',
+    filter: { id: /^\0vite\/preload-helper\.js$/ },
+    handler: () => 'export const __vitePreload = (load) => load();',
+  },
 });
 
 /** Scripts and styles as a sandboxed frame can load them; the embed learns what to load when it is played. */

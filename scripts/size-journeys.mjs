@@ -90,20 +90,23 @@ const LIVE_FIGURE = `manifest: |
   kind: Service
   metadata: { name: web }
   spec: { selector: { app: web }, ports: [{ port: 80 }] }
-view: map
 traffic: web
-run:
-  - break: { kind: node-power-off, target: kind-worker }
+interactive: true
 button: { label: Scale, run: kubectl scale deployment web --replicas=5 }`;
 
 /** No build has recorded it, so the reader's browser runs the engine. */
 async function liveFigure({ page, open, reached }) {
   await open(authorsPage(`<pre class="orrery">${LIVE_FIGURE}</pre>`));
   await untilEvent(page, 'ready');
-  await playToEnd(page);
-  await page.evaluate(() => document.body.classList.remove('end'));
   await button(page, 'Scale').click();
-  await playToEnd(page);
+  await page
+    .getByRole('figure')
+    .getByText(/\d of 5/)
+    .first()
+    .waitFor();
+  const plug = button(page, words('scene').node['pullPlug(name)'].replace('{name}', 'kind-worker2'));
+  await plug.click();
+  await plug.waitFor({ state: 'hidden' });
   await reached('live figure');
 }
 
