@@ -54,7 +54,9 @@ export class MapCamera {
     this.#onHidden = onHidden;
   }
 
-  draw(state: ClusterState, focus: Focus, exposure: MapExposure): FigureScene {
+  draw(state: ClusterState, focus: Focus, given: MapExposure): FigureScene {
+    // A page from an earlier build may bring the plan of a figure that was drawn as parts.
+    const exposure = given.plan?.map ? given : { ...given, plan: undefined, isFinal: false };
     const { layout, paper, sight, plan, isFinal, isMeasuring } = exposure;
     const { width } = paper;
     const cards =

@@ -100,7 +100,7 @@ function ofFault(verb: 'break' | 'heal', value: unknown): string | undefined {
 function ofRawAct(value: unknown, firstFlaw: FirstFlaw): string | undefined {
   const isMap = typeOf(value) === 'object';
   const name = quoted(isMap ? ((value as { act?: unknown }).act ?? Object.keys(value as object)[0]) : value);
-  if (!isMap || !Object.hasOwn(RAW_ACTS, name)) return withNearest(TEXT.notForAction(name, 'act'), name);
+  if (!isMap || !Object.hasOwn(RAW_ACTS, name)) return withNearest(TEXT.noRawAct(name), name);
   const { schema, short } = RAW_ACTS[name as Act['act']];
   const flaw = firstFlaw(value, schema, `"${name}"`);
   return flaw && short ? `${flaw} ${TEXT.nearestAction(short)}` : flaw;

@@ -131,7 +131,7 @@ function titleOptions(map: MapDrawing, row: PlacedRow, status: Note): BoxOptions
   };
 }
 
-function wishOf({ state }: Sheet, { object }: Row): Required<Note> | undefined {
+function wishOf({ state }: Sheet, { object }: Row): ReturnType<typeof statusOf> | undefined {
   const { replicas } = summaryOf(state, object) ?? {};
   return replicas === undefined
     ? undefined

@@ -6,6 +6,7 @@ import { shortHost } from '../../../model/machines/short-host.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { entryOf } from '../../../model/traffic/requests.ts';
 import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from '../../kit/colours.ts';
+import { textWidth } from '../../kit/drawing/measure.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
@@ -13,7 +14,7 @@ import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../..
 import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
 import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
-import { named, widestOf } from '../../kit/sheet/type.ts';
+import { named, SMALL } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Note } from '../contents/notes.ts';
@@ -71,7 +72,7 @@ export function addNodes(map: MapDrawing): void {
     const lines = isPlain ? 0 : Math.floor((head.height - NODE_HEAD) / LINE);
     const notes = headNotes(map, column, verdict)
       .filter((note) => note.words !== column.zone || !isInTitle(note))
-      .filter(({ words, short = words }, i) => !contents.isCompact || i === 0 || widestOf([short]) <= area.width + 6)
+      .filter((note) => !contents.isCompact || fitsIn(note, area.width - 6))
       .slice(0, lines);
     const isChosen = nodes.includes(decision?.node ?? '');
     sheet.add(
@@ -110,6 +111,9 @@ export function addNodes(map: MapDrawing): void {
   }
 }
 
+const fitsIn = ({ words, short = words, colour }: Note, width: number): boolean =>
+  textWidth(short, { size: SMALL, isBold: colour !== SOFT }) <= width;
+
 export const barColour = (state: ClusterState, machine: string | undefined): Colour =>
   isOff(state, machine) ? DEAD_BAR : NODE_BAR;
 
@@ -127,7 +131,9 @@ export const machineBar = (area: Rect, kind: string, name: string, fill: Colour,
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */
 export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: Rect, isPinned = false): boolean {
   const isDead = isOff(sheet.state, machine);
-  const works = contents.hasPlugs && sheet.offers(`plug/${machine}`);
+  // A figure's users come in by the control plane's machine, so its plug would seem to stop the app.
+  const isSpared = contents.isCompact && !contents.nodes.includes(machine);
+  const works = !isSpared && contents.hasPlugs && sheet.offers(`plug/${machine}`);
   if (!sheet.state.machine(machine) || !(works || (isDead && !contents.isCompact))) return false;
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
   const control: BoxOptions = { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } };
