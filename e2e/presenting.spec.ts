@@ -137,7 +137,7 @@ test.describe('from the back row', () => {
       await expect(button(page, say('app/presenter.returnTo', { slide }))).toBeVisible();
       await isReadable(page);
       await page.keyboard.press('Escape');
-      await expect(page.getByRole('application')).toHaveAttribute('data-view', stopAt(LECTURE, slide).view ?? '');
+      await expect(page.locator('[data-view]')).toHaveAttribute('data-view', stopAt(LECTURE, slide).view ?? '');
       await expect(told(page)).toHaveText(`${slide} / ${LECTURE.stops.length}`);
     }
     await page.goto('index.html?teach');

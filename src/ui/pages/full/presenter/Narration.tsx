@@ -6,7 +6,7 @@ import AtRest from '../../../features/health/AtRest.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { useSession } from '../../../session/context.ts';
-import { useMirror } from '../../../session/selectors.ts';
+import { useMirror, usePlayback } from '../../../session/selectors.ts';
 import { sentenceOf, situationStore, useHasEnded, whileMoving } from '../../../stage/Diagram.tsx';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { coloured } from './coloured.ts';
@@ -20,7 +20,10 @@ const RESTARTS = ['parts-started', 'parts-ended', 'only-retries', 'again'];
 /** The headline without a slide: the step of the story that is being told, or else how the cluster is now. */
 export function Narration(): ReactNode {
   const session = useSession();
-  const beat = useStore(session.story, (state) => state.beat);
+  const { story, told, beat: current } = useStore(session.story);
+  // On the way to a story's result, the engine stays at the step that it told last.
+  const overtakenAt = (told && story?.beats[told.beat + 1]?.to) ?? Infinity;
+  const beat = usePlayback(({ frameNow }) => frameNow > overtakenAt) ? undefined : current;
   const { lead, rest = '' } = useStore(situationStore(session));
   const hasEnded = useHasEnded();
   const step = beat && <Step beat={beat} />;
