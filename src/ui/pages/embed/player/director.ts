@@ -1,5 +1,5 @@
 import { runFromPayload, runToPayload } from '../../../../worker/run-file.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { call, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
@@ -61,6 +61,9 @@ export class Director {
       this.show.close();
       // The picture keeps its parts, so that nothing moves from under the reader's finger.
       if (teller === 'reader') session.direction.setState({ only });
+      // Acts of the same instant make one story, which would begin with the earlier act again.
+      if (teller === 'reader' && session.story.getState().story?.since === session.mirror.now)
+        await call(session, 'pass', session.mirror.now + 1);
       send();
       this.store.setState({ show: await showFromNow(session, this.show.title) });
       if (teller === 'page') return;
