@@ -1,4 +1,5 @@
 /** Tries a figure's controls as readers might, in a number of runs that grows only with the number of controls. */
+
 import { TrafficAudit } from '../../headless/traffic-audit.ts';
 import {
   firstValueOf,
@@ -13,6 +14,7 @@ import {
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { FilmFrame } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Tick } from '../../scene/figure/live.ts';
+import { sleepMsOf } from '../commands.ts';
 import { LiveRun } from '../live/run.ts';
 import type { Recorded, RecordOptions } from '../record.ts';
 import { TEXT } from '../text.ts';
@@ -24,6 +26,9 @@ type Found = readonly [path: string, what: string, level?: FigureMistake['level'
 const BETWEEN_MS = 12_000;
 /** Long enough for the pods of a dead node to be replaced. */
 const PATIENT_MS = 400_000;
+/** A command that takes longer, such as a drain that is refused, goes on beside the next move. */
+const COMMAND_MS = 40_000;
+const LONGEST_FRAME_MS = 60_000;
 const MOST_FRAMES = 80;
 
 /** A setting's other positions, or the ends of its range. */
@@ -72,7 +77,7 @@ function touchesOf({ scene: { touches = [] } }: FilmFrame): Move[] {
   });
 }
 
-/** Plays these moves from the end of a script. After each, time passes for longer while `isAwaited` says so. */
+/** Plays these moves from the end of a script. While something `isAwaited`, it waits once: for the first fault, or at the end. */
 export function playMoves(
   figure: Figure,
   options: RecordOptions,
@@ -85,14 +90,18 @@ export function playMoves(
   const { cluster, recorder, failures } = run;
   const audit = new TrafficAudit();
   let tick: Tick | undefined;
+  let patientUntil: number | undefined;
   audit.look(cluster);
   for (const move of moves) {
     const movedAt = cluster.now;
     tick = run.tick(move);
     for (let frame = 0; frame < MOST_FRAMES && !run.isQuiet; frame++) {
-      const isUnderWay = tick.moment.sequences?.some((one) => one.move === recorder.moves);
-      if (cluster.now > movedAt + (isUnderWay || isAwaited(run) ? PATIENT_MS : BETWEEN_MS)) break;
-      tick = run.tick(undefined, Math.min(cluster.now - movedAt, 2 * BETWEEN_MS));
+      if (cluster.faults.length > 0 || move === moves.at(-1)) patientUntil ??= movedAt + PATIENT_MS;
+      const sequence = tick.moment.sequences?.find((one) => one.move === recorder.moves);
+      const allowedMs = sequence === undefined ? BETWEEN_MS : sequence.terminal ? COMMAND_MS : PATIENT_MS;
+      const isPatient = cluster.now < (patientUntil ?? 0) && isAwaited(run);
+      if (cluster.now > movedAt + allowedMs && !isPatient) break;
+      tick = run.tick(undefined, Math.min(3 * (cluster.now - movedAt), LONGEST_FRAME_MS));
       audit.look(cluster);
     }
   }
@@ -109,12 +118,11 @@ export function tryControls(figure: Figure, scripts: readonly Recorded[]): { run
   const touches = touchesOf(script.film.frames.at(-1) as FilmFrame);
   const inOrder = [...controls.flatMap((moves) => moves.slice(0, 1)), ...controls.flatMap((moves) => moves.slice(1))];
   const solution = (figure.task?.solution ?? []).map((step) => ({ step }));
-  const orders = [
-    inOrder,
-    ...(controls.length > 1 ? [controls.toReversed().flat(), ...controls] : []),
-    touches,
-    solution,
-  ];
+  // Waiting cannot fail and is costly to play, so once is enough.
+  const acting = controls.filter((moves) => !moves.every((move) => onlyWaits(figure, move)));
+  // The first and the last control already begin one of the two orders.
+  const others = acting.length > 1 ? [acting.toReversed().flat(), ...acting.slice(1, -1)] : [];
+  const orders = [inOrder, ...others, touches, solution];
   const runs: Recorded[] = [];
   const isAwaited = (run: LiveRun): boolean => {
     const recorders = [...scripts, ...runs, run].map(({ recorder }) => recorder);
@@ -146,6 +154,9 @@ export function tryControls(figure: Figure, scripts: readonly Recorded[]): { run
   if (figure.interactive && !hasTouches) found.push(['interactive', TEXT.controls.nothingToTouch, 'warning']);
   return { runs, found };
 }
+
+const onlyWaits = ({ buttons }: Figure, move: Move): boolean =>
+  'button' in move && (buttons[move.button]?.run ?? []).every((step) => sleepMsOf(step) !== undefined);
 
 function labelOf(figure: Figure, move: Move): string {
   if ('button' in move) return figure.buttons[move.button]?.label ?? '';

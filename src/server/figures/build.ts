@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, relative, resolve } from 'node:path';
 import { checkFigure, type Films, type Fit, filmsOf, stillOf } from '../../figures/index.ts';
+import { isPlayable } from '../../model/figures/controls.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
@@ -79,9 +80,13 @@ type Checked =
   | { readonly still: BuiltFigure['still']; readonly remarks: readonly FigureMistake[] }
   | { readonly mistakes: readonly FigureMistake[] };
 
+/** Its controls are tried in several orders, each of which may wait for an outage to end. */
+const PLAYABLE_LIMIT = 3 * USUAL_LIMIT;
+
 function checkedOf(figure: Figure, allowance: Allowance): Checked {
+  const limit = isPlayable(figure) && allowance.limit === USUAL_LIMIT ? PLAYABLE_LIMIT : allowance.limit;
   try {
-    return withinLimit(allowance, () => {
+    return withinLimit({ ...allowance, limit }, () => {
       const { mistakes, remarks, fit } = checkFigure(figure);
       return mistakes.length > 0 ? { mistakes } : { still: stillOf(figure, fit, latestFilmsOf(figure, fit)), remarks };
     });
