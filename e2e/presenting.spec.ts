@@ -164,6 +164,7 @@ test.describe('from the back row', () => {
     await page.keyboard.press('Space');
     await whatIf.click();
     await part('plug/kind-worker2').click();
+    await expect(button(page, say('app/presenter.paused'))).toBeHidden();
     await page.keyboard.press('Space');
     await expect(button(page, say('app/presenter.paused'))).toBeVisible();
     await button(page, say('diagram.showLayers')).click();
