@@ -210,7 +210,7 @@ export class Playback implements FigurePlayer {
     showProgress(this.#view.controls, { state: 'play', share, moves: 0, isDone: false });
   }
 
-  get #options(): Pick<Job, 'spans' | 'plan'> & Parameters<typeof recordedFilm>[1] {
+  get #options(): Pick<Job, 'spans' | 'plan' | 'value'> & Required<Pick<Job, 'layout' | 'moves'>> {
     const { spans, plan } = this.#data.still ?? {};
     return { layout: this.#view.layout, spans, plan, value: this.#value, moves: this.#moves };
   }

@@ -8,7 +8,7 @@ import { type FigureData, type FigureScope, loadScript } from '../api.ts';
 
 interface Wanted {
   readonly layout: FigureLayout;
-  readonly value: Values | undefined;
+  readonly value?: Values;
   readonly moves: readonly unknown[];
 }
 
