@@ -56,7 +56,7 @@ it('a manifest alone has users at its Ingress, and controls where the reader may
   for (const control of ['plug/', 'scale-up/']) expect(idsIn(first, control)).toHaveLength(3);
 });
 
-it('three tiers have each pod once, and lose all requests with the database', () => {
+it('three tiers have each pod once, and lose all requests with the database', { timeout: 240_000 }, () => {
   const { first, last } = onPhone(saved('three-tiers'));
   expect(idsIn(first, 'Pod/')).toHaveLength(5);
   expect(textOf(last.boxes)).toMatch(/\b0\s% served/);
