@@ -26,7 +26,12 @@ const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', '
 const PAGE_PACKAGES = /^(react|react-dom|zustand|codemirror|@xyflow|@codemirror|@fontsource)/;
 
 /** They run only in the worker and in Node, where they check a lesson against the engine's own tables. */
-const LESSON_READER = ['lessons/read.ts', 'lessons/schema/actions.ts', 'lessons/schema/conditions.ts'];
+const LESSON_READER = [
+  'lessons/check-action.ts',
+  'lessons/read.ts',
+  'lessons/schema/actions.ts',
+  'lessons/schema/conditions.ts',
+];
 
 export const whyWrong: Rule = (file, arrow) => {
   const [area = ''] = file.split('/');

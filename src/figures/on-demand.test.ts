@@ -1,4 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
+// This module declares the part `controllers`.
+import type {} from '../engine/api/kinds/later-checks.ts';
 import { forgetParts, part, partMissedIn } from '../engine/kernel/parts.ts';
 import { loadAllParts } from '../engine/parts.ts';
 import { type Job, replyTo } from './jobs.ts';

@@ -1,12 +1,12 @@
 import {
   type Act,
+  FAULT_KINDS,
   type Message,
   type Outcome,
   type OutcomePoll,
   perform,
   type SimulatedCluster,
 } from '../../engine/cluster.ts';
-import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
 import { part } from '../../engine/kernel/parts.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
