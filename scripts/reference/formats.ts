@@ -98,7 +98,7 @@ const LAYERS: Readonly<Record<string, string>> = {
   components: 'If `show` names a component, or an action stops, slows or changes one.',
   rules: 'If that component is kube-proxy.',
   capacity:
-    'If a command taints a node. Also if pods request resources, and the figure is about requests, the scheduler or pods that wait, or has no traffic.',
+    'If a command taints a node, or a pod waits for CPU or memory or preempts others for them. Also if pods request resources, and the figure is about requests, the scheduler or pods that wait, or has no traffic.',
   storage: 'If the manifests have claims or volumes, or a command names a ConfigMap or a Secret.',
 };
 
@@ -120,7 +120,10 @@ const PARTS: Readonly<Record<string, string>> = {
 };
 
 const CAPTION_RULES = [
-  ['`start`', 'Until the first action takes effect.'],
+  [
+    '`start`',
+    'Until the first action takes effect. If it is the only caption for its position of the switch, it describes the figure and stays, unless the reader can act on the running cluster with more than a single button or a task.',
+  ],
   [
     'a state, such as `pod pending`',
     'From when it comes true, for as long as it holds. A fault that the reader begins or ends takes it down, because the API learns of faults late.',
@@ -158,11 +161,11 @@ export function figuresPage(): string {
     '## Controls',
     'Buttons, switches with `on` and `off`, and sliders with `run` act on the running cluster at the moment that the reader sees. What is left of `run` is then dropped. A command that fails shows its error in place of the caption.',
     'Time speeds up while nothing changes, to ten times at most, and `sleep` takes three seconds at most. `$node` always names the same node, while `$pod` moves on to another pod when its own is deleted.',
-    'Such a switch or slider also does the actions of its starting position before the first frame. Afterwards it shows what the reader has last chosen, even if another control has undone that.',
+    'Such a switch or slider also does the actions of its starting position before the first frame. A switch that only injects and heals faults follows those faults, and a slider that only runs `kubectl scale` follows the replicas, whatever changes them. Any other shows what the reader has last chosen.',
     'Any other switch or slider starts the figure again. For two weights that add up to 100, write `field: backendRefs.1.weight, rest: backendRefs.0.weight`.',
     fieldTable(only(fields, isControl)),
     '## The map',
-    'Unless the figure has `users`, the map sends requests through the first Ingress or Gateway, or else to a Service, preferring one that no app calls. Known databases and queues get none. Without `layers`, it chooses these:',
+    'Unless the figure has `users`, the map sends requests through the first Ingress or Gateway, or else to a Service, preferring one that no app calls. Known databases and queues get none, nor does a figure whose `prepare` ends with `wait`. Without `layers`, it chooses these:',
     table(
       ['layer', 'is on'],
       explained([...MAP_LAYERS], LAYERS).map(([name, text]) => [code(name), text]),

@@ -26,7 +26,7 @@ import type { InputState } from './inputs/state.ts';
 import { sumOf } from './inputs/users/counting.ts';
 import { isAskingAt } from './inputs/users/scripts.ts';
 import { totalOf } from './inputs/users/tallies.ts';
-import { viewUsers } from './inputs/users/viewing.ts';
+import { countUsers, type UsersCounts, viewUsers } from './inputs/users/viewing.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { part } from './kernel/parts.ts';
@@ -233,6 +233,11 @@ export class ClusterQueries {
   /** The users' counts and their requests in flight, including requests that have ended since `since`. */
   users(since = this.now): UsersView[] {
     return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, this.faults, since);
+  }
+
+  /** @internal Only the counts, which cost little enough for a condition to read them at every look. */
+  usersCounts(): UsersCounts[] {
+    return this.inputs.users === undefined ? [] : countUsers(this.inputs.users);
   }
 
   /** What has become of the requests of all users together, or of those with these names. */

@@ -242,7 +242,7 @@ export class Camera {
     const isTimed = faultsOf(this.#figure).length > 0;
     const own = this.#counter();
     const lost =
-      own || (cluster.users().length === 0 && !parts.includes('counter'))
+      own || (cluster.usersCounts().length === 0 && !parts.includes('counter'))
         ? undefined
         : this.#counter(counterOf('lost requests', namespace));
     return {

@@ -23,7 +23,15 @@ import { type CompactMap, compactMap } from '../scene/map/compact/index.ts';
 import type { CompactOptions, Remark } from '../scene/map/compact/options.ts';
 import { isPart } from './chosen-fields.ts';
 import { objectsIn } from './files.ts';
-import { componentsIn, ENTRANCES, isOnMap, kindOfPart, WORKLOADS } from './map-parts.ts';
+import {
+  componentsIn,
+  ENTRANCES,
+  hasPodWithoutRoom,
+  isOnMap,
+  kindOfPart,
+  struckControlPlanes,
+  WORKLOADS,
+} from './map-parts.ts';
 
 export interface MapExposure extends Planning {
   readonly layout: FigureLayout;
@@ -67,7 +75,9 @@ export class MapCamera {
     const planned = plan?.map?.heights[layout];
     const guided = focus.guided ?? { touch: [], hasNote: false, isSilent: true };
     const own = { ...focus, guided, hasControls: false, only: undefined, order: this.#order };
-    const options = this.#options(state, focus, exposure);
+    const lacksRoom = plan?.map?.lacksRoom || hasPodWithoutRoom(state);
+    const struck = [...new Set([...(plan?.map?.struck ?? []), ...struckControlPlanes(state)])];
+    const options = { ...this.#options(state, focus, exposure, lacksRoom), struck };
     const drawAt = (height?: number): CompactMap => compactMap(state, own, { width, height }, options);
     // Where no build has measured the film, its first frame decides.
     const estimate = (): number => (this.#estimates[layout] ??= drawAt().needs.height + HEADROOM);
@@ -92,7 +102,14 @@ export class MapCamera {
       queries: [...(scene.queries ?? []), ...(cards?.queries ?? [])],
       plan: {
         ...(cards?.plan ?? NO_CARDS),
-        map: { heights: heights ?? {}, nodeLines: needs.nodeLines, versions: needs.versions },
+        map: {
+          heights: heights ?? {},
+          nodeLines: needs.nodeLines,
+          versions: needs.versions,
+          reserved: { ...plan?.map?.reserved, [layout]: needs.reserved },
+          ...(struck.length > 0 && { struck }),
+          ...(lacksRoom && { lacksRoom }),
+        },
       },
       gist: gist + steadyCards.map(({ label }) => label).join(),
       isBlank: !scene.boxes.some(({ id }) => /^[A-Z]/.test(id)),
@@ -100,15 +117,22 @@ export class MapCamera {
     };
   }
 
-  #options(state: ClusterState, focus: Focus, { sight, plan }: MapExposure): CompactOptions {
-    const { show, layers = [], interactive } = this.#figure;
+  #options(
+    state: ClusterState,
+    focus: Focus,
+    { sight, plan, layout, paper }: MapExposure,
+    lacksRoom: boolean,
+  ): CompactOptions {
+    const { show, layers = [], interactive, text } = this.#figure;
     const nodes = show.flatMap((part) => /^nodes?\/(.+)/.exec(part)?.[1] ?? []);
     const notes = Object.entries(sight.notes).filter(([name]) => !this.#cards.includes(name.toLowerCase()));
     const hasWorkloads = show.some((part) => /^pods\b/.test(part) || WORKLOADS.test(kindOfPart(part)));
     const shares =
       show.includes('users') && !hasWorkloads ? sharesOfNodes({ ...sight, sheet: new Sheet(state, focus, false) }) : [];
     return {
-      layers,
+      layers: lacksRoom && !/^layers *:/m.test(text) ? [...layers, 'capacity'] : layers,
+      reserved: plan?.map?.reserved?.[layout],
+      keepsSize: paper.height === undefined,
       nodes: nodes.length > 0 && !show.includes('nodes') ? nodes : undefined,
       agents: ['kubelet', ...componentsIn(this.#figure), ...(layers.includes('rules') ? ['kube-proxy'] : [])],
       shows: (key) => this.#shows(state, key),

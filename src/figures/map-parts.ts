@@ -1,9 +1,11 @@
 /** Which parts of `show` the map draws itself, and which layers a figure needs. */
 
+import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import type { Step } from '../model/lessons/lesson.ts';
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../model/map-layers.ts';
+import { type ClusterState, objectsOf } from '../model/protocol/cluster-state.ts';
 import { isComponent, kindNamed } from '../scene/figure/objects.ts';
 
 export const kindOfPart = (part: string): string => kindNamed(part.split('/')[0] ?? '') ?? '';
@@ -65,4 +67,19 @@ export function layersOf(figure: Figure): MapLayer[] {
     storage: /PersistentVolume|volumeClaimTemplates/.test(all) || /\b(configmaps?|cm|secrets?)[ /]/.test(commands),
   };
   return MAP_LAYERS.filter((layer) => isOn[layer]);
+}
+
+/** A pod that preempts others for their resources has first been refused in the same words. */
+export const hasPodWithoutRoom = (state: ClusterState): boolean =>
+  objectsOf<Pod>(state, state.unboundPods()).some(({ status }) =>
+    status?.conditions?.some(({ message = '' }) => /Insufficient (cpu|memory)/.test(message)),
+  );
+
+/** The nodes of the control plane that have no power, or that a fault names. */
+export function struckControlPlanes(state: ClusterState): string[] {
+  const named = state.faults.flatMap(({ fault }) => [fault.target, fault.to].flat());
+  return state.machineNames().filter((name) => {
+    const { role, powered } = state.machine(name) ?? {};
+    return role === 'control-plane' && (!powered || named.includes(name));
+  });
 }

@@ -80,6 +80,39 @@ it('a node joins, and a guess at that action is told its form', () => {
   });
 });
 
+const appsNamed = (...names: string[]): string =>
+  names
+    .map((name) => `  - kubectl create deploy ${name} --image=nginx\n  - kubectl expose deploy ${name} --port=80`)
+    .join('\n');
+
+it('every flow has an arrow from the first frame, below its caller, and those that fail are dashed', () => {
+  const { first, last } = onPhone(`view: map
+prepare:
+${appsNamed('a', 'b', 'c', 'd')}
+users: d -> c -> b -> a, d -> a, c -> a
+run: kubectl scale deploy/b --replicas=0
+until: request lost`);
+  const namesOf = (wires: Scene['wires']): string[] => wires.map(({ id }) => id.replace(/\S*\//g, '')).sort();
+  expect(namesOf(first.wires)).toEqual(['b a', 'c a', 'c b', 'd a', 'd c']);
+  expect(idsIn(first, 'Service/').map((id) => id.at(-1))).toEqual(['d', 'c', 'b', 'a']);
+  expect(first.wires.filter(({ isDashed }) => isDashed)).toEqual([]);
+  const failing = namesOf(last.wires.filter(({ isDashed }) => isDashed));
+  expect(failing).toContain('c b');
+  expect(failing).not.toContain('c a');
+});
+
+it('the first frame has what later ones need: the capacity, a struck control plane, and room for pods that wait', () => {
+  const { first, scenes } = onPhone(`view: map
+cluster: { workers: 1, nodeResources: { cpu: '2' } }
+manifest: ./hungry.yaml
+run: [kubectl scale deploy/hungry --replicas=3, sleep 5, { unplug: kind-control-plane }]
+until: { faults: node-power-off }`);
+  expect(textOf(first.boxes)).toMatch(/control-plane.*of 2 CPUs/);
+  expect(first.boxes.find(({ id }) => id === 'node/kind-worker')?.label).toMatch(/\b1 pod$/);
+  const pods = scenes.map(({ boxes }) => boxes.find(({ id }) => id === idsIn(first, 'Pod/')[0]));
+  expect(new Set(pods.map((pod) => `${pod?.y} ${pod?.height}`)).size).toBe(1);
+});
+
 it('two buttons stop the scheduler and scale', () => {
   expect(checkFigure(figureOf(saved('two-buttons'))).mistakes).toEqual([]);
 });
@@ -96,6 +129,7 @@ counter: ready pods
 run: kubectl scale deploy/api --replicas=4
 until: new pod ready`);
   expect(textOf(last.boxes)).toMatch(/Host.*Ours replicas: 4.*Rented 7 ready pods.*scaled/);
+  expect(idsIn(last, 'stem/note/')).toEqual(['stem/note/deployment/api']);
   expect(textOf(last.boxes)).not.toContain('log-collector');
   expect(idsIn(last, 'outline/')).toContain('outline/Deployment/default/api');
 });

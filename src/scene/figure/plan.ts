@@ -28,6 +28,11 @@ export interface Plan {
   readonly map?: {
     readonly heights: Readonly<Partial<Record<FigureLayout, number>>>;
     readonly nodeLines: number;
+    readonly reserved?: Readonly<Partial<Record<FigureLayout, Readonly<Record<string, number>>>>>;
+    /** The nodes of the control plane that a fault hits at some time. */
+    readonly struck?: readonly string[];
+    /** At some time, a pod finds no node with enough CPU or memory. */
+    readonly lacksRoom?: boolean;
     readonly versions: Readonly<Record<string, readonly string[]>>;
   };
 }

@@ -70,7 +70,7 @@ export function statusItem({ word, belief, colour, icon: sign }: NodeStatus, siz
   return either(colour === FAINT ? 4 : 1, first, ...rest);
 }
 
-export function nodeLabel(state: ClusterState, name: string): string {
+export function nodeLabel(state: ClusterState, name: string, pods: number = state.podsOnNode(name).length): string {
   const { word, belief, colour, isReady } = nodeStatus(state, name);
   const { role, zone } = state.machine(name) ?? {};
   const isNode = role === 'worker' || role === 'control-plane';
@@ -80,7 +80,7 @@ export function nodeLabel(state: ClusterState, name: string): string {
     word,
     belief,
     zone !== undefined && TEXT.node.zone(zone),
-    isNode && TEXT.pods(state.podsOnNode(name).length),
+    isNode && TEXT.pods(pods),
   ]
     .filter(Boolean)
     .join(', ');

@@ -60,7 +60,7 @@ export function headingOf(
   if (!row.hasHeading) return { width, height: 0, isOneLine: true, notes: [], chips: [] };
   const isOneLine = isThin || !hasGutter || row.type === 'band';
   const called = contents.calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
-  const mayLackArrows = contents.calls.length > FEW_CALLS && contents.rows.length <= FEW_ROWS;
+  const mayLackArrows = !contents.isCompact && contents.calls.length > FEW_CALLS && contents.rows.length <= FEW_ROWS;
   const saysCalls = called.length > 0 && contents.layers.has('traffic') && (!isOneLine || mayLackArrows);
   const notes = [
     ...row.notes,

@@ -40,6 +40,8 @@ export interface Layout {
   readonly isThin: boolean;
   readonly alerts: readonly Placed<Alert>[];
   readonly users: Rect;
+  /** Where room was made for all calls: how far the first lane is from the rows, and each from the next. */
+  readonly lanes?: { readonly first: number; readonly pitch: number };
   /** Where there is room, the users are customers in front of a shop. */
   readonly street?: Rect;
   /** No Service is drawn, so the customers' pipe branches above the nodes. */
@@ -71,6 +73,8 @@ export interface PlacedRow extends ShownRow {
   readonly heading: Placed<Heading>;
   /** The strip in which its pods stand. */
   readonly cells: Rect;
+  /** In a figure, its pods are all of the size at which so many fit in a cell. */
+  readonly fullest?: number;
 }
 
 const MOST_COLUMNS = 6;
@@ -120,7 +124,8 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
 
   const street = hasStreet(sheet, contents) ? rect(4, 2, end - 4, STREET_HEIGHT) : undefined;
   const forAlerts = street ? rect(left, bottom(street) + 6, end - left, 0) : rect(MARGIN, 6, end - MARGIN, 0);
-  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside), forAlerts);
+  const faultsOfSlides = sheet.focus.guided?.leftBySlides?.faults;
+  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside, faultsOfSlides), forAlerts);
   const top = Math.max(street ? bottom(street) : 0, ...alerts.map(({ area }) => bottom(area))) + GAP;
   const users = rect(
     MARGIN,

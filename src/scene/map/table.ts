@@ -14,7 +14,8 @@ import { SHARED, TEXT } from './text.ts';
 
 const MOST_LISTED = 6;
 
-export function tableOf({ state }: Sheet, { calls, failures }: Contents, { columns, rows }: Layout): SceneTable {
+export function tableOf({ state }: Sheet, contents: Contents, { columns, rows }: Layout): SceneTable {
+  const { calls, failures } = contents;
   const cellsOf = (row: PlacedRow): string[] => {
     const byNode = groupBy(row.shown, ({ pod }) => pod.spec.nodeName ?? '');
     const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
@@ -34,7 +35,7 @@ export function tableOf({ state }: Sheet, { calls, failures }: Contents, { colum
       TEXT.table.workload,
       TEXT.table.status,
       SHARED.lists.services,
-      ...columns.map((column) => columnLabel(state, column)),
+      ...columns.map((column) => columnLabel(state, contents, column)),
       TEXT.table.noNode,
     ],
     rows: rows.map((row) => ({ id: row.id, cells: cellsOf(row) })),

@@ -202,7 +202,7 @@ export class Watch {
 
   /** All that users have counted, each under a key that begins with what it is. */
   private tallies(cluster: SimulatedCluster, users?: string): (readonly [string, number])[] {
-    return cluster.users().flatMap(({ name, since, total, endpoints }) => {
+    return cluster.usersCounts().flatMap(({ name, since, total, endpoints }) => {
       if (users !== undefined && users !== name) return [];
       const unanswered = total.failed + total.refused + total.lost;
       const counts = [

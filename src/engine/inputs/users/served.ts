@@ -27,10 +27,10 @@ export function servedNow(
 
 /** The key of the Service whose rules chose a request's endpoint, or turned it away. */
 export function serviceOnWay({ way }: Request): string | undefined {
-  const [service] = way.hops.flatMap(({ matches }) =>
-    matches.flatMap(({ rule: { fact } }) => ('service' in fact && fact.service ? String(fact.service) : [])),
-  );
-  return service && `Service/${service.split(':')[0]}`;
+  for (const { matches } of way.hops)
+    for (const { rule } of matches)
+      if ('service' in rule.fact && rule.fact.service) return `Service/${String(rule.fact.service).split(':')[0]}`;
+  return undefined;
 }
 
 function judged(request: Request, lostCall: string | undefined): JudgedRequest {

@@ -11,7 +11,7 @@ import { latencyOf } from './latency.ts';
 import { isAskingAt } from './scripts.ts';
 import { servedNow } from './served.ts';
 import type { Count, Request, Users, UsersState } from './state.ts';
-import { talliesOf } from './tallies.ts';
+import { talliesOf, totalOf } from './tallies.ts';
 import { stopsOf } from './times.ts';
 
 /** What "lately" is. */
@@ -30,6 +30,21 @@ export function viewUsers(
 ): UsersView[] {
   return usersState.users.map((users) => viewOf(users, usersState, site, faults, since));
 }
+
+export interface UsersCounts extends Pick<UsersView, 'name' | 'since' | 'total'> {
+  readonly endpoints: readonly Pick<EndpointTally, 'address' | 'answered'>[];
+}
+
+export const countUsers = (usersState: UsersState): UsersCounts[] =>
+  usersState.users.map((users) => ({
+    name: users.name,
+    since: users.since,
+    total: totalOf(users, usersState),
+    endpoints: Object.values(users.endpoints).map(({ endpoint, count }) => ({
+      address: endpoint.address,
+      answered: count.answered,
+    })),
+  }));
 
 function viewOf(
   of: Users,

@@ -74,10 +74,17 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
 }
 
 /**
- * The bar alone, with a lamp that is green while the node is Ready. `spare` is kept free at its right end. With
- * `saysKind`, a short bar takes two lines and gives up its lamp to keep the word "Node" and the whole name.
+ * The bar alone, with a lamp that is green while the node is Ready and not broken. `spare` is kept free at its right
+ * end. With `saysKind`, a short bar takes two lines and gives up its lamp to keep the word "Node" and the whole name.
  */
-export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0, saysKind = false): Drawing {
+export function nodeBar(
+  sheet: Sheet,
+  name: string,
+  area: Rect,
+  spare = 0,
+  saysKind = false,
+  isBroken = false,
+): Drawing {
   const { state } = sheet;
   const isOn = state.machine(name)?.powered !== false;
   const y = area.y + area.height / 2;
@@ -93,7 +100,7 @@ export function nodeBar(sheet: Sheet, name: string, area: Rect, spare = 0, saysK
     area.height >= BAR_HEIGHT &&
     state.object(`Node//${name}`) !== undefined &&
     !nodeStatus(state, name).isReady;
-  const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady ? LAMP_ON : LAMP_WRONG;
+  const lamp = !isOn ? NODE_BAR : nodeStatus(state, name).isReady && !isBroken ? LAMP_ON : LAMP_WRONG;
   // Where the word "Node" is being taught, a narrow bar has it in a line of its own.
   const [kind, shownName] = titleOf(sheet, name, width);
   const isStacked =

@@ -23,7 +23,10 @@ export function compactContents(sheet: Sheet, options: CompactOptions): Contents
       row.type === 'band' && !row.folded ? namespaces.size > 1 && namespaces.has(row.namespace) : isOwn(row),
     )
     .map((row) => calmRow(sheet, withoutEchoes(row, all), options));
-  const nodes = all.layers.has('rules') ? all.nodes : nodesOf(sheet, rows, undefined);
+  const usual = all.layers.has('rules') ? all.nodes : nodesOf(sheet, rows, undefined);
+  // Where the control plane is drawn, it shows its own machines.
+  const struck = all.plane ? [] : (options.struck ?? []);
+  const nodes = [...struck.filter((node) => sheet.state.machine(node) && !usual.includes(node)), ...usual];
   const hasUsers = sheet.state.users.some(({ spec, isScript }) => !isScript && !spec.from?.startsWith('Pod/'));
   return {
     ...all,

@@ -20,12 +20,13 @@ import { compactContents, versionsIn } from './contents.ts';
 import { type CompactLayout, compactColumns, compactLayout, type Spacing } from './layout.ts';
 import type { CompactOptions } from './options.ts';
 import { addReading, addRemark } from './remarks.ts';
+import { Reserve } from './reserve.ts';
 
 export interface CompactMap {
   readonly scene: Scene;
   readonly drawing: MapDrawing;
-  /** What this frame and the earlier ones need. The height is this frame's own, in pixels. */
-  readonly needs: Pick<CompactOptions, 'nodeLines' | 'versions'> & { readonly height: number };
+  /** What this frame and the earlier ones need. The height is in pixels. */
+  readonly needs: Pick<CompactOptions, 'nodeLines' | 'versions' | 'reserved'> & { readonly height: number };
   /** It changes with the cluster, and not with each request. */
   readonly gist: string;
 }
@@ -56,11 +57,14 @@ export function compactMap(
     Number(contents.layers.has('capacity')),
     Math.min(most, Math.max(...lines)),
   );
-  const layoutFor = compactLayout(sheet, contents, shown, { ...options, nodeLines });
-  const { length } = contents.rows;
+  const reserve = new Reserve(options.reserved);
+  const layoutFor = compactLayout(sheet, contents, shown, { ...options, nodeLines }, reserve);
+  const length = reserve.keep('rows', contents.rows.length);
   const cells = length <= 1 && !contents.plane ? CELLS.alone : length > 3 ? CELLS.ofMany : CELLS.usual;
   const natural = layoutFor({ cells, spare: 0 });
-  const layout = paper.height === undefined ? natural : fitted(layoutFor, Math.floor(paper.height / scale));
+  const height = natural.shelf.y + reserve.keep('below', natural.height - natural.shelf.y);
+  const mostCells = options.keepsSize ? cells : CELLS.most;
+  const layout = paper.height === undefined ? natural : fitted(layoutFor, Math.floor(paper.height / scale), mostCells);
   sheet.height = layout.height;
   const map = { sheet, contents, layout };
   withApps(
@@ -71,16 +75,21 @@ export function compactMap(
   return {
     scene: { ...sceneOf(sheet, { speed: 'story', examples: [] }, room, 0, scale), order: contents.order },
     drawing: map,
-    needs: { height: Math.ceil(natural.height * scale), nodeLines, versions: versionsIn(contents, options.versions) },
+    needs: {
+      height: Math.ceil(height * scale),
+      nodeLines,
+      reserved: reserve.most,
+      versions: versionsIn(contents, options.versions),
+    },
     gist: gistOf(map, layout),
   };
 }
 
-function fitted(layoutFor: (spacing: Spacing) => CompactLayout, height: number): CompactLayout {
+function fitted(layoutFor: (spacing: Spacing) => CompactLayout, height: number, mostCells: number): CompactLayout {
   const lowest = layoutFor({ cells: CELLS.least, spare: 0 }).height;
   const rows = layoutFor({ cells: CELLS.least + 1, spare: 0 }).height - lowest;
   const free = Math.max(0, height - lowest);
-  const more = Math.min(CELLS.most - CELLS.least, Math.floor(free / Math.max(1, rows)));
+  const more = Math.min(mostCells - CELLS.least, Math.floor(free / Math.max(1, rows)));
   return layoutFor({ cells: CELLS.least + more, spare: free - more * rows });
 }
 
@@ -101,7 +110,7 @@ function draw(map: MapDrawing, { plane, shelf, remarks, readings }: CompactLayou
 
 function gistOf({ sheet: { state }, contents }: MapDrawing, { columns, alerts, remarks }: CompactLayout): string {
   return JSON.stringify([
-    columns.map((column) => columnLabel(state, column)),
+    columns.map((column) => columnLabel(state, contents, column)),
     alerts.map(({ id }) => id),
     remarks.map(({ words }) => words),
     contents.shelf.map(({ key }) => key),

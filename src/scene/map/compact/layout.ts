@@ -9,16 +9,18 @@ import { localVolumeOf } from '../contents/chips.ts';
 import { type Column, columnsOf } from '../contents/columns.ts';
 import { alertsOf } from '../contents/components.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
-import { chipSize, type Heading, type HeadingRoom, headingOf } from '../heading-layout.ts';
-import { agentLinesOf, feetOf, type Layout, type Placed, placeAlerts, placeRow } from '../layout.ts';
+import { lanesOf } from '../contents/lanes.ts';
+import { chipSize, type Heading, type HeadingRoom, hasNamesake, headingOf } from '../heading-layout.ts';
+import { agentLinesOf, feetOf, type Layout, type Placed, type PlacedRow, placeAlerts, placeRow } from '../layout.ts';
 import { AGENTS_SIDE_BY_SIDE, flow, GAP, LINE, NODE_HEAD } from '../measures.ts';
 import { heightBelow, planeLayoutOf } from '../plane-layout.ts';
 import { isPhone, remarksByRow, titledRemarks } from './contents.ts';
 import type { CompactOptions, Remark } from './options.ts';
-import { remarkSize } from './remarks.ts';
+import { type PlacedRemark, remarkSize } from './remarks.ts';
+import type { Reserve } from './reserve.ts';
 
 export interface CompactLayout extends Layout {
-  readonly remarks: readonly Placed<Remark>[];
+  readonly remarks: readonly PlacedRemark[];
   readonly readings: readonly Placed<Remark>[];
   readonly height: number;
 }
@@ -34,6 +36,10 @@ const LEAST_COLUMN = { plain: 102, withPlug: 134 };
 const USERS = { width: 420, height: 54 };
 /** To the left of the rows, for the users' pipe and the calls. */
 const LANES = 30;
+/** Many lanes move closer together, so that they spread no further than `most`. */
+const CALL_LANES = { wide: { first: 22, pitch: 12, most: 72 }, phone: { first: 13, pitch: 8, most: 28 } };
+/** From a row's remarks down to the row. */
+const STEM = 10;
 const WIRE_ROOM = 22;
 const CLOCK_WIDTH = 104;
 const STEPPER_WIDTH = 84;
@@ -42,6 +48,18 @@ function spanOf(sheet: Sheet, { hasUsers, calls, layers }: Contents): Rect {
   const margin = isPhone(sheet) ? 6 : 10;
   const left = hasUsers || (layers.has('traffic') && calls.length > 0) ? LANES : margin;
   return rect(left, 0, sheet.width - margin - left, 0);
+}
+
+/** The rows give way until every call has a lane. */
+function withLanes(sheet: Sheet, contents: Contents, reserve: Reserve): Pick<Layout, 'lanes'> & { span: Rect } {
+  const { rows, calls, layers, hasUsers } = contents;
+  const span = spanOf(sheet, contents);
+  const count = reserve.keep('lanes', layers.has('traffic') ? lanesOf(rows, calls, hasNamesake).length : 0);
+  if (count === 0) return { span };
+  const { first, pitch: usual, most } = isPhone(sheet) ? CALL_LANES.phone : CALL_LANES.wide;
+  const pitch = Math.min(usual, most / Math.max(1, count - 1));
+  const left = Math.max(LANES, (hasUsers ? 9 + usual : GAP) + first + pitch * (count - 1));
+  return { span: rect(left, 0, right(span) - left, 0), lanes: { first, pitch } };
 }
 
 export function compactColumns(sheet: Sheet, contents: Contents): Column[] {
@@ -56,8 +74,9 @@ export function compactLayout(
   contents: Contents,
   shown: readonly Column[],
   options: CompactOptions,
+  reserve: Reserve,
 ): (spacing: Spacing) => CompactLayout {
-  const span = spanOf(sheet, contents);
+  const { span, lanes } = withLanes(sheet, contents, reserve);
   const strip = (y: number, height = 0): Rect => ({ ...span, y, height });
   const { users, readings } = topOf(sheet, contents, options.readings, span);
   const top = endOf(readings, bottom(users)) + 2;
@@ -77,12 +96,20 @@ export function compactLayout(
 
   return ({ cells, spare }) => {
     let y = headEnd + (contents.layers.has('rules') && contents.hasUsers ? 14 : 0);
-    const remarks: Placed<Remark>[] = [];
-    const rows = contents.rows.map((row, i) => {
-      const placed = placeRow(row, headings[i] as Heading, strip(y, cells), room);
-      remarks.push(...placeRemarks(ofRows.get(row.id) ?? [], bottom(placed.area) + 2));
-      y = endOf(remarks, bottom(placed.area)) + 6;
-      return placed;
+    const remarks: PlacedRemark[] = [];
+    const rows = contents.rows.map((row, i): PlacedRow => {
+      const own = placeRemarks(ofRows.get(row.id) ?? [], y);
+      y += reserve.keep(`remarks ${row.id}`, own.length > 0 ? endOf(own, y) - y + STEM : 0);
+      const heading = headings[i] as Heading;
+      const height = reserve.keep(`${heading.onBar ? 'foot' : 'heading'} ${row.id}`, heading.height);
+      const placed = placeRow(row, { ...heading, height }, strip(y, cells), room);
+      remarks.push(...pinnedTo(placed, own));
+      y = bottom(placed.area) + 6;
+      return {
+        ...placed,
+        heading: { ...heading, area: { ...placed.heading.area, height: heading.height } },
+        fullest: reserve.keep(`pods ${row.id}`, mostInOneCell(row, shown)),
+      };
     });
     const capacity = strip(y + spare + (rows.length === 0 ? cells : 0), feet.capacity);
     const rules = strip(bottom(capacity), feet.rules);
@@ -101,6 +128,7 @@ export function compactLayout(
       isThin: false,
       alerts,
       users,
+      lanes,
       headEnd,
       columns: shown.map((column, i) => ({ ...column, area: areas[i] as Rect })),
       rows,
@@ -117,6 +145,15 @@ export function compactLayout(
       height: endOf(alerts, y) + EDGE,
     };
   };
+}
+
+const mostInOneCell = (row: ShownRow, all: readonly Column[]): number =>
+  Math.max(0, ...all.map(({ nodes }) => row.shown.filter(({ pod }) => nodes.includes(pod.spec.nodeName ?? '')).length));
+
+/** A row's remarks stand above its right end, where no entrance is. */
+function pinnedTo(row: PlacedRow, remarks: readonly Placed<Remark>[]): PlacedRemark[] {
+  const shift = right(row.area) - GAP - Math.max(...remarks.map(({ area }) => right(area)));
+  return remarks.map((remark) => ({ ...remark, row, area: { ...remark.area, x: remark.area.x + shift } }));
 }
 
 /** A component that is drawn as down needs no alert as well. */

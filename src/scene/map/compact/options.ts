@@ -13,6 +13,12 @@ export interface CompactOptions {
   readonly layers: readonly MapLayer[];
   /** Without them, all workers are drawn. */
   readonly nodes?: readonly string[];
+  /** The nodes that a fault hits in any frame. They are drawn even if they are no workers. */
+  readonly struck?: readonly string[];
+  /** What the parts have needed in other frames: see reserve.ts. */
+  readonly reserved?: Readonly<Record<string, number>>;
+  /** Pods do not grow into free room, which a later frame may need. */
+  readonly keepsSize?: boolean;
   /** The agents that each node shows with the layer `components`. */
   readonly agents: readonly string[];
   /** Whether an object may have a row, a bar or a chip. */

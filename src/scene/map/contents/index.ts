@@ -20,6 +20,7 @@ import { nodeStatus } from '../../kit/status.ts';
 import { inBands } from './bands.ts';
 import { affecting, type Chip, chipOf, otherObjects } from './chips.ts';
 import { nodesOf } from './columns.ts';
+import { crashNotes } from './crashes.ts';
 import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf, stillAnswering } from './failures.ts';
 import { missingCallNotes, type Note, notesOf } from './notes.ts';
@@ -95,7 +96,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const unanswerable = layers.has('traffic') ? allCalls.filter(({ service }) => !state.object(service)) : [];
   const all = inOrder(
     unordered,
-    calls.filter(({ isDeclared }) => isDeclared),
+    calls.filter(({ isLasting }) => isLasting),
     focus.order,
   );
   const selectedRows = selected.flatMap((key) => rowWith(sheet, all, key) ?? []);
@@ -140,7 +141,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
         hasHeading: row.type !== 'service',
         bars,
         shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures, answering),
-        notes: [...notesOf(state, row, evictions), ...missingCallNotes(row, unanswerable)],
+        notes: [...crashNotes(sheet, row), ...notesOf(state, row, evictions), ...missingCallNotes(row, unanswerable)],
         chips: affecting(state, row, others).map((key) => chipOf(state, key)),
         isSelected: selectedRows.includes(row),
         isNamed: namedRows.includes(row),
@@ -169,7 +170,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
       showsPart(focus.only, 'users') &&
       (users !== undefined || (sheet.canAct && !focus.guided?.isInFrame)),
     calls,
-    shelf: shelfOf(state, others, shownRows),
+    shelf: shelfOf(state, others, shownRows).filter((chip) => selected.includes(chip.key) || !isLeftOver(sheet, chip)),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),
     users,
     requests,
@@ -216,6 +217,12 @@ export function importantNodes(
     ...(byStatus.get(WARN) ?? []),
     ...named.map(nodeOf),
   ];
+}
+
+/** A detour leaves out what the slides have put on the shelf, until it changes or is in trouble. */
+function isLeftOver({ state, focus }: Sheet, { key, isBad }: Chip): boolean {
+  const left = focus.guided?.leftBySlides;
+  return left !== undefined && !isBad && Number(state.object(key)?.metadata.resourceVersion) <= left.etcdRevision;
 }
 
 /** While a volume is bound, its claim stands for it. */

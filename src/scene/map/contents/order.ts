@@ -4,6 +4,7 @@ import type { Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
+import { calledService } from '../../../model/traffic/requests.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -12,25 +13,41 @@ import { hasService, type Row, rowWith } from './rows.ts';
 export interface Call {
   readonly from: Row;
   readonly service: string;
-  /** A manifest names it. */
-  readonly isDeclared: boolean;
+  /** A manifest names it, or it is a steady flow of requests. The calls of a script come and go. */
+  readonly isLasting: boolean;
+  readonly isFailing: boolean;
 }
 
-/** The calls that the manifests name, and those that a pod's own programs are making. Their Service may be missing. */
+/** The calls that the manifests name, and those that pods are making. Their Service may be missing. */
 export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
   const { state } = sheet;
   const own = rows.filter(({ isSystem }) => !isSystem);
   const workloads = own.flatMap(({ apps }) => apps.map(({ object }) => object));
-  const made = state.users.flatMap(({ isAsking, spec: { from }, service }) =>
-    isAsking && from && service ? { from, service, isDeclared: false } : [],
-  );
-  const calls = new Map<string, Call>();
+  const made = state.users.flatMap((users) => {
+    const { isAsking, isScript, spec, served } = users;
+    const service = calledService(users);
+    // The host in a URL may well be outside the cluster.
+    const isToService = users.service !== undefined || (!isScript && state.object(service) !== undefined);
+    if (!isAsking || spec.from === undefined || !isToService) return [];
+    const isFailing = served !== undefined && served.percent < 100 && served.errorStatus === undefined;
+    return { from: spec.from, service, isLasting: !isScript && spec.times === undefined, isFailing };
+  });
+  const failed = state.users.flatMap((users) => users.calls ?? []).filter(({ lately }) => lately.failed > 0);
   const declared = knownOf(storeOf(state), workloads)
     .calls.filter(({ exists, isOperated }) => exists || !isOperated)
-    .map((call) => ({ ...call, isDeclared: true }));
-  for (const { from: key, service, isDeclared } of [...made, ...declared]) {
+    .map((call) => ({ ...call, isLasting: true, isFailing: false }));
+  const calls = new Map<string, Call>();
+  for (const { from: key, service, isLasting, isFailing } of [...made, ...declared]) {
     const from = rowWith(sheet, own, key);
-    if (from && !hasService(from, service)) calls.set(`${from.id} ${service}`, { from, service, isDeclared });
+    if (from === undefined || hasService(from, service)) continue;
+    const id = `${from.id} ${service}`;
+    const same = calls.get(id);
+    calls.set(id, {
+      from,
+      service,
+      isLasting: same?.isLasting || isLasting,
+      isFailing: same?.isFailing || isFailing || failed.some((one) => one.from === from.id && one.to === service),
+    });
   }
   return [...calls.values()];
 }

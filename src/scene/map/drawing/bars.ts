@@ -106,7 +106,9 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
     service.spec.clusterIP === 'None' ? SHARED.lists.headless : contents.layers.has('rules') && service.spec.clusterIP;
   const left = width - (isSpacious ? row.heading.width : widestOf([`Service ${service.metadata.name}`])) - GAP;
   const briefest =
-    failure || service.spec.externalName ? [] : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
+    (failure && (ready > 0 || !contents.isCompact)) || service.spec.externalName
+      ? []
+      : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
   // Among many rows, the drops say enough while all is well.
   const isQuiet = row.heading.onBar
     ? !isBad

@@ -17,6 +17,7 @@ import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
+import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, type Verdict, verdictOn } from '../contents/verdicts.ts';
 import { LINE, NODE_HEAD } from '../measures.ts';
@@ -66,12 +67,14 @@ export function addNodes(map: MapDrawing): void {
               ? PLUG_WIDTH
               : 0,
             true,
+            !isPlain && troublesOf(state, column).some(({ colour }) => colour === BAD),
           );
     const isInTitle = ({ words }: Note): boolean =>
       marksOf(title).some((mark) => mark.type === 'text' && mark.text.includes(words));
     const lines = isPlain ? 0 : Math.floor((head.height - NODE_HEAD) / LINE);
     const notes = headNotes(map, column, verdict)
       .filter((note) => note.words !== column.zone || !isInTitle(note))
+      .filter((note) => note.words !== column.zone || namesZones(map))
       .filter((note) => !contents.isCompact || fitsIn(note, area.width - 6))
       .slice(0, lines);
     const isChosen = nodes.includes(decision?.node ?? '');
@@ -98,7 +101,7 @@ export function addNodes(map: MapDrawing): void {
         layer: isPlain ? 'item' : 'card',
         glides: true,
         isPinned,
-        label: [columnLabel(state, column), verdict?.words].filter(Boolean).join(', '),
+        label: [columnLabel(state, contents, column), verdict?.words].filter(Boolean).join(', '),
         ...(node === undefined
           ? {
               action: (isPlain || contents.isCompact) && sheet.focus.guided ? undefined : { do: 'open', view: 'fleet' },
@@ -196,8 +199,14 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
 
 const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 
-export function columnLabel(state: ClusterState, column: Column): string {
-  if (column.node !== undefined) return nodeLabel(state, column.node);
+export function columnLabel(state: ClusterState, { isCompact, rows }: Contents, column: Column): string {
+  const drawnOn = (node: string): number =>
+    rows.flatMap(({ shown }) => shown).filter(({ pod }) => pod.spec.nodeName === node).length;
+  if (column.node !== undefined) return nodeLabel(state, column.node, isCompact ? drawnOn(column.node) : undefined);
   const troubles = troublesOf(state, column).map(({ words }) => words);
   return [TEXT.node.folded(column.nodes.length), column.zone, ...troubles].filter(Boolean).join(', ');
 }
+
+/** A projector leaves out a zone that all nodes share. */
+const namesZones = ({ sheet, layout }: MapDrawing): boolean =>
+  !sheet.focus.guided?.isPresented || new Set(layout.columns.map(({ zone }) => zone)).size > 1;

@@ -71,7 +71,6 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
     const volumes = contents.layers.has('storage')
       ? row.chips.flatMap(({ key }) => localVolumeOf(sheet.state, key) ?? [])
       : [];
-    const fullest = Math.max(1, ...layout.columns.map((column) => byColumn.get(column)?.length ?? 0));
     const isWide = [...byColumn].every(([column, pods]) => !column || pods.length * BESIDE.width <= column.area.width);
     const isBeside = contents.isPlain
       ? !layout.plane &&
@@ -93,8 +92,7 @@ export function addPods(map: MapDrawing): ReadonlyMap<string, PodPlace> {
       }
       const hasRoom = cell.width >= 3 * VOLUME_WIDTH.captioned && cell.height > 70;
       const width = cell.width - (local.length === 0 ? 0 : hasRoom ? VOLUME_WIDTH.captioned : VOLUME_WIDTH.bare);
-      // In a figure, the pods of a row are of one size.
-      const largest = contents.isCompact ? Math.max(LEAST_TILE, cell.width / fullest - ITEM_GAP) : undefined;
+      const largest = row.fullest ? Math.max(LEAST_TILE, cell.width / row.fullest - ITEM_GAP) : undefined;
       if (row.folded) addCount(sheet, id, pods, cell, row.isSystem);
       else addCell(map, row, { ...cell, width, id, pods, isBeside, most, largest, isFolded: !column.node }, places);
       addVolumes(sheet, id, local, { ...cell, x: cell.x + width, width: cell.width - width });

@@ -84,7 +84,8 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
         colour: SOFT,
       }),
     );
-  sheet.say(TEXT.leadFlows(flows.length - blocked, flows.length));
+  const hasPolicies = blocked > 0 || sheet.state.keysOfKind('NetworkPolicy').length > 0;
+  sheet.say(hasPolicies ? TEXT.leadFlows(flows.length - blocked, flows.length) : TEXT.leadFlowsWithoutPolicy);
 }
 
 function addEnd(sheet: Sheet, end: End, area: Rect, hasNamespace: boolean): void {
