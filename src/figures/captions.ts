@@ -55,6 +55,8 @@ export class Captions {
   /** What has happened since a sentence without a condition was shown. */
   #since: { readonly at: number; actedAt?: number; hasChanged?: boolean } = { at: 0 };
   #isLive = false;
+  /** The only caption of a figure that is not playable describes all of it. */
+  readonly #description: FigureCaption | undefined;
 
   constructor(figure: Figure, watch: Watch) {
     this.#figure = figure;
@@ -62,6 +64,7 @@ export class Captions {
     this.values = listOfValues(firstValueOf(figure));
     this.alwaysTrue = new Set(this.#conditional.filter((caption) => this.#read(caption).holds));
     const first = this.all.find(({ when }) => when === 'start' || when === 'throughout');
+    this.#description = this.all.length === 1 && !isPlayable(figure) ? first : undefined;
     this.say(first ?? (isPlayable(figure) ? [...this.alwaysTrue].at(-1) : undefined));
   }
 
@@ -76,7 +79,7 @@ export class Captions {
   }
 
   get current(): FigureCaption | undefined {
-    return this.#standing.at(-1);
+    return this.#description ?? this.#standing.at(-1);
   }
 
   /** The captions that still wait for their conditions. */
@@ -144,7 +147,11 @@ export class Captions {
       const hasRoom = this.#isLive ? !this.#standing.includes(caption) : !this.shown.has(caption) || !this.current;
       if (hasRoom && !this.#due.has(caption)) this.#due.set(caption, now);
     }
-    for (const caption of this.#due.keys()) if (!isTrue(caption)) this.#due.delete(caption);
+    for (const caption of [...this.#due.keys()].filter((one) => !isTrue(one))) {
+      this.#due.delete(caption);
+      // It did come true, so neither the run nor the check should wait for it.
+      this.shown.add(caption);
+    }
     const waits = ([{ when }, since]: [FigureCaption, number]): boolean =>
       (when as Condition).objects === 'Node' && now < since + REROUTING_MS && arePodsFailing;
     if ([...this.#due].every(waits)) return [];

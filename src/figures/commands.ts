@@ -1,5 +1,13 @@
 /** What a figure needs to know of a command line. */
+
+import type { SimulatedCluster } from '../engine/cluster.ts';
 import type { Step } from '../model/lessons/lesson.ts';
+import { withoutEscapes } from '../worker/lessons/typed-commands.ts';
+import { TERMINAL } from '../worker/lessons/watch.ts';
+import { TEXT } from './text.ts';
+
+/** The part `output` shows the first of them. */
+export const TERMINALS = [TERMINAL, ...[2, 3, 4, 5, 6].map((number) => `${TERMINAL}-${number}`)];
 
 /** How long it sleeps, if that is all that it does. */
 export function sleepMsOf(step: Step | undefined): number | undefined {
@@ -10,3 +18,27 @@ export function sleepMsOf(step: Step | undefined): number | undefined {
 /** The line that says why it has failed. */
 export const errorAmong = (printed: readonly string[]): string | undefined =>
   printed.find((line) => /error/i.test(line)) ?? printed[0];
+
+/** An error as the end of a sentence. */
+export function reasonIn(error: string): string {
+  if (/The connection to the server .*was refused|Unable to connect to the server|unexpected EOF from/.test(error))
+    return TEXT.controls.noApiServer;
+  return error
+    .trim()
+    .replace(/^error( from server( \(\w+\))?)?: |:$/gi, '')
+    .replace(/[^.?!]$/, '$&.');
+}
+
+/** The name of a pod that a running drain has not been allowed to evict. No object records that, only its output. */
+export function podHoldingDrain(cluster: SimulatedCluster): string | undefined {
+  for (const id of TERMINALS) {
+    if (cluster.terminal(id, Number.MAX_SAFE_INTEGER).waitsFor === 'command') continue;
+    const lines = withoutEscapes(cluster.terminal(id).text).trim().split('\n');
+    for (const line of lines.slice(lines.findLastIndex((one) => !/evict(ing|ed)/.test(one)) + 1)) {
+      const [, name, namespace = ''] = /pods\/"(.+?)" -n "(.+?)" \(will retry.*disruption budget/.exec(line) ?? [];
+      const pod = name && cluster.get('Pod', namespace, name);
+      if (pod && !pod.metadata.deletionTimestamp && !lines.some((one) => one.includes(`/${name} evicted`))) return name;
+    }
+  }
+  return undefined;
+}

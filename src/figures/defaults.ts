@@ -63,7 +63,11 @@ const throughEachEntrance: Flows = (cluster, services) =>
 
 const throughProxy: Flows = (cluster) => {
   const [rule] = ownObjects<Ingress>(cluster, 'Ingress')[0]?.spec?.rules ?? [];
-  if (rule) return [{ to: `${rule.host ?? 'http://$entry'}${rule.http?.paths[0]?.path ?? ''}`, perSecond: 2 }];
+  const path = rule?.http?.paths[0]?.path ?? '';
+  // A wildcard is no address.
+  if (rule?.host?.startsWith('*'))
+    return [{ to: `http://$entry${path}`, host: rule.host.replace('*', 'www'), perSecond: 2 }];
+  if (rule) return [{ to: `${rule.host ?? 'http://$entry'}${path}`, perSecond: 2 }];
   const [route] = ownObjects(cluster, 'HTTPRoute') as { spec?: { hostnames?: string[] } }[];
   return ownObjects(cluster, 'Gateway')
     .slice(0, 1)

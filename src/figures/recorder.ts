@@ -260,7 +260,7 @@ export class Recorder {
     if (this.#moment !== undefined) return { caption: beatText(this.#moment.step.fact).lead, isFiller };
     // The sentence of the cluster's picture is about its parts, and not about what the reader has done to the apps.
     if (!this.#isPicture || (this.#isLive && view.startsWith('idea/cluster')))
-      return { caption: narrationOf(this.#watched.state), isFiller: true };
+      return { caption: narrationOf(this.#watched.state, this.#watched.cluster), isFiller: true };
     if (situation === undefined) return { caption: '', isFiller };
     // Room is measured only for the sentences of a picture that has no captions.
     const caption = isFiller || this.#isLive ? sentenceOf(situation) : `${situation.lead} ${situation.rest}`.trim();

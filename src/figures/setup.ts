@@ -78,7 +78,9 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
   };
   const before = stops.filter(isBeforeFirstFrame);
   for (const stop of before.slice(0, -1)) play(stop);
-  if (figure.users === undefined && !JSON.stringify(stops).includes('{"users":'))
+  // Starting the map's users takes time, and the moment that the author has waited for would pass.
+  const keepsMoment = figure.layers !== undefined && isWait(figure.prepare.at(-1));
+  if (figure.users === undefined && !keepsMoment && !JSON.stringify(stops).includes('{"users":'))
     for (const stop of stopsForUsers(figure, usualUsers(figure, host.cluster))) play(stop);
   if (pastMs > 0 && !isWait(figure.prepare.at(-1))) idle.pass(pastMs);
   play(before.at(-1) as Stop);

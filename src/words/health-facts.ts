@@ -76,7 +76,9 @@ export interface AppFacts extends WorkloadAppFacts {
   /** Pods of another version are to take the place of those that are there. */
   'app-changes': { app: string; isHeld: boolean };
   /** Of requests to it, in percent. */
-  'app-answers': { app: string; percent: number };
+  'app-answers': { app: string; percent: number; caller?: string };
+  /** Only some of its pods listen on the port. */
+  'service-partly-closed': { service: string };
 
   /** Its configuration names that Service. Without `app`, the Service fails whoever calls it. */
   'app-cut-off': { app?: string; service: string };
@@ -143,6 +145,9 @@ export interface AppFacts extends WorkloadAppFacts {
   'port-meets-none': { port: string };
   /** Where the requests that get no answer are sent, and who has that address. */
   'requests-lost': { address?: string; node?: string };
+  'no-ready-pod': object;
+  'requests-outlive-pod': object;
+  'pod-silent': { pod: string; node: string };
   'requests-get-error': { status: number };
   /** The pods that get the requests call this Service in vain. */
   'call-fails': { service: string };

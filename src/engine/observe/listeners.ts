@@ -1,4 +1,5 @@
 import type { EndpointSlice } from '../../model/api/generated/types.ts';
+import { groupedBy } from '../../model/grouped.ts';
 import { portText } from '../../model/network/listeners.ts';
 import { isSystemNamespace, keyOf } from '../../model/objects/keys.ts';
 import type { Listener } from '../../model/protocol/frame.ts';
@@ -17,22 +18,35 @@ const ANY_PORT = 0;
 
 /** Asks the containers behind the user's Services, with the function that also finds the server for a request. */
 export function listenersOf(kernel: Kernel, slices: Iterable<EndpointSlice>): Listener[] {
-  const found = new Map<string, Listener>();
+  const found = new Map<string, Listener[]>();
   for (const slice of slices) {
     const { namespace = '', labels } = slice.metadata;
     if (isSystemNamespace(namespace)) continue;
     const service = keyOf('Service', namespace, labels?.['kubernetes.io/service-name'] ?? '');
-    for (const [owner, { nodeName = '', addresses, targetRef }] of samplesOf(slice)) {
-      if (found.has(`${service} ${owner}`) || !kernel.machines.has(nodeName)) continue;
-      const { runtime } = networkOf(kernel, nodeName);
-      const containers = (runtime && containersAt(runtime, addresses[0] ?? '')) ?? [];
-      // The kubelet is about to report a container that has ended, and its ports say nothing about the Service.
-      const running = containers.filter(({ state }) => state === 'RUNNING');
-      if (running.length > 0)
-        found.set(`${service} ${owner}`, { service, pod: targetRef?.name ?? '', ...portsIn(running, slice) });
+    for (const [owner, endpoints] of samplesOf(slice)) {
+      if (found.has(`${service} ${owner}`)) continue;
+      const asked: Listener[] = [];
+      for (const endpoint of endpoints) {
+        const running = runningAt(kernel, endpoint);
+        if (running.length === 0) continue;
+        const listener = { service, pod: endpoint.targetRef?.name ?? '', ...portsIn(running, slice) };
+        // A pod whose script has not started its server yet cannot speak for the others.
+        const isSilent = listener.open?.length === 0;
+        if (!isSilent || asked.length === 0) asked.push(listener);
+        if (!isSilent) break;
+      }
+      if (asked.length > 0) found.set(`${service} ${owner}`, asked);
     }
   }
-  return [...found.values()];
+  return [...found.values()].flat();
+}
+
+function runningAt(kernel: Kernel, { nodeName = '', addresses }: Endpoint): Container[] {
+  if (!kernel.machines.has(nodeName)) return [];
+  const { runtime } = networkOf(kernel, nodeName);
+  const containers = (runtime && containersAt(runtime, addresses[0] ?? '')) ?? [];
+  // The kubelet is about to report a container that has ended, and its ports say nothing about the Service.
+  return containers.filter(({ state }) => state === 'RUNNING');
 }
 
 function portsIn(containers: readonly Container[], slice: EndpointSlice): Omit<Listener, 'service' | 'pod'> {
@@ -60,14 +74,14 @@ function portsIn(containers: readonly Container[], slice: EndpointSlice): Omit<L
   };
 }
 
-const samples = new WeakMap<EndpointSlice, ReadonlyMap<string, Endpoint>>();
+const samples = new WeakMap<EndpointSlice, ReadonlyMap<string, readonly Endpoint[]>>();
 
-/** One ready endpoint for each owner, which is known by the beginning of its pods' names. */
-function samplesOf(slice: EndpointSlice): ReadonlyMap<string, Endpoint> {
+/** The ready endpoints of each owner, which is known by the beginning of its pods' names. */
+function samplesOf(slice: EndpointSlice): ReadonlyMap<string, readonly Endpoint[]> {
   const ready = (): Endpoint[] =>
     (slice.endpoints ?? []).filter(({ conditions, targetRef }) => conditions?.ready && targetRef?.kind === 'Pod');
   const ownerOf = ({ targetRef }: Endpoint): string => targetRef?.name?.replace(/-(\d+|\w{5})$/, '') ?? '';
-  const known = samples.get(slice) ?? new Map(ready().map((one) => [ownerOf(one), one]));
+  const known = samples.get(slice) ?? groupedBy(ready().reverse(), ownerOf);
   samples.set(slice, known);
   return known;
 }

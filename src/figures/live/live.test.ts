@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Figure } from '../../model/figures/figure.ts';
+import type { Step } from '../../model/lessons/lesson.ts';
 import type { LiveMoment, Move, Tick } from '../../scene/figure/live.ts';
 import { checkFigure, loadFigures, readFigure, record } from '../index.ts';
 import { LiveRun } from './run.ts';
@@ -43,6 +44,30 @@ it('settings act on one cluster, and a caption lasts only while it is true', () 
   expect(play(run, { setting: 1, value: 5 }, 5).frame.caption).toBe('Some of 5 wait.');
   expect(play(run, { setting: 0, value: 1 }, 15).frame.caption).toBe('Five run.');
   expect(play(run, { setting: 1, value: 1 }, 5).frame.caption).toMatch(/desired state/);
+});
+
+it('settings follow what other moves do to the cluster', () => {
+  const run = runOf(SCHEDULER);
+  expect(play(run, { setting: 0, value: 0 }, 1).moment.values).toEqual([0, 2]);
+  expect(run.tick({ step: { heal: 'all' } })).toMatchObject({ hasOverruled: true, moment: { values: [1, 2] } });
+  expect(play(run, { step: 'kubectl scale deploy/shop --replicas=4' }, 2).moment.values).toEqual([1, 4]);
+});
+
+it('says what a command waits for, and that the API server is down', () => {
+  const run = runOf('show: [pods]\nprepare: kubectl create pdb shop --selector=app=shop --min-available=3');
+  const after = (step: Step): string => play(run, { step }, 5).frame.caption;
+  expect(after('kubectl wait deploy/shop --for=delete')).toMatch(/^Still waiting.*kubectl wait/);
+  expect(after('kubectl drain $node --ignore-daemonsets')).toMatch(/budget has refused to let shop-/);
+  after({ break: { kind: 'component-crash', target: 'apiserver', stay: true } });
+  expect(after('kubectl get pods')).toBe('The command did not work: the API server cannot be reached.');
+});
+
+it('a lone first caption describes the whole figure', () => {
+  const figure = figureOf(`show: [pods]
+button: { label: Delete, run: kubectl delete pod $pod }
+captions: { start: Pods are replaced. }`);
+  const { frames } = record(figure, { moves: [true] }).film;
+  expect([...new Set(frames.map(({ caption }) => caption))]).toEqual(['Pods are replaced.']);
 });
 
 const OUTAGE = `show: [users, service/shop, pods]

@@ -10,7 +10,7 @@ import { LONGEST_TRAVEL_MS } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Sequence, Tick } from '../../scene/figure/live.ts';
 import { unlessStuck } from '../../worker/lessons/stops.ts';
 import { TERMINAL } from '../../worker/lessons/watch.ts';
-import { sleepMsOf } from '../commands.ts';
+import { reasonIn, sleepMsOf } from '../commands.ts';
 import { actionsAt, withValue } from '../controls/values.ts';
 import { withFlows } from '../lesson.ts';
 import { MOST_LETTERS } from '../narration.ts';
@@ -19,6 +19,7 @@ import type { Recorder, Shot } from '../recorder.ts';
 import { TEXT } from '../text.ts';
 import { frameOf, requestsOf } from '../timing.ts';
 import { FRAME_MS, sliceMs } from './pace.ts';
+import { positionOf } from './positions.ts';
 import { Sequences } from './sequences.ts';
 import { actsOf } from './touches.ts';
 import { withNamesFor } from './variables.ts';
@@ -30,6 +31,11 @@ const STORY_MS = 15_000;
 const STORY_STEP_MS = 600;
 /** A sentence that follows an action waits until nothing has changed for so long. */
 const AT_REST_MS = 8_000;
+/** A command that takes longer than this is waiting for something. */
+const SLOW_COMMAND_MS = 3_000;
+
+const shortened = (sentence: string): string =>
+  sentence.length > MOST_LETTERS ? `${sentence.slice(0, MOST_LETTERS)}…` : sentence;
 
 export interface Failure extends Pick<Sequence, 'path' | 'move' | 'index'> {
   readonly why: string;
@@ -41,6 +47,8 @@ export class LiveRun {
   readonly failures: Failure[] = [];
   readonly #beginning: Beginning;
   readonly #sequences: Sequences;
+  /** What the cluster has last said about each setting. */
+  readonly #positions: (number | undefined)[];
   #names: Names;
   #actedAt: number;
   #error: { readonly sentence: string; readonly untilFrame: number } | undefined;
@@ -59,6 +67,7 @@ export class LiveRun {
       acted: () => this.#acted(),
       failed: (sequence, why) => this.#failed(sequence, why),
     });
+    this.#positions = this.#readPositions();
     if (from !== undefined) this.#replay(from);
     this.recorder.goLive((from ?? (this.recorder.shots[0] as Shot)).caption);
     this.#actedAt = this.cluster.now;
@@ -79,11 +88,12 @@ export class LiveRun {
     if (move !== undefined) this.#make(move);
     this.#sequences.goOn();
     this.#pass(leastMs);
+    const hasFollowed = this.#followCluster();
     const shot = recorder.shootNow();
     if (++this.#frames > (this.#error?.untilFrame ?? 0)) this.#error = undefined;
     const { position, caption, moves, isDone } = shot;
     return {
-      frame: { ...frameOf(shot), caption: this.#error?.sentence ?? caption },
+      frame: { ...frameOf(shot), caption: this.#error?.sentence ?? this.#unlessWaiting(caption) },
       moment: {
         position,
         caption,
@@ -99,13 +109,41 @@ export class LiveRun {
       requests: requestsOf(shot, this.#frames),
       shownMs: shot.isFlight ? LONGEST_TRAVEL_MS : shot.endsStoryStep ? STORY_STEP_MS : FRAME_MS,
       elapsedMs: cluster.now - performer.watch.since,
-      hasFailed: this.failures.length > failuresBefore,
+      hasOverruled: hasFollowed || this.failures.length > failuresBefore,
       isAtRest: this.isQuiet && !this.#hasUsers && this.#error === undefined,
     };
   }
 
   get #hasUsers(): boolean {
     return this.cluster.users().some(({ isScript, isAsking }) => isAsking && !isScript);
+  }
+
+  /** The cluster is not called calm while a command still waits. */
+  #unlessWaiting(caption: string): string {
+    const slow = this.#sequences.running.findLast(
+      ({ terminal, begunAt = 0 }) => terminal && this.cluster.now > begunAt + SLOW_COMMAND_MS,
+    );
+    return slow?.terminal && caption === TEXT.calm
+      ? shortened(TEXT.controls.stillRunning(slow.terminal.command))
+      : caption;
+  }
+
+  #readPositions(): (number | undefined)[] {
+    return filled(settingsOf(this.#beginning.variant), this.#names).map((one) => positionOf(one, this.cluster));
+  }
+
+  /** Moves each setting whose effect something else has changed, and says whether there was one. */
+  #followCluster(): boolean {
+    const { captions } = this.recorder;
+    const before = captions.values;
+    for (const [i, position] of this.#readPositions().entries()) {
+      if (position === this.#positions[i]) continue;
+      this.#positions[i] = position;
+      // While its own command is on its way, the cluster may still show an earlier choice.
+      if (this.#sequences.running.some(({ undo }) => undo?.setting === i)) this.#positions[i] = undefined;
+      else if (position !== undefined && position !== before[i]) captions.values = captions.values.with(i, position);
+    }
+    return captions.values !== before;
   }
 
   #replay({ inputs, position, moves, isDone, values, hasLeftScript = false, sequences = [] }: LiveMoment): void {
@@ -204,10 +242,9 @@ export class LiveRun {
 
   #failed({ label, path, move, index, undo }: Sequence, error: string): void {
     const { captions } = this.recorder;
-    const why = `${error.trim().replace(/^error( from server( \(\w+\))?)?: |\.$/gi, '')}.`;
+    const why = reasonIn(error);
     const whole = label === '' ? TEXT.controls.commandFailed(why) : TEXT.controls.failed(label, why);
-    const sentence = whole.length > MOST_LETTERS ? `${whole.slice(0, MOST_LETTERS)}…` : whole;
-    this.#error = { sentence, untilFrame: this.#frames + ERROR_FRAMES };
+    this.#error = { sentence: shortened(whole), untilFrame: this.#frames + ERROR_FRAMES };
     this.failures.push({ path, move, index, why });
     if (undo !== undefined) captions.values = captions.values.with(undo.setting, undo.value);
     captions.noteMove();

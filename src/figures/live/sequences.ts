@@ -6,11 +6,9 @@ import { type LessonHost, PATIENCE_MS, Performer } from '../../worker/lessons/pe
 import { withoutEscapes } from '../../worker/lessons/typed-commands.ts';
 import { TERMINAL, type Watch } from '../../worker/lessons/watch.ts';
 import { refusalOf } from '../../worker/playhead.ts';
-import { errorAmong, sleepMsOf } from '../commands.ts';
+import { errorAmong, sleepMsOf, TERMINALS } from '../commands.ts';
 import { TEXT } from '../text.ts';
 
-/** The part `output` shows the first of them. */
-const TERMINALS = [TERMINAL, ...[2, 3, 4, 5, 6].map((number) => `${TERMINAL}-${number}`)];
 /** By then the shell has read what was typed. */
 const TYPING_MS = 50;
 
@@ -99,7 +97,7 @@ export class Sequences {
       const id = TERMINALS.find((one) => this.#isFree(one));
       if (id === undefined) throw new LessonError({ why: 'refused', path: sequence.path, what: TEXT.controls.busy });
       const { from, text } = cluster.terminal(id);
-      sequence.terminal = { id, from: from + text.length };
+      sequence.terminal = { id, from: from + text.length, command: step };
       performer.terminal = id;
     }
     this.#acting = sequence;

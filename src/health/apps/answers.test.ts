@@ -79,3 +79,24 @@ it('does not blame an app when the pod that called it is gone', () => {
   expect(saidAfter(watched, 30_000)).toEqual([]);
   expect(watched.state.users).toMatchObject([{ isAsking: false }]);
 });
+
+it('names the caller, the Service and the cause when the called pod is gone', () => {
+  const watched = twoTiers();
+  watched.cluster.ask({ to: 'http://db', from: podOf(watched, 'web'), perSecond: 5 });
+  expect(saidAfter(watched, 3_000)).toEqual([]);
+  watched.cluster.run('kubectl scale deployment db --replicas=0');
+  expect(saidAfter(watched, 6_000)).toEqual([
+    'db answers 0 % of requests from web',
+    expect.stringContaining('scaled to zero'),
+  ]);
+});
+
+it('does not call a Service unreachable while only its new pod is not listening', () => {
+  const { cluster, state } = twoTiers();
+  cluster.run(`kubectl create deployment slow --image=nginx -- sh -c "sleep 20; exec nginx -g 'daemon off;'"`);
+  cluster.run('kubectl expose deployment slow --port=80');
+  cluster.advance(40_000);
+  cluster.run('kubectl scale deployment slow --replicas=4');
+  cluster.advance(15_000);
+  expect(appsOf(state).lines.map(({ brief }) => say(brief))).toEqual(['slow refuses some connections']);
+});

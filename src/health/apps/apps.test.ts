@@ -205,7 +205,7 @@ describe('the apps', () => {
     seenIn(30, `${app('web', 'image: nginx')}${service('web', 'app: web')}\n---\n${client}\n---\n${deny}`);
     cluster.ask({ to: 'http://web', from: 'Pod/default/c' });
     cluster.advance(15_000);
-    expect(appsOf(mirror).lines).toMatchObject([{ state: 'blocked', brief: { app: 'c', service: 'http://web' } }]);
+    expect(appsOf(mirror).lines).toMatchObject([{ state: 'blocked', brief: { app: 'c', service: 'web' } }]);
   });
 
   it('wait for a node that has room, by the scheduler’s own reasons', () => {
@@ -213,9 +213,7 @@ describe('the apps', () => {
       [
         'waits',
         'big waits, 0 of 1',
-        expect.stringMatching(
-          /^No node can take big-\S+: 3 have too little CPU free, 1 keeps it away with a taint\.$/,
-        ) as string,
+        expect.stringMatching(/^No node can take big-\S+: 3 have too little CPU free\.$/) as string,
       ],
     ]);
   });

@@ -116,11 +116,10 @@ export function appsOf(mirror: Mirror): Apps {
     lines.push({ of: key, to: key, state: why.say === 'scaled-to-zero' || isOfChart ? 'waits' : 'fails', brief, why });
   }
   for (const { from, service, policy, ...reason } of brokenCalls(storeOf(mirror), mirror.listeners ?? [])) {
-    const brief: AppFact = {
-      say: 'app-cut-off',
-      service: nameOf(service),
-      ...(from !== service && { app: nameOf(from) }),
-    };
+    const brief: AppFact =
+      reason.because === 'closed' && reason.pod !== undefined
+        ? { say: 'service-partly-closed', service: nameOf(service) }
+        : { say: 'app-cut-off', service: nameOf(service), ...(from !== service && { app: nameOf(from) }) };
     const why: AppFact = { say: 'call-broken', ...reason, policy: policy && splitKey(policy).name };
     // An app may name a Service for a feature that it can do without.
     const isMissing = reason.because === 'no-service';

@@ -1,6 +1,7 @@
-import type { Pod } from '../../model/api/generated/types.ts';
+import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { type PodSurroundings, whyPodWaits } from '../../model/pods/why-pod-waits.ts';
 import { virtualTime } from '../../scene/kit/api-time.ts';
+import type { NodeRefusal } from '../../words/facts.ts';
 import type { AppFact } from './line.ts';
 
 /** What holds up a pod that is not ready, as a sentence; undefined while it is just on its way. */
@@ -19,7 +20,7 @@ export function whyPod(pod: Pod, around: PodSurroundings): AppFact | undefined {
     case 'preempting':
       return { say: 'room-awaited', pod: name, node: wait.node };
     case 'unschedulable':
-      return { say: 'pod-fits-nowhere', pod: name, refusals: wait.refusals };
+      return { say: 'pod-fits-nowhere', pod: name, refusals: withoutControlPlane(wait.refusals, pod, around) };
     case 'node-not-ready':
       return { say: 'node-unheard', node: wait.node };
     case 'mount':
@@ -37,6 +38,30 @@ export function whyPod(pod: Pod, around: PodSurroundings): AppFact | undefined {
     case undefined:
       return undefined;
   }
+}
+
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+
+/** The control plane's taint explains nothing, unless the pod may be meant to run there, or there is no other node. */
+function withoutControlPlane(
+  refusals: readonly NodeRefusal[],
+  { spec }: Pod,
+  { store }: PodSurroundings,
+): readonly NodeRefusal[] {
+  const { tolerations = [], nodeSelector = {} } = spec;
+  if (tolerations.some(({ key, effect }) => (!key || key === CONTROL_PLANE) && (!effect || effect === 'NoSchedule')))
+    return refusals;
+  const avoidsOthers = refusals.some(({ because }) => because === 'affinity');
+  const mayBeMeant = ({ metadata }: Node): boolean =>
+    avoidsOthers && Object.entries(nodeSelector).every(([key, value]) => metadata.labels?.[key] === value);
+  // A cordoned node is refused before its taints are looked at.
+  const reserved = (store.list('Node') as readonly Node[])
+    .filter((node) => !node.spec?.unschedulable && !mayBeMeant(node))
+    .filter((node) => node.spec?.taints?.some(({ key, effect }) => key === CONTROL_PLANE && effect === 'NoSchedule'));
+  const others = refusals
+    .map((one) => (one.because === 'taint' ? { ...one, nodes: one.nodes - reserved.length } : one))
+    .filter(({ nodes }) => nodes > 0);
+  return others.length > 0 ? others : refusals;
 }
 
 const SLACK_MS = 5_000;

@@ -26,7 +26,7 @@ export interface Sequence {
   index: number;
   begunAt?: number;
   /** Where its command runs, and how much had been printed there before. */
-  terminal?: { readonly id: string; readonly from: number };
+  terminal?: { readonly id: string; readonly from: number; readonly command: string };
 }
 
 /**
@@ -61,8 +61,8 @@ export interface Tick {
   readonly shownMs: number;
   /** The cluster's time since the first frame. */
   readonly elapsedMs: number;
-  /** An action has failed since the last frame. */
-  readonly hasFailed: boolean;
+  /** A setting may differ from the reader's choice, because its action has failed or something has undone it. */
+  readonly hasOverruled: boolean;
   /** Nothing more is expected until the reader's next move. */
   readonly isAtRest: boolean;
 }

@@ -8,6 +8,7 @@ import {
   type SimulatedCluster,
 } from '../../engine/cluster.ts';
 import { part } from '../../engine/kernel/parts.ts';
+import type { Fault } from '../../model/cluster.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
 import { namesFile } from '../../model/lessons/named-files.ts';
@@ -213,10 +214,9 @@ export class Performer {
     const [kind = '', target] = which.split(' ');
     if (target !== undefined && FAULT_KINDS[kind]?.on === 'machine' && !cluster.kernel.machines.has(target))
       throw new LessonError({ why: 'refused', path, what: `there is no machine named ${target}` });
-    const plain = (name = ''): string => `${name.replace(/^kube-/, '')}@`;
     return cluster.faults
       .filter(({ fault, by }) => by === undefined && ['all', fault.kind].includes(kind))
-      .filter(({ fault }) => !target || [fault.target].flat().some((one) => plain(one).startsWith(plain(target))))
+      .filter(({ fault }) => !target || isAimedAt(fault, target))
       .map(({ id }) => ({ act: 'heal', id }));
   }
 
@@ -236,4 +236,10 @@ export class Performer {
       .filter(([name]) => !this.keepsFiles || this.lessonHost.cluster.laptopFile(name) === undefined)
       .map(([name, text]) => writeFileAct(name, text));
   }
+}
+
+/** A component may be named without its machine, and without `kube-`. */
+export function isAimedAt(fault: Fault, target: string): boolean {
+  const plain = (name = ''): string => `${name.replace(/^kube-/, '')}@`;
+  return [fault.target].flat().some((one) => plain(one).startsWith(plain(target)));
 }

@@ -165,6 +165,7 @@ export class Playback implements FigurePlayer {
 
   #liveSource(): LiveSource {
     const view = this.#view;
+    let isOverruled = false;
     return {
       record: async (order) => {
         const live = this.#live;
@@ -183,8 +184,11 @@ export class Playback implements FigurePlayer {
         if (latest === undefined || view.controls === undefined) return;
         view.element.dataset.live = '';
         showClock(view.controls, latest);
-        // A setting whose action has failed goes back.
-        if (latest.hasFailed && !hasMovesLeft) view.controls.showValues(latest.moment.values ?? []);
+        isOverruled ||= latest.hasOverruled;
+        if (isOverruled && !hasMovesLeft) {
+          view.controls.showValues(latest.moment.values ?? []);
+          isOverruled = false;
+        }
         if (playing !== this || !this.#isOnScreen) this.#setPlaying(playing === this);
       },
       failed: (error) => this.#fail(error),
