@@ -30,7 +30,7 @@ for (const [site, { files, build, darken }] of Object.entries(SITES)) {
     await expect(page.locator('iframe')).toHaveAttribute('title', label);
     const frame = page.frameLocator('iframe');
     await frame.getByRole('button', { name: 'Play' }).click();
-    await expect(frame.locator('[data-stage]')).toContainText('You apply web with 3 replicas');
+    await expect(frame.locator('[data-stage]')).toContainText('You create web with 3 replicas');
     await expect(frame.locator('body')).toHaveCSS('color', 'rgb(23, 32, 43)');
     await page.screenshot({ path: info.outputPath('light.png'), animations: 'disabled' });
     await (darken?.(page) ?? page.emulateMedia({ colorScheme: 'dark' }));

@@ -23,7 +23,7 @@ export interface WishFacts {
   'pods-wanted': { pods: readonly string[]; isGated: boolean };
   'everywhere-wanted': { app: string };
   'copies-changed': { app: string; before: number; now: number };
-  'version-changed': { app: string; image: string };
+  'version-changed': { app: string; image: string; isRollback?: boolean };
   'services-wanted': { services: readonly string[]; ip?: string; ready: number };
   'objects-kept': { verb: 'create' | 'change' | 'delete'; kinds: readonly string[]; names: readonly string[] };
   /** The same, by a real program outside the cluster. */
@@ -182,7 +182,7 @@ export interface ClusterFacts {
   'cut-off': { whom: readonly string[]; clients: number };
 
   /** `pods`: how many that people have asked for are on that machine. */
-  broken: { fault: FaultValues; pods: number; etcd?: Quorum };
+  broken: { fault: FaultValues; pods: number; etcd?: Quorum; hasNoApiServer?: boolean };
   'zone-lost': { zone: string; nodes: number; pods: number };
   /** What is planned, or healed. */
   'outside-told': { fact: Fact };

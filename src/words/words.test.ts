@@ -10,7 +10,7 @@ const languageNamed = (code: string) => languageOf({ code, catalogues: catalogue
 it('tells a step with a title, its first sentence and the rest', () => {
   expect(beatText({ say: 'copies-wanted', app: 'web', copies: 3 })).toEqual({
     title: 'Desired state is stored',
-    lead: 'You apply web with 3 replicas.',
+    lead: 'You create web with 3 replicas.',
     rest: 'The API server validates this desired state and stores it in etcd.',
   });
 });

@@ -50,6 +50,7 @@ export class Detours {
     if (order.do === 'guard') this.guard(order.isOn);
     else if (history === undefined) return;
     else if (order.do === 'begin') this.begin(history);
+    else if (order.do === 'open') this.open(history);
     else this.returnTo(history, order.to);
   }
 
@@ -60,13 +61,17 @@ export class Detours {
   }
 
   private begin(history: History): void {
-    const { shown, player, post } = this.host;
+    const { shown, post } = this.host;
     const { branch, cluster } = history;
     history.branchOff('what if');
     shown.tellHistory();
     post({ type: 'detourBegun', start: { ...cluster.position, inputs: history.script.inputs.length, branch } });
+  }
+
+  private open(history: History): void {
+    const { shown, player } = this.host;
     player.setSpeed('story', undefined);
-    if (cluster.settled) player.story.end(history);
+    if (history.cluster.settled) player.story.end(history);
     else player.begin(history);
     shown.publish();
     this.playsOnAct = true;

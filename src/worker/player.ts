@@ -124,8 +124,9 @@ export class Player {
       this.story.end(history);
       return;
     }
+    const told = this.story.actsToldAt(history.cluster.now);
     this.story.begin(history);
-    if (still !== undefined && !this.isVisited()) this.story.goOn(1, still);
+    if (still !== undefined && !this.isVisited()) this.story.goOn(told + 1, still);
   }
 
   get isInStory(): boolean {

@@ -26,6 +26,15 @@ it('looks ahead after an act, and waits for the reader', () => {
   expect(host.pass()).toBe(0);
 });
 
+it('turns to a new act at once, although the one before it was done at the same moment', () => {
+  const host = new TestHost();
+  for (const [id, target] of ['kind-worker', 'kind-worker2'].entries()) {
+    host.send({ type: 'input', id, input: { act: 'inject', fault: { kind: 'kube-proxy-stop', target } }, still: true });
+    host.pass();
+    expect(host.beats[host.told?.beat ?? -1]?.fact).toMatchObject({ fault: { target } });
+  }
+});
+
 it('takes the cluster from beat to beat, each in a time that can be followed', () => {
   const host = new TestHost();
   host.input(apply);

@@ -27,6 +27,9 @@ interface Line {
 /** So many beats beyond the reader's are known at most: chaos has no end. */
 const KNOWN_AHEAD = 40;
 
+/** The steps that tell an act which takes no time. */
+const ACTS: ReadonlySet<Beat['fact']['say']> = new Set(['broken', 'zone-lost', 'outside-told']);
+
 /** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
 export class Storyteller {
   isOneByOne = false;
@@ -193,6 +196,12 @@ export class Storyteller {
 
   get told(): number {
     return this.place;
+  }
+
+  /** How many acts of this very moment have been told. A story that begins now begins with them again. */
+  actsToldAt(now: number): number {
+    if (this.line?.since !== now) return 0;
+    return this.line.beats.slice(0, this.place + 1).filter(({ to, fact }) => to === now && ACTS.has(fact.say)).length;
   }
 
   /** Time has gone back to the moment of that beat. */

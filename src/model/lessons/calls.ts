@@ -8,7 +8,7 @@ import type { Beat, Telling, WholeStory } from '../protocol/story.ts';
 import type { ClusterOptions } from '../runs/options.ts';
 import type { Run } from '../runs/run.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
-import type { SecondTally } from '../views/users.ts';
+import type { SecondTally, UsersSpec } from '../views/users.ts';
 import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';
@@ -325,6 +325,8 @@ export interface LessonCalls extends TeachingCalls, ImportCalls {
   solve(question: TaskQuestion): null;
   /** Lets time pass up to then. */
   pass(to: number): null;
+  /** Users begin to call, without a story and without counting as an unscripted act. */
+  sendUsers(users: UsersSpec): null;
   /** How near its goal is; the stop was entered at `since`. */
   streak(what: { readonly stopData: StopData; readonly since: number }): Streak;
   /** What the command of its goal's symptom prints now. */

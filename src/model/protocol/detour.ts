@@ -9,8 +9,17 @@ export interface DetourStart {
   readonly branch?: number;
 }
 
+/** What the slides had left in the cluster when a detour began. */
+export interface LeftBySlides {
+  /** The ids of their faults. */
+  readonly faults: readonly string[];
+  readonly etcdRevision: number;
+}
+
 export type DetourOrder =
   /** While a slide is guarded, an act that is not its lesson's is reported as `unscripted`, and waits for a detour. */
   | { readonly do: 'guard'; readonly isOn: boolean }
   | { readonly do: 'begin' }
+  /** The page has prepared the new branch, and the acts that have waited may follow. */
+  | { readonly do: 'open' }
   | { readonly do: 'return'; readonly to: DetourStart };

@@ -241,7 +241,10 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
     const hash = labels?.['controller-revision-hash'];
     return hash !== undefined && (one.metadata.name === hash || one.metadata.name === `${metadata.name}-${hash}`);
   };
-  const wanted = (workload as StatefulSet).status?.updateRevision;
+  // After a rollback, the wanted ReplicaSet keeps its old number until the controller has acted.
+  const [match, ...alike] = kind === 'Deployment' ? owned.filter((one) => podSpecOf(one) === podSpecOf(workload)) : [];
+  const wantedSet = alike.length === 0 ? match?.metadata.name : undefined;
+  const wanted = (workload as StatefulSet).status?.updateRevision ?? wantedSet;
   const groups = owned
     .sort(
       (a, b) => Number(b.metadata.name === wanted) - Number(a.metadata.name === wanted) || numberOf(b) - numberOf(a),
@@ -265,5 +268,7 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
   const areDistinct = !tags.includes(undefined) && new Set(tags).size === tags.length;
   return groups.map(({ number, ...rest }, i) => ({ ...rest, tag: areDistinct ? `${tags[i]}` : `rev ${number}` }));
 }
+
+const podSpecOf = (owner: KubernetesObject): string => JSON.stringify(templateOf(owner)?.spec);
 
 const isRevision = (key: string): boolean => key.startsWith('ReplicaSet/') || key.startsWith('ControllerRevision/');

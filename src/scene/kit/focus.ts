@@ -2,6 +2,7 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
+import type { LeftBySlides } from '../../model/protocol/detour.ts';
 import type { Query } from '../../model/protocol/query.ts';
 import type { Selection } from '../../model/protocol/selection.ts';
 import type { Beat } from '../../model/protocol/story.ts';
@@ -84,6 +85,8 @@ export interface Guidance {
   readonly crop?: Crop;
   /** It is read from the back of a room: a view shows less, and its type never gets smaller than 12. */
   readonly isPresented?: boolean;
+  /** Present during a detour. */
+  readonly leftBySlides?: LeftBySlides;
   /** A slide's stop is being played, which moves the cluster although its clock stands still. */
   readonly isPlaying?: boolean;
 }

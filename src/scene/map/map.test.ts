@@ -230,6 +230,34 @@ describe('workloads', () => {
     expect(textOf(all('ClusterRole'))).toBe('ClusterRole reader');
   });
 
+  it('a detour names the faults of the slides as theirs, and leaves out their unused objects', () => {
+    const watched = running();
+    const { cluster, state } = watched;
+    const meddle = (target: string): void => {
+      cluster.run(`kubectl create configmap ${target}`);
+      cluster.inject({ kind: 'kube-proxy-stop', target });
+      cluster.advance(100);
+    };
+    meddle('kind-worker');
+    const leftBySlides = { faults: state.faults.map(({ id }) => id), etcdRevision: state.etcdRevision };
+    meddle('kind-worker2');
+    const guided = { touch: ['*'], hasNote: false, isSilent: false, leftBySlides };
+    const { boxes } = answered(mapAt('map'), watched, { guided }, SIZE);
+    const texts = (prefix: string) => boxes.filter(({ id }) => id.startsWith(prefix)).map((box) => textOf([box]));
+    expect(texts('fault/').map((words) => words.startsWith('From the slides'))).toEqual([true, false]);
+    expect(texts('ConfigMap/')).toEqual(['ConfigMap kind-worker2']);
+  });
+
+  it('a container looks crashed before its kubelet reports it, and until it runs again', () => {
+    const watched = running();
+    const [pod = ''] = podsOf(watched);
+    watched.cluster.startFault({ kind: 'container-crash', target: pod.slice('Pod/'.length) });
+    watched.cluster.advance(0);
+    expect(look(watched).text(pod)).toContain('crashed');
+    watched.cluster.advance(20_000);
+    expect(look(watched).text(pod)).not.toContain('crashed');
+  });
+
   it('twelve workloads fit without scrolling, and hundreds fold', () => {
     const sceneOf = (count: number) =>
       mapAt('map')(objectsAlone(callingApps(Array(count).fill([])).filter(({ kind }) => kind !== 'Pod')), {}, SIZE);

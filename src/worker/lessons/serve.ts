@@ -15,7 +15,7 @@ import type { Player } from '../player.ts';
 import type { checksOf } from '../teaching/checks.ts';
 import type { tryApply } from './task-calls.ts';
 
-type OwnCalls = Pick<LessonCalls, 'pass' | 'story' | 'drill' | 'planImport' | 'runImport'>;
+type OwnCalls = Pick<LessonCalls, 'pass' | 'sendUsers' | 'story' | 'drill' | 'planImport' | 'runImport'>;
 export type PlayingCalls = Omit<LessonCalls, keyof TeachingCalls | keyof OwnCalls>;
 
 /** The story of chaos has no end. */
@@ -53,6 +53,11 @@ function callsOf(history: History, player: Player): OwnCalls {
       if (to > history.cluster.now) history.advanceTo(to);
       player.story.keepUp(history.cluster.now);
       history.cluster.publish();
+      return null;
+    },
+    sendUsers(users) {
+      player.story.end(history);
+      history.input({ act: 'ask', users }, () => {});
       return null;
     },
     story({ since, telling, until = Number.POSITIVE_INFINITY }) {

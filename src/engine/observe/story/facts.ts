@@ -12,7 +12,7 @@ import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { appOf, appsOf, distinct } from './lists.ts';
 import { obstacleOfPod } from './obstacle.ts';
-import { isNewest, podsMade, replicaSetsOf, setOf } from './replicas.ts';
+import { isNewest, isRollback, podsMade, replicaSetsOf, setOf } from './replicas.ts';
 import { SERVICE_NAME, type StoryContext } from './scene.ts';
 import type { CommonTopic, Topic } from './topic.ts';
 
@@ -216,7 +216,13 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     const { nodes, pods } = scene.hitBy(act.fault, by);
     if (act.fault.kind === 'zone-outage' && !isOfEtcd)
       return { say: 'zone-lost', zone: String(act.fault.target), nodes, pods: pods.length };
-    return { say: 'broken', fault: act.fault, pods: pods.length, ...(isOfEtcd && { etcd }) };
+    return {
+      say: 'broken',
+      fault: act.fault,
+      pods: pods.length,
+      ...(isOfEtcd && { etcd }),
+      ...(act.fault.kind === 'node-power-off' && !scene.hasApiServer && { hasNoApiServer: true }),
+    };
   },
 
   // --- every part ---
@@ -299,6 +305,7 @@ function workloadsApplied(writes: readonly Happening[], scene: StoryContext): Be
   if (had !== undefined && wants !== undefined && had !== wants)
     return { say: 'copies-changed', app, before: had, now: wants };
   const [old, image] = [was, is].map(({ spec }) => imagesOf(spec?.template?.spec?.containers)) as [string, string];
+  if (isRollback(was, is, scene)) return { say: 'version-changed', app, image, isRollback: true };
   return old === image ? kept(list) : { say: 'version-changed', app, image };
 }
 

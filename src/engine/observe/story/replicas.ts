@@ -1,6 +1,7 @@
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { DaemonSet, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';
+import { isSameTemplate } from '../../components/controllers/deployment/revisions.ts';
 import type { Happening } from './happening.ts';
 import { appOf, appsOf } from './lists.ts';
 import { type App, keyOf, type StoryContext } from './scene.ts';
@@ -19,6 +20,16 @@ export function replicaSetsOf(app: App, scene: StoryContext): readonly string[] 
 
 export const isNewest = (set: string | undefined, app: App, scene: StoryContext): boolean =>
   set !== undefined && replicaSetsOf(app, scene)[0] === set;
+
+/** Whether a write gives a workload the template of an earlier revision, which is all that `rollout undo` does. */
+export function isRollback(was: Deployment | DaemonSet, is: Deployment | DaemonSet, scene: StoryContext): boolean {
+  const template = is.spec?.template;
+  if (isSameTemplate(was.spec?.template, template)) return false;
+  return scene.earlierRevisions.some((revision) => {
+    const kept = ('data' in revision ? revision.data : revision) as Partial<Deployment> | undefined;
+    return controllerOf(revision)?.uid === is.metadata.uid && isSameTemplate(kept?.spec?.template, template);
+  });
+}
 
 /** What is said of pods that controllers have created. */
 export function podsMade(list: readonly Happening[], scene: StoryContext): BeatFact {

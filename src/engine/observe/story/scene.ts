@@ -73,6 +73,8 @@ export class StoryContext {
   private readonly applied = new Set<string>();
   /** What was wrong before the story began. */
   private readonly brokenBefore: ReadonlySet<string>;
+  /** The ReplicaSets and ControllerRevisions that existed when the story began. */
+  readonly earlierRevisions: readonly KubernetesObject[];
   private readonly began: number;
   private firstRevision = 0;
   /** By revision, from the first of the story. */
@@ -92,6 +94,7 @@ export class StoryContext {
     this.beginAt(revision);
     this.kernel = kernel;
     this.began = kernel.now;
+    this.earlierRevisions = [...store.list('ReplicaSet'), ...store.list('ControllerRevision')];
     this.brokenBefore = new Set(this.brokenCalls().map(identityOf));
     // Whose a set is will be asked when its owner is gone.
     for (const set of store.list('ReplicaSet')) this.appOf(keyOf(set), set);
@@ -308,6 +311,10 @@ export class StoryContext {
       spec?.nodeName === host &&
       (status?.containerStatuses ?? []).some(({ image, state }) => image === detail && state?.waiting !== undefined);
     return (this.askedAt.get(`${host} ${detail}`) ?? at) < at && (this.store.list('Pod') as Pod[]).some(isWaiting);
+  }
+
+  get hasApiServer(): boolean {
+    return [...this.kernel.processes.values()].some(({ component }) => component === 'apiserver');
   }
 
   /** How much of etcd's group runs; undefined when one member is all there is. */

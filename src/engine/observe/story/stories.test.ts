@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Beat, Telling } from '../../../model/protocol/story.ts';
+import { perform } from '../../inputs/acts/acts.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, textOf, wordsOf } from '../../testing/stories.ts';
 import { disagreements } from '../../testing/story-agreement.ts';
 import { Lookahead } from './lookahead.ts';
@@ -147,6 +148,32 @@ it('tells each of two faults, and ends although kubelets dial a dead machine for
   expect(look.goOn(() => cluster.now > 400_000)).toBe(true);
   expect(look.beats.slice(0, 2)).toMatchObject(targets.map((target) => ({ fact: { fault: { target } } })));
 });
+
+it('does not say that writes continue when etcd has a quorum but no API server runs', () => {
+  const cluster = begin({ title: '', options: { etcdMembers: 3 }, act: () => {} });
+  cluster.startFault({ kind: 'node-power-off', target: 'kind-control-plane' });
+  expect(firstSentence(cluster)).toMatch(/loses power\. No API server is running/);
+});
+
+it.each(['set image deployment/web nginx=nginx:1.28', 'set env deployment/web A=b'])(
+  'calls the undoing of "%s" a rollback',
+  (change) => {
+    const cluster = begin({ title: '', act: (it) => void it.run('kubectl create deployment web --image=nginx') });
+    const toldOf = (command: string): string => {
+      cluster.settle();
+      perform(cluster, { act: 'type', terminal: '1', text: `kubectl ${command}\n` });
+      return firstSentence(cluster);
+    };
+    expect(toldOf(change)).toMatch(/^You change/);
+    expect(toldOf('rollout undo deployment/web')).toMatch(/^You roll web back/);
+  },
+);
+
+function firstSentence(cluster: ReturnType<typeof begin>): string {
+  const look = new Lookahead(cluster.fork(), 'gist');
+  look.goOn(() => look.beats.length > 0);
+  return wordsOf(look.beats[0] as Beat);
+}
 
 it('tells every message when it is asked to', () => {
   const cluster = begin(STORIES.apply as StoryToTell);

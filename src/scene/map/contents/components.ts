@@ -48,10 +48,19 @@ export interface Alert {
 }
 
 /** Whatever is broken and would not be seen otherwise, with these columns and with or without the components. */
-export function alertsOf(state: ClusterState, columns: readonly Column[], showsComponents: boolean): Alert[] {
+export function alertsOf(
+  state: ClusterState,
+  columns: readonly Column[],
+  showsComponents: boolean,
+  faultsOfSlides: readonly string[] = [],
+): Alert[] {
   const faults = state.faults
     .filter(({ fault }) => !(fault.kind === 'node-power-off' && columns.some(({ node }) => node === fault.target)))
-    .map((one) => ({ id: `fault/${one.id}`, words: brokenText(one), fault: one.id }));
+    .map((one) => ({
+      id: `fault/${one.id}`,
+      words: faultsOfSlides.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
+      fault: one.id,
+    }));
   const hasOwnAlert = (component: Component): boolean =>
     replicasOf(state, component).every(({ address }) =>
       state.faults.some(

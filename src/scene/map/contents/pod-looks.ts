@@ -15,6 +15,7 @@ import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { isStoppedComponent } from './components.ts';
+import { unreportedCrashes } from './crashes.ts';
 import type { Row } from './rows.ts';
 import { whyWaiting } from './verdicts.ts';
 
@@ -58,15 +59,18 @@ export function shownPods(
   const ownerOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid ?? pod.metadata.uid;
   const waiting = groupBy(row.pods.filter(isWaiting), ownerOf);
   const reasons = new Map([...waiting].map(([owner, [first]]) => [owner, whyWaiting(sheet, first)]));
+  const hasCrashed = unreportedCrashes(sheet);
+  const whyDown = (pod: Pod): string | undefined =>
+    isStoppedComponent(sheet.state, pod) ? SHARED.notRunning : hasCrashed(pod) ? TEXT.pod.crashed : undefined;
   return row.pods.map((pod) => {
     const key = keyIn(pod);
     const seen = tileOf(sheet, pod);
-    const hasStopped = seen.state === 'ready' && isStoppedComponent(sheet.state, pod);
-    const tile: Tile = hasStopped ? { ...seen, state: 'failing' } : seen;
+    const down = seen.state === 'ready' ? whyDown(pod) : undefined;
+    const tile: Tile = down ? { ...seen, state: 'failing' } : seen;
     const revision = sheet.apps.revisionOf(pod);
     const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
     const failure = failures.get(key);
-    const placed = hasStopped ? { word: SHARED.notRunning, tone: BAD } : stateOf(sheet, pod, tile);
+    const placed = down ? { word: down, tone: BAD } : stateOf(sheet, pod, tile);
     const usual = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : placed;
     const own = usual.word === undefined && answering.has(key) ? { word: TEXT.pod.answers, tone: GOOD } : usual;
     return {

@@ -33,9 +33,12 @@ export function addUsers(map: MapDrawing): void {
   const lost = users ? unansweredOf(users.total) : 0;
   const hasRecovered = lost > 0 && !isBad;
   const share = TEXT.users.served(percent);
+  const isKeptWaiting =
+    users?.inFlight.some(({ end }) => end === 'lost') || (users?.spec.waits && users.total.sent === 0);
+  const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
   const title: Note = front
     ? { words: hasRecovered ? TEXT.users.servedNow(percent) : share, short: share, colour: isBad ? BAD : GOOD }
-    : { words: users?.isAsking ? TEXT.users.waiting : TEXT.users.none, colour: SOFT };
+    : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
   const cause = failed && { words: causeOf(failed), colour: BAD };
   // A request whose packet was lost may still get through, and then the count falls.
   const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');

@@ -1,6 +1,6 @@
 /** A detour is free play in a branch that leaves a slide. The lesson is held meanwhile, and goes on as if it had never been. */
 
-import type { DetourStart } from '../../../model/protocol/detour.ts';
+import type { DetourStart, LeftBySlides } from '../../../model/protocol/detour.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -9,6 +9,7 @@ import { hasReaderPaused, noteReaderPause } from '../../session/reader-pause.ts'
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
+import { bringUsers } from './detour-users.ts';
 import { type HeldPlace, holdLesson, resumeLesson } from './runner.ts';
 import { type LessonPlace, type LessonState, lessonStore } from './store.ts';
 
@@ -17,6 +18,7 @@ export interface Detour extends Pick<LessonState, 'auto' | 'beat'> {
   readonly start: DetourStart;
   readonly held: HeldPlace;
   readonly wasPaused: boolean;
+  readonly leftBySlides?: LeftBySlides;
 }
 
 export const detourStore = perSession(
@@ -49,9 +51,13 @@ export const beginDetour = (session: Session): Promise<void> =>
     openView(session, 'map');
     const start = await branchOff(session);
     direct(session, { commandsFrom: start.at });
+    const { faults, etcdRevision } = session.mirror;
+    const leftBySlides = { faults: faults.map(({ id }) => id), etcdRevision };
+    await bringUsers(session);
+    session.source.detour?.({ do: 'open' });
     // The engine may have been a frame ahead of the page, and a selection belongs to the detour that it has begun.
     const held = { ...place, at: start.at, view: { ...place.view, selection: null } };
-    detourStore(session).setState({ detour: { start, held, wasPaused, auto, beat } });
+    detourStore(session).setState({ detour: { start, held, wasPaused, auto, beat, leftBySlides } });
   });
 
 function branchOff({ source }: Session): Promise<DetourStart> {

@@ -163,7 +163,7 @@ function titleOf(fact: BeatFact): string {
     case 'copies-changed':
       return TEXT.scale(fact.app, fact.now);
     case 'version-changed':
-      return TEXT.update(fact.app);
+      return fact.isRollback ? beatText(fact).title : TEXT.update(fact.app);
     case 'static-pods-changed':
       return TEXT.staticPod(fact.how, fact.pods.join(', '));
     default:

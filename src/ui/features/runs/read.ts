@@ -60,6 +60,7 @@ const has = (value: unknown, shape: Shape = {}): boolean =>
 const isDetour = (detour: Detour): boolean =>
   has(detour, { auto: 'string' }) &&
   has(detour.start, { at: 'number', after: 'number', inputs: 'number' }) &&
+  (detour.leftBySlides === undefined || Array.isArray(detour.leftBySlides?.faults)) &&
   has(detour.held, { at: 'number' }) &&
   has(detour.held.view, { address: 'string', choices: 'object', outer: 'string' }) &&
   isViewAddress(detour.held.view.address);

@@ -72,7 +72,8 @@ export function LiveBar(): ReactNode {
 function Clock(): ReactNode {
   const session = useSession();
   const now = useNow(500);
-  const since = useStore(detourStore(session), ({ detour }) => detour?.start.at ?? 0);
+  const isDetour = useLesson(({ isHeld }) => isHeld);
+  const since = useStore(detourStore(session), ({ detour }) => detour?.start.at) ?? (isDetour ? now : 0);
   const isPlaying = usePlayback(({ playing }) => playing);
   const { told, story } = useStore(session.story);
   return (

@@ -5,7 +5,7 @@ import { createWorkerSource } from '../../../../worker/client.ts';
 import type { LineListeners } from '../../../../worker/engine-connection.ts';
 import { openEngine } from '../../../../worker/open.ts';
 import type { ToWorker } from '../../../../worker/protocol.ts';
-import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
+import { beginDetour, detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import { draftText } from '../../../features/lesson/draft.ts';
 import { goTo, next, openLesson } from '../../../features/lesson/runner.ts';
 import { call, lessonStore } from '../../../features/lesson/store.ts';
@@ -31,7 +31,7 @@ const LESSON: Lesson = {
   cluster: { workers: 1 },
   stops: [
     { name: 'Deploy', view: 'idea/cluster', stepwise: true, do: ['kubectl create deployment web --image=nginx'] },
-    { name: 'Scale', do: ['kubectl scale deployment web --replicas=2'] },
+    { name: 'Scale', do: ['kubectl scale deployment web --replicas=2', 'kubectl expose deployment web --port=80'] },
   ],
 };
 const BLOG = 'Pod/default/blog';
@@ -75,6 +75,18 @@ it.each([false, true])('an act in the middle of a slide leaves no trace (reloade
   await goTo(session, 1, 'reached');
   expect(session.mirror.object('Deployment/default/web')).toMatchObject({ status: { readyReplicas: 2 } });
   expect(session.mirror.object(BLOG)).toBeUndefined();
+});
+
+it('a detour brings users to the only Service, who are kept in its slides and leave with it', async () => {
+  await goTo(session, 1, 'reached');
+  const before = await slide();
+  await beginDetour(session);
+  expect(session.mirror.users).toMatchObject([{ service: 'Service/default/web', served: { percent: 100 } }]);
+  await runBlog();
+  await keepDetour(session);
+  expect(draftText()).toMatch(/users:.*- kubectl run blog/s);
+  await endDetour(session);
+  expect(await slide()).toEqual(before);
 });
 
 it('a real client reads a slide without moving it, and its write begins a detour', async () => {
