@@ -73,6 +73,14 @@ function titleOf(sheet: Sheet, name: string, width: number): readonly [kind: str
   return [widestName(sheet, name, 20, shown) <= roomAfter(TEXT.node) ? TEXT.node : '', shown(name)];
 }
 
+/** A name that is too long for one line, broken at its last hyphen. Undefined if there is no need, or it does not help. */
+function inTwoLines(name: string, width: number): readonly [string, string] | undefined {
+  const fits = (words: string): boolean => withType(SMALL, () => widthOf(words, SMALL)) <= width;
+  const end = name.lastIndexOf('-') + 1;
+  const lines = [name.slice(0, end), name.slice(end)] as const;
+  return !fits(name) && reworded(name) === name && lines.every(fits) ? lines : undefined;
+}
+
 /**
  * The bar alone, with a lamp that is green while the node is Ready and not broken. `spare` is kept free at its right
  * end. With `saysKind`, a short bar takes two lines and gives up its lamp to keep the word "Node" and the whole name.
@@ -106,7 +114,9 @@ export function nodeBar(
   const isStacked =
     isWrong || (kind === '' && area.height >= BAR_HEIGHT && (saysKind || sheet.choice('nodes') === 'named'));
   const ownName = withType(SMALL, () => nodeName(sheet, name, width));
-  const [upper, lower] = isWrong ? [ownName, 'NotReady'] : [TEXT.node, ownName];
+  const [upper, lower] = isWrong
+    ? [ownName, 'NotReady']
+    : (saysKind && inTwoLines(ownName, width)) || [TEXT.node, ownName];
   const row = { width, align: 'start', colour: ON_NODE_BAR, isName: true } as const;
   const title = isStacked
     ? withType(SMALL, () => [
