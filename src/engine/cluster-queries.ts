@@ -235,7 +235,7 @@ export class ClusterQueries {
     return this.inputs.users === undefined ? [] : viewUsers(this.inputs.users, this.site, this.faults, since);
   }
 
-  /** @internal Only the counts, which cost little enough for a condition to read them at every look. */
+  /** Only the counts, which cost little enough for a condition to read them at every look. */
   usersCounts(): UsersCounts[] {
     return this.inputs.users === undefined ? [] : countUsers(this.inputs.users);
   }
