@@ -73,7 +73,10 @@ export function stepsIn(
         ? sentence({ say: 'object-refused', message })
         : clipped(message).replace(/^./, (first) => first.toUpperCase()),
     }),
-    'calls-broken': (_, fact) => ({ why: sentence({ ...fact, say: 'call-broken' }) }),
+    'calls-broken': (_, fact) => ({
+      why: sentence({ ...fact, say: 'call-broken' }),
+      isPartial: fact.because === 'closed' && fact.pod !== undefined,
+    }),
     'rules-written': ({ ip, service }) => ({ address: ip ?? service }),
     'pods-leaving': serviceList,
     'pods-unready': serviceList,

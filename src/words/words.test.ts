@@ -42,3 +42,9 @@ describe.each([
     expect(texts.filter((text) => privateWords.test(text))).toEqual([]);
   });
 });
+
+it('does not call a Service unreachable when only one of its pods refuses', () => {
+  const fact = { say: 'calls-broken', service: 'web', others: 0, because: 'closed' } as const;
+  expect(beatText(fact).lead).toBe('Service web cannot be reached.');
+  expect(beatText({ ...fact, pod: 'web-1' }).lead).toBe('Service web refuses some connections.');
+});
