@@ -92,7 +92,7 @@ it('a dead callee turns its arrow red, and the Users card shows those who fare w
   const draw = (): Scene => appsView(state, {}, STAGE);
   const colour = () => draw().wires.find(({ id }) => id.startsWith('call/'))?.colour;
   expect(colour()).not.toBe(BAD);
-  expect(said(draw(), 'problem/Service/default/leader')).toContain('role=master, which the app sets');
+  expect(said(draw(), 'problem/Service/default/leader')).toContain('the pods have no label role');
   cluster.run('kubectl scale deployment db --replicas=0');
   cluster.advance(15_000);
   expect(colour()).toBe(BAD);
