@@ -32,7 +32,7 @@ function lineOf(users: UsersView, mirror: Mirror): AppLine | undefined {
   const silent = endpoints.find(({ lately, newest }) => lately.sent > 0 && newest?.answered === 0);
   const caller = spec.from?.startsWith('Pod/') ? workloadNameOf(spec.from, mirror) : undefined;
   const service = caller && mirror.object(calledService(users)) ? calledService(users) : users.service;
-  const app = service === undefined ? spec.to : splitKey(service).name;
+  const app = service === undefined ? (spec.host ?? spec.to) : splitKey(service).name;
   const isBlocked = failure?.because === 'policy' && caller !== undefined;
   const why: AppFact = failingCall
     ? { say: 'call-fails', service: splitKey(failingCall).name }

@@ -12,3 +12,8 @@ it.each([
   expect(/kubelet/.test(said('kubelet') ?? '')).toBe(isDrawn);
   expect(said('scheduler')).toMatch(/scheduler/);
 });
+
+it('a moving step names no component on a map without that layer', () => {
+  const step = { lines: [{ text: 'It is done.', component: 'scheduler' }] } as never;
+  expect(whileMoving(step, 'map', false).lines[0]?.text).toBe('Watch the cluster…');
+});

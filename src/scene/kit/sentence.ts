@@ -53,14 +53,14 @@ function newSentence(beat: Beat): Sentence {
 
 /**
  * A step's sentence states its result, so it waits until the picture shows that. Until then the band says where to look,
- * or what the reader has just done. It names no program of a node in a view that draws none.
+ * or what the reader has just done. It names no component that the view does not draw.
  */
-export function whileMoving(sentence: Sentence, view = 'machines'): Sentence {
+export function whileMoving(sentence: Sentence, view = 'machines', hasComponents = true): Sentence {
   const [{ text = '', component } = {}] = sentence.lines;
   if (component === 'kubectl' || /^(broken|zone-lost)$/.test(sentence.beat?.fact.say ?? ''))
     return { ...sentence, lines: [{ text, component }] };
   const isHidden = /^(kubelet|containerd|kube-proxy)$/.test(component ?? '') && /^(app|control-plane)/.test(view);
-  const part = isHidden ? undefined : component?.replaceAll('-', '_');
+  const part = isHidden || !hasComponents ? undefined : component?.replaceAll('-', '_');
   const subject = sentence.beat?.isOfRequests ? 'requests' : (part ?? 'other');
   return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };
 }

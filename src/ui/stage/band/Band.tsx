@@ -42,6 +42,10 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   const session = useSession();
   const sentence = useSentence();
   const view = useView(({ address }) => address);
+  const hasComponents = useView(
+    ({ address, keepsLayers, choices }) =>
+      address !== 'map' || (choices.layers?.includes('components') ?? !keepsLayers),
+  );
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   const { lead, rest = '' } = useStore(situationStore(session));
@@ -51,7 +55,9 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   const isOpening = useIsOpening();
   const isSilent = !sentence && !isTelling;
   const announce = AtRest ? withWhatComes : whileMoving;
-  const told = sentence && <Lines sentence={sentence.beat && isMoving ? announce(sentence, view) : sentence} />;
+  const told = sentence && (
+    <Lines sentence={sentence.beat && isMoving ? announce(sentence, view, hasComponents) : sentence} />
+  );
   const isAtRest = AtRest !== undefined && (sentence ? sentence.beat && hasEnded : isSilent || outdated || hasEnded);
 
   function words(): ReactNode {
@@ -79,8 +85,8 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
 }
 
 /** Free play has no lesson that says what to watch for. */
-function withWhatComes(sentence: Sentence, view: string): Sentence {
-  const moving = whileMoving(sentence, view);
+function withWhatComes(sentence: Sentence, view: string, hasComponents: boolean): Sentence {
+  const moving = whileMoving(sentence, view, hasComponents);
   const isSaidAlready = moving.lines[0]?.text === sentence.lines[0]?.text;
   if (isSaidAlready || sentence.beat === undefined) return moving;
   return { ...moving, lines: [...moving.lines, { text: TEXT.comingUp(beatText(sentence.beat.fact).title) }] };
