@@ -88,7 +88,7 @@ look: stock`;
     expect(outlined(scene)).toEqual(['Deployment/default/stock']);
     expect(pictureFlaws({ ...scene, situation: { lead: caption, rest: '' } })).toEqual([]);
   }
-  expect(endOf(text, { value: 0 }).caption).toMatch(/allow 4 of these 4/);
+  expect(endOf(text, { value: 0 }).caption).toMatch(/no NetworkPolicy/);
 });
 
 it('a switch removes several fields, and each position has its ending', () => {

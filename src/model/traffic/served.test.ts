@@ -29,6 +29,12 @@ it('nobody is served once a request has failed and no pod is left that could ans
   expect(percent([answeredBy('a'), lostAt('a', 'too-late')], backends('a'), 1, 1)).toBe(50);
 });
 
+it('an outage is not over while the Service still lists the pod that is no longer ready', () => {
+  const past = [lostAt('a', 'no-power'), answeredBy('b')];
+  expect(percent(past, { ...backends('b'), readyPodsOf: () => ['a', 'b'] }, 1, 1)).toBe(50);
+  expect(percent(past, backends('b'), 1, 1)).toBe(100);
+});
+
 it('a stale rule fails some customers, whether the last requests were answered or lost', () => {
   const frozen = { ...backends('b'), rulesFrozenAt: 0 };
   const lost = lostAt('a', 'nobody-there');

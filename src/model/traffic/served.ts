@@ -95,7 +95,9 @@ const foundNoPod = (request: JudgedRequest): boolean =>
 function hasRecovered(past: readonly JudgedRequest[], backends: Backends): boolean {
   const isOver = (request: JudgedRequest, i: number): boolean => {
     if (request.pod === undefined) return foundNoPod(request);
-    if (!isServing(backends.pod(request.pod))) return true;
+    // The EndpointSlice follows the pod a moment later, and a story pauses in between.
+    if (!isServing(backends.pod(request.pod)))
+      return request.service === undefined || !backends.readyPodsOf(request.service).includes(request.pod);
     // The pod has been out of its Service since, was still starting, or has been repaired.
     if (past.slice(i).some(foundNoPod)) return true;
     return i < past.findIndex((one) => one.pod === request.pod && isGood(one));

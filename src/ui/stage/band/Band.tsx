@@ -14,7 +14,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
-import { useDrawnView, useIsOpening, usePlayback, useView } from '../../session/selectors.ts';
+import { useDrawnView, useHasComponents, useIsOpening, usePlayback, useView } from '../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { useSentence } from '../use-sentence.ts';
 import styles from './Band.module.css';
@@ -42,10 +42,7 @@ export function Band({ isEmbedded = false, isInert, controls, AtRest, children }
   const session = useSession();
   const sentence = useSentence();
   const view = useView(({ address }) => address);
-  const hasComponents = useView(
-    ({ address, keepsLayers, choices }) =>
-      address !== 'map' || (choices.layers?.includes('components') ?? !keepsLayers),
-  );
+  const hasComponents = useHasComponents();
   const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   const { lead, rest = '' } = useStore(situationStore(session));

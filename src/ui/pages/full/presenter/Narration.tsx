@@ -6,7 +6,7 @@ import AtRest from '../../../features/health/AtRest.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { useSession } from '../../../session/context.ts';
-import { useMirror, usePlayback } from '../../../session/selectors.ts';
+import { useHasComponents, useMirror, usePlayback } from '../../../session/selectors.ts';
 import { sentenceOf, situationStore, useHasEnded, whileMoving } from '../../../stage/Diagram.tsx';
 import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { coloured } from './coloured.ts';
@@ -39,10 +39,12 @@ export function Narration(): ReactNode {
 function Step({ beat }: { readonly beat: Beat }): ReactNode {
   const { mirror, story } = useSession();
   const isMoving = useStore(story, ({ told }) => told?.isShown === false);
+  const hasComponents = useHasComponents();
   const isAhead = useMirror('frame', () => isStillAhead(beat, mirror.now) || isAheadOfUsers(beat, mirror));
   if (isMoving && (isAhead || (beat.laterMs !== undefined && statesResult(beat.fact))))
     return headline({ lead: beat.fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses });
-  if (isMoving && statesResult(beat.fact)) return headline({ lead: whileMoving(sentenceOf(beat)).lines[0]?.text });
+  if (isMoving && statesResult(beat.fact))
+    return headline({ lead: whileMoving(sentenceOf(beat), 'map', hasComponents).lines[0]?.text });
   const [lead, rest] = wordsOfStep(beat, { isPlain: false, saysWait: true });
   return headline({ lead, rest });
 }
