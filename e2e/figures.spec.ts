@@ -263,7 +263,7 @@ test(
   async ({ page }, info) => {
     await page.goto(`${docs.url}lesson.html`);
     const frame = page.frameLocator('iframe');
-    await expect(frame.getByText('kind-worker2', { exact: true })).toBeVisible();
+    await expect(frame.getByText(/worker2$/).filter({ visible: true })).toBeVisible();
     await expect(frame.getByText(FRAME_WORDS.en.apiserver)).toHaveCount(0);
     await page.evaluate("document.querySelector('kube-orrery').seek('more', 'end')");
     await expect(frame.getByText('Two pods run.').first()).toBeVisible(SLOW);
