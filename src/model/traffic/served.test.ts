@@ -8,6 +8,7 @@ const READY = { metadata: {}, status: { conditions: [{ type: 'Ready', status: 'T
 const backends = (...ready: string[]): Backends => ({
   pod: (key) => (ready.includes(key) ? READY : undefined),
   readyPodsOf: () => ready,
+  podsInRulesOf: () => ready,
 });
 const answeredBy = (pod: string): JudgedRequest => ({ sentAt: 1, service: SERVICE, pod, end: 'answered', status: 200 });
 const lostAt = (pod: string, because = 'too-late'): JudgedRequest =>
@@ -29,8 +30,9 @@ it('nobody is served once a request has failed and no pod is left that could ans
   expect(percent([answeredBy('a'), lostAt('a', 'too-late')], backends('a'), 1, 1)).toBe(50);
 });
 
-it('an outage is not over while the Service still lists the pod that is no longer ready', () => {
-  const past = [lostAt('a', 'no-power'), answeredBy('b')];
+it('an outage is not over while the Service or the rules still list the pod that is no longer ready', () => {
+  const past = [{ ...lostAt('a', 'no-power'), routedBy: 'worker' }, answeredBy('b')];
+  expect(percent(past, { ...backends('b'), podsInRulesOf: () => ['a', 'b'] }, 1, 1)).toBe(50);
   expect(percent(past, { ...backends('b'), readyPodsOf: () => ['a', 'b'] }, 1, 1)).toBe(50);
   expect(percent(past, backends('b'), 1, 1)).toBe(100);
 });

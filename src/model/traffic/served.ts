@@ -10,13 +10,19 @@ export const MOST_JUDGED = 30;
 /** So many of them are drawn, and searched for error pages. */
 export const LATEST = 12;
 
-export type JudgedRequest = Pick<PastRequest, 'sentAt' | 'service' | 'endpoint' | 'pod' | 'end' | 'status' | 'failure'>;
+export interface JudgedRequest
+  extends Pick<PastRequest, 'sentAt' | 'service' | 'endpoint' | 'pod' | 'end' | 'status' | 'failure'> {
+  /** The node whose rules chose its endpoint. */
+  readonly routedBy?: string;
+}
 
 /** What could answer the next request. Pods and Services are named by their keys. */
 export interface Backends {
   pod(key: string): Pod | undefined;
   /** An endpoint that is no pod is undefined. */
   readyPodsOf(service: string): readonly (string | undefined)[];
+  /** The same according to a node's rules, which are empty while it has no power. */
+  podsInRulesOf(service: string, node: string): readonly (string | undefined)[];
   /** Since when some node's rules have not been updated. */
   readonly rulesFrozenAt?: number;
 }
@@ -91,13 +97,18 @@ function failsOnlyAtOnePod(latest: readonly JudgedRequest[], backends: Backends)
 const foundNoPod = (request: JudgedRequest): boolean =>
   !isGood(request) && request.service !== undefined && request.pod === undefined;
 
+/** The EndpointSlice follows a pod a moment later, and then the rules do. A story pauses in between. */
+function isStillRouted({ service, pod, routedBy }: JudgedRequest, backends: Backends): boolean {
+  if (service === undefined) return false;
+  if (backends.readyPodsOf(service).includes(pod)) return true;
+  return routedBy !== undefined && backends.podsInRulesOf(service, routedBy).includes(pod);
+}
+
 /** Whether the latest request was answered, and no earlier failure could happen again. */
 function hasRecovered(past: readonly JudgedRequest[], backends: Backends): boolean {
   const isOver = (request: JudgedRequest, i: number): boolean => {
     if (request.pod === undefined) return foundNoPod(request);
-    // The EndpointSlice follows the pod a moment later, and a story pauses in between.
-    if (!isServing(backends.pod(request.pod)))
-      return request.service === undefined || !backends.readyPodsOf(request.service).includes(request.pod);
+    if (!isServing(backends.pod(request.pod))) return !isStillRouted(request, backends);
     // The pod has been out of its Service since, was still starting, or has been repaired.
     if (past.slice(i).some(foundNoPod)) return true;
     return i < past.findIndex((one) => one.pod === request.pod && isGood(one));

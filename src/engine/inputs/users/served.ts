@@ -4,6 +4,7 @@ import type { ActiveFault } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { type Backends, type JudgedRequest, MOST_JUDGED, servedOf } from '../../../model/traffic/served.ts';
 import type { Served } from '../../../model/views/users.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import type { Request, Users, UsersState } from './state.ts';
 import type { Tallies } from './tallies.ts';
@@ -26,11 +27,14 @@ export function servedNow(
 }
 
 /** The key of the Service whose rules chose a request's endpoint, or turned it away. */
-export function serviceOnWay({ way }: Request): string | undefined {
-  for (const { matches } of way.hops)
+export const serviceOnWay = (request: Request): string | undefined => routingOf(request).service;
+
+function routingOf({ way }: Request): Pick<JudgedRequest, 'service' | 'routedBy'> {
+  for (const { matches, place } of way.hops)
     for (const { rule } of matches)
-      if ('service' in rule.fact && rule.fact.service) return `Service/${String(rule.fact.service).split(':')[0]}`;
-  return undefined;
+      if ('service' in rule.fact && rule.fact.service)
+        return { service: `Service/${String(rule.fact.service).split(':')[0]}`, routedBy: place };
+  return {};
 }
 
 function judged(request: Request, lostCall: string | undefined): JudgedRequest {
@@ -38,7 +42,7 @@ function judged(request: Request, lostCall: string | undefined): JudgedRequest {
   const { endpoint } = inner ?? request;
   return {
     sentAt,
-    service: serviceOnWay(request),
+    ...routingOf(request),
     endpoint: endpoint?.address,
     pod: endpoint?.pod || undefined,
     end: end ?? 'lost',
@@ -55,12 +59,24 @@ function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
     },
     readyPodsOf(service) {
       const { namespace, name } = splitKey(service);
-      return (site.list('EndpointSlice', namespace) as readonly EndpointSlice[])
-        .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-        .flatMap(({ endpoints }) => endpoints ?? [])
-        .filter(({ conditions }) => conditions?.ready !== false)
-        .map(({ targetRef }) => targetRef && `Pod/${namespace}/${targetRef.name}`);
+      const slices = site.list('EndpointSlice', namespace) as readonly EndpointSlice[];
+      return readyPodsIn(
+        slices.filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name),
+        namespace,
+      );
+    },
+    podsInRulesOf(service, node) {
+      if (!site.kernel.machines.get(node)?.powered) return [];
+      const { namespace, name } = splitKey(service);
+      const rules = networkOf(site.kernel, node).state?.packetFilter?.services.get(`${namespace}/${name}`);
+      return readyPodsIn(rules?.slices ?? [], namespace);
     },
     rulesFrozenAt: faults.find(({ fault }) => fault.kind === 'kube-proxy-stop')?.since,
   };
 }
+
+const readyPodsIn = (slices: readonly EndpointSlice[], namespace: string): (string | undefined)[] =>
+  slices
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .map(({ targetRef }) => targetRef && `Pod/${namespace}/${targetRef.name}`);
