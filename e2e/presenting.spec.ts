@@ -159,6 +159,20 @@ test.describe('from the back row', () => {
     await expect(part('Deployment/default/blog')).toBeHidden();
     await returnTo(7);
 
+    async function search(query: string): Promise<void> {
+      await page.keyboard.press('Control+k');
+      await page.getByLabel(say('search.label')).fill(query);
+      await page.keyboard.press('Enter');
+    }
+    await search('cordon worker2');
+    await expect(headline).toContainText('worker2');
+    await returnTo(7);
+    await search(say('ideas/questions.titles.autoscaling'));
+    await expect(page.locator('[data-view]')).toHaveAttribute('data-view', /^idea\/autoscaling/);
+    await expect(headline).not.toContainText(shown(stopAt(LECTURE, 7).intro));
+    await page.keyboard.press('Escape');
+    await returnTo(7);
+
     await goTo(16);
     await press(page);
     await page.keyboard.press('Space');

@@ -3,7 +3,7 @@
 import english from '../../../../languages/en/search.json';
 import lessons from '../../../../lessons/course.ts?titles';
 import { phrase } from '../../../../lessons/overlay.ts';
-import { splitKey } from '../../../../model/objects/keys.ts';
+import { isSystemKey, keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { search } from '../../../../model/objects/search.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
@@ -13,6 +13,7 @@ import { addItems } from '../../../features/free-play/add-items.ts';
 import { choicesFor } from '../../../features/free-play/choices.ts';
 import { CONTROL_PLANE, waysToStop } from '../../../features/free-play/stopping.ts';
 import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
+import { ownWorkloads } from '../../../features/free-play/workloads.ts';
 import { openPicture } from '../../../features/pictures/open.ts';
 import { QUESTIONS } from '../../../kit/picture-text.ts';
 import type { Session } from '../../../session/session.ts';
@@ -31,6 +32,8 @@ export interface Entry {
 
 /** So many of each group are listed, so that one group cannot push the others out of sight. */
 const MOST_IN_GROUP = 8;
+/** The actions of so many objects of each kind are searched, beginning with those that the query names. */
+const MOST_TARGETS = 8;
 
 /** Without a query it lists the close-ups. A query with `=` is a label selector, and finds only objects. */
 export function find(
@@ -44,7 +47,8 @@ export function find(
   if ('error' in found) return { entries: [], error: found.error };
   const matches = ({ id, label, hint }: Entry): boolean =>
     words.every((word) => `${id} ${label} ${hint ?? ''}`.toLowerCase().includes(word));
-  const others = [actions(session), faults(session, faultKinds), closeUps(session), courses()].map((all) =>
+  const allActions = [...actions(session), ...actionsOnObjects(session, words)];
+  const others = [allActions, faults(session, faultKinds), closeUps(session), courses()].map((all) =>
     all.filter(matches),
   );
   const groups = [found.keys.slice(0, MOST_IN_GROUP).map((key) => objectEntry(session, key)), ...others];
@@ -84,6 +88,47 @@ function actions(session: Session): Entry[] {
   ].map((entry) => ({ ...entry, group: 'actions' }));
 }
 
+/** What a node, a workload or a Service would offer if it were selected. A name alone finds none of these. */
+function actionsOnObjects(session: Session, words: readonly string[]): Entry[] {
+  const { mirror, view } = session;
+  const { selection } = view.getState();
+  const hitsIn = (text: string): number => words.filter((word) => text.toLowerCase().includes(word)).length;
+  const kinds = [
+    ownWorkloads(mirror).map(keyIn),
+    mirror.keysOfKind('Node'),
+    mirror.keysOfKind('Service').filter((key) => !isSystemKey(key)),
+  ];
+  return kinds
+    .flatMap((keys) => [...keys].sort((one, other) => hitsIn(other) - hitsIn(one)).slice(0, MOST_TARGETS))
+    .filter((key) => selection?.type !== 'object' || selection.key !== key)
+    .flatMap((key) => {
+      const { kind, name } = splitKey(key);
+      return choicesFor(session, { type: 'object', key })
+        .filter(
+          ({ id, label, menu }) =>
+            menu !== 'connect' && menu !== 'look' && hitsIn(`${key} ${id} ${label}`) > hitsIn(key),
+        )
+        .map(
+          ({ id, label, run }): Entry => ({
+            id: `${key} ${id}`,
+            group: 'actions',
+            label,
+            hint: `${kind} ${name}`,
+            run,
+          }),
+        );
+    });
+}
+
+/** A slide's headline speaks of its own picture, so another one is shown in a detour. */
+async function outsideSlide(session: Session, open: () => void): Promise<void> {
+  if (session.view.getState().presenting) {
+    const { beginDetour } = await import('../../../features/lesson/detour.ts');
+    await beginDetour(session);
+  }
+  open();
+}
+
 const faults = (session: Session, kinds: readonly string[]): Entry[] =>
   kinds.map((id) => ({ id, group: 'faults', label: faultWords(id).title, run: () => openBreak(session, null, id) }));
 
@@ -102,7 +147,7 @@ function closeUps(session: Session): Entry[] {
       label: QUESTIONS.operator,
       run: () => void import('../../../features/pictures/own-operator.ts').then((own) => own.openOperator(session)),
     },
-  ].map((entry) => ({ ...entry, group: 'closeUps' }));
+  ].map((entry) => ({ ...entry, group: 'closeUps', run: () => void outsideSlide(session, entry.run) }));
 }
 
 const courses = (): Entry[] =>
