@@ -28,7 +28,8 @@ import { CONTROL_PLANE, waysToStop } from './stopping.ts';
 import { TEXT } from './text.ts';
 import { LONG_RUNNING, othersThan, type Workload } from './workloads.ts';
 
-const RATES = [1, 10, 100, 1_000];
+const HIGHEST_RATE = 1_000;
+const RATES = [1, 10, 100, HIGHEST_RATE];
 /** These stand in the bar itself, and the other faults in its menu. */
 const MAIN_FAULTS = ['power-off', 'power-on', 'reconnect', 'component-stop'];
 const MOST_TARGETS = 20;
@@ -116,11 +117,17 @@ const following = (session: Session, users: string): Choice => ({
   run: () => void followOne(session, { users, isBad: false }),
 });
 
+/** The usual rates, and three times the present one. */
+function otherRates(present = 1): number[] {
+  const tripled = Math.min(Math.ceil(3 * present), HIGHEST_RATE);
+  return [...new Set([...RATES, tripled])].filter((rate) => rate !== present).sort((a, b) => a - b);
+}
+
 function ofUsers(session: Session): Choice[] {
   const users = mainUsers(session.mirror.users);
   if (!users?.isAsking || users.isScript) return targets(session, USERS);
   const { name, spec } = users;
-  const rates = RATES.filter((rate) => rate !== spec.perSecond).map((perSecond) => ({
+  const rates = otherRates(spec.perSecond).map((perSecond) => ({
     id: `rate ${perSecond}`,
     label: TEXT.traffic.rate(perSecond),
     effect: '',
