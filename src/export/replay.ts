@@ -27,14 +27,14 @@ const LOADING = 0;
 
 export class Replay {
   readonly state = new Mirror();
-  readonly #stepper = new Stepper(
+  readonly stepper = new Stepper(
     {
       mirror: this.state,
       source: { query: (query) => this.query(query), seek: (at) => this.#engine.post({ type: 'seek', at }) },
     },
     () => new Error(TEXT.noFrames),
   );
-  readonly call: Call = this.#stepper.call;
+  readonly call: Call = this.stepper.call;
   readonly #engine: ReturnType<OpenEngine>;
   readonly #pending = new Map<number, { resolve(answer: never): void; reject(error: unknown): void }>();
   #nextId = LOADING + 1;
@@ -79,12 +79,12 @@ export class Replay {
   }
 
   pass(to: number): Promise<void> {
-    return this.#stepper.passTo(to);
+    return this.stepper.passTo(to);
   }
 
   /** Goes to any time. Only going back needs a jump. */
   seek(at: number): Promise<void> {
-    return at < this.state.now ? this.#stepper.goTo(at) : this.pass(at);
+    return at < this.state.now ? this.stepper.goTo(at) : this.pass(at);
   }
 
   async scene(view: string, focus: Focus, size: Size): Promise<Scene> {

@@ -1,7 +1,8 @@
-/** Walks through a run or a lesson in a replay, step by step. Videos, handouts and `kube-orrery render` draw these steps. */
+/** The steps of a run or a lesson in a replay, with their captions. Videos, handouts and `kube-orrery render` draw them. */
+import { createStore } from 'zustand/vanilla';
 import { LessonError, LOOK_BEYOND_MS, type PrintedLine, type StopData } from '../model/lessons/calls.ts';
-import { type Files, filled, type Lesson, type Names, type Stop, shownAt, startOf } from '../model/lessons/lesson.ts';
-import { editedIn, filesAt } from '../model/lessons/stop-files.ts';
+import { type Files, filled, type Lesson, type Stop, shownAt, startOf } from '../model/lessons/lesson.ts';
+import { editedIn } from '../model/lessons/stop-files.ts';
 import { isPlayed } from '../model/lessons/stop-kinds.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
 import type { Beat, Telling } from '../model/protocol/story.ts';
@@ -9,7 +10,8 @@ import type { Run } from '../model/runs/run.ts';
 import type { Caption } from '../scene/kit/caption.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import { type Sentence, sentenceOf, whileMoving } from '../scene/kit/sentence.ts';
-import { isStepOfStop, viewOfStop } from '../stepping/stops.ts';
+import { isStepOfStop, stopDataOf, type Visited, viewOfStop } from '../stepping/stops.ts';
+import { Walk } from '../stepping/walk.ts';
 import { durationText } from '../words/duration.ts';
 import '../words/index.ts';
 import { TEXT as STAGE } from '../scene/kit/diagram-text.ts';
@@ -95,12 +97,12 @@ export class StopError extends Error {
 export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Telling): AsyncGenerator<LessonStep> {
   const seed = lesson.cluster?.seed ?? 1;
   await replay.create({ ...lesson.cluster, seed });
-  let names: Names = variablesOf(lesson, seed);
-  for (const [index, stop] of lesson.stops.entries()) {
+  const store = createStore<Visited>(() => ({ lesson, variables: variablesOf(lesson, seed), visits: [] }));
+  const walk = new Walk(replay.stepper, store, () => replay.state.now);
+  for (const index of lesson.stops.keys()) {
     try {
-      const stopData = { stop, files: filesAt(lesson, index), names };
-      ({ names } = await replay.call('enter', stopData));
-      yield* stopSteps(replay, lesson, index, { ...stopData, names }, telling);
+      await walk.enter(index);
+      yield* stopSteps(replay, walk, lesson, index, stopDataOf(store.getState(), index), telling);
     } catch (error) {
       throw error instanceof LessonError ? new StopError(index, error) : error;
     }
@@ -109,6 +111,7 @@ export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Tel
 
 async function* stopSteps(
   replay: Replay,
+  walk: Walk,
   lesson: Lesson,
   index: number,
   stopData: StopData,
@@ -151,7 +154,7 @@ async function* stopSteps(
     yield { ...reached(), printed, value };
     await replay.load(run);
   } else if (isPlayed(stop)) {
-    const { since, end, printed } = await replay.call('begin', stopData);
+    const { since, end, printed } = await walk.begin(index);
     const story = telling && (await replay.call('story', { since, telling, until: end + LOOK_BEYOND_MS }));
     const beats = story?.beats.filter((beat) => isStepOfStop(beat, end, only)) ?? [];
     for (const [i, beat] of beats.entries()) {

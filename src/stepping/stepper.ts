@@ -21,18 +21,16 @@ export const callsTo =
 /** A page's session, or an export's replay. */
 interface MirroredEngine {
   readonly source: Pick<ClusterSource, 'query' | 'seek'>;
-  readonly mirror: { readonly now: number };
+  readonly mirror: { readonly now: number; readonly branch: number };
 }
 
 /** Each move resolves when the mirror shows its result. */
 export class Stepper {
   readonly call: Call;
-  readonly #engine: MirroredEngine;
-  #turns: Promise<unknown> = Promise.resolve();
-  #waiting = 0;
+  readonly engine: MirroredEngine;
 
   constructor(engine: MirroredEngine, noCluster?: () => Error) {
-    this.#engine = engine;
+    this.engine = engine;
     this.call = callsTo(engine.source, noCluster);
   }
 
@@ -40,29 +38,17 @@ export class Stepper {
   async passTo(at: number): Promise<void> {
     await this.call('pass', at);
     // In the past, the first call ends where the run does.
-    if (this.#engine.mirror.now < at) await this.call('pass', at);
+    if (this.engine.mirror.now < at) await this.call('pass', at);
   }
 
   /** Jumps to any moment, earlier or later. */
   goTo(at: number): Promise<void> {
-    if (this.#engine.mirror.now !== at) this.#engine.source.seek(at);
+    if (this.engine.mirror.now !== at) this.engine.source.seek(at);
     return this.passTo(at);
   }
 
   goToNewest(): Promise<void> {
-    this.#engine.source.seek(Number.MAX_VALUE);
+    this.engine.source.seek(Number.MAX_VALUE);
     return this.passTo(0);
-  }
-
-  /** Presses are taken one after the other, however quickly they come. One that fails does not hold up the next. */
-  inTurn(task: () => Promise<void>): Promise<void> {
-    this.#waiting++;
-    const turn = this.#turns.then(task, task).finally(() => this.#waiting--);
-    this.#turns = turn;
-    return turn;
-  }
-
-  get isBusy(): boolean {
-    return this.#waiting > 0;
   }
 }

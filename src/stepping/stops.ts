@@ -1,8 +1,38 @@
-/** What a stop of a lesson shows and tells, on a page as in an export. */
-import { filled, type Lesson, type Names, viewAt } from '../model/lessons/lesson.ts';
+/** What a stop of a lesson needs, shows and tells, on a page as in an export. */
+
+import type { Entry, StopData, StopRun } from '../model/lessons/calls.ts';
+import { filled, type Lesson, type Names, type Stop, viewAt } from '../model/lessons/lesson.ts';
+import { filesAt } from '../model/lessons/stop-files.ts';
+import type { TaskMark } from '../model/lessons/tasks.ts';
 import { componentOf } from '../model/machines/address.ts';
 import type { Beat } from '../model/protocol/story.ts';
 import { isViewAddress } from '../model/view-addresses.ts';
+
+/** What is known of a stop that was come to. */
+export interface Visit extends Entry {
+  readonly stopRun?: StopRun;
+  /** Of its tasks. */
+  readonly marks?: readonly TaskMark[];
+  /** Its tasks were done by the lesson, so that the reader could get past them. */
+  readonly isSkipped?: boolean;
+  /** The reader has opened the solution of one of its tasks. */
+  readonly sawSolution?: boolean;
+  /** A jump has gone past it, so it has to be prepared before it is shown. */
+  readonly isPassedOver?: boolean;
+}
+
+export interface Visited {
+  readonly lesson?: Lesson;
+  /** What the seed has chosen for the lesson's `vary`; the names of a visit include them. */
+  readonly variables?: Names;
+  readonly visits: readonly Visit[];
+}
+
+/** A stop of a lesson as the engine needs it. */
+export function stopDataOf({ lesson, visits, variables }: Visited, index: number): StopData {
+  const names = (visits[index] ?? visits[index - 1])?.names ?? variables ?? {};
+  return { stop: lesson?.stops[index] as Stop, files: lesson ? filesAt(lesson, index) : {}, names };
+}
 
 /** Parts that are drawn by the name of something else. */
 const DRAWN_AS: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { Printed } from '../lesson/Printed.tsx';
 import { report } from '../lesson/runner.ts';
-import { call, evidenceOf, lessonStore, stopDataOf, stopOf } from '../lesson/store.ts';
+import { call, evidenceOf, lessonStore, stopDataNow, stopOf } from '../lesson/store.ts';
 import { TEXT } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './Control.module.css';
@@ -64,9 +64,7 @@ function useTrial(value: number): { readonly value: number; readonly trial: Tria
   useEffect(() => {
     if (isAsking.current || tried?.value === value) return;
     isAsking.current = true;
-    const state = lessonStore(session).getState();
-    const asked =
-      known.current.get(value) ?? call(session, 'attempt', { stopData: stopDataOf(state, state.index), value });
+    const asked = known.current.get(value) ?? call(session, 'attempt', { stopData: stopDataNow(session), value });
     known.current.set(value, asked);
     asked
       .finally(() => {

@@ -19,7 +19,7 @@ import { stopOf } from '../lesson/store.ts';
 import { TEXT } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './Guide.module.css';
-import { Head, Step } from './Step.tsx';
+import { Step } from './Step.tsx';
 import { isUnsolved } from './unsolved.ts';
 
 const TasksInGuide = lazy(() =>
@@ -34,6 +34,7 @@ export function OpenLesson() {
   const state = useLesson((all) => all);
   const { lesson, index, visits } = state;
   const stop = visits[index] && stopOf(state);
+  const close = (): void => void leaveLesson(session);
   const ways = [
     [TEXT.panel.edit, () => editLesson(session)],
     [TEXT.panel.handout, () => import('../export/lesson-files.ts').then(({ openHandout }) => openHandout(session))],
@@ -41,15 +42,14 @@ export function OpenLesson() {
     [TEXT.panel.link, () => copyLessonLink(session)],
     [TEXT.panel.setHomework, () => session.view.setState({ dialog: 'homework' })],
     [TEXT.panel.markHomework, () => session.view.setState({ dialog: 'marking' })],
-    [TEXT.panel.close, () => leaveLesson(session)],
+    [TEXT.panel.close, close],
   ] as const;
   return (
     <div className={styles.guide}>
-      <Head
-        title={lesson?.title ?? TEXT.panel.none}
-        closeLabel={TEXT.panel.done}
-        onClose={() => leaveLesson(session)}
-      />
+      <header className={styles.head}>
+        <h2 className={styles.title}>{lesson?.title ?? TEXT.panel.none}</h2>
+        <Button look="plain" small icon="close" label={TEXT.panel.done} className={styles.close} onClick={close} />
+      </header>
       <Problems />
       <Boundary>
         <ShownWork />

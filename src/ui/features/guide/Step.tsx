@@ -1,5 +1,4 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import styles from './Guide.module.css';
 import { TEXT } from './text.ts';
@@ -12,7 +11,7 @@ interface StepProps {
   readonly isUnsolved?: boolean;
   /** What it shows while it is open. */
   readonly children: ReactNode;
-  onPress?(): void;
+  onPress(): void;
 }
 
 /** A stop in the column; when it becomes the present one it comes into view. */
@@ -32,42 +31,16 @@ export function Step({ name, ahead, isUnsolved, onPress, children }: StepProps) 
     for (const step of [element, element.previousElementSibling ?? element]) sizes.observe(step);
     return () => sizes.disconnect();
   }, [state]);
-  const title = (
-    <>
-      {name}
-      {!(ahead < 0 && isUnsolved) && <span className="visually-hidden"> ({TEXT[state]})</span>}
-    </>
-  );
   return (
     <li ref={item} className={styles.step} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
       {state === 'done' ? <Icon name="check" /> : <i aria-hidden="true" />}
       <h3 className={styles.stepTitle}>
-        {onPress ? (
-          <button type="button" aria-expanded={Boolean(children)} onClick={onPress}>
-            {title}
-          </button>
-        ) : (
-          title
-        )}
+        <button type="button" aria-expanded={Boolean(children)} onClick={onPress}>
+          {name}
+          {!(ahead < 0 && isUnsolved) && <span className="visually-hidden"> ({TEXT[state]})</span>}
+        </button>
       </h3>
       {children && <div className={styles.content}>{children}</div>}
     </li>
-  );
-}
-
-export function Head({
-  title,
-  closeLabel,
-  onClose,
-}: {
-  readonly title: string;
-  readonly closeLabel: string;
-  onClose(): void;
-}) {
-  return (
-    <header className={styles.head}>
-      <h2 className={styles.title}>{title}</h2>
-      <Button look="plain" small icon="close" label={closeLabel} className={styles.close} onClick={onClose} />
-    </header>
   );
 }

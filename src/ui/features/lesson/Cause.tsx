@@ -12,7 +12,7 @@ import { Printed } from './Printed.tsx';
 import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
 import { showOwnView } from './stop-view.ts';
-import { call, lessonStore, stopDataOf, stopOf } from './store.ts';
+import { call, lessonStore, stopDataNow, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 
 /** Explains a goal that was met. For as long as it is shown, the picture shows the cluster as it was while it was broken. */
@@ -23,7 +23,7 @@ export function Cause({ goal: { cause, wrongFixes } }: { readonly goal: Goal }) 
     const state = lessonStore(session).getState();
     const since = state.visits[state.index]?.at;
     if (cause === undefined || since === undefined) return;
-    call(session, 'cause', { stopData: stopDataOf(state, state.index), since }).then(setOutputs, (error) =>
+    call(session, 'cause', { stopData: stopDataNow(session), since }).then(setOutputs, (error) =>
       report(session, error),
     );
     return showBroken(session, cause, since);

@@ -10,7 +10,7 @@ import { Printed } from './Printed.tsx';
 import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
 import { Said } from './Said.tsx';
-import { call, lessonStore, stopDataOf } from './store.ts';
+import { call, lessonStore, stopDataNow } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 
@@ -37,7 +37,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore(session).getState();
-    call(session, 'streak', { stopData: stopDataOf(asked, asked.index), since }).then(
+    call(session, 'streak', { stopData: stopDataNow(session), since }).then(
       ({ seconds, lacksRest, isMet }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;

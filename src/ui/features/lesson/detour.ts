@@ -1,17 +1,29 @@
 /** A detour is free play in a branch that leaves a slide. The lesson is held meanwhile, and goes on as if it had never been. */
 
 import type { DetourStart, LeftBySlides } from '../../../model/protocol/detour.ts';
+import { Queue } from '../../../stepping/queue.ts';
+import type { Speed } from '../../../worker/protocol.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
 import { hasReaderPaused, noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
-import { openView } from '../../session/view.ts';
+import { openView, type View } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
 import { bringUsers } from './detour-users.ts';
-import { type HeldPlace, holdLesson, resumeLesson } from './runner.ts';
-import { type LessonPlace, type LessonState, lessonStore } from './store.ts';
+import { goOnInTime, interrupt, tell, visitsSoFar, walkOf } from './runner.ts';
+import { type LessonPlace, type LessonState, lessonStore, stepperOf } from './store.ts';
+import type { TellingPlace } from './telling.ts';
+
+/** What a lesson that is held needs to go on. Its stop, answers and visits stay in the store. */
+interface HeldPlace {
+  readonly at: number;
+  readonly telling: TellingPlace | undefined;
+  readonly view: Pick<View, 'address' | 'choices' | 'outer' | 'map' | 'selection'>;
+  readonly speed: Speed;
+  readonly playing: boolean;
+}
 
 /** All that the way back needs, as plain JSON. */
 export interface Detour extends Pick<LessonState, 'auto' | 'beat'> {
@@ -31,18 +43,12 @@ export const detourStore = perSession(
   },
 );
 
-const queueOf = perSession(() => ({ last: Promise.resolve() }));
-
-/** Leaving and returning take turns, however quickly they are asked for. */
-function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
-  const queue = queueOf(session);
-  queue.last = queue.last.then(task, task);
-  return queue.last;
-}
+/** Leaving and returning take turns. They have a queue of their own, because the lesson ignores presses meanwhile. */
+const queueOf = perSession(() => new Queue());
 
 /** Leaves the slide for the map. It does nothing without a lesson, or during a detour. */
 export const beginDetour = (session: Session): Promise<void> =>
-  inTurn(session, async () => {
+  queueOf(session).add(async () => {
     const { lesson, isHeld, auto, beat } = await when(lessonStore(session), ({ isBusy }) => !isBusy);
     if (lesson === undefined || isHeld || session.playback.getState().stopped) return;
     const wasPaused = hasReaderPaused(session);
@@ -73,7 +79,7 @@ function branchOff({ source }: Session): Promise<DetourStart> {
 
 /** Returns to the slide as it was left. It does nothing outside a detour. */
 export const endDetour = (session: Session): Promise<void> =>
-  inTurn(session, async () => {
+  queueOf(session).add(async () => {
     const { detour } = detourStore(session).getState();
     if (detour === undefined) return;
     preferences.setState({ dockOpen: false });
@@ -88,11 +94,37 @@ export function restoreDetour(session: Session, detour: Detour, { index, phase }
   const { auto, beat, start } = detour;
   holdLesson(session);
   direct(session, { commandsFrom: start.at });
-  const visits = lessonStore(session)
-    .getState()
-    .visits.slice(0, index + 1)
-    .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit));
+  const visits = visitsSoFar({ ...lessonStore(session).getState(), index, phase });
   lessonStore(session).setState({ phase, visits, auto, beat });
   detourStore(session).setState({ detour: { ...detour, start: { ...start, branch: undefined } } });
   session.view.setState({ presenting: true, dialog: null });
+}
+
+/** Pauses the cluster and leaves it to free play. Until the lesson is resumed, it directs nothing and ignores presses. */
+export function holdLesson(session: Session): HeldPlace {
+  const { frameNow, speed, playing } = session.playback.getState();
+  const { address, choices, outer, map, selection } = session.view.getState();
+  const telling = interrupt(session);
+  session.source.pause();
+  lessonStore(session).setState({ isHeld: true });
+  return { at: frameNow, telling, view: { address, choices, outer, map, selection }, speed, playing };
+}
+
+/** Goes on where the lesson was held. The engine has to be on the lesson's branch again, or on its way there. */
+export async function resumeLesson(session: Session, held: HeldPlace): Promise<void> {
+  const store = lessonStore(session);
+  if (!store.getState().isHeld) return;
+  const mine = walkOf(session).opened;
+  session.source.pause();
+  session.source.speed(held.speed);
+  session.source.seek(held.at);
+  await stepperOf(session).passTo(held.at);
+  if (mine !== walkOf(session).opened || !store.getState().isHeld) return;
+  walkOf(session).branch = session.mirror.branch;
+  openView(session, held.view.address);
+  session.view.setState(held.view);
+  store.setState({ isHeld: false });
+  if (store.getState().phase === 'playing') tell(session, held.telling, store.getState().beat);
+  else if (held.playing) session.source.play();
+  goOnInTime(session);
 }

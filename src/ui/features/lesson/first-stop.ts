@@ -3,10 +3,11 @@ import type { ClusterOptions } from '../../../model/cluster.ts';
 import type { Entry } from '../../../model/lessons/calls.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
+import { stopDataOf } from '../../../stepping/stops.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { call, stopDataOf } from './store.ts';
+import { call } from './store.ts';
 
 interface Preparation {
   /** The first stop that the engine was given while the lesson's cover was shown, and the run that it is in. */

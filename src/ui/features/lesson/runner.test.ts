@@ -1,27 +1,27 @@
 import { expect, it, vi } from 'vitest';
 import { EXAMPLE } from '../../../lessons/test-example.ts';
+import { stopDataOf } from '../../../stepping/stops.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
+import { holdLesson, resumeLesson } from './detour.ts';
 import { movesOf } from './moves.ts';
 import {
   answer,
   closeLesson,
   goTo,
   goToStep,
-  holdLesson,
   next,
   openLesson,
   previous,
   previousStep,
-  resumeLesson,
   setAuto,
   skip,
 } from './runner.ts';
-import { call, isAtEnd, lessonStore, sentenceOf, stopDataOf, stopOf } from './store.ts';
+import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
 // The page asks once, and keeps the object that it gets.

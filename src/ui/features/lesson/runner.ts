@@ -2,20 +2,20 @@
 
 import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
-import { firstNeededFor, isPlayed } from '../../../model/lessons/stop-kinds.ts';
+import { isPlayed } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { Queue } from '../../../stepping/queue.ts';
+import { DROPPED, Walk } from '../../../stepping/walk.ts';
 import '../../../words/index.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import { markForeign } from '../../session/authorship.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
-import { isPast } from '../../session/playback.ts';
 import { noteReaderPause } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
-import { openView, type View } from '../../session/view.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
 import {
@@ -27,11 +27,9 @@ import {
   NO_LESSON,
   sentenceOf,
   stepperOf,
-  stopDataOf,
   stopOf,
-  type Visit,
 } from './store.ts';
-import { areAllDone, keepMarks, marksOf, taskQuestionOf } from './task-steps.ts';
+import { areAllDone, keepMarks, marksOf, noteInVisit, taskQuestionOf } from './task-steps.ts';
 import { Telling, type TellingPlace } from './telling.ts';
 import { TEXT } from './text.ts';
 
@@ -54,15 +52,16 @@ const state = (session: Session): LessonState => lessonStore(session).getState()
 const set = (session: Session, changes: Partial<LessonState>): void => lessonStore(session).setState(changes);
 
 interface Runner {
-  /** Grows when a lesson is opened or closed: what was under way for another one is dropped. */
-  opened: number;
+  readonly presses: Queue;
   telling?: Telling;
   timer?: ReturnType<typeof setTimeout>;
-  /** The branch of the run that the visits are of. */
-  branch: number;
 }
 
-const runnerOf = perSession((): Runner => ({ opened: 0, branch: 1 }), followLesson);
+const runnerOf = perSession((): Runner => ({ presses: new Queue() }), followLesson);
+
+export const walkOf = perSession(
+  (session) => new Walk(stepperOf(session), lessonStore(session), () => session.playback.getState().newest),
+);
 
 /** Opens a lesson, or its text, in a new cluster; false, with `problems` in the store and all else as it was, when it has mistakes. */
 export async function openLesson(
@@ -108,7 +107,7 @@ export async function openLesson(
     true,
   );
   if (place !== undefined) {
-    runnerOf(session).branch = session.mirror.branch;
+    walkOf(session).branch = session.mirror.branch;
     if (place.phase === 'playing') tell(session);
     return true;
   }
@@ -128,56 +127,20 @@ export function closeLesson(session: Session): void {
   lessonStore(session).setState(NO_LESSON, true);
 }
 
-/** What a lesson that is held needs to go on. Its stop, answers and visits stay in the store. */
-export interface HeldPlace {
-  readonly at: number;
-  readonly telling: TellingPlace | undefined;
-  readonly view: Pick<View, 'address' | 'choices' | 'outer' | 'map' | 'selection'>;
-  readonly speed: Speed;
-  readonly playing: boolean;
-}
-
-/** Pauses the cluster and leaves it to free play. Until the lesson is resumed, it directs nothing and ignores presses. */
-export function holdLesson(session: Session): HeldPlace {
-  const { frameNow, speed, playing } = session.playback.getState();
-  const { address, choices, outer, map, selection } = session.view.getState();
-  const telling = runnerOf(session).telling?.position;
-  leave(session);
-  session.source.pause();
-  set(session, { isHeld: true });
-  return { at: frameNow, telling, view: { address, choices, outer, map, selection }, speed, playing };
-}
-
-/** Goes on where the lesson was held. The engine has to be on the lesson's branch again, or on its way there. */
-export async function resumeLesson(session: Session, held: HeldPlace): Promise<void> {
-  if (!state(session).isHeld) return;
-  const runner = runnerOf(session);
-  const mine = runner.opened;
-  session.source.pause();
-  session.source.speed(held.speed);
-  session.source.seek(held.at);
-  await stepperOf(session).passTo(held.at);
-  if (mine !== runner.opened || !state(session).isHeld) return;
-  runner.branch = session.mirror.branch;
-  openView(session, held.view.address);
-  session.view.setState(held.view);
-  set(session, { isHeld: false });
-  if (state(session).phase === 'playing') tell(session, held.telling, state(session).beat);
-  else if (held.playing) session.source.play();
-  goOnInTime(session);
-}
-
 function drop(session: Session): void {
-  runnerOf(session).opened++;
-  leave(session);
+  walkOf(session).opened++;
+  interrupt(session);
   tellSince(session, 0);
 }
 
-function leave(session: Session): void {
+/** Stops whatever goes on by itself, and returns how far the present stop had been told. */
+export function interrupt(session: Session): TellingPlace | undefined {
   const runner = runnerOf(session);
+  const place = runner.telling?.position;
   clearTimeout(runner.timer);
   runner.telling?.hurry('leave');
   runner.telling = undefined;
+  return place;
 }
 
 /** One press on: begins the stop (which reveals its question), tells the next beat, or comes to the next stop. */
@@ -200,7 +163,7 @@ export function next(session: Session): Promise<void> {
 export const leaveStop = (session: Session, index: number): Promise<void> =>
   inTurn(session, async () => {
     if (state(session).index !== index) return;
-    leave(session);
+    interrupt(session);
     set(session, { preparing: index + 1 });
     await enter(session, index + 1);
   });
@@ -222,9 +185,10 @@ export const previous = (session: Session): Promise<void> =>
 export const previousStep = (session: Session): Promise<void> =>
   inTurn(session, async () => {
     const { index, phase } = state(session);
-    const { telling, opened } = runnerOf(session);
+    const { telling } = runnerOf(session);
+    const { opened } = walkOf(session);
     const place = phase === 'playing' && telling ? telling.earlierPlace : await newTelling(session).findLastPlace();
-    if (opened !== runnerOf(session).opened) return;
+    if (opened !== walkOf(session).opened) return;
     if (place < 0) return jump(session, index, 'before');
     tell(session, { step: place });
   });
@@ -275,20 +239,18 @@ export async function report(session: Session, error: unknown, index = state(ses
 const waits = (stop: Stop | undefined): boolean =>
   Boolean(stop?.intro ?? stop?.bullets ?? stop?.question ?? stop?.button ?? stop?.goal ?? stop?.control ?? stop?.tasks);
 
-const DROPPED = Symbol('another lesson was opened');
-
 /** Takes a press in its turn, unless its lesson has been closed or held by then. */
 function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
   const runner = runnerOf(session);
-  const mine = runner.opened;
-  return stepperOf(session).inTurn(async () => {
-    if (mine !== runner.opened || state(session).lesson === undefined || state(session).isHeld) return;
+  const mine = walkOf(session).opened;
+  return runner.presses.add(async () => {
+    if (mine !== walkOf(session).opened || state(session).lesson === undefined || state(session).isHeld) return;
     clearTimeout(runner.timer);
     set(session, { isBusy: true, problems: NO_LESSON.problems });
     try {
       await task();
     } catch (error) {
-      if (mine === runner.opened) await report(session, error);
+      if (mine === walkOf(session).opened) await report(session, error);
     } finally {
       set(session, { isBusy: false, preparing: undefined });
     }
@@ -296,29 +258,18 @@ function inTurn(session: Session, task: () => Promise<void>): Promise<void> {
   });
 }
 
-/** Asks the engine about a stop at the newest moment of the run, and keeps what it says. */
-async function learn(session: Session, index: number, ask: () => Promise<Visit>): Promise<void> {
-  const runner = runnerOf(session);
-  const mine = runner.opened;
-  if (state(session).visits.length > 0 && isPast(session.playback.getState())) session.source.seek(Number.MAX_VALUE);
-  const visit = await ask();
-  if (mine !== runner.opened) throw DROPPED;
-  runner.branch = session.mirror.branch;
-  set(session, { visits: [...state(session).visits.slice(0, index), visit] });
-}
-
 /** What was done in the past has begun another future, of which nothing is known. */
 function forgetOtherFuture(session: Session): void {
-  const runner = runnerOf(session);
-  if (runner.branch === session.mirror.branch) return;
-  const { visits, index, phase } = state(session);
-  runner.branch = session.mirror.branch;
-  set(session, {
-    visits: visits
-      .slice(0, index + 1)
-      .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit)),
-  });
+  if (walkOf(session).branch === session.mirror.branch) return;
+  walkOf(session).branch = session.mirror.branch;
+  set(session, { visits: visitsSoFar(state(session)) });
 }
+
+/** The visits without what comes after that place. */
+export const visitsSoFar = ({ visits, index, phase }: LessonPlace): LessonPlace['visits'] =>
+  visits
+    .slice(0, index + 1)
+    .map((visit, i) => (i === index && phase === 'before' ? { ...visit, stopRun: undefined } : visit));
 
 async function enter(session: Session, index: number, prepared?: Promise<Entry>): Promise<void> {
   forgetOtherFuture(session);
@@ -326,10 +277,8 @@ async function enter(session: Session, index: number, prepared?: Promise<Entry>)
   noteReaderPause(session, false);
   session.source.pause();
   const known = state(session).visits[index];
-  const stopData = stopDataOf(state(session), index);
   try {
-    if (known === undefined) await learn(session, index, () => prepared ?? call(session, 'enter', stopData));
-    else await stepperOf(session).goTo(stopData.stop.tasks ? leftAt(session, index) : known.at);
+    await walkOf(session).enter(index, prepared);
   } catch (error) {
     if (error !== DROPPED) set(session, { index, phase: 'before' });
     throw error;
@@ -337,7 +286,7 @@ async function enter(session: Session, index: number, prepared?: Promise<Entry>)
   const { lesson, visits } = state(session);
   // Beside tasks no story is listed, and the last step of what was prepared would be taken for this stop's.
   if (lesson && isHandsOn(lesson)) tellSince(session, visits[index]?.at ?? 0);
-  const { do: acts, until, question, goal, control, tasks, exam } = stopData.stop;
+  const { do: acts, until, question, goal, control, tasks, exam } = lesson?.stops[index] ?? {};
   const isOpen = tasks ? !areAllDone(known?.marks) : (acts ?? until ?? question ?? goal ?? control ?? exam);
   set(session, {
     index,
@@ -350,24 +299,19 @@ async function enter(session: Session, index: number, prepared?: Promise<Entry>)
 
 async function begin(session: Session, isTold = true, from?: TellingPlace): Promise<void> {
   forgetOtherFuture(session);
-  const { index, visits } = state(session);
-  const visit = visits[index];
-  if (visit === undefined) return enter(session, index);
-  const stopData = stopDataOf(state(session), index);
-  if (stopData.stop.tasks !== undefined) return solve(session);
-  if (!isPlayed(stopData.stop)) return set(session, { phase: 'reached', value: stopData.stop.control?.asked });
+  const { lesson, index, visits } = state(session);
+  const stop = lesson?.stops[index];
+  if (visits[index] === undefined) return enter(session, index);
+  if (stop?.tasks !== undefined) return solve(session);
+  if (!isPlayed(stop)) return set(session, { phase: 'reached', value: stop?.control?.asked });
   session.source.pause();
-  if (visit.stopRun === undefined)
-    await learn(session, index, async () => ({ ...visit, stopRun: await call(session, 'begin', stopData) }));
-  else if (isTold) await stepperOf(session).goTo(visit.stopRun.since);
+  const { since, end } = await walkOf(session).begin(index);
+  const isRepeated = visits[index].stopRun !== undefined;
+  if (isTold && isRepeated) await stepperOf(session).goTo(since);
   if (isTold) return tell(session, from);
-  await stepperOf(session).goTo(state(session).visits[index]?.stopRun?.end ?? visit.at);
+  await stepperOf(session).goTo(end);
   set(session, { phase: 'reached' });
 }
-
-/** A stop with tasks is shown as the reader left it. */
-const leftAt = (session: Session, index: number): number =>
-  state(session).visits[index + 1]?.from ?? session.playback.getState().newest;
 
 /** Does the open ones of the first `count` tasks. If the reader has made their solutions fail, they are played from the start of the stop. */
 async function solve(session: Session, count = Number.POSITIVE_INFINITY, show?: () => Promise<unknown>): Promise<void> {
@@ -376,9 +320,7 @@ async function solve(session: Session, count = Number.POSITIVE_INFINITY, show?: 
   const play = () => call(session, 'solve', { ...taskQuestionOf(state(session), count), terminal: '1' });
   await play().catch(() => rewind(session).then(play));
   await show?.();
-  const { visits, index } = state(session);
-  const isSkipped = count === Number.POSITIVE_INFINITY;
-  set(session, { visits: visits.map((visit, i) => (i === index ? { ...visit, isSkipped } : visit)) });
+  noteInVisit(session, { isSkipped: count === Number.POSITIVE_INFINITY });
   keepMarks(session, stopOf(state(session))?.tasks?.map((_, i) => ({ isDone: i < count })) ?? []);
 }
 
@@ -398,7 +340,7 @@ async function rewind(session: Session): Promise<void> {
   // An act in the past begins a new branch, in which the reader's acts are not replayed.
   await session.source.input({ act: 'type', terminal: 'lesson-files', text: '' });
   await stepperOf(session).passTo(visit.at);
-  runnerOf(session).branch = session.mirror.branch;
+  walkOf(session).branch = session.mirror.branch;
   set(session, {
     visits: [...visits.slice(0, index), { ...visit, marks: undefined, isSkipped: false }],
     phase: 'before',
@@ -410,10 +352,11 @@ function newTelling(session: Session): Telling {
   return new Telling(session, visits[index]?.stopRun, shownAt(lesson as Lesson, index));
 }
 
-function tell(session: Session, from?: TellingPlace, beat?: Beat): void {
+/** Tells the present stop's steps, from the first or from a place. */
+export function tell(session: Session, from?: TellingPlace, beat?: Beat): void {
   const runner = runnerOf(session);
   const mine = newTelling(session);
-  leave(session);
+  interrupt(session);
   runner.telling = mine;
   set(session, { phase: 'playing', beat });
   if (state(session).isHeld) return;
@@ -428,32 +371,19 @@ function tell(session: Session, from?: TellingPlace, beat?: Beat): void {
 }
 
 async function jump(session: Session, wanted: number, phase: 'before' | 'reached'): Promise<void> {
-  leave(session);
+  interrupt(session);
   forgetOtherFuture(session);
   const target = Math.max(0, Math.min(wanted, (state(session).lesson?.stops.length ?? 0) - 1));
   const isKnown = state(session).visits.some((visit, i) => i === target && !visit.isPassedOver);
-  for (let index = isKnown ? target : await approach(session, target); index <= target; index++) {
+  if (!isKnown) set(session, { preparing: target });
+  for (let index = isKnown ? target : await walkOf(session).approach(target); index <= target; index++) {
     await enter(session, index);
     if (index < target || phase === 'reached') await begin(session, false);
   }
 }
 
-/** Passes over the stops that the target does not need, and returns the first one to enter. */
-async function approach(session: Session, target: number): Promise<number> {
-  set(session, { preparing: target });
-  const { lesson, visits } = state(session);
-  const first = firstNeededFor(lesson as Lesson, target);
-  const last = visits.at(-1);
-  if (last === undefined || (first < visits.length && target >= visits.length)) return Math.max(0, visits.length - 1);
-  // Commands that have begun still occupy the lesson's terminal.
-  await stepperOf(session).goTo(Math.max(last.stopRun?.end ?? 0, session.playback.getState().newest));
-  const passed: Visit = { at: last.at, names: last.names, isPassedOver: true };
-  if (state(session).lesson !== lesson) throw DROPPED;
-  set(session, { visits: Array<Visit>(first).fill(passed) });
-  return first;
-}
-
-function goOnInTime(session: Session): void {
+/** Where the lesson goes on by itself, presses on once the present sentence has been read. */
+export function goOnInTime(session: Session): void {
   const runner = runnerOf(session);
   clearTimeout(runner.timer);
   const now = state(session);

@@ -1,10 +1,12 @@
 /** Keeps the stage on what the present stop of a lesson shows. */
-import { shownAt } from '../../../model/lessons/lesson.ts';
+import { objectsAt, shownAt } from '../../../model/lessons/lesson.ts';
+import { isHandsOn } from '../../../model/lessons/tasks.ts';
+import { withOnly } from '../../../model/objects/only-objects.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { viewOfStop } from '../../../stepping/stops.ts';
 import { direct } from '../../session/direction.ts';
 import type { Session } from '../../session/session.ts';
-import { openView } from '../../session/view.ts';
+import { openView, type View } from '../../session/view.ts';
 import { evidenceOf, type LessonState, lessonStore, sentenceOf, stopOf } from './store.ts';
 
 export function followLesson(session: Session): void {
@@ -47,4 +49,12 @@ export function showOwnView(session: Session): void {
 export function viewOf(now: LessonState): string | undefined {
   const { lesson, index, visits } = now;
   return lesson && viewOfStop(lesson, index, visits[index]?.names, evidenceOf(now)?.view);
+}
+
+/** Leaves out the objects that the present stop is not about, in Learn and on a slide. */
+export function narrowingOf(session: Session): View['narrow'] {
+  const { lesson, index } = lessonStore(session).getState();
+  const objects = lesson && objectsAt(lesson, index);
+  const isNarrowed = objects !== undefined || (lesson && isHandsOn(lesson) && !lesson.stops[index]?.goal);
+  return isNarrowed ? (state) => withOnly(state, objects) : undefined;
 }

@@ -1,16 +1,9 @@
-import {
-  type Entry,
-  type LessonCalls,
-  LessonError,
-  type StopData,
-  type StopRun,
-} from '../../../model/lessons/calls.ts';
+import { type LessonCalls, LessonError, type StopData } from '../../../model/lessons/calls.ts';
 import type { ExamAttempt } from '../../../model/lessons/exam.ts';
-import { type Evidence, filled, type Lesson, type Names, type Stop } from '../../../model/lessons/lesson.ts';
-import { filesAt } from '../../../model/lessons/stop-files.ts';
-import type { TaskMark } from '../../../model/lessons/tasks.ts';
+import { type Evidence, filled, type Names, type Stop } from '../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { Stepper } from '../../../stepping/stepper.ts';
+import { stopDataOf, type Visit, type Visited } from '../../../stepping/stops.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -18,19 +11,6 @@ import { TEXT } from './store-text.ts';
 
 /** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
 export type Phase = 'before' | 'playing' | 'reached';
-
-/** What is known of a stop that was come to. */
-export interface Visit extends Entry {
-  readonly stopRun?: StopRun;
-  /** Of its tasks. */
-  readonly marks?: readonly TaskMark[];
-  /** Its tasks were done by the lesson, so that the reader could get past them. */
-  readonly isSkipped?: boolean;
-  /** The reader has opened the solution of one of its tasks. */
-  readonly sawSolution?: boolean;
-  /** A jump has gone past it, so it has to be prepared before it is shown. */
-  readonly isPassedOver?: boolean;
-}
 
 /** Where in a lesson the reader is, as plain JSON; its times are those of the run. */
 export interface LessonPlace {
@@ -55,13 +35,10 @@ export interface LessonPlace {
   readonly attempt?: ExamAttempt;
 }
 
-export interface LessonState extends LessonPlace {
-  readonly lesson?: Lesson;
+export interface LessonState extends LessonPlace, Visited {
   /** The name of one that comes with Orrery; the text of any other. */
   readonly id?: string;
   readonly text?: string;
-  /** What the seed has chosen for the lesson's `vary`; the names of a visit include them. */
-  readonly variables?: Names;
   /** What goes on by itself, at the reader's pace: nothing, the beats within a stop, or all but questions. */
   readonly auto: 'nothing' | 'beats' | 'stops';
   readonly saysOnStage?: boolean;
@@ -151,13 +128,10 @@ export const placeOf = ({
   attempt,
 });
 
-/** A stop of a lesson as the engine needs it. */
-export function stopDataOf(
-  { lesson, visits, variables }: Pick<LessonState, 'lesson' | 'visits' | 'variables'>,
-  index: number,
-): StopData {
-  const names = (visits[index] ?? visits[index - 1])?.names ?? variables ?? {};
-  return { stop: lesson?.stops[index] as Stop, files: lesson ? filesAt(lesson, index) : {}, names };
+/** The present stop as the engine needs it. */
+export function stopDataNow(session: Session): StopData {
+  const state = lessonStore(session).getState();
+  return stopDataOf(state, state.index);
 }
 
 export const stepperOf = perSession(

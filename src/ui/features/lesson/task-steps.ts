@@ -1,8 +1,9 @@
 /** Where the reader stands in a stop with tasks. */
 import type { TaskQuestion } from '../../../model/lessons/calls.ts';
 import type { TaskMark } from '../../../model/lessons/tasks.ts';
+import { stopDataOf, type Visit } from '../../../stepping/stops.ts';
 import type { Session } from '../../session/session.ts';
-import { type LessonState, lessonStore, stopDataOf, stopOf } from './store.ts';
+import { type LessonState, lessonStore, stopOf } from './store.ts';
 
 const NO_MARKS: readonly TaskMark[] = [];
 
@@ -38,9 +39,7 @@ export function keepMarks(session: Session, reported: readonly TaskMark[]): void
   });
 }
 
-export function noteSolutionSeen(session: Session): void {
+export function noteInVisit(session: Session, changes: Partial<Visit>): void {
   const { visits, index } = lessonStore(session).getState();
-  lessonStore(session).setState({
-    visits: visits.map((visit, i) => (i === index ? { ...visit, sawSolution: true } : visit)),
-  });
+  lessonStore(session).setState({ visits: visits.map((visit, i) => (i === index ? { ...visit, ...changes } : visit)) });
 }

@@ -1,18 +1,19 @@
 import { type ComponentType, createContext, type ReactNode, use, useState } from 'react';
 import { isWithheld } from '../../../model/lessons/homework.ts';
 import type { Step, Task } from '../../../model/lessons/lesson.ts';
-import { solutionLines, type TaskMark } from '../../../model/lessons/tasks.ts';
+import { solutionLines } from '../../../model/lessons/tasks.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Prose } from '../lesson/Prose.tsx';
 import { Said } from '../lesson/Said.tsx';
+import { marksOf, openTaskOf } from '../lesson/task-steps.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
+import { useLesson } from '../lesson/use-lesson.ts';
 import { Example } from './Example.tsx';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
 
 interface TaskListProps {
   readonly tasks: readonly Task[];
-  readonly marks: readonly TaskMark[];
   /** The hint that describes what is wrong now is shown without being asked for. */
   readonly showsFeedback?: boolean;
 }
@@ -20,10 +21,11 @@ interface TaskListProps {
 /** What a page shows below each open task. */
 export const BelowOpenTask = createContext<ComponentType<{ task: Task; index: number }> | undefined>(undefined);
 
-/** The tasks of a stop, ticked off by their marks. The first open one offers its hints, and then its solution. */
-export function TaskList({ tasks, marks, showsFeedback }: TaskListProps) {
+/** The tasks of the present stop, ticked off by their marks. The first open one offers its hints, and then its solution. */
+export function TaskList({ tasks, showsFeedback }: TaskListProps) {
   const Below = use(BelowOpenTask);
-  const present = tasks.findIndex((_, i) => !marks[i]?.isDone);
+  const marks = useLesson(marksOf);
+  const present = useLesson(openTaskOf);
   return (
     <ol className={styles.tasks} aria-label={TEXT.tasks}>
       {tasks.map((task, i) => {

@@ -4,7 +4,6 @@ import { useSession } from '../../session/context.ts';
 import { showTab } from '../../session/view.ts';
 import { restartStop } from '../lesson/runner.ts';
 import { stopOf } from '../lesson/store.ts';
-import { marksOf } from '../lesson/task-steps.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { runInTerminal } from '../terminal/run.ts';
 import { Example } from './Example.tsx';
@@ -17,7 +16,6 @@ import { useMarking } from './use-marking.ts';
 export function TasksInGuide() {
   const session = useSession();
   const stop = useLesson(stopOf);
-  const marks = useLesson(marksOf);
   useMarking();
   if (stop?.tasks === undefined) return null;
   const { request } = stop;
@@ -29,7 +27,7 @@ export function TasksInGuide() {
   return (
     <>
       <Example text={stop.example} />
-      <TaskList tasks={stop.tasks} marks={marks} showsFeedback />
+      <TaskList tasks={stop.tasks} showsFeedback />
       <div className={styles.tools}>
         {files !== '' && (
           <Button small onClick={edit}>

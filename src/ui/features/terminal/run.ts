@@ -1,3 +1,4 @@
+import { Queue } from '../../../stepping/queue.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';
@@ -8,14 +9,11 @@ import { showTerminal, terminalsStore, type } from './terminals.ts';
 const PATIENCE_MS = 4_000;
 const LOOK_EVERY_MS = 40;
 
-const queueOf = perSession(() => ({ last: Promise.resolve(), typedAt: Number.NEGATIVE_INFINITY }));
+const queueOf = perSession(() => ({ lines: new Queue(), typedAt: Number.NEGATIVE_INFINITY }));
 
 /** Opens the terminal and types a line at the laptop's prompt: in another terminal, where this one is busy. */
 export function runInTerminal(session: Session, line: string): Promise<void> {
-  const queue = queueOf(session);
-  const run = (): Promise<void> => runNow(session, line);
-  queue.last = queue.last.then(run, run);
-  return queue.last;
+  return queueOf(session).lines.add(() => runNow(session, line));
 }
 
 async function runNow(session: Session, line: string): Promise<void> {

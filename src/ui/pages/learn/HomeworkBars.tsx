@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { type HandIn, type Item, isWorkedOn, itemsOf } from '../../../model/lessons/homework.ts';
 import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
+import { stopDataOf } from '../../../stepping/stops.ts';
 import { HandInDialog, ScoreDialog } from '../../features/hand-in/HandInDialog.tsx';
 import { openItemsOf } from '../../features/hand-in/open-items.ts';
 import {
@@ -19,7 +20,7 @@ import { TEXT } from '../../features/homework/text.ts';
 import { Onward } from '../../features/lesson/Onward.tsx';
 import { answer, leaveStop } from '../../features/lesson/runner.ts';
 import { isAsking } from '../../features/lesson/standing.ts';
-import { call, lessonStore, stopDataOf, stopOf } from '../../features/lesson/store.ts';
+import { call, lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { saveFiles } from '../../features/tasks/files.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { type Exam, type ExamAttempt, examScoreOf, percentOf } from '../../../model/lessons/exam.ts';
 import { report } from '../../features/lesson/runner.ts';
-import { call, lessonStore, stopDataOf } from '../../features/lesson/store.ts';
+import { call, lessonStore, stopDataNow } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
@@ -44,7 +44,7 @@ export function useAttempt(exam: Exam): ExamAttempt | undefined {
 
 async function mark(session: Session, exam: Exam, since: number): Promise<void> {
   const asked = lessonStore(session).getState();
-  const marks = await call(session, 'markExam', { stopData: stopDataOf(asked, asked.index), since });
+  const marks = await call(session, 'markExam', { stopData: stopDataNow(session), since });
   if (lessonStore(session).getState().attempt?.startedAt !== asked.attempt?.startedAt) return;
   changeAttempt(session, { marks });
   const id = progressIdOf(asked);

@@ -9,6 +9,7 @@ import {
   VISIT_SETUP,
 } from '../../../model/runs/first-visit.ts';
 import { switchPower } from '../../../scene/kit/sheet/acts.ts';
+import { Queue } from '../../../stepping/queue.ts';
 import { Stepper } from '../../../stepping/stepper.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
@@ -66,6 +67,7 @@ export class Tour {
   #recording: RecordedVisit | undefined;
   #prelude: Prelude | undefined;
   /** What the reader asks for is done in order, and only once the engine is there. */
+  readonly #presses = new Queue();
   readonly #stepper: Stepper;
   #off = '';
   #enteredAt = 0;
@@ -158,11 +160,11 @@ export class Tour {
 
   /** Resolves when all that was asked for has been done. */
   get settled(): Promise<unknown> {
-    return this.#stepper.inTurn(async () => {});
+    return this.#presses.add(async () => {});
   }
 
   #then(task: () => Promise<void>): void {
-    this.#stepper.inTurn(task).catch((error) => console.error(error));
+    this.#presses.add(task).catch((error) => console.error(error));
   }
 
   async #create(): Promise<void> {
@@ -280,7 +282,7 @@ export class Tour {
   #watch(): void {
     const { mirror, source, playback } = this.#live;
     const { step, since = 0, shown } = this.store.getState();
-    if (this.#stepper.isBusy || shown !== this.#live || !playback.getState().playing) return;
+    if (this.#presses.isBusy || shown !== this.#live || !playback.getState().playing) return;
     const waited = mirror.now - this.#enteredAt;
     if (isReplay(step)) {
       const { playsMs = 0 }: Replayed = REPLAY[step];

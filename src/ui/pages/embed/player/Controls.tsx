@@ -2,7 +2,8 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { stopOf } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { clockText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
@@ -19,9 +20,7 @@ export function Controls({ director, children }: { readonly director: Director; 
   const session = useSession();
   const { hasPrevious, isOver } = useStore(showingStore(session));
   const isStory = usePlayback((state) => state.speed === 'story');
-  const button = useStore(lessonStore(session), (state) =>
-    state.phase === 'before' ? stopOf(state)?.button : undefined,
-  );
+  const button = useLesson((state) => (state.phase === 'before' ? stopOf(state)?.button : undefined));
   const restarts = isStory && isOver;
   const back = isStory ? TEXT.previous : TEXT.restart;
   return (

@@ -2,7 +2,8 @@ import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
-import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
+import { sentenceOf, stopOf } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
@@ -40,14 +41,10 @@ export function Embed({ director, options }: EmbedProps) {
   const { show, teller } = useStore(director.store);
   // The author has no sentences for what the reader does.
   const isOwnCaption = options.isOwnCaption && teller !== 'reader';
-  const session = useSession();
-  const stop = useStore(lessonStore(session), (state) => stopOf(state));
-  const isTold = useStore(lessonStore(session), (state) => state.phase === 'playing');
-  const own = useStore(
-    lessonStore(session),
-    (state) => sentenceOf(state) ?? stopOf(state)?.intro ?? stopOf(state)?.name,
-  );
-  const setback = useStore(lessonStore(session), (state) => state.problems[0]);
+  const stop = useLesson(stopOf);
+  const isTold = useLesson((state) => state.phase === 'playing');
+  const own = useLesson((state) => sentenceOf(state) ?? stopOf(state)?.intro ?? stopOf(state)?.name);
+  const setback = useLesson((state) => state.problems[0]);
   const refusal = useView((state) => state.refusal?.message);
   const problem = usePlayback((state) => state.stopped) ?? setback ?? refusal;
   const isInPage = usePlayback((state) => state.fallback !== undefined);

@@ -4,7 +4,8 @@ import type { Action } from '../../../../scene/kit/scene.ts';
 import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
 import { viewOf } from '../../../features/lesson/stop-view.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { stopOf } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
@@ -28,9 +29,9 @@ interface EmbedStageProps {
 /** The stage, with the few controls that an embed offers. */
 export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
   const session = useSession();
-  const stop = useStore(lessonStore(session), (state) => stopOf(state));
+  const stop = useLesson(stopOf);
   const address = useView((state) => state.address);
-  const own = useStore(lessonStore(session), viewOf);
+  const own = useLesson(viewOf);
   const pod = useView(({ selection }) =>
     selection?.type === 'object' && selection.key.startsWith('Pod/') ? selection.key : undefined,
   );

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { isMap } from '../../../../model/view-addresses.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { stopOf } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
-import { useSession } from '../../../session/context.ts';
 import { useDrawnView } from '../../../session/selectors.ts';
 import { isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
@@ -15,7 +15,7 @@ import { OpenLink } from './OpenLink.tsx';
 /** Invites the reader to touch the map, and afterwards leads back to the story. */
 export function Header({ director, options }: { readonly director: Director; readonly options: EmbedOptions }) {
   const { teller, show } = useStore(director.store);
-  const stop = useStore(lessonStore(useSession()), (state) => stopOf(state));
+  const stop = useLesson(stopOf);
   const invites = isMap(useDrawnView()) && !isExercise(stop) && stop?.control === undefined;
   return (
     <div className={styles.header}>

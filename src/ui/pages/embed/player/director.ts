@@ -1,3 +1,4 @@
+import { Queue } from '../../../../stepping/queue.ts';
 import { runFromPayload, runToPayload } from '../../../../worker/run-file.ts';
 import { call, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
@@ -36,7 +37,8 @@ export class Director {
   readonly #options: EmbedOptions;
   /** The stop at which the lesson was left. */
   #left: Bookmark | undefined;
-  #work: Promise<unknown> = Promise.resolve();
+  /** A second press waits until the first one has its story. */
+  readonly #presses = new Queue();
 
   constructor(session: Session, options: EmbedOptions, first: Directing) {
     this.#session = session;
@@ -50,7 +52,7 @@ export class Director {
 
   /** An act is a move towards a goal or a task. Anywhere else it begins a story of its own. */
   act(teller: 'reader' | 'page', send: () => void): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#presses.add(async () => {
       const session = this.#session;
       await when(lessonStore(session), ({ isBusy }) => !isBusy);
       const state = lessonStore(session).getState();
@@ -76,7 +78,7 @@ export class Director {
 
   /** Drops what others have done, and stands where the author's story, or the stop that was left, begins. */
   returnToStory(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#presses.add(async () => {
       if (this.store.getState().teller === 'author') return;
       const session = this.#session;
       this.show.setPlaying(false);
@@ -101,12 +103,5 @@ export class Director {
       (payload) => ({ ...show.bookmark(), run: payload }),
       () => undefined,
     );
-  }
-
-  /** A second press waits until the first one has its story. */
-  #inTurn(task: () => Promise<void>): Promise<void> {
-    const turn = this.#work.then(task, task);
-    this.#work = turn;
-    return turn;
   }
 }

@@ -1,5 +1,6 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { Problems } from '../../../features/lesson/Problems.tsx';
 import { skip } from '../../../features/lesson/runner.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
@@ -111,11 +112,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
       {below}
       {live && <LiveBar />}
       {showsStops && <Overview />}
-      {lesson.problems.length > 0 && (
-        <p role="alert" className={styles.problem}>
-          {lesson.problems.join(' ')}
-        </p>
-      )}
+      <Problems />
       {isBlank && (
         <div
           className={styles.blank}

@@ -1,11 +1,10 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { objectsAt, type Stop } from '../../../../model/lessons/lesson.ts';
-import { isHandsOn } from '../../../../model/lessons/tasks.ts';
-import { withOnly } from '../../../../model/objects/only-objects.ts';
+import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { detourStore } from '../../../features/lesson/detour.ts';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
+import { narrowingOf } from '../../../features/lesson/stop-view.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
@@ -14,25 +13,21 @@ import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */
 export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   const session = useSession();
-  const { view } = session;
   const leftBySlides = useStore(detourStore(session), ({ detour }) => detour?.leftBySlides);
   // That picture's buttons would try other requests than the one that the stop sends.
   const sendsRequest = stop?.do !== undefined && !stop.touch && /^idea\/access/.test(stop.view ?? '');
   const isSilent = (useLesson(isAsking) && stop !== undefined) || sendsRequest;
-  const objects = useLesson(({ lesson, index }) => lesson && objectsAt(lesson, index));
-  const hasTasks = useLesson(({ lesson }) => lesson !== undefined && isHandsOn(lesson));
   const isPlaying = useLesson((state) => state.phase === 'playing' && !state.isHeld && playsWithoutBeats(state));
   const crop = useCrop();
   useEffect(() => {
     const allowed = stop === undefined || (!isSilent && stop.touch);
     const touch = allowed === true ? ['*'] : allowed || [];
-    const isNarrowed = stop !== undefined && (objects !== undefined || (hasTasks && stop.goal === undefined));
-    view.setState({
+    session.view.setState({
       guided: { touch, hasNote: false, isSilent, crop, isPresented: true, isPlaying, leftBySlides },
-      narrow: isNarrowed ? (state) => withOnly(state, objects) : undefined,
+      narrow: stop && narrowingOf(session),
     });
-    return () => view.setState({ guided: undefined, narrow: undefined });
-  }, [view, stop, isSilent, objects, hasTasks, crop, isPlaying, leftBySlides]);
+    return () => session.view.setState({ guided: undefined, narrow: undefined });
+  }, [session, stop, isSilent, crop, isPlaying, leftBySlides]);
   return (
     <Boundary>
       <ClusterDiagram

@@ -2,7 +2,8 @@ import { useEffect } from 'react';
 import { isPlayed } from '../../../../model/lessons/stop-kinds.ts';
 import { isViewAddress } from '../../../../model/view-addresses.ts';
 import { loadView } from '../../../../scene/views.ts';
-import { call, lessonStore, stopDataOf, stopOf } from '../../../features/lesson/store.ts';
+import { stopDataOf } from '../../../../stepping/stops.ts';
+import { call, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 

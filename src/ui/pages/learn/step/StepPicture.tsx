@@ -1,12 +1,11 @@
 import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import { objectsAt, shownAt } from '../../../../model/lessons/lesson.ts';
-import { hasShopAt, isHandsOn } from '../../../../model/lessons/tasks.ts';
-import { withOnly } from '../../../../model/objects/only-objects.ts';
+import { shownAt } from '../../../../model/lessons/lesson.ts';
+import { hasShopAt } from '../../../../model/lessons/tasks.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
-import { showOwnView, viewOf } from '../../../features/lesson/stop-view.ts';
+import { narrowingOf, showOwnView, viewOf } from '../../../features/lesson/stop-view.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
@@ -93,17 +92,14 @@ function SlowMotion({ notice }: { readonly notice: string }) {
 
 /** Tells the stage which objects and controls the step has. `isAside`: the reader is looking at something else. */
 function useGuidance(isAside: boolean): void {
-  const { view } = useSession();
+  const session = useSession();
   const stop = useLesson(stopOf);
   const isSilent = useLesson(isAsking);
-  const objects = useLesson(({ lesson, index }) => lesson && objectsAt(lesson, index));
-  const hasTasks = useLesson(({ lesson }) => lesson !== undefined && isHandsOn(lesson));
   const crop = useCrop();
   useEffect(() => {
     const allowed = stop && isWorkedOn(stop) && !isSilent && !isAside && stop.touch;
     const touch = allowed === true ? ['*'] : allowed || [];
-    const isNarrowed = !isAside && (objects !== undefined || (hasTasks && stop?.goal === undefined));
-    view.setState({
+    session.view.setState({
       guided: {
         touch,
         hasNote: stop?.nudge === true,
@@ -114,10 +110,10 @@ function useGuidance(isAside: boolean): void {
         hasEditor: stop?.edit !== undefined,
         hasChart: stop?.outage !== undefined,
       },
-      narrow: isNarrowed ? (state) => withOnly(state, objects) : undefined,
+      narrow: isAside ? undefined : narrowingOf(session),
     });
-    return () => view.setState({ guided: undefined, narrow: undefined });
-  }, [view, stop, isSilent, isAside, objects, hasTasks, crop]);
+    return () => session.view.setState({ guided: undefined, narrow: undefined });
+  }, [session, stop, isSilent, isAside, crop]);
 }
 
 /** Shows all parts of the cluster for as long as `isWhole` lasts, also when the lesson directs the stage anew. */

@@ -4,7 +4,7 @@ import { point } from '../../../../scene/kit/geometry.ts';
 import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
 import { person } from '../../../../scene/kit/sheet/shapes.ts';
 import { code } from '../../../features/lesson/Prose.tsx';
-import { call, lessonStore, stopDataOf } from '../../../features/lesson/store.ts';
+import { call, stopDataNow } from '../../../features/lesson/store.ts';
 import { TEXT } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
@@ -23,9 +23,8 @@ export function Symptom({ command }: { readonly command: string }) {
   const [output, setOutput] = useState<string>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is tried again as time passes.
   useEffect(() => {
-    const state = lessonStore(session).getState();
     // The goal's own measuring reports a cluster that cannot be asked.
-    call(session, 'symptom', stopDataOf(state, state.index)).then(setOutput, () => setOutput(undefined));
+    call(session, 'symptom', stopDataNow(session)).then(setOutput, () => setOutput(undefined));
   }, [session, now, isMet]);
   return (
     <div className={styles.symptom} data-met={isMet} data-shop="">

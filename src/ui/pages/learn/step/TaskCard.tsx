@@ -6,7 +6,7 @@ import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { next, restartStop, solveTask } from '../../../features/lesson/runner.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
-import { marksOf, noteSolutionSeen, openTaskOf } from '../../../features/lesson/task-steps.ts';
+import { marksOf, noteInVisit, openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Example } from '../../../features/tasks/Example.tsx';
@@ -47,13 +47,19 @@ export function TaskCard({
   const task = tasks[index];
   const hints = useHints(task ?? NO_TASK);
   useEffect(() => {
-    if (hints.isSolution) noteSolutionSeen(session);
+    if (hints.isSolution) noteInVisit(session, { sawSolution: true });
   }, [session, hints.isSolution]);
   const { request, question } = stop;
   const { wantedFile } = tools;
   const isSkipped = useLesson((state) => !homework && unsolvedIn(state).includes(state.index)) && !task;
   const isSolved = !task && !isSkipped;
   const hasVerdict = question && (homework || !tasks.slice(0, -1).some(({ showsAnswer }) => showsAnswer));
+  const prediction = question && (
+    <>
+      <Said className={styles.asked} text={question.ask} />
+      <Question isHeld />
+    </>
+  );
   const showResult = (): Promise<boolean> => {
     session.source.speed(stop.speed ?? 1);
     session.source.play();
@@ -62,14 +68,9 @@ export function TaskCard({
   return (
     <>
       {!homework && task && <Earlier stop={stop} done={tasks[index - 1]} />}
-      {homework && task && question && (
-        <>
-          <Said className={styles.asked} text={question.ask} />
-          <Question isHeld />
-        </>
-      )}
+      {homework && task && prediction}
       {homework ? (
-        <TaskList tasks={tasks} marks={marks} />
+        <TaskList tasks={tasks} />
       ) : (
         task && (
           <div className={styles.task}>
@@ -95,13 +96,8 @@ export function TaskCard({
         {hints.shown}
       </div>
       {isSkipped && <Said text={TEXT.skipped} />}
-      {isSolved && hasVerdict && (
-        <>
-          <Said className={styles.asked} text={question.ask} />
-          <Question isHeld />
-          <Said className={styles.say} text={stop.say} />
-        </>
-      )}
+      {isSolved && hasVerdict && prediction}
+      {isSolved && hasVerdict && <Said className={styles.say} text={stop.say} />}
       {isSolved && !hasVerdict && (
         <div className={styles.success} data-tone="good">
           <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />

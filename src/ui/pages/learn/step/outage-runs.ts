@@ -1,7 +1,7 @@
 /** The runs of an outage: the first without a fix, and the latest with one. Each is a branch of the cluster's history. */
 import type { OutageRun } from '../../../../model/lessons/outage.ts';
 import { report, restartStop } from '../../../features/lesson/runner.ts';
-import { call, lessonStore, stopDataOf, stopOf } from '../../../features/lesson/store.ts';
+import { call, lessonStore, stopDataNow, stopOf } from '../../../features/lesson/store.ts';
 import { forgetFiles, saveFiles } from '../../../features/tasks/files.ts';
 import { mark } from '../../../features/tasks/use-marking.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
@@ -31,11 +31,6 @@ export const runsStore = perSession(() => createImmerStore<Runs>(NO_RUNS));
 export const presentRun = ({ first, fix, second }: Runs): KeptRun | undefined => (fix === undefined ? first : second);
 
 const LOOK_EVERY_MS = 150;
-
-function stopDataNow(session: Session): ReturnType<typeof stopDataOf> {
-  const state = lessonStore(session).getState();
-  return stopDataOf(state, state.index);
-}
 
 async function whileBusy(session: Session, work: () => Promise<void>): Promise<void> {
   const store = runsStore(session);
