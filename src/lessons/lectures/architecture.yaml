@@ -188,7 +188,7 @@ stops:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
     until: { pods: app=shop, are: ready, count: 3 }
     stepwise: true
-    say: Nobody gave an order. Each part saw a card, did one job, and wrote the next card.
+    say: Nobody was in charge. Each part saw a card, did one job, and wrote the next card.
     notes: 'Each press shows one step, so let the class say who acts next. Wait once the pods have been created, and ask where they run. The answer is nowhere: they are only records. Point out that kubectl had finished long before the first container started.'
 
   - name: Who tells the kubelet?
@@ -838,7 +838,7 @@ stops:
     bullets:
       - You store a desired state. The API server checks it, and etcd keeps it.
       - Controllers create pods, the scheduler places them, and kubelets run them.
-      - No part gives orders. Each watches the API server and closes one gap.
+      - No part is in charge. Each watches the API server and closes one gap.
       - Customers need only pods and rules, so they outlast the control plane.
     notes: 'Go back to the list on the board, and let the class name the component for each item. Then hand out the link to the lab, in which they repair a cluster with this method.'
 

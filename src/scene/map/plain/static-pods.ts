@@ -18,7 +18,10 @@ import type { Cast } from './cast.ts';
 import { PLAIN } from './text.ts';
 
 const PARTS = ['apiserver', 'controller-manager', 'scheduler', 'etcd'] as const;
+const CLOUD = 'cloud-controller-manager';
 const POD_SIZE = 56;
+/** A file, its arrow and its pod need this much width. */
+const PLACE_WIDTH = 150;
 
 /** A node that also runs the reader's pods is drawn as a worker. */
 export function controlPlaneNode(sheet: Sheet, cast: Cast): string | undefined {
@@ -32,15 +35,21 @@ export function addStaticPods({ sheet, contents, layout: { agents, headEnd } }: 
   const [name = ''] = contents.nodes;
   const pods = objectsOf<Pod>(sheet.state, sheet.state.podsOnNode(name));
   const kubelet = viewOf(sheet.state.component(`kubelet@${name}`), 'kubelet');
-  const width = agents.width / 2;
-  const height = (agents.y - headEnd) / 2;
-  for (const [i, part] of PARTS.entries()) {
-    const isOwn = (key: string): boolean => key.endsWith(`${part}-${name}`);
+  const hasCloud = sheet.state.component(`${CLOUD}@${name}`) !== undefined;
+  const parts = hasCloud ? ([...PARTS, CLOUD] as const) : PARTS;
+  const columns = hasCloud && agents.width >= 3 * PLACE_WIDTH ? 3 : 2;
+  const width = agents.width / columns;
+  const height = (agents.y - headEnd) / Math.ceil(parts.length / columns);
+  for (const [i, part] of parts.entries()) {
+    const podName = part === 'etcd' || part === CLOUD ? `${part}-${name}` : `kube-${part}-${name}`;
+    const isOwn = (key: string): boolean => key.endsWith(podName);
     const pod = pods.find(({ metadata }) => isOwn(metadata.name));
     // Only etcd may run on other machines.
     if (pod === undefined && part === 'etcd') continue;
     const hasFile = kubelet?.pods.some(({ key, isStatic, stage }) => isStatic && stage === 'sync' && isOwn(key));
-    const { x, y } = centre(rect(agents.x + (i % 2) * width, headEnd + Math.floor(i / 2) * height, width, height));
+    const { x, y } = centre(
+      rect(agents.x + (i % columns) * width, headEnd + Math.floor(i / columns) * height, width, height),
+    );
     const isRunning = sheet.state.component(`${part}@${name}`)?.running;
     if (hasFile !== undefined) sheet.add(`file/${part}`, manifest(point(x - 42, y - 16), hasFile));
     if (pod !== undefined)

@@ -138,6 +138,17 @@ it('marks the static pod whose file is gone', () => {
   expect(red.map(({ id }) => id)).toEqual(['file/scheduler']);
 });
 
+it('draws the cloud controller manager’s file too, apart from the controller manager’s', () => {
+  const reader = new Reader(picture).start({ workers: 1, profile: 'cloud' });
+  Object.assign(reader, { subject: 'Node/kind-control-plane' });
+  const text = 'ssh kind-control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root\n';
+  const { boxes } = reader.act({ act: 'type', terminal: '1', text }).wait(25_000).scene();
+  const files = boxes.filter(({ id }) => id.startsWith('file/'));
+  expect(files).toHaveLength(5);
+  const red = files.filter(({ marks }) => JSON.stringify(marks).includes(BAD));
+  expect(red.map(({ id }) => id)).toEqual(['file/controller-manager']);
+});
+
 it('is drawn even while its stage has no height', () => {
   expect(pictureFlaws(new Reader(picture).scene({ width: 800, height: 0 }))).toEqual([]);
 });
