@@ -25,3 +25,26 @@ test('a figure loads its parts from another origin where a policy forbids worker
     docs.close();
   }
 });
+
+test('a figure’s worker waits for a missing part instead of starting again', { tag: '@long' }, async ({ page }) => {
+  const orrery = await someHost('/orrery/', { headers: STRICT });
+  const docs = await someHost('/', {
+    pages: {
+      '/': `<!doctype html><title>Docs</title><script src="${orrery.url}kube-orrery.js"></script><pre class="orrery">${FIGURE}</pre>`,
+    },
+  });
+  // A job that starts again loads its part through `load`, which fails here for the controllers.
+  await page.context().route('**/figures/engine.js', async (route) => {
+    const response = await route.fetch();
+    const refusal = `;{ const { load } = orreryFigureScripts;
+      orreryFigureScripts.load = (file) => file.startsWith('./controllers.') ? Promise.reject(file) : load(file); }`;
+    await route.fulfill({ response, body: `${await response.text()}\n${refusal}` });
+  });
+  try {
+    await page.goto(docs.url);
+    await expect(page.getByRole('img').getByText('once', { exact: true })).toBeVisible({ timeout: 60_000 });
+  } finally {
+    orrery.close();
+    docs.close();
+  }
+});

@@ -47,7 +47,12 @@ export function partScripts(owner: PartsOwner): Plugin {
           part.code = `${scripts}.arrived[${keyOf(part)}]=${functionOf(part)};`;
         }
         const require = `(file)=>${scripts}.loaded[file]??${scripts}.load(file)`;
-        const start = `${scripts}={loaded:{},arrived:{},needs:${JSON.stringify(needs)},require:${require}};`;
+        const byName = parts.flatMap(({ facadeModuleId, fileName }) => {
+          const name = /engine\/parts\/([\w-]+)\.ts$/.exec(facadeModuleId ?? '')?.[1];
+          return name === undefined ? [] : [[name, nameOf(fileName)]];
+        });
+        const named = owner === 'orreryFigure' ? `parts:${JSON.stringify(Object.fromEntries(byName))},` : '';
+        const start = `${scripts}={loaded:{},arrived:{},needs:${JSON.stringify(needs)},${named}require:${require}};`;
         entry.code = start + first.map(callOf).join('');
         for (const chunk of first) if (chunk !== entry) delete bundle[chunk.fileName];
       },

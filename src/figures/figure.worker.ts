@@ -1,5 +1,6 @@
 /** `figures/engine.js`: runs figures in a reader's browser. What it loads on demand is in classic scripts beside it. */
-import { allowParts } from '../worker/part-scripts.ts';
+import { addPart, loadMissingPartsWith } from '../engine/kernel/parts.ts';
+import { allowParts, importPartNow } from '../worker/part-scripts.ts';
 import { type Job, type Reply, replyTo } from './jobs.ts';
 
 export interface FigureEngineScope {
@@ -13,6 +14,10 @@ allowParts('orreryFigure');
 
 if ('document' in self) (self as FigureEngineScope).orreryReplyTo = replyTo;
 else {
+  loadMissingPartsWith((name) => {
+    const code = importPartNow('orreryFigure', name)?.default;
+    if (code !== undefined) addPart(name, code);
+  });
   const scope = self as unknown as { onmessage(event: { data: Job }): void; postMessage(said: FromFigureWorker): void };
   scope.onmessage = ({ data }) =>
     void replyTo(data).then(

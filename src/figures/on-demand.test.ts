@@ -1,9 +1,10 @@
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 // This module declares the part `controllers`.
 import type {} from '../engine/api/kinds/later-checks.ts';
-import { forgetParts, part, partMissedIn } from '../engine/kernel/parts.ts';
-import { loadAllParts } from '../engine/parts.ts';
+import { addPart, forgetParts, loadMissingPartsWith, part, partMissedIn } from '../engine/kernel/parts.ts';
+import { loadAllParts, PARTS } from '../engine/parts.ts';
 import { type Job, replyTo } from './jobs.ts';
+import { withParts } from './on-demand.ts';
 
 afterAll(loadAllParts);
 
@@ -21,4 +22,15 @@ run: kubectl create job once --image=busybox:1.37 -- sh -c 'echo done'`;
 
   loadAllParts();
   expect(await replyTo(job)).toEqual(reply);
+});
+
+it('starts again only for a part that its host could not load at once', async () => {
+  forgetParts();
+  loadMissingPartsWith((name) => {
+    if (name !== 'jq') addPart(name, PARTS[name]);
+  });
+  onTestFinished(() => loadMissingPartsWith(undefined));
+  const work = vi.fn(() => [part('controllers'), part('helm'), part('jq')]);
+  await withParts(work);
+  expect(work).toHaveBeenCalledTimes(2);
 });

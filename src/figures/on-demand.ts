@@ -6,7 +6,7 @@ import { loadFigureViews } from './camera.ts';
 /** They are small, and most figures need them. */
 const USUAL_PARTS: readonly PartName[] = ['pictures', 'queries'];
 
-/** Loads a figure's view. It also loads the parts that the figure is likely to need, so that its run need not be repeated. */
+/** Loads a figure's view. The parts that it is likely to need are downloaded at the same time. */
 export async function loadAhead({ view, text }: Figure): Promise<void> {
   const parts: readonly PartName[] = text.includes('kubectl') ? [...USUAL_PARTS, 'terminal'] : USUAL_PARTS;
   // A name such as `$pod` is known only during the run, but the view is the same for any pod.
@@ -14,7 +14,7 @@ export async function loadAhead({ view, text }: Figure): Promise<void> {
   await Promise.all([loadFigureViews(addresses), ...parts.map(loadPart)]);
 }
 
-/** Does the work. Whenever it misses a part of the engine, that part is loaded and the work starts again. */
+/** A page without a worker cannot wait for a part of the engine in mid-run, so it loads it and starts the work again. */
 export async function withParts<Result>(work: () => Result): Promise<Result> {
   let result: Result | undefined;
   const missed = partMissedIn(() => {

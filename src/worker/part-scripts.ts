@@ -8,6 +8,8 @@ interface Scripts {
   readonly arrived: Readonly<Record<string, (exports: object, require: Scripts['require']) => void>>;
   /** The scripts that each one needs beside the first, in the order in which they have to run. */
   readonly needs: Readonly<Record<string, readonly string[]>>;
+  /** For figures: the script of each part of the engine, by the part's name. */
+  readonly parts?: Readonly<Record<string, string>>;
   /** Gives what is loaded, and otherwise calls `load`. */
   require(file: string): object;
   load(file: string): Promise<object>;
@@ -35,26 +37,48 @@ export function allowParts(owner: PartsOwner, beforeRetry?: () => Promise<void>)
   const scripts = scope[`${owner}Scripts`];
   // The development server has modules.
   if (scripts === undefined) return;
-  const { loaded, arrived, needs } = scripts;
   const own = scope.engineUrl ?? scope.document?.currentScript?.src ?? scope.location.href;
   const fetchAll = scope.document ? pageLoader(scope.document) : workerLoader(scope);
   scripts.load = async (file) => {
-    const files = [...(needs[file] ?? []), file];
     try {
-      await fetchAll(files.filter((one) => !(one in arrived)).map((one) => new URL(one, own).href));
+      await fetchAll(missingUrls(scripts, file, own));
     } catch (error) {
       if (beforeRetry === undefined) throw error;
       await beforeRetry();
       return scripts.load(file);
     }
-    for (const one of files) {
-      if (one in loaded) continue;
-      const exports = {};
-      (arrived[one] as Scripts['arrived'][string])(exports, scripts.require);
-      loaded[one] = exports;
-    }
-    return loaded[file] as object;
+    return run(scripts, file);
   };
+}
+
+/** Blocks a worker until a part of the engine has arrived, and gives its exports. Undefined if it does not arrive. */
+export function importPartNow(owner: PartsOwner, name: string): { readonly default?: unknown } | undefined {
+  const scope = self as unknown as Scope;
+  const scripts = scope[`${owner}Scripts`];
+  const file = scripts?.parts?.[name];
+  if (scripts === undefined || file === undefined) return undefined;
+  try {
+    scope.importScripts(...missingUrls(scripts, file, scope.engineUrl ?? scope.location.href));
+  } catch {
+    return undefined;
+  }
+  return run(scripts, file);
+}
+
+const filesFor = ({ needs }: Scripts, file: string): string[] => [...(needs[file] ?? []), file];
+
+const missingUrls = (scripts: Scripts, file: string, base: string): string[] =>
+  filesFor(scripts, file).flatMap((one) => (one in scripts.arrived ? [] : new URL(one, base).href));
+
+function run(scripts: Scripts, file: string): object {
+  const { loaded, arrived } = scripts;
+  for (const one of filesFor(scripts, file)) {
+    if (one in loaded) continue;
+    const exports = {};
+    (arrived[one] as Scripts['arrived'][string])(exports, scripts.require);
+    loaded[one] = exports;
+  }
+  return loaded[file] as object;
 }
 
 type Loader = (urls: readonly string[]) => Promise<unknown>;

@@ -20,10 +20,18 @@ export function addPart(name: PartName, code: unknown): void {
 /** For tests, which play a page that has downloaded nothing yet. */
 export const forgetParts = (): void => loaded.clear();
 
+let loadAtOnce: ((name: PartName) => void) | undefined;
+
+/** For a host that can wait for a download in the middle of a step. `load` adds the part if it can. */
+export function loadMissingPartsWith(load: typeof loadAtOnce): void {
+  loadAtOnce = load;
+}
+
 let missed: PartName | undefined;
 
 /** Stops the work at hand if the part is not loaded. Look it up before changing anything outside a component's step. */
 export function part<Name extends PartName>(name: Name): Parts[Name] {
+  if (loadAtOnce && missed === undefined && !loaded.has(name)) loadAtOnce(name);
   const found = loaded.get(name);
   if (found === undefined) {
     missed ??= name;
