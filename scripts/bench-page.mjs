@@ -24,6 +24,7 @@ const FIGURES = {
   'page-click-story': async () => (await timesOfClicks(await pageOnline(), base)).story,
   'page-load-task': taskOfLoading,
   'gallery-memory': (page) => memoryOfGallery(page, base),
+  'gallery-memory-live': (page) => memoryOfGallery(page, base, true),
   'page-frames-1x': (page) => framesWhile(page, 'speed=1', 100),
   'page-frames-story': (page) => framesWhile(page, '', 100),
   'page-frames-fleet': (page) => framesOfFleet(page, base),

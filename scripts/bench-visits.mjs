@@ -99,20 +99,34 @@ export async function lessonOpening(page, base) {
   return Math.max(...times);
 }
 
-/** MB of the renderer (PSS, on Linux) of the gallery's first twenty figures, while the third of three is being played. */
-export async function memoryOfGallery(page, base) {
+/**
+ * MB of the renderer (PSS, on Linux) of a page with twenty of the gallery's recorded or live figures, which are repeated
+ * if it has fewer. Three recorded or six live ones are played in turn, and the highest reading counts.
+ */
+export async function memoryOfGallery(page, base, areLive = false) {
   const address = new URL('figures/index.html', base).href;
-  let count = 0;
   const whole = await (await fetch(address)).text();
-  const body = whole.replace(/<kube-orrery.*<\/kube-orrery>/g, (element) => (++count <= 20 ? element : ''));
+  const all = whole.match(/<kube-orrery.*<\/kube-orrery>/g).filter((one) => one.includes('isPlayable') === areLive);
+  if (all.length === 0) throw new Error('The gallery has no such figure. Build it whole, with `npm run build`.');
+  const figures = Array.from({ length: 20 }, (_, i) => all[i % all.length]);
+  const head = '<!doctype html><script defer src="../kube-orrery.js"></script>';
+  const body = `${head}<body style="width:720px">${figures.join('')}`;
   await page.route(address, (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }));
   await page.goto(address);
-  for (const index of [0, 3, 6]) {
-    const figure = page.locator('kube-orrery').nth(index);
-    await figure.getByRole('button', { name: /^Play/ }).first().click();
+  const readings = [];
+  for (let turn = 0; turn < (areLive ? 6 : 3); turn++) {
+    const figure = page.locator('kube-orrery').nth(3 * turn);
+    await figure.scrollIntoViewIfNeeded();
+    await (areLive ? figure.locator('.panel button') : figure.locator('button.main')).first().click();
     await figure.getByRole('button', { name: 'Pause' }).waitFor({ timeout: 120_000 });
     await page.waitForTimeout(9_000);
+    readings.push(await memoryOfRenderer(page));
   }
+  if (process.env.EACH) console.error(readings);
+  return Math.max(...readings);
+}
+
+async function memoryOfRenderer(page) {
   const session = await page.context().browser().newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const kB = ({ id }) => Number(/^Pss:\s*(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))[1]);
