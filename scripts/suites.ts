@@ -144,6 +144,7 @@ export const LONG: readonly string[] = [
   'src/figures/check.test.ts',
   'src/figures/compositions.test.ts',
   'src/figures/map.test.ts',
+  'src/figures/released.test.ts',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/headless/picture-moves.test.ts',

@@ -86,7 +86,8 @@ export function conditionsPage(): string {
 
 const FLOWS: Readonly<Record<string, string>> = {
   '10/s': 'To the first Service, from a node. A cloud’s public Service gets them from outside.',
-  'frontend -> api': 'From a pod of the workload frontend to the Service api, by its DNS name.',
+  'frontend -> api':
+    'From a pod of the workload frontend to the Service api, by its DNS name. When that pod stops, another takes over.',
   'frontend -> api.shop:8080/path': 'The same with a namespace, a port and a path.',
   'frontend -> api -> db, frontend -> db 2/s': 'Three flows. A list works too.',
   'outside -> web': "Through the Service's node port or load balancer.",
@@ -165,7 +166,7 @@ export function figuresPage(): string {
     'Any other switch or slider starts the figure again. For two weights that add up to 100, write `field: backendRefs.1.weight, rest: backendRefs.0.weight`.',
     fieldTable(only(fields, isControl)),
     '## The map',
-    'Unless the figure has `users`, the map sends requests through the first Ingress or Gateway, or else to a Service, preferring one that no app calls. Known databases and queues get none, nor does a figure whose `prepare` ends with `wait`. Without `layers`, it chooses these:',
+    'Unless the figure has `users`, the map sends requests through the first Ingress or Gateway, or else to a Service, preferring one that no app calls. Known databases and queues get none, nor does a figure whose `prepare` ends with `wait`. A script gets neither users nor add-ons if they could change its outcome: if it has an autoscaler, reads output, logs or metrics, deals with the Ingress controller, sends requests itself, or sleeps for over ten minutes. Write `users` or `view: map` to get them anyway. Without `layers`, it chooses these:',
     table(
       ['layer', 'is on'],
       explained([...MAP_LAYERS], LAYERS).map(([name, text]) => [code(name), text]),

@@ -137,6 +137,11 @@ export class Camera {
     return { ...plain, tints, boxes: [...plain.boxes, ...outlinesOf(outlined)] };
   }
 
+  /** A sentence below the picture calls things what the picture does. */
+  inOwnWords(sentence: string): string {
+    return this.#relabel?.(sentence) ?? sentence;
+  }
+
   /** A screen reader gets the author's words too, and is spared the system's pods. */
   readonly #described = (box: Box): Box => {
     if (box.id.startsWith('Pod/kube-system/')) return { ...box, label: undefined };
@@ -167,7 +172,8 @@ export class Camera {
   #scene(view: string, names: readonly string[], exposure: Exposure, focus: Focus): FigureScene {
     const { layout, bands, requests, isMeasuring } = exposure;
     const { width, height } = sizeOf(this.#figure.text, layout);
-    const [size, watched] = [{ width, height }, this.#watched];
+    const size = { width, height };
+    const watched = this.#watched;
     const [idea = '', subject = ''] = names;
     const figure = { settled: this.#settled, placed: this.#placedPods(), colourOf: this.#colourOf, hides: this.#hides };
     const picture = view === 'idea/NAME' ? pictures.get(idea) : undefined;
@@ -246,7 +252,13 @@ export class Camera {
         ? undefined
         : this.#counter(counterOf('lost requests', namespace));
     return {
-      ...{ parts, namespace, pod: this.#pod, failing, received, isClosed, isTimed },
+      parts,
+      namespace,
+      pod: this.#pod,
+      failing,
+      received,
+      isClosed,
+      isTimed,
       counter:
         own ??
         (lost && (isTimed || lost.isBad || parts.includes('counter')) && !this.#hides('lost requests')

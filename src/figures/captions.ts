@@ -124,6 +124,13 @@ export class Captions {
     this.#since.actedAt ??= this.#watch.cluster.now;
   }
 
+  /** Gives the captions that are being held back, which then wait no longer. */
+  releaseDue(): FigureCaption[] {
+    const due = [...this.#due.keys()];
+    this.#due.clear();
+    return due;
+  }
+
   /** An object has changed, or a fault has begun or ended. */
   noteChange(isOfFaults: boolean): void {
     this.#since.hasChanged ||= this.#isLive || this.#since.actedAt !== undefined;
@@ -152,12 +159,11 @@ export class Captions {
       // It did come true, so neither the run nor the check should wait for it.
       this.shown.add(caption);
     }
+    // Without a fault, or with one that ends by itself, the state may be over before the wait is.
+    const isLasting = this.#watch.cluster.faults.some(({ until }) => until === undefined || until > now + REROUTING_MS);
     const waits = ([{ when }, since]: [FigureCaption, number]): boolean =>
-      (when as Condition).objects === 'Node' && now < since + REROUTING_MS && arePodsFailing;
-    if ([...this.#due].every(waits)) return [];
-    const due = [...this.#due.keys()];
-    this.#due.clear();
-    return due;
+      (when as Condition).objects === 'Node' && now < since + REROUTING_MS && arePodsFailing && isLasting;
+    return [...this.#due].every(waits) ? [] : this.releaseDue();
   }
 
   get #conditional(): FigureCaption[] {

@@ -200,3 +200,21 @@ it('fields of pods that have no card are reported', () => {
   const { warnings } = built('web', 'show: [deploy/web]\nfields: { pods: priority }\nrun: none');
   expect(warnings).toEqual([expect.stringContaining('No card of "pods"')]);
 });
+
+it('a Service makes the calls of an app that is not drawn', () => {
+  const { last } = built(
+    'a b c',
+    'show: [deployment/a, service/b, service/c]\nusers: a -> b -> c\nuntil: request answered',
+  );
+  expect(linesIn(last.boxes)).toHaveLength(2);
+});
+
+it('the picture of flows has room for users and five apps, and speaks of no policy where there is none', () => {
+  const { last, wide, warnings } = built(
+    'a b c d e',
+    'view: idea/reach\nusers: users -> a -> b, c -> b, c -> e, d -> e\nuntil: request answered',
+  );
+  expect(last.boxes.filter(({ id }) => id.startsWith('gate/'))).toHaveLength(5);
+  expect(wide.at(-1)?.caption).not.toMatch(/policies allow/);
+  expect(warnings).toEqual([]);
+});

@@ -72,7 +72,8 @@ const throughProxy: Flows = (cluster) => {
   return ownObjects(cluster, 'Gateway')
     .slice(0, 1)
     .map(({ metadata: { namespace, name } }) => ({
-      ...{ to: `Gateway/${namespace}/${name}`, perSecond: 4 },
+      to: `Gateway/${namespace}/${name}`,
+      perSecond: 4,
       ...(route?.spec?.hostnames && { host: route.spec.hostnames[0] }),
     }));
 };

@@ -49,6 +49,7 @@ export function completed({ users = [], namespace, cluster, text, files }: Figur
     perSecond: flow.from === undefined && users.length < 2 ? 5 : 1.5,
     ...(!isFirst && { name: `${flow.from ?? 'users'} to ${to}${place}` }),
     ...(!isFromOutside && { from: '$entry' }),
+    ...(flow.from && !/^(outside$|\*$|Pod\/|\$)/.test(flow.from) && { fromWorkload: flow.from }),
     ...flow,
     to,
   };

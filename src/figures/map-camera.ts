@@ -29,6 +29,7 @@ import {
   hasPodWithoutRoom,
   isOnMap,
   kindOfPart,
+  mayAddRows,
   struckControlPlanes,
   WORKLOADS,
 } from './map-parts.ts';
@@ -40,8 +41,8 @@ export interface MapExposure extends Planning {
   readonly sight: FigureSight;
 }
 
-/** In pixels: for a row or a message that comes later. Beyond that, the rows get lower. */
-const HEADROOM = 80;
+/** In pixels: for a row that comes later, or else for a line about a node. Beyond that, the rows get lower. */
+const HEADROOM = { row: 80, line: 20 };
 const NO_CARDS: Plan = { parts: [], needs: [], joins: [] };
 /** Both the map and the cards have a margin, and one is enough between them. */
 const SHARED_MARGIN = 12;
@@ -80,7 +81,8 @@ export class MapCamera {
     const options = { ...this.#options(state, focus, exposure, lacksRoom), struck };
     const drawAt = (height?: number): CompactMap => compactMap(state, own, { width, height }, options);
     // Where no build has measured the film, its first frame decides.
-    const estimate = (): number => (this.#estimates[layout] ??= drawAt().needs.height + HEADROOM);
+    const estimate = (): number =>
+      (this.#estimates[layout] ??= drawAt().needs.height + (mayAddRows(this.#figure) ? HEADROOM.row : HEADROOM.line));
     const measured = isFinal ? planned : undefined;
     const asked = paper.height && paper.height - below;
     const { scene, needs, gist } = drawAt(asked ?? measured ?? (isMeasuring ? undefined : estimate()));

@@ -22,6 +22,10 @@ export const isOnMap = (part: string): boolean =>
 
 const allActions = (figure: Figure): Step[] => [...(figure.run ?? []), ...controlActions(figure)];
 
+/** Whether objects may be created after the first frame. In a task, the reader can type any command. */
+export const mayAddRows = (figure: Figure): boolean =>
+  figure.task !== undefined || /\b(apply|create|run|expose|autoscale|helm)\b/.test(JSON.stringify(allActions(figure)));
+
 const AGENT_OF_FAULT: Readonly<Partial<Record<string, string>>> = {
   'kubelet-stop': 'kubelet',
   'runtime-stop': 'containerd',

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Figure } from '../model/figures/figure.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
-import { checkFigure, loadFigures, readFigure, record } from './index.ts';
+import { checkFigure, loadFigures, readFigure, record, stillOf } from './index.ts';
 
 await loadFigures();
 
@@ -132,4 +132,58 @@ until: new pod ready`);
   expect(idsIn(last, 'stem/note/')).toEqual(['stem/note/deployment/api']);
   expect(textOf(last.boxes)).not.toContain('log-collector');
   expect(idsIn(last, 'outline/')).toContain('outline/Deployment/default/api');
+});
+
+it('a flow keeps its arrow while its pod is replaced, and goes on from the new one', () => {
+  const { film, cluster } = record(
+    figureOf(`prepare:\n${appsNamed('a', 'b')}\nusers: a -> b\nrun: kubectl delete pod -l app=a`),
+  );
+  expect(new Set(film.frames.map(({ scene }) => scene.wires.length))).toEqual(new Set([1]));
+  expect(film.frames.at(-1)?.scene.wires).toMatchObject([{ isDashed: false }]);
+  expect(cluster.users()).toMatchObject([{ isAsking: true, served: { percent: 100 } }]);
+});
+
+it('the row that users call comes first, and an empty Service counts its pods once', () => {
+  const { first, last } = onPhone(`prepare:\n${appsNamed('a', 'queue')}
+users: queue
+run: kubectl scale deploy/queue --replicas=0
+until: request lost`);
+  expect(idsIn(first, 'Service/')[0]).toBe('Service/default/queue');
+  expect(textOf(last.boxes).match(/0 of 0/g)).toHaveLength(1);
+});
+
+it('without a build, a map keeps room for a row only if one may come', () => {
+  const heightWith = (command: string): number =>
+    stillOf(figureOf(`manifest: ./api.yaml\ninteractive: true\nbutton: { label: Go, run: ${command} }`)).wide.height;
+  expect(heightWith('kubectl delete pod $pod')).toBeLessThan(heightWith('kubectl run more --image=nginx') - 50);
+});
+
+it('narration uses the words of the author', () => {
+  const { film } = record(
+    figureOf('manifest: ./api.yaml\nwords: { kind-worker: rack-a }\nrun: { unplug: kind-worker }\nuntil: request lost'),
+  );
+  const said = film.frames.map(({ caption }) => caption).join(' ');
+  expect(said).toContain('rack-a');
+  expect(said).not.toMatch(/kind-worker\b/);
+});
+
+it('an autoscaler at its maximum is not called the desired state', () => {
+  const manifest = readFileSync('src/figures/gallery/autoscaler.yaml', 'utf8').replace(
+    'maxReplicas: 10',
+    'maxReplicas: 2',
+  );
+  const { caption } = stillOf(figureOf(`manifest: ${JSON.stringify(manifest)}\nusers: 8/s`));
+  expect(caption).toMatch(/add pods to shop.*maximum of 2/);
+});
+
+it('a node whose kubelet is down has no green dot', () => {
+  const { film } = record(
+    figureOf('manifest: ./api.yaml\nrun: { stop: kubelet@kind-worker }\nuntil: { faults: kubelet-stop }'),
+  );
+  const dotsIn = (frame: number): unknown[] | undefined =>
+    film.frames
+      .at(frame)
+      ?.scene.boxes.find(({ id }) => id === 'node/kind-worker')
+      ?.marks.flatMap((mark) => (mark.type === 'rect' && mark.width === mark.height ? mark.fill : []));
+  expect(dotsIn(-1)).not.toEqual(dotsIn(0));
 });

@@ -5,6 +5,7 @@ import { appsOf } from '../health/apps/apps.ts';
 import { calmOf, troubleOf } from '../health/at-rest.ts';
 import { summaryOf } from '../health/summary.ts';
 import type { Mirror } from '../mirror/mirror.ts';
+import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
 import type { Situation } from '../scene/kit/scene.ts';
 import { brokenText } from '../words/index.ts';
@@ -33,5 +34,14 @@ export function narrationOf(state: Mirror, cluster: SimulatedCluster): string {
   const fault = summaryOf(state.health).line?.id === 'pods' ? state.faults.at(-1) : undefined;
   if (fault !== undefined) return brokenText(fault);
   if (trouble !== undefined) return trouble.rest;
-  return apps.count > 0 ? TEXT.calm : '';
+  return ofAutoscalers(cluster) ?? (apps.count > 0 ? TEXT.calm : '');
+}
+
+function ofAutoscalers(cluster: SimulatedCluster): string | undefined {
+  const capped = (cluster.list('HorizontalPodAutoscaler') as HorizontalPodAutoscaler[]).find(
+    ({ spec, status }) =>
+      status?.desiredReplicas === spec.maxReplicas &&
+      status.conditions?.some(({ reason }) => reason === 'TooManyReplicas'),
+  );
+  return capped && TEXT.capped(capped.spec.scaleTargetRef.name, capped.spec.maxReplicas);
 }

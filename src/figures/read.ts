@@ -9,13 +9,13 @@ import { actionListsOf, controlActions } from '../model/figures/controls.ts';
 import { type Figure, type FigureMistake, MAX_FIGURE_BYTES, plainText } from '../model/figures/figure.ts';
 import { partsIn, usesMap } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/lessons/lesson.ts';
-import { IDEAS, isIdea } from '../model/view-addresses.ts';
-import { addOnsFor } from '../scene/figure/add-ons.ts';
+import { IDEAS } from '../model/view-addresses.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/objects.ts';
 import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
 import { writtenPath } from './controls/spelling.ts';
 import { variablesOf, withValue } from './controls/values.ts';
+import { extrasOf } from './extras.ts';
 import { FILE_IN_COMMAND, filesOf, isInline, laptopName, objectsIn } from './files.ts';
 import { layersOf } from './map-parts.ts';
 import { namespaceOf } from './namespace.ts';
@@ -91,7 +91,9 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   );
   const complaints = [...ofSense(written, figure), ...ofParts(written, objects), ...ofActs(figure)];
   if (complaints.length > 0) return all(complaints);
-  return { figure: isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure };
+  const drawn = isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure;
+  const { install, users } = extrasOf(drawn);
+  return { figure: { ...drawn, users, install: written.install ?? install } };
 }
 
 function flawOfFile(name: string, text: string): string | undefined {
@@ -125,17 +127,25 @@ function figureOf(
     list.map((one) => (isInline(one) ? add('manifest.yaml', one) : renamed(one)));
   const { task, view, captions = [] } = written;
   return {
-    ...{ text, namespace, files, cluster: { seed: 1, ...written.cluster }, let: written.let ?? {} },
-    ...{ users: written.users ?? written.traffic, until: written.until, counter: written.counter },
-    ...{ view, look: written.look ?? [], choices: written.choices, still: written.still },
-    ...{ hide: written.hide, words: written.words, notes: written.notes, fields: written.fields },
+    text,
+    namespace,
+    files,
+    cluster: { seed: 1, ...written.cluster },
+    let: written.let ?? {},
+    users: written.users ?? written.traffic,
+    until: written.until,
+    counter: written.counter,
+    view,
+    look: written.look ?? [],
+    choices: written.choices,
+    still: written.still,
+    hide: written.hide,
+    words: written.words,
+    notes: written.notes,
+    fields: written.fields,
     title: written.title ?? plainText(captions[0]?.say ?? task?.text ?? TEXT.untitled),
     manifest: manifests(written.manifest),
-    install:
-      written.install ??
-      (isIdea(view ?? '') || (!view && (/\busers:/.test(text) || (usesMap(text) && partsIn(text).includes('users'))))
-        ? addOnsFor([text, ...Object.values(files)].join('\n'))
-        : []),
+    install: written.install ?? [],
     prepare: steps(written.prepare),
     run: written.run && steps(written.run),
     show: written.view === undefined ? partsIn(text) : (written.show ?? []),

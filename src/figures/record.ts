@@ -51,7 +51,8 @@ const QUIET_WITH_FAULT_MS = 320_000;
 /** What never ends, such as a CronJob, is cut off after so many steps. */
 const MOST_STEPS = 150;
 /** Requests go on for so long after the last step, and where nothing else happens. */
-const [TAIL_MS, TRAFFIC_ONLY_MS] = [3_200, 8_000];
+const TAIL_MS = 3_200;
+const TRAFFIC_ONLY_MS = 8_000;
 /** After the last caption, a back-off is followed for so long. */
 const REPEATING_MS = 75_000;
 const LEAD_MS = 1_500;
@@ -132,16 +133,20 @@ export function filmsOf(figure: Figure, { spans, plan }: Fit = {}): Films {
 export function stillOf(figure: Figure, fit: Fit = {}, filmIn: Films = filmsOf(figure, fit)): Still {
   const { recorderFor, controls } = begin(figure, firstValueOf(figure));
   const firstIn = (layout: FigureLayout): Shot => recorderFor({ layout, ...fit }).shots[0] as Shot;
-  // A picture whose subject is created after Play has little to show at first.
-  const { lack, isBlank } = firstIn('wide').scene;
-  const isEmpty = lack !== undefined;
-  const still = figure.still ?? defaultsOf(figure).still ?? (isEmpty || (isBlank && !figure.task) ? 'end' : 'start');
-  const isAtEnd = controls.canPlay && !loneButtonOf(figure) && still === 'end';
+  const first = firstIn('wide');
+  const isEmpty = first.scene.lack !== undefined;
+  const isAtEnd = controls.canPlay && opensAtEnd(figure, first);
   const [wide, narrow] = (['wide', 'narrow'] as const).map((layout) =>
     isAtEnd || isEmpty ? filmIn(layout).frames.at(isAtEnd ? -1 : 0) : firstIn(layout),
   ) as [FilmFrame, FilmFrame];
   const drawings = { wide: stillDrawingOf(wide.scene), narrow: { ...stillDrawingOf(narrow.scene), label: '' } };
   return { ...fit, controls: { ...controls, ...(isAtEnd && { isAtEnd }) }, caption: wide.caption, ...drawings };
+}
+
+/** A picture whose subject is created after Play has little to show at first. */
+function opensAtEnd(figure: Figure, { scene: { lack, isBlank } }: Shot): boolean {
+  const usual = lack !== undefined || (isBlank && !figure.task) ? 'end' : 'start';
+  return !loneButtonOf(figure) && (figure.still ?? defaultsOf(figure).still ?? usual) === 'end';
 }
 
 /** Throws a `LessonError`, with the path of the figure's key, for what the cluster refuses or what never happens. */
@@ -159,7 +164,8 @@ export function record(written: Figure, options: RecordOptions = {}): Recorded {
   const run = new FigureRun(figure, performer, recorder);
   if (controls.canPlay) run.playScript(script);
   for (const move of moves) run.playMove(filledIn(move === true ? figure.buttons[0]?.run : [move].flat()), move);
-  const film = timed(withoutEmptyStart(recorder.shots));
+  const beginsWithStill = `${value}` === `${firstValueOf(written)}` && !opensAtEnd(written, recorder.shots[0] as Shot);
+  const film = timed(withoutEmptyStart(recorder.shots), beginsWithStill);
   const traffic = audit?.findings(host.cluster, (recorder.shots.at(-1)?.position.at ?? 0) + 200) ?? [];
   return {
     film: { ...film, run: { options: figure.cluster, inputs: host.inputs } },
@@ -171,7 +177,8 @@ export function record(written: Figure, options: RecordOptions = {}): Recorded {
 
 /** A picture whose subject is created after Play begins when it has something to show. */
 function withoutEmptyStart(shots: readonly Shot[]): readonly Shot[] {
-  const [first, shown] = [shots[0] as Shot, shots.findIndex(({ scene }) => scene.lack === undefined)];
+  const first = shots[0] as Shot;
+  const shown = shots.findIndex(({ scene }) => scene.lack === undefined);
   const own = shots[shown];
   if (own === undefined || shown === 0 || own.moves > 0) return shots;
   const { caption, isWritten, isFiller } = first.caption === first.scene.lack ? own : first;
@@ -204,7 +211,8 @@ class FigureRun {
 
   playScript(stops: readonly Stop[]): void {
     const { until, task } = this.#figure;
-    const [performer, recorder] = [this.#performer, this.#recorder];
+    const performer = this.#performer;
+    const recorder = this.#recorder;
     // The requests are seen to flow before anything changes.
     if (this.#hasUsers) performer.pass(stops.length > 0 ? LEAD_MS : TRAFFIC_ONLY_MS);
     recorder.lastStepAt = performer.watch.cluster.now;
@@ -221,7 +229,8 @@ class FigureRun {
 
   playMove(steps: readonly Step[], move: NonNullable<RecordOptions['moves']>[number]): void {
     const { task } = this.#figure;
-    const [performer, recorder] = [this.#performer, this.#recorder];
+    const performer = this.#performer;
+    const recorder = this.#recorder;
     const { cluster } = performer.watch;
     const path = move === true ? `${this.#figure.buttons[0]?.path}.run` : 'task.solution';
     recorder.moves++;
@@ -293,6 +302,8 @@ class FigureRun {
       // The picture of the cluster has room for the story of one command.
       if (stop.do && story && isIdea(this.#figure.view ?? ''))
         performer.pass(PATIENCE_MS, () => !story.isUnderWay(cluster.now));
+      // The action may end the state that a caption is still waiting to describe.
+      if (stop.do && sleepMsOf(stop.do[0]) === undefined) this.#recorder.tellDue();
       performer.together(stop.do ?? [], stop.name);
       if (stop.do) this.#recorder.noteAct(sleepMsOf(stop.do[0]) !== undefined);
       // An author who ends with `sleep` wants that time to be seen.
@@ -314,9 +325,11 @@ class FigureRun {
 
   /** Lets time pass until the picture has come to rest, and for longer while something `isAwaited`. */
   #untilQuiet(isAwaited: () => boolean): void {
-    const [performer, recorder] = [this.#performer, this.#recorder];
+    const performer = this.#performer;
+    const recorder = this.#recorder;
     const { cluster } = performer.watch;
-    const [limit, actedAt] = [recorder.steps + MOST_STEPS, cluster.now];
+    const limit = recorder.steps + MOST_STEPS;
+    const actedAt = cluster.now;
     performer.pass(PATIENCE_MS, () => {
       const quietMs = quietMsOf(this.#figure, cluster, recorder.lastStepAt);
       const isQuiet = cluster.now > Math.max(actedAt, recorder.lastStepAt) + quietMs;

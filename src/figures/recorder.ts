@@ -133,6 +133,10 @@ export class Recorder {
     (this.shots.at(-1) as Shot).hasWaited = hasWaited;
   }
 
+  tellDue(): void {
+    for (const caption of this.captions.releaseDue()) this.tell(caption, false);
+  }
+
   /** Something has been done to the cluster. */
   noteAct(isSleep: boolean): void {
     const { cluster } = this.#watched;
@@ -260,7 +264,10 @@ export class Recorder {
     if (this.#moment !== undefined) return { caption: beatText(this.#moment.step.fact).lead, isFiller };
     // The sentence of the cluster's picture is about its parts, and not about what the reader has done to the apps.
     if (!this.#isPicture || (this.#isLive && view.startsWith('idea/cluster')))
-      return { caption: narrationOf(this.#watched.state, this.#watched.cluster), isFiller: true };
+      return {
+        caption: this.camera.inOwnWords(narrationOf(this.#watched.state, this.#watched.cluster)),
+        isFiller: true,
+      };
     if (situation === undefined) return { caption: '', isFiller };
     // Room is measured only for the sentences of a picture that has no captions.
     const caption = isFiller || this.#isLive ? sentenceOf(situation) : `${situation.lead} ${situation.rest}`.trim();

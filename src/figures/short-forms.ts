@@ -93,8 +93,17 @@ export function spellOut(written: Fields, namespace: string): SpelledOut {
           counterOf('pods', namespace),
         ));
   const fields = each(written, '', {
-    ...{ manifest: listed, height: listed, prepare: steps, run: told('run'), until: condition, captions, counter },
-    ...{ users: flows, traffic: flows, look: names, hide: names },
+    manifest: listed,
+    height: listed,
+    prepare: steps,
+    run: told('run'),
+    until: condition,
+    captions,
+    counter,
+    users: flows,
+    traffic: flows,
+    look: names,
+    hide: names,
     layers: (value, path) => (value === 'none' ? [] : names(value, path)),
     install: (value, path) => (value === 'none' ? [] : names(value, path)),
     choices: (value) =>

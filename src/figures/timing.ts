@@ -65,7 +65,11 @@ export function requestsOf({ beads, ended, scene }: Shot, turn: number): Omit<Fi
   return [...byStart.values()].map((way) => ({ way, isBad: false }));
 }
 
-export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs' | 'requests'> {
+/** If it `beginsWithStill`, the reader has read its first sentence before pressing Play. */
+export function timed(
+  shots: readonly Shot[],
+  beginsWithStill = true,
+): Pick<Film, 'frames' | 'durationMs' | 'requests'> {
   const lengths = shots.map(({ position, moves }, i) => {
     const next = shots[i + 1];
     // The reader's own waiting is not played back.
@@ -103,8 +107,8 @@ export function timed(shots: readonly Shot[]): Pick<Film, 'frames' | 'durationMs
     }
     if (isWritten(first)) read.add(first?.caption);
     const most = isWritten(first) ? Infinity : Math.min(OWN_SENTENCE_MS, LONGEST_MS / sentences.length);
-    // The reader has read the first sentence before pressing Play.
-    const wanted = Math.min(span[0] === 0 ? GLANCE_MS : most, readingMs(first?.caption ?? ''));
+    const needsGlance = span[0] === 0 && (beginsWithStill || !isWritten(first));
+    const wanted = Math.min(needsGlance ? GLANCE_MS : most, readingMs(first?.caption ?? ''));
     const missing = wanted - shownMs;
     // A sentence is read while it is sure to be true, unless that would stop the requests.
     if (hasRequests || !isWritten(first)) stretch(span, (ms) => Math.max(ms, wanted));

@@ -2,8 +2,9 @@
 import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
-import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
+import { workloadKeyOf } from '../../model/pods/workload-key.ts';
 import { ANY_NODE, type UsersSpec } from '../../model/views/users.ts';
 import { imageNamed } from '../components/runtime/images.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -24,9 +25,7 @@ export const ownObjects = <T extends KubernetesObject>(cluster: Cluster, kind: s
     .sort((one, other) => (one.metadata.creationTimestamp ?? '').localeCompare(other.metadata.creationTimestamp ?? ''));
 
 /** The name of its workload, or else its own. */
-export function appNameOf({ metadata: { name, ownerReferences: [owner] = [], labels } }: Pod): string {
-  return owner?.name.replace(`-${labels?.['pod-template-hash']}`, '') ?? name;
-}
+export const appNameOf = (pod: Pod): string => splitKey(workloadKeyOf(pod)).name;
 
 export const namesOf = (names: readonly string[]): string => [...new Set(names)].slice(0, 12).join(', ') || 'none';
 
@@ -54,6 +53,12 @@ function senderIn(cluster: Cluster, from: string, path: string): string {
   return keyOf('Pod', first.metadata.namespace, first.metadata.name);
 }
 
+/** Undefined if what was `written` names the sender itself. */
+function workloadIn(cluster: Cluster, written: string, sender: string | undefined): string | undefined {
+  const pod = (cluster.list('Pod') as Pod[]).find((one) => keyIn(one) === sender);
+  return pod && !written.includes(pod.metadata.name) ? workloadKeyOf(pod) : undefined;
+}
+
 /** The way in for a host that an Ingress or an HTTPRoute names. */
 function entranceFor(cluster: Cluster, host: string): string | undefined {
   if (ownObjects<Ingress>(cluster, 'Ingress').some(({ spec }) => spec?.rules?.some((rule) => rule.host === host)))
@@ -67,9 +72,10 @@ function entranceFor(cluster: Cluster, host: string): string | undefined {
 }
 
 /** The same users as the engine takes them. Throws a `LessonError` for a name that stands for nothing. */
-export function usersIn(cluster: Cluster, users: UsersSpec, path: string): UsersSpec {
+export function usersIn(cluster: Cluster, { fromWorkload: written, ...users }: UsersSpec, path: string): UsersSpec {
   const from = users.from === undefined ? undefined : senderIn(cluster, users.from, path);
-  const spec = { ...users, ...(from && { from }) };
+  const fromWorkload = written && workloadIn(cluster, written, from);
+  const spec = { ...users, ...(from && { from }), ...(fromWorkload && { fromWorkload }) };
   const plain = spec.to.replace(/^(service|svc)\//, '').replace(/^Service\/(?=[^/]+$)/, '');
   const [, name, port, rest = ''] = /^([a-z\d][a-z\d.-]*)(?::(\d+))?(\/.*)?$/.exec(plain) ?? [];
   if (name === undefined) return spec;

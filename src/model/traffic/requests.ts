@@ -124,3 +124,7 @@ export function rateOf({ isAsking, isScript, spec, seconds }: UsersView): number
 /** The place on a request's way whose rules for a Service have dealt with it. */
 export const decidingStop = ({ stops }: FollowedRequest): Stop | undefined =>
   stops.find(({ matches }) => matches.some(({ rule }) => 'service' in rule.fact));
+
+/** Their pod is gone, and the next pod of its workload will send their requests. */
+export const awaitsSender = (state: ClusterState, { spec }: UsersView): boolean =>
+  spec.fromWorkload !== undefined && state.object(spec.from ?? '') === undefined;

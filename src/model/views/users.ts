@@ -18,6 +18,8 @@ export interface UsersSpec {
   readonly to: string;
   /** `outside` (default), `Pod/NAMESPACE/NAME`, a machine's name, or `*` for whichever node is up. */
   readonly from?: string;
+  /** The key of the workload of the pod in `from`. When that pod stops, another of its running pods takes over. */
+  readonly fromWorkload?: string;
   /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. Default: a node that is up. */
   readonly via?: string;
   /** Default 1; at most 1,000. */

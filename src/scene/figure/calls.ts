@@ -1,8 +1,9 @@
 /** The flows of requests that one app of a figure sends to another. */
-import { calledService, mainUsers } from '../../model/traffic/requests.ts';
+import { awaitsSender, calledService, mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import type { Card, FigureContext } from './context.ts';
+import { kindNamed } from './objects.ts';
 
 /** A call is judged by the last seconds in which requests have ended. */
 const JUDGED_SECONDS = 2;
@@ -23,13 +24,27 @@ export function usersAmong(flows: readonly UsersView[], parts: readonly string[]
   return flows.filter(({ spec }) => spec.from === mainUsers(flows)?.spec.from);
 }
 
+/** A Service's card stands for its app if no other part can show that. */
+function undrawnAppOf({ sheet, parts }: FigureContext, { id, objects }: Card): Card['app'] {
+  const app = objects[0]?.kind === 'Service' ? sheet.apps.of(id) : undefined;
+  if (app === undefined) return undefined;
+  const mayShow = (part: string): boolean => {
+    const [word = '', name = app.object.metadata.name] = part.split('/');
+    return /^(pods?|zones)$/.test(word) || (kindNamed(word) === app.object.kind && name === app.object.metadata.name);
+  };
+  return parts.some(mayShow) ? undefined : app;
+}
+
 /** `to` is a Service, or the app behind it. Undefined if the one does not call the other. */
-export function callBetween({ sheet: { state, apps } }: FigureContext, from: Card, to: Card): Call | undefined {
-  if (from.app === undefined || from.app === to.app) return undefined;
+export function callBetween(context: FigureContext, from: Card, to: Card): Call | undefined {
+  const { state, apps } = context.sheet;
+  const caller = from.app ?? undrawnAppOf(context, from);
+  if (caller === undefined || caller === to.app) return undefined;
   // An app's empty card stands for it only if it has no pods in another.
   if ([from, to].some(({ app, objects }) => objects.length === 0 && app?.pods.length)) return undefined;
   const flow = state.users.find((one) => {
-    if (!one.isAsking || apps.of(one.spec.from) !== from.app) return false;
+    if (!(one.isAsking || awaitsSender(state, one)) || apps.of(one.spec.fromWorkload ?? one.spec.from) !== caller)
+      return false;
     return to.app === undefined ? calledService(one) === to.id : apps.of(calledService(one)) === to.app;
   });
   const recent = flow?.seconds.filter((one) => one.answered + unansweredOf(one) > 0).slice(-JUDGED_SECONDS);

@@ -125,7 +125,16 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
   if (to.id === UNPLACED && (from.id === 'users' || passesOn(from.objects[0]))) return undefined;
   const call = callBetween(context, from, to);
   const colour = from.app?.colour ?? SYSTEM_COLOUR;
-  if (call) return { ...call, from, to, colour, shape: 'pipe', carries: true, isCall: true };
+  if (call)
+    return {
+      ...call,
+      from,
+      to,
+      colour: (from.app ?? apps.of(from.id))?.colour ?? colour,
+      shape: 'pipe',
+      carries: true,
+      isCall: true,
+    };
   const turn = from.objects
     .slice(0, 1)
     .flatMap(weightsOf)
@@ -179,7 +188,10 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
   const [app = apps.of(to.id), other] = new Set(behind.flatMap((key) => apps.of(key) ?? []));
   const isBackward = !carries && to.objects.some((one) => from.objects.some((other) => governs(context, one, other)));
   return {
-    ...{ from, to, isFailing, colour: (other === undefined && app?.colour) || SYSTEM_COLOUR },
+    from,
+    to,
+    isFailing,
+    colour: (other === undefined && app?.colour) || SYSTEM_COLOUR,
     shape: !isServed && !isFailing ? 'thin' : carries && users !== undefined ? 'pipe' : 'arrow',
     carries,
     isBackward,

@@ -80,11 +80,12 @@ type Checked =
   | { readonly still: BuiltFigure['still']; readonly remarks: readonly FigureMistake[] }
   | { readonly mistakes: readonly FigureMistake[] };
 
-/** Its controls are tried in several orders, each of which may wait for an outage to end. */
-const PLAYABLE_LIMIT = 3 * USUAL_LIMIT;
+/** For controls, which are tried in several orders, and for the users that a map gets without asking for them. */
+const HIGHER_LIMIT = 3 * USUAL_LIMIT;
 
 function checkedOf(figure: Figure, allowance: Allowance): Checked {
-  const limit = isPlayable(figure) && allowance.limit === USUAL_LIMIT ? PLAYABLE_LIMIT : allowance.limit;
+  const needsMore = isPlayable(figure) || (figure.layers !== undefined && figure.users === undefined);
+  const limit = needsMore && allowance.limit === USUAL_LIMIT ? HIGHER_LIMIT : allowance.limit;
   try {
     return withinLimit({ ...allowance, limit }, () => {
       const { mistakes, remarks, fit } = checkFigure(figure);

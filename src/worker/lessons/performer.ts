@@ -226,7 +226,7 @@ export class Performer {
     const { from = 'outside', to } = users;
     const hasSender = /^(outside$|\*$|Pod\/)/.test(from) || cluster.kernel.machines.has(from);
     const hasTarget = /^(Service\/.+\/|Gateway\/|dns:|\w+:\/\/)/.test(to);
-    return hasSender && hasTarget ? users : part('queries').usersIn(cluster, users, path);
+    return hasSender && hasTarget && !users.fromWorkload ? users : part('queries').usersIn(cluster, users, path);
   }
 
   /** The files that a command names are put on the laptop first, at a terminal that nobody sees. */

@@ -88,7 +88,11 @@ function mergePatchOf(old: Fields, now: Fields): Fields {
 export function stepOf({ act, healed }: OtherAct): Step {
   if (act.act === 'apply' && act.namespace === undefined) return { apply: act.text };
   if (act.act === 'inject') return { break: act.fault };
-  if (act.act === 'ask') return { users: act.users };
+  if (act.act === 'ask') {
+    // A figure derives this field from the sender's name, and no text may contain it.
+    const { fromWorkload: _, ...users } = act.users;
+    return { users };
+  }
   if (act.act === 'stopAsking' && act.name === undefined) return { users: 'stop' };
   return act.act === 'heal' && (healed || act.id === undefined) ? { heal: healed ?? 'all' } : { act };
 }

@@ -7,6 +7,7 @@ import { begin, sendAs } from './connecting.ts';
 import { nextSlot } from './connections.ts';
 import { countSent } from './counting.ts';
 import { GIVEN_UP_MS, refuse } from './delays.ts';
+import { replaceSender } from './replacing.ts';
 import { newRequest } from './request.ts';
 import { attemptAfter, backoffAfter, firstAttempt } from './retries.ts';
 import type { Runner } from './runner.ts';
@@ -21,6 +22,7 @@ const LOOK_AGAIN_MS = 100;
 
 export function ask(runner: Runner, users: Users): void {
   const { now } = runner.kernel;
+  replaceSender(users, runner.site);
   const { spec, total } = users;
   if (spec.waits && total.sent === 0) {
     users.since = now;

@@ -23,7 +23,14 @@ export function servedNow(
     .sort((one, other) => one.id - other.id)
     .slice(-MOST_JUDGED)
     .map((request) => judged(request, hanging.get(request)));
-  return servedOf(seconds, latest, backendsIn(site, faults));
+  const unsent = users.spec.fromWorkload && latest.findLast(({ failure }) => failure?.because === 'no-sender');
+  if (!unsent) return servedOf(seconds, latest, backendsIn(site, faults));
+  // What a workload could not send between two of its pods says nothing about the app that it calls.
+  return servedOf(
+    seconds.filter(({ at }) => at > unsent.sentAt),
+    latest.filter(({ sentAt }) => sentAt > unsent.sentAt),
+    backendsIn(site, faults),
+  );
 }
 
 /** The key of the Service whose rules chose a request's endpoint, or turned it away. */

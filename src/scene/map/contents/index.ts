@@ -24,7 +24,7 @@ import { crashNotes } from './crashes.ts';
 import { type Entrance, entrancesOf } from './entrances.ts';
 import { failuresOf, stillAnswering } from './failures.ts';
 import { missingCallNotes, type Note, notesOf } from './notes.ts';
-import { byArrival, type Call, callsAmong, inOrder, settledOrder } from './order.ts';
+import { byArrival, type Call, callsAmong, enteredFirst, inOrder, settledOrder } from './order.ts';
 import { forProjector, type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
@@ -95,7 +95,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   const calls = allCalls.filter(({ service }) => state.object(service));
   const unanswerable = layers.has('traffic') ? allCalls.filter(({ service }) => !state.object(service)) : [];
   const all = inOrder(
-    unordered,
+    focus.figure ? enteredFirst(sheet, unordered) : unordered,
     calls.filter(({ isLasting }) => isLasting),
     focus.order,
   );

@@ -4,7 +4,7 @@ import type { Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
-import { calledService } from '../../../model/traffic/requests.ts';
+import { awaitsSender, calledService } from '../../../model/traffic/requests.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -28,9 +28,15 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
     const service = calledService(users);
     // The host in a URL may well be outside the cluster.
     const isToService = users.service !== undefined || (!isScript && state.object(service) !== undefined);
-    if (!isAsking || spec.from === undefined || !isToService) return [];
-    const isFailing = served !== undefined && served.percent < 100 && served.errorStatus === undefined;
-    return { from: spec.from, service, isLasting: !isScript && spec.times === undefined, isFailing };
+    const awaitsPod = awaitsSender(state, users);
+    if (!(isAsking || awaitsPod) || spec.from === undefined || !isToService) return [];
+    const isFailing = awaitsPod || (served !== undefined && served.percent < 100 && served.errorStatus === undefined);
+    return {
+      from: spec.fromWorkload ?? spec.from,
+      service,
+      isLasting: !isScript && spec.times === undefined,
+      isFailing,
+    };
   });
   const failed = state.users.flatMap((users) => users.calls ?? []).filter(({ lately }) => lately.failed > 0);
   const declared = knownOf(storeOf(state), workloads)
@@ -71,6 +77,13 @@ export function byArrival(rows: readonly Row[], arrivals: readonly string[] = []
   const placeOf = ({ id, type }: Row): number =>
     type === 'service' ? places.size + 1 : (places.get(id) ?? places.size);
   return rows.toSorted((one, other) => placeOf(one) - placeOf(other));
+}
+
+/** The rows that users call come first, so that their pipe crosses no arrow. */
+export function enteredFirst({ state }: Sheet, rows: readonly Row[]): Row[] {
+  const isEntered = (row: Row): boolean =>
+    state.users.some(({ spec, service = '' }) => !spec.from?.startsWith('Pod/') && hasService(row, service));
+  return rows.toSorted((one, other) => Number(isEntered(other)) - Number(isEntered(one)));
 }
 
 function callersFirst(rows: readonly Row[], calls: readonly Call[]): Row[] {

@@ -104,11 +104,15 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
   const status = failure ?? endpointsText(state, service);
   const address =
     service.spec.clusterIP === 'None' ? SHARED.lists.headless : contents.layers.has('rules') && service.spec.clusterIP;
-  const left = width - (isSpacious ? row.heading.width : widestOf([`Service ${service.metadata.name}`])) - GAP;
+  const nameWidth = widestOf([`Service ${service.metadata.name}`]) + (contents.isCompact ? GAP : 0);
+  const left = width - (isSpacious ? row.heading.width : nameWidth) - GAP;
   const briefest =
     (failure && (ready > 0 || !contents.isCompact)) || service.spec.externalName
       ? []
       : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
+  // In a figure, the workload's badge on the bar already counts the pods.
+  const isCounted = contents.isCompact && row.heading.onBar !== undefined;
+  const shorter = isCounted ? [ready === 0 ? SHARED.lists.noEndpoints : '', ''] : briefest;
   // Among many rows, the drops say enough while all is well.
   const isQuiet = row.heading.onBar
     ? !isBad
@@ -121,7 +125,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
           [address, status].filter(Boolean).join(' · '),
           (ready === all && !isBad && address) || status,
           status,
-          ...briefest,
+          ...shorter,
         );
   const taken = isSpacious ? left : Math.min(widestOf([words]), Math.max(left, width / 2));
   const drawing = [

@@ -55,7 +55,8 @@ export function asFan(sheet: Sheet, hub: End, flows: readonly Flow[]): FlowLayou
 export function inLine(sheet: Sheet, ends: readonly End[], flows: readonly Flow[]): FlowLayout {
   const isFew = ends.length < 4;
   // `along` runs through the line of apps, and `across` away from it, to the pipes that pass an app by.
-  const [long, thick] = sheet.by([isFew ? 140 : 128, 156], [isFew ? 112 : 84, 236]) as [number, number];
+  const long = isFew ? sheet.by(140, 112) : ends.length < 6 ? sheet.by(128, 84) : sheet.by(112, 68);
+  const thick = sheet.by(156, 236);
   const pitch = (sheet.by(944, 644) - long) / Math.max(1, ends.length - 1);
   const arcs = flows.filter(({ from, to }) => ends.indexOf(to) - ends.indexOf(from) !== 1);
   const spanOf = ({ from, to }: Flow): number => Math.abs(ends.indexOf(to) - ends.indexOf(from));

@@ -14,7 +14,8 @@ import { asFan, type Callee, type End, type Flow, inLine } from './flow-layouts.
 import { isBlocked, type Party, pairOf, wallOf } from './parties.ts';
 import { TEXT } from './text.ts';
 
-const MOST_APPS = 5;
+const MOST_APPS = 6;
+const MOST_IN_FAN = 4;
 const MOST_FLOWS = 8;
 
 export function flowsOf(sheet: Sheet, parties: readonly Party[]): Flow[] {
@@ -57,7 +58,9 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
   const hasNamespaces = new Set(ends.flatMap((one) => (one === 'users' ? [] : one.namespace))).size > 1;
   const hub = ends.find((one) => flows.every(({ from }) => from === one) || flows.every(({ to }) => to === one));
   const { cardOf, wayOf, labelOf } =
-    hub && flows.length > 1 && flows.length === ends.length - 1 ? asFan(sheet, hub, flows) : inLine(sheet, ends, flows);
+    hub && flows.length > 1 && flows.length <= MOST_IN_FAN && flows.length === ends.length - 1
+      ? asFan(sheet, hub, flows)
+      : inLine(sheet, ends, flows);
   for (const one of ends) addEnd(sheet, one, cardOf(one), hasNamespaces);
   let blocked = 0;
   for (const flow of flows) {
