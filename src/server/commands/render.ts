@@ -160,7 +160,7 @@ async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly
   const wanted = wantedOf(given);
   const input = files.includes('-') ? readFileSync(0) : undefined;
   const isWhole = (path: string): boolean => isFolder(path) || ARCHIVE_NAME.test(path);
-  const texts = files.map((path, file) => (isWhole(path) || isList(path) ? '' : read(path, file, input)));
+  const texts = files.map((path, file) => (isWhole(path) || isList(path, input) ? '' : read(path, file, input)));
   const [text = '', kinds] = [texts[0], texts.map((one, i) => kindOf(files[i] ?? '', one))];
   const other = kinds.findIndex((kind) => kind !== 'manifest');
   if (files.length > 1 && other >= 0)

@@ -87,7 +87,8 @@ export function importOf(given: ImportArguments, input?: Uint8Array): WantedImpo
 }
 
 /** A file's beginning tells whether it is a list from kubectl. One that cannot be opened is reported when it is read. */
-export function isList(path: string): boolean {
+export function isList(path: string, input?: Buffer): boolean {
+  if (path === '-' && input) return beginsAsList(input.toString('utf8', 0, HEAD_BYTES));
   try {
     if (!statSync(path).isFile()) return false;
     const head = Buffer.alloc(HEAD_BYTES);
