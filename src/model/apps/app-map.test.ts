@@ -240,6 +240,8 @@ it('a bare word is a doubtful call, and an address is not', () => {
 
 it.each<[Options, number]>([
   [{ env: { PEER: 'db' } }, 1],
+  [{ container: { args: ['--db-host', 'absent'] } }, 1],
+  [{ env: { MODE: 'fast', BASE: 'postgres:16', QUEUE_VHOST: 'shop' } }, 0],
   [{ env: { ALLOWED: 'http://absent' } }, 1],
   [{ env: { DB_ENABLED: 'false', DB_HOST: 'db' } }, 1],
   [{ env: { CONFIG: 'peers:\n- other\n- db' } }, 1],
@@ -249,6 +251,13 @@ it.each<[Options, number]>([
 ])('%j has %d possible calls', (options, count) => {
   const objects = app('api', options);
   expect(possibleCallsOf(storeWith(objects, app('db')), objects[0] as KubernetesObject)).toHaveLength(count);
+});
+
+it('a call that saved runs do not make needs a switch, and never replaces one that they make', () => {
+  const callsWith = (env: Record<string, string>): unknown[] =>
+    mapOf(app('web', { env }), app('api')).calls.map(({ needsSwitch }) => needsSwitch);
+  expect(callsWith({ IMAGE_URL: 'http://api' })).toEqual([true]);
+  expect(callsWith({ IMAGE_URL: 'http://api', API_URL: 'http://api' })).toEqual([undefined]);
 });
 
 it('a database that is given all of the app’s variables calls nothing', () => {

@@ -31,8 +31,7 @@ export interface InferredCall {
   readonly scheme?: string;
   readonly isPassedOn?: Mention['isPassedOn'];
   readonly isBareWord?: Mention['isBareWord'];
-  /** Requests follow it only if `UsersSpec.callSwitches` says so. */
-  readonly needsSwitch?: true;
+  readonly needsSwitch?: Mention['needsSwitch'];
   readonly source: CallSource;
 }
 
@@ -43,6 +42,8 @@ export const ADDED_CALLS = 'kube-orrery/calls';
 export const HIDDEN_CALLS = 'kube-orrery/hide-calls';
 /** What an import has found elsewhere in the repository, such as `db:5432=api/settings.py`. */
 export const FOUND_CALLS = 'kube-orrery/found-calls';
+/** On a Service, a source file that has its address, although an import could not tell who calls it there. */
+export const FOUND_ADDRESS = 'kube-orrery/found-address';
 
 export const listedIn = ({ metadata }: KubernetesObject, annotation: string): string[] =>
   metadata.annotations?.[annotation]?.match(/[^\s,]+/g) ?? [];
@@ -75,9 +76,13 @@ export function callsAmong(
   const hidden = listedIn(owner, HIDDEN_CALLS).map((one) => serviceNamed(store, hostIn(one), namespace)?.join());
   const calls = new Map<string, InferredCall>();
   const servers = operatedIn(store);
-  for (const { isCertain, mayBeLogin, ...call } of [...hosts, ...byOwnSecrets(workload, servers)]) {
+  const all = [...hosts, ...byOwnSecrets(workload, servers)];
+  const isNamedWithoutSwitch = (service: string): boolean =>
+    all.some((one) => !one.needsSwitch && serviceNamed(store, one.host, namespace)?.join() === service);
+  for (const { isCertain, mayBeLogin, ...call } of all) {
     const named = serviceNamed(store, call.host, namespace);
     if (named === undefined || hidden.includes(named.join()) || calls.has(call.host)) continue;
+    if (call.needsSwitch && isNamedWithoutSwitch(named.join())) continue;
     const found = store.get('Service', ...named) as Service | undefined;
     const isOwn = found && [workload, owner].some((one) => labelsLacking(found, one)?.length === 0);
     const needsSwitch = found && [workload, owner].some((one) => isOffInSavedRuns(found, one));

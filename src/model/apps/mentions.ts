@@ -1,6 +1,6 @@
 /**
  * Finds what may be a host name in a variable, a command line or a file. Saved runs replay with the hosts that it finds,
- * so these must not change. A drill asks about those that it passes over (see possible-calls.ts).
+ * so any further one needs a switch. A drill asks about those that it passes over (see possible-calls.ts).
  */
 
 export const withoutComments = (text: string): string =>
@@ -19,6 +19,8 @@ export interface Mention {
   readonly isBareWord?: true;
   /** It stands where a URL may have its credentials. */
   readonly mayBeLogin?: boolean;
+  /** Saved runs replay without this call, so requests follow it only if `UsersSpec.callSwitches` says so. */
+  readonly needsSwitch?: true;
 }
 
 const WORD = /[\w.-]+(?::\d{2,5}(?![\w.]))?/g;
@@ -46,6 +48,9 @@ const MAY_NAME_A_HOST =
   /^$|host|addr|server|endpoint|url|uri|broker|backend|upstream|discovery|(?:service|svc|nodes|seeds|peers|quorum|points|target|remote|gateway|fqdn|connect)$/i;
 const NAMES_NO_PEER =
   /no_proxy|allowed|origin|listen|bind|image|(?:password|[_.-]type|port.?name|virtual.?host|[_.-]vhost)$/i;
+/** The words before such an ending say whose address it is, as in `IMAGE_SERVICE_ADDR`, and so decide nothing. */
+const ENDS_AS_ADDRESS =
+  /(?<!allowed.*|virtual)[_.-](?:host(?:_?name)?|addr(?:ess)?|server|endpoint|ur[li]|service|svc|api)$/i;
 
 /**
  * What the name of a variable or a flag says about its value, apart from repeating it. `IMAGE_URL=http://image` and
@@ -83,7 +88,8 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
     const before = value.slice(Math.max(0, index - CONTEXT), index);
     const [host = '', digits] = word.replace(OF_RECORD, '').split(':');
     const purpose = isVariable ? purposeOf(name, host) : '';
-    if (NAMES_NO_PEER.test(purpose)) continue;
+    const needsSwitch = NAMES_NO_PEER.test(purpose);
+    if (needsSwitch && !ENDS_AS_ADDRESS.test(purpose)) continue;
     if (CREDENTIALS.test(value.slice(index, index + CONTEXT))) continue;
     // A name that goes on with a variable is not known.
     if ((value[index + word.length] === '$' && !digits) || /[)}]$/.test(before)) continue;
@@ -114,6 +120,7 @@ export function* mentionsIn(text: string, name: string, where: string): Generato
         isCertain,
         mayBeLogin: before.endsWith('://') && !isSpelledOut,
         ...(isComplete && { scheme }),
+        ...(needsSwitch && { needsSwitch }),
         ...(!isAddress && (isWhole || !isLikely) && { isBareWord: true }),
         ...(manifest && index > manifest.index && { isPassedOn: true }),
       };

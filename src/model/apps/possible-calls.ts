@@ -9,10 +9,24 @@ import { allSettingsOf, type Setting } from './workload-settings.ts';
 /** A word after a key or a flag, or in a list. One before a slash or an `@` belongs to a path or to a login. */
 const VALUE = /(?:[=:,[>]|:-|\s-[\w.-]* )[\s"']*([a-z][\w.-]*)(?![\w./@=-]|"?:\s)/g;
 
+/** A host and a port, whatever their setting is called. A lower number than 80 is the tag of an image. */
+const WITH_PORT = /(?<=[=,\s])([a-z][\w.-]*):([89]\d|\d{3,5})(?![^\s,/])/g;
+/** Without a Service of that name, only the ending of a variable or a flag tells `DB_SERVER=db` from `MODE=fast`. */
+const AS_HOST =
+  /(?:^|\s-)[\w.-]*(?:(?<!virtual.?|[_.-]v)host(?:.?name)?|addr(?:ess)?|server|endpoint|ur[li])[= ](?!(?:yes|no|on|off)(?!\S))([a-z][\w.-]*)(?![^\s,])/gi;
+
+/** The hosts that count even if no Service has their name. A file has examples, and a Secret is not shown. */
+function addressesIn({ name, value, secret, in: where }: Setting): Mention[] {
+  if (where === 'file' || secret) return [];
+  return [WITH_PORT, AS_HOST]
+    .flatMap((pattern) => [...`${name} ${value}`.matchAll(pattern)])
+    .map(([, host = '', port]) => ({ host, port: Number(port) || undefined, isCertain: true }));
+}
+
 function valuesIn(setting: Setting): Mention[] {
   const text = setting.in === 'file' ? withoutComments(setting.value) : setting.value;
   const words = [...` ${text}`.matchAll(VALUE)].map(([, host = '']) => ({ host, isCertain: false }));
-  return [...(setting.mentions ?? mentionsIn(text, '', setting.in)), ...words];
+  return [...(setting.mentions ?? mentionsIn(text, '', setting.in)), ...addressesIn(setting), ...words];
 }
 
 /** `MODE=redis` and the address of a feature that seems to be off are among them, so they are only good for a question. */

@@ -31,6 +31,8 @@ export interface DrillCall {
   readonly source: string;
   /** Only a shared list of addresses, the name of a setting, or the order of a Compose file, suggests it. */
   readonly isDoubtful?: true;
+  /** Its address has no port, and this setting has another one than requests use. */
+  readonly strayPort?: string;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
   readonly off?: 'reader' | 'telemetry' | 'side' | 'members' | 'start' | 'missing' | 'failing';
   /** With `failing`: what its request ran into. */
@@ -191,6 +193,8 @@ export interface Survey {
   readonly calls: readonly DrillCall[];
   /** A setting of a workload that gets requests names these Services, but perhaps not to call them. They are not played. */
   readonly possibleCalls: readonly DrillCall[];
+  /** Source files have the addresses of these Services, but who calls them there is not known. */
+  readonly addressesInCode: readonly Pick<DrillCall, 'to' | 'source'>[];
   readonly absent: readonly AbsentServer[];
   /** The workloads that no request reaches. */
   readonly unreached: readonly string[];

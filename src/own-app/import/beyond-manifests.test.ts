@@ -244,7 +244,10 @@ data:
   const callsWith = (code: Files): unknown =>
     planImport(empty, { name: 'shop', files, code }, {}).needs.find(({ kind }) => kind === 'calls')?.names;
   expect(callsWith({ 'pay/pom.xml': '' })).toEqual(['pay → mail', 'pay → cart']);
-  expect(callsWith({ 'gateway/pom.xml': '', 'pay/pom.xml': '' })).toBeUndefined();
+  expect(callsWith({ 'gateway/pom.xml': '', 'pay/pom.xml': '' })).toEqual([
+    'pay/bootstrap.yml → mail',
+    'pay/bootstrap.yml → cart',
+  ]);
 });
 
 it('takes an address in a manifest that a script builds for a guess', () => {

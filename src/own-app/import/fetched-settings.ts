@@ -1,28 +1,20 @@
 /** The calls in a ConfigMap that no pod mounts, and that Spring Cloud Kubernetes reads through the API by its name. */
 
-import type { KubernetesObject } from '../../model/api/object.ts';
 import { serviceNamed } from '../../model/apps/calls.ts';
 import { mentionsIn } from '../../model/apps/mentions.ts';
 import { type Entry, entriesOf } from '../../model/apps/setting-paths.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
+import type { Address } from './code-addresses.ts';
 import type { SourceFile } from './programs.ts';
-
-interface Fetched {
-  readonly caller: KubernetesObject;
-  readonly service: string;
-  readonly port?: number;
-  /** The file that names the ConfigMap. */
-  readonly path: string;
-}
 
 const NAMES_CONFIG_MAP = /^spring\.cloud\.kubernetes\.config\.(sources\.\d+\.)?name$/;
 
 const entriesIn = (name: string, value: unknown): Entry[] => entriesOf({ name, value: String(value), in: 'file' });
 
 /** A ConfigMap that several programs read does not say which of them makes a call. */
-export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile[]): Fetched[] {
+export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile[]): Address[] {
   const readers = files
     .filter(({ path }) => /(^|\/)(application|bootstrap)[^/]*\.(ya?ml|properties)$/.test(path))
     .flatMap(({ path, text, callers }) =>
@@ -32,14 +24,14 @@ export function inFetchedSettings(store: ObjectStore, files: readonly SourceFile
     );
   return readers.flatMap(({ caller, path, name }) => {
     const { namespace = 'default' } = caller.metadata;
-    if (readers.some((one) => one.name === name && one.caller !== caller)) return [];
+    const isShared = readers.some((one) => one.name === name && one.caller !== caller);
     return Object.entries(fieldsAt(store.get('ConfigMap', namespace, name), 'data'))
       .flatMap(([file, text]) => entriesIn(file, text))
       .flatMap(({ value, setting }) => [...mentionsIn(value, setting.name, 'file')])
       .flatMap(({ host, port }) => {
         const named = serviceNamed(store, host, namespace);
         return named && store.get('Service', ...named)
-          ? { caller, service: keyOf('Service', ...named), port, path }
+          ? { caller: isShared ? undefined : caller, service: keyOf('Service', ...named), port, path }
           : [];
       });
   });

@@ -3,43 +3,45 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
-import { FOUND_CALLS, serviceNamed } from '../../model/apps/calls.ts';
+import { FOUND_ADDRESS, FOUND_CALLS } from '../../model/apps/calls.ts';
 import { BY_IMAGE, BY_ORDER } from '../../model/apps/doubts.ts';
 import { dataServerAt } from '../../model/apps/known-images.ts';
-import { mentionsIn, withoutComments } from '../../model/apps/mentions.ts';
+import { mentionsIn } from '../../model/apps/mentions.ts';
 import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
-import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
-import { podTemplateOf } from '../../model/objects/references.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
 import { foundIn } from './app-calls.ts';
+import { type Address, inCode } from './code-addresses.ts';
 import { inFetchedSettings } from './fetched-settings.ts';
 import { type App, type Assumption, distinct } from './needs.ts';
-import { type Composed, composedIn, type Search, type SourceFile, sourceFilesOf } from './programs.ts';
+import { type Composed, composedIn, type Search, sourceFilesOf } from './programs.ts';
 import { textsAt } from './survey.ts';
 
-interface Found {
+interface Found extends Address {
   readonly caller: KubernetesObject;
-  /** The key of a Service. */
-  readonly service: string;
-  readonly port?: number;
-  readonly path: string;
   /** Compose starts the callee first, which mostly means a call. */
   readonly isOrder?: boolean;
 }
 
-/** Each caller gets an annotation, once the app is there. */
+const hasCaller = (address: Address): address is Found => address.caller !== undefined;
+
+/** Each caller gets an annotation, once the app is there. Where the caller is not known, the Service gets one. */
 export function foundCalls(app: App, repository: Repository): Assumption {
-  const found = foundIn(app, (known) => {
+  const all = foundIn(app, (known): Address[] => {
     const search = { ...known, repository };
     const composed = composedIn(search);
     const files = sourceFilesOf(search, composed);
-    const coded = [...inCode(search, files), ...inFetchedSettings(known.store, files)];
+    const addresses = [...inCode(search, files), ...inFetchedSettings(known.store, files)];
+    const coded = addresses.filter(hasCaller);
     const unsure = new Set(files.flatMap(({ path, isByImage }) => (isByImage ? path : [])));
     const stated = [...coded.filter(({ path }) => !unsure.has(path)), ...inCompose(search, composed)];
     const possible = coded.filter(({ path }) => unsure.has(path)).map((one) => ({ ...one, path: one.path + BY_IMAGE }));
-    return newAmong([...stated, ...possible], search).map((one) => withPort(one, search));
+    const calls = newAmong([...stated, ...possible], search).map((one) => withPort(one, search));
+    return [...calls, ...addresses.filter((one) => !hasCaller(one))];
   });
+  const found = all.filter(hasCaller);
+  const withoutCaller = new Map(all.filter(({ caller }) => !caller).map(({ service, path }) => [service, path]));
   const lastActs = distinct(found.map(({ caller }) => caller)).map((caller) => {
     const { namespace = 'default' } = caller.metadata;
     const entries = found.flatMap(({ service, port, path, ...call }) => {
@@ -50,6 +52,10 @@ export function foundCalls(app: App, repository: Repository): Assumption {
     return annotating(keyIn(caller), { [FOUND_CALLS]: entries.join() });
   });
   const names = found.map(({ caller, service }) => `${caller.metadata.name} → ${splitKey(service).name}`);
+  for (const [service, path] of withoutCaller) {
+    names.push(`${path} → ${splitKey(service).name}`);
+    lastActs.push(annotating(service, { [FOUND_ADDRESS]: path }));
+  }
   return { kind: 'calls', names, objects: [], lastActs };
 }
 
@@ -113,66 +119,6 @@ function inCompose({ behind }: Search, composed: readonly Composed[]): Found[] {
     return [...named, ...earlier].flatMap(({ host, isOrder }) => {
       const service = serviceOf(host);
       return service === undefined ? [] : workloads.map((caller) => ({ caller, service, path, isOrder }));
-    });
-  });
-}
-
-const IN_CODE = [
-  /:\/\/(?:[^\s/@"']*@)?(?<host>[a-z][a-z\d.-]*)(?::(?<port>\d+))?/g,
-  /(?<![\w./-])(?<host>[a-z][a-z\d.-]*):(?<port>\d{2,5})\b/g,
-  /["'](?<host>[a-z][a-z\d.-]*)["'], ?(?<port>\d{2,5})\b/g,
-  // `host: 'db'`, `setHost("db")`, `getenv("DB_HOST", "db")`, `env.DB_HOST || 'db'`, `${DB_HOST:-db}` and `Server=db;`
-  /(?:host(?:name)?|addr(?:ess)?|(?<![a-z])server|brokers?|endpoint)["'\])]{0,2} ?(?:(?:,|\|\||\?\?|\?:|or|=>|:=|[=:(]) ?["'`]|:-|[=:] ?(?=[\w.-]+(?:[;}]|\r?$)))(?<host>[\w.-]+)(?=["'`;}]|\r?$)/gim,
-];
-/** A client that finds its server in a registry, as in `@FeignClient(name = "cart")`. */
-const CLIENT = /(?:Client|Dial|[cC]onnect(?:ion)?)\w*\((?:(?:name|value) ?= ?)?["']([\w-]+)["']/g;
-
-/** Dapr's sidecar passes such a call on to the app with that id. */
-const DAPR_INVOCATION =
-  /(?:\/v1\.0\/invoke\/|(?:[iI]nvoke_?[mM]ethod\w*(?:<.*>)?|invoker\.invoke)\(\s*(?:HttpMethod\.\w+,\s*)?["'])([\w-]+)/g;
-
-/** The kubelet sets such a variable for each Service. */
-const SERVICE_VARIABLE = /\b([A-Z][A-Z\d_]+)_SERVICE_HOST\b/g;
-
-const FOR_BROWSERS = /cors|origin|allowed|redirect/i;
-
-/** Such a word does not count where it is a part of a Service's name. */
-function isForBrowsers(line: string, services: readonly string[]): boolean {
-  if (!FOR_BROWSERS.test(line)) return false;
-  return FOR_BROWSERS.test(
-    services.reduce((rest, name) => rest.replaceAll(name, ''), line.toLowerCase().replaceAll('_', '-')),
-  );
-}
-
-function inCode({ behind, store }: Search, files: readonly SourceFile[]): Found[] {
-  const services = [...behind.keys()].map((key) => splitKey(key).name).filter((name) => FOR_BROWSERS.test(name));
-  return files.flatMap(({ path, text: whole, callers }) => {
-    return callers.flatMap((caller): Found[] => {
-      const { namespace = 'default' } = caller.metadata;
-      // A Dockerfile's `ENV` has one default on each of its continued lines.
-      const text = withoutComments(whole)
-        .replace(/ +\\\r?$/gm, '')
-        .replace(/^.+/gm, (line) => (isForBrowsers(line, services) ? '' : line));
-      const addressed = IN_CODE.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap(({ 0: said, groups }) => {
-        const named = serviceNamed(store, groups?.host ?? '', namespace);
-        const service = named && (store.get('Service', ...named) as Service | undefined);
-        const port = service?.spec.ports?.find((one) => one.port === Number(groups?.port))?.port;
-        // `redis:72` may be an image.
-        const isOtherPort = groups?.port !== undefined && port === undefined && !said.startsWith('://');
-        return service && !isOtherPort ? { caller, service: keyIn(service), port, path } : [];
-      });
-      const discovered = [...text.matchAll(CLIENT), ...text.matchAll(SERVICE_VARIABLE)].flatMap(([, wanted = '']) => {
-        const service = keyOf('Service', namespace, wanted.toLowerCase().replaceAll('_', '-'));
-        return behind.has(service) ? { caller, service, path } : [];
-      });
-      const invoked = [...text.matchAll(DAPR_INVOCATION)].flatMap(([, id]) =>
-        [...behind].flatMap(([service, [callee]]) =>
-          callee && podTemplateOf(callee)?.metadata?.annotations?.['dapr.io/app-id'] === id
-            ? { caller, service, path }
-            : [],
-        ),
-      );
-      return [...addressed, ...discovered, ...invoked];
     });
   });
 }

@@ -6,7 +6,7 @@ import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { BUILD_FILE, MOST_CODE_BYTES, NOT_RUN, projectsOf } from '../shared/repository-code.ts';
+import { BUILD_FILE, MOST_CODE_BYTES, mayRunAmong, NOT_RUN, projectsOf } from '../shared/repository-code.ts';
 import { baseNameOf, COMPOSE_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../shared/repository-files.ts';
 import type { KnownApp } from './app-calls.ts';
 import { ASIDE, fieldsOf, textsAt } from './survey.ts';
@@ -75,16 +75,18 @@ function withImageOf(folder: string, workloads: readonly KubernetesObject[]): Ku
 export function sourceFilesOf({ repository, workloads }: Search, composed: readonly Composed[]): SourceFile[] {
   const { name, files, code = {} } = repository;
   const charts = Object.keys(files).flatMap((path) => (/.\/Chart\.yaml$/.test(path) ? folderOf(path) : []));
+  const mayRun = mayRunAmong(Object.keys(code));
   const settings = Object.entries(files).filter(
     ([path, text]) =>
       YAML_NAME.test(path) &&
       text.length <= MOST_CODE_BYTES &&
       /^(app|bootstrap|conf|default|envoy|ocelot|prod|settings)/i.test(baseNameOf(path)) &&
-      !(NOT_RUN.test(path) || /^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
+      mayRun(path) &&
+      !(/^apiVersion:/m.test(text) || charts.some((chart) => isWithin(path, chart))),
   );
   const projectOf = projectsOf(Object.keys(code));
   const callersIn = (project: string): Pick<SourceFile, 'callers' | 'isByImage'> => {
-    const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.');
+    const isOnly = project !== '.' || !Object.keys(code).some((path) => projectOf(path) !== '.' && !NOT_RUN.test(path));
     if (!isOnly) return { callers: [], isByImage: false };
     const [built, another] = composed.filter((one) => builtFrom(one, project));
     if (built?.workloads.length && !another) return { callers: built.workloads, isByImage: false };

@@ -7,14 +7,24 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { AppCall, AppMap } from '../../model/apps/app-map.ts';
 import { ENTRANCE } from '../../model/apps/app-map.ts';
 import { declaredRoleOf, roleOf } from '../../model/apps/app-roles.ts';
-import { callId, callsByHost, HIDDEN_CALLS, hostIn, listedIn, serviceNamed } from '../../model/apps/calls.ts';
+import {
+  ADDED_CALLS,
+  callId,
+  callsByHost,
+  FOUND_ADDRESS,
+  HIDDEN_CALLS,
+  hostIn,
+  listedIn,
+  serviceNamed,
+} from '../../model/apps/calls.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import { ringsIn } from '../../model/apps/gossip-rings.ts';
 import { hostPortsOf } from '../../model/apps/host-ports.ts';
 import { possibleCallsOf } from '../../model/apps/possible-calls.ts';
+import { strayPortFor } from '../../model/apps/stray-ports.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill/protocol.ts';
-import type { DrillCall, DrillEntrance } from '../../model/drill/survey.ts';
+import type { DrillCall, DrillEntrance, Survey } from '../../model/drill/survey.ts';
 import { isAssumed } from '../../model/import/assumed.ts';
 import { isProxy } from '../../model/network/routes.ts';
 import { keyIn, keyOf } from '../../model/objects/keys.ts';
@@ -36,6 +46,7 @@ export function trafficOf(cluster: SimulatedCluster, map: AppMap, settings: Dril
       to: call.service,
       source: call.source.text,
       isDoubtful: doubtful.has(id) || likely.has(id) || undefined,
+      strayPort: strayPortFor(cluster, objectAt(cluster, call.from) as KubernetesObject, call),
       off: whyOff(cluster, map, call, settings.calls?.[id]),
     };
   });
@@ -124,6 +135,28 @@ export function possibleCallsIn(
   });
 }
 
+const servicesListedIn = (cluster: SimulatedCluster, { workloads }: AppMap, annotation: string): string[] =>
+  workloads.flatMap((caller) =>
+    listedIn(caller, annotation).flatMap((address) => {
+      const named = serviceNamed(cluster, hostIn(address), caller.metadata.namespace ?? 'default');
+      return named ? keyOf('Service', ...named) : [];
+    }),
+  );
+
+/** A Service is left out if every request needs it anyway, or if the reader has added or hidden a call to it. */
+export function addressesInCode(cluster: SimulatedCluster, map: AppMap, traffic: Traffic): Survey['addressesInCode'] {
+  const answered = [ADDED_CALLS, HIDDEN_CALLS].flatMap((annotation) => servicesListedIn(cluster, map, annotation));
+  const used = traffic.entrances.filter(({ isUsed }) => isUsed);
+  const isSettled = (callee: KubernetesObject): boolean =>
+    isDeclaredAside(callee) ||
+    isTelemetry(callee) ||
+    used.every((entrance) => reachedBy(cluster, { ...traffic, entrances: [entrance] }).has(keyIn(callee)));
+  return [...map.behind].flatMap(([to, callees]) => {
+    const source = objectAt(cluster, to)?.metadata.annotations?.[FOUND_ADDRESS];
+    return source === undefined || answered.includes(to) || callees.every(isSettled) ? [] : { to, source };
+  });
+}
+
 /** The workloads that the users' requests need. */
 export function reachedBy(cluster: SimulatedCluster, { entrances, calls }: Traffic): ReadonlySet<string> {
   const entered = entrances.flatMap(({ service, isUsed }) => (isUsed ? workloadsOfService(cluster, service) : []));
@@ -148,12 +181,7 @@ export function uncalledIn(cluster: SimulatedCluster, map: AppMap, { entrances, 
   const services = [...map.behind.keys()];
   const behind = (keys: readonly string[]): KubernetesObject[] => keys.flatMap((key) => map.behind.get(key) ?? []);
   const served = behind(services.filter((key) => objectAt<Service>(cluster, key)?.spec.ports?.length));
-  const hidden = map.workloads.flatMap((caller) =>
-    listedIn(caller, HIDDEN_CALLS).flatMap((address) => {
-      const named = serviceNamed(cluster, hostIn(address), caller.metadata.namespace ?? 'default');
-      return named ? keyOf('Service', ...named) : [];
-    }),
-  );
+  const hidden = servicesListedIn(cluster, map, HIDDEN_CALLS);
   const explained = [
     ...behind(entrances.flatMap(({ service, how, isUsed }) => (isUsed || how !== 'chosen' ? service : []))),
     ...behind(services.filter((key) => isClosed(objectAt(cluster, key)))),

@@ -19,7 +19,7 @@ import { fitOf } from './fit.ts';
 import { assumeStart, unknownImages } from './images.ts';
 import { autoscalerOf } from './intent.ts';
 import { operatedIn, unknownResourcesIn } from './operated.ts';
-import { possibleCallsIn, reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
+import { addressesInCode, possibleCallsIn, reachedBy, trafficOf, uncalledIn, unservedIn } from './requests.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import { standingsOf } from './standings.ts';
 import { CLUSTER_DNS } from './traffic.ts';
@@ -86,6 +86,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     unready: [...unready, ...blockedJobsIn(cluster)],
     standings,
     possibleCalls: possibleCallsIn(cluster, map, wanted, settings).filter(({ from }) => reached.has(from)),
+    addressesInCode: addressesInCode(cluster, map, wanted),
     uncalled: uncalledIn(cluster, map, wanted),
     unserved: settings.entrances ? [] : unservedIn(cluster, map),
     absent: absentServersIn(cluster),

@@ -28,7 +28,7 @@ export function startUsers(
 ): ReadonlyMap<string, string> {
   const used = entrances.filter(({ isUsed }) => isUsed);
   const known = knownOf(actor.cluster, workloadsIn(actor.cluster));
-  const switchedOn = known.calls.filter(({ needsSwitch }) => needsSwitch);
+  const switchedOn = known.calls.filter(({ needsSwitch, exists, isOperated }) => needsSwitch && exists && !isOperated);
   const callSwitches = {
     ...Object.fromEntries(switchedOn.map(({ from, service }) => [callId(from, service), true])),
     ...switchedOff(

@@ -41,6 +41,18 @@ export function questionsOf(
   const hasUsers = survey.entrances.some(({ isUsed }) => isUsed);
   const needed = calls.filter(({ from }) => !survey.unreached.includes(from));
   const targetsOf = (off: DrillCall['off']): string[] => needed.flatMap((call) => (call.off === off ? call.to : []));
+  const askAboutCalls = <Call extends Pick<DrillCall, 'to'>>(
+    id: Question['id'],
+    some: readonly Call[],
+    nameOf: (call: Call) => string,
+  ): Question[] =>
+    ask(
+      id,
+      some.map(({ to }) => to),
+      ['requests'],
+      some.map(nameOf),
+    );
+  const portless = needed.filter(({ strayPort, off }) => strayPort && !off);
   const down = keysOf(rows.flatMap((row) => row.down));
   const replacesPods = rows.some(({ failure }) => failure.kind !== 'api-server');
   // A readiness probe makes the time to start harmless, as long as another pod is up.
@@ -68,12 +80,9 @@ export function questionsOf(
     ...ask('custom', survey.unknownResources ?? [], ALL_MEASURES),
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),
-    ...ask(
-      'possible',
-      possibleCalls.map(({ to }) => to),
-      ['requests'],
-      possibleCalls.map((call) => `${say.call(call)} (${code(call.source)})`),
-    ),
+    ...askAboutCalls('possible', possibleCalls, (call) => `${say.call(call)} (${code(call.source)})`),
+    ...askAboutCalls('port', portless, (call) => `${say.call(call)} (${code(call.strayPort ?? '')})`),
+    ...askAboutCalls('code', survey.addressesInCode, ({ to, source }) => `${say.name(to)} (${code(source)})`),
     ...ask('callers', hasUsers ? survey.uncalled : [], ['requests']),
     ...ask(
       'role',

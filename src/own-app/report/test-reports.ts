@@ -43,6 +43,7 @@ export function reportOf(
       ...known,
       calls: [],
       possibleCalls: [],
+      addressesInCode: [],
       entrances: [],
       failures: [],
       unready: [],

@@ -16,6 +16,16 @@ const TELLING = /conf|setting|client|main|server|app|index|startup|program|conne
 export const NOT_RUN =
   /(^|\/)(\.[^/]*|vendor|third_party|dist|target|obj|docs?|(?<!main\/(?:java|kotlin)\/.*)(?:example|sample)s?|hack|static|assets|wwwroot|public)\/|(^|[/_.-])(tests?|testdata|spec|e2e|mocks?|dev|development|local|min|pb|pb2|openapi|swagger)[/_.-]|Tests?[./]/i;
 
+/** Tells whether a file may run in the cluster. A folder with a Dockerfile is a program, even if it is called `docs`. */
+export function mayRunAmong(paths: readonly string[]): (path: string) => boolean {
+  const programs = new Set(paths.filter((path) => IMAGE_FILE.test(path)).map(folderOf));
+  return (path) => {
+    const names = path.split('/');
+    const others = names.filter((name, i) => name.startsWith('.') || !programs.has(names.slice(0, i + 1).join('/')));
+    return !NOT_RUN.test(others.join('/'));
+  };
+}
+
 /** Tells the folder of the program to which a file belongs: the nearest that is built, or that is in a list of services. */
 export function projectsOf(paths: readonly string[]): (path: string) => string | undefined {
   const built = new Set(paths.filter((path) => BUILD_FILE.test(path) || IMAGE_FILE.test(path)).map(folderOf));
@@ -30,7 +40,7 @@ export function projectsOf(paths: readonly string[]): (path: string) => string |
 
 /** Every program gets its turn, and its likeliest files come first. YAML and JSON are among the repository's `files`. */
 export function codeToRead(paths: readonly string[]): string[] {
-  const own = paths.filter((path) => !NOT_RUN.test(path));
+  const own = paths.filter(mayRunAmong(paths));
   const projectOf = projectsOf(own);
   const kinds = [BUILD_FILE, IMAGE_FILE, SETTINGS, CODE];
   const counts = new Map<string | undefined, number>();

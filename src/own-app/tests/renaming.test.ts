@@ -98,12 +98,61 @@ it.each<[Record<string, string>, Partial<DrillArguments>, number]>([
   [{ PEER: 'cart' }, { call: ['web=cart'] }, 1],
   [{ PEER: 'cart' }, { 'hide-call': ['web=cart'] }, 0],
   [{ CART_URL: 'http://cart', USE_CART: 'false' }, {}, 2],
+  [{ PEER: 'absent:8080' }, {}, 2],
+  [{ PEER_SERVER: 'absent' }, {}, 2],
   [{ ORIGIN: 'http://absent' }, {}, 2],
   [{ ORIGIN: 'http://absent' }, { 'hide-call': ['web=absent'] }, 0],
 ])('no name of a variable passes a check: %j with %j gives %d', async (variables, flags, code) => {
   const printed = await checked({ 'k8s/app.yaml': webWith(variables) + CART }, flags);
   expect(printed.code).toBe(code);
   expect(printed.err.includes('the possible call web')).toBe(code === 2);
+});
+
+it.each<[Record<string, string>, Partial<DrillArguments>, number]>([
+  [{ CART_SERVER: 'cart', CART_PORT: '8080' }, {}, 2],
+  [{ CART_HOST: 'cart', PEER_PORT: '81' }, {}, 2],
+  [{ CART_HOST: 'cart', PEER_PORT: '81' }, { call: ['web=cart'] }, 0],
+  [{ CART_HOST: 'cart', PORT: '8080', MAIL_HOST: 'smtp.acme.com', MAIL_PORT: '25' }, {}, 0],
+])('a port that belongs to no address is a question: %j with %j gives %d', async (variables, flags, code) => {
+  const printed = await checked({ 'k8s/app.yaml': webWith(variables) + app('cart', { container: GRACEFUL }) }, flags);
+  expect(printed.code).toBe(code);
+  expect(printed.err.includes('Which port')).toBe(code === 2);
+});
+
+/** The word is in the name of the Service, and in those of its variables. */
+function callTo(word: string, port: string, exists = true): Files {
+  const name = `${word}service`;
+  const web = webWith({ [`${word.toUpperCase()}_HOST`]: name, [`${word.toUpperCase()}_PORT`]: port });
+  return { 'k8s/app.yaml': web + (exists ? app(name, { ...RECREATED, isEntrance: false }) : '') };
+}
+
+const callInCode = (caller: string, folder = caller): Files => ({
+  'k8s/app.yaml': app(caller, { isEntrance: true, container: GRACEFUL }) + CART,
+  [`k8s/${folder}/Dockerfile`]: 'FROM python',
+  [`k8s/${folder}/main.py`]: 'get("http://cart")',
+});
+
+it.each<[string, string, number, (word: string) => Files]>([
+  ['a Service', 'image', 1, (word) => callTo(word, '80')],
+  ['a missing Service', 'origin', 2, (word) => callTo(word, '80', false)],
+  ['a Service that is called on a wrong port', 'listener', 2, (word) => callTo(word, '81')],
+  ['a program whose code has the call', 'docs', 1, callInCode],
+])('renaming %s to %s changes neither the exit code %d nor its reasons', async (_, word, code, filesOf) => {
+  const plain = await checked(filesOf('birch'));
+  const renamed = await checked(filesOf(word));
+  const reasonsIn = ({ err }: Printed): string[] => err.match(/^.*(--max-lost|No threshold).*/gm) ?? [];
+  expect([plain.code, renamed.code]).toEqual([code, code]);
+  expect(reasonsIn(renamed)).toEqual(reasonsIn(plain).map((line) => line.replaceAll('birch', word)));
+});
+
+it.each<[Partial<DrillArguments>, number]>([
+  [{}, 2],
+  [{ call: ['web=cart'] }, 1],
+  [{ 'hide-call': ['web=cart'] }, 0],
+])('an address in code that no workload is known to run is a question: %j gives %d', async (flags, code) => {
+  const printed = await checked(callInCode('web', 'site'), flags);
+  expect(printed.code).toBe(code);
+  expect(printed.err.includes('Which workload calls cart (site/main.py)?')).toBe(code === 2);
 });
 
 it.each([
