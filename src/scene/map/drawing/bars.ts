@@ -112,7 +112,7 @@ function addBar(map: MapDrawing, row: PlacedRow, { id, key, service, isOpen, are
       : [SHARED.summary.ready(ready, all), SHARED.summary.of(ready, all)];
   // In a figure, the workload's badge on the bar already counts the pods.
   const isCounted = contents.isCompact && row.heading.onBar !== undefined;
-  const shorter = isCounted ? [ready === 0 ? SHARED.lists.noEndpoints : '', ''] : briefest;
+  const shorter = isCounted ? [all === 0 ? SHARED.lists.noEndpoints : '', ''] : briefest;
   // Among many rows, the drops say enough while all is well.
   const isQuiet = row.heading.onBar
     ? !isBad
