@@ -106,6 +106,12 @@ test('on a phone, a reader acts on the map, takes the run along, and starts agai
   // The page's own story is still there after a reader's act.
   await plug(embed, 'kind-worker').click();
   await expect(node(embed, 'kind-worker', off)).toBeVisible();
+  // The timeline also leads to steps that have not been played yet.
+  await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'pause' }, '*')");
+  const timeline = embed.getByRole('slider');
+  await expect(timeline).toHaveAttribute('aria-valuetext', /\d\D+\d/);
+  await timeline.fill('100');
+  await expect(node(embed, 'kind-worker', /.*NotReady/)).toBeVisible();
   await page.evaluate("frames[0].postMessage({ orrery: 1, command: 'seek', to: 1, at: 'end' }, '*')");
   await expect(service(embed, 'web', 6)).toBeVisible();
   expect(heard.filter(({ event }) => event === 'error')).toEqual([]);

@@ -1,4 +1,5 @@
 import type { Run } from '../../../../worker/protocol.ts';
+import { stepperOf } from '../../../features/lesson/store.ts';
 import { loadRun } from '../../../session/load-run.ts';
 import type { Session } from '../../../session/session.ts';
 import { nextBeat, onceRead } from '../../../session/story.ts';
@@ -98,12 +99,12 @@ class RunShow implements Show {
   }
 
   seek(to: string | number): void {
-    this.session.source.seek(Math.min(Math.max(timeIn(this.#run, to), this.#from), this.#to));
+    this.session.source.seek(this.#within(timeIn(this.#run, to)));
   }
 
   goToStep(beat: number): void {
     const at = this.session.story.getState().story?.beats[beat]?.to;
-    if (at !== undefined) this.session.source.seek(Math.min(Math.max(at, this.#from), this.#to));
+    if (at !== undefined) void stepperOf(this.session).goTo(this.#within(at));
   }
 
   restart(): void {
@@ -118,6 +119,10 @@ class RunShow implements Show {
   close(): void {
     this.#stopWaiting?.();
     for (const stop of this.#unsubscribe) stop();
+  }
+
+  #within(at: number): number {
+    return Math.min(Math.max(at, this.#from), this.#to);
   }
 
   #before(): number {
