@@ -138,6 +138,7 @@ export const LONG: readonly string[] = [
   // Sweeps over stories, lessons and figures.
   'src/manual-examples.test.ts',
   'src/engine/observe/story/agreement.test.ts',
+  'src/engine/observe/story/detours.test.ts',
   'src/engine/observe/story/stories.test.ts',
   'src/engine/testing/field-stories.test.ts',
   'src/engine/testing/same-by-every-route.test.ts',

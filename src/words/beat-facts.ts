@@ -29,7 +29,8 @@ export interface WishFacts {
   /** The same, by a real program outside the cluster. */
   'program-writes': WishFacts['objects-kept'] & { program: string };
   /** `owner`: the kind of the app; `Pod` when nobody has made it, `Node` for the mirror of a static pod. */
-  'pods-deleted': { pods: number; app: string; apps: number; owner: string; isEviction: boolean };
+  /** `isSystem`: all of them belong to the cluster itself. */
+  'pods-deleted': { pods: number; app: string; apps: number; owner: string; isEviction: boolean; isSystem?: boolean };
   'node-closed': { node: string; pods: number };
   'node-opened': { node: string };
   'nothing-changed': Nothing;
@@ -205,8 +206,8 @@ export interface RequestFacts {
   'requests-fail': Counted & { because?: string; node?: string; status?: number; oneIn?: number };
   /** `unanswered`: since they began to fail, if that was in this story. */
   'requests-healed': { unanswered: number };
-  /** Of the last that failed: why. `pod-stopping` is a cause too. */
-  'requests-counted': Counted & { because?: string; status?: number };
+  /** Of the last that failed: why. `pod-stopping` is a cause too. `targets`: what was called, when none failed. */
+  'requests-counted': Counted & { because?: string; status?: number; targets?: readonly string[] };
 }
 
 type Nothing = Readonly<Record<never, never>>;

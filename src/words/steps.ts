@@ -93,6 +93,7 @@ export function stepsIn(
       why: pick(text.requestFailures, fact.because)(fact),
     }),
     'requests-counted': (_, fact) => ({
+      targets: fact.targets?.length ? list(fact.targets, 2) : undefined,
       why: pick(text.pastFailures, ALIKE[fact.because ?? ''] ?? fact.because)(fact),
     }),
 

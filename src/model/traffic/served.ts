@@ -50,7 +50,7 @@ export function servedOf(
 
 /** The tallies' share lags behind an outage and its end, and counts a 404 as an answer. The latest requests correct it. */
 function percentServed(past: readonly JudgedRequest[], counted: number, backends: Backends): number {
-  if (hasNoPodLeft(past, backends)) return 0;
+  if (past.at(-1)?.failure?.because === 'no-address' || hasNoPodLeft(past, backends)) return 0;
   // Rules that nobody updates go on failing a share of the requests, however the last few have fared.
   if (past.some((one) => metStaleRule(one, backends))) return percentGood(past);
   if (hasRecovered(past, backends)) return 100;

@@ -100,13 +100,13 @@ function placeOnBar(
 }
 
 /** Why pods fail, where their cells are too narrow to say it beside two small tiles. During a rollout, it names their revision. */
-function longReasons({ shown, folded }: ShownRow, cellWidth: number): Note[] {
+function longReasons({ shown, folded, notes }: ShownRow, cellWidth: number): Note[] {
   const failing = folded ? [] : shown.filter(({ tile }) => tile.state === 'failing');
   const reasons = new Map(
     failing.flatMap(({ tag, word }) => (word ? [[tag ? `${tag}: ${word}` : word, word] as const] : [])),
   );
   return [...reasons]
-    .filter(([, short]) => widestOf([short]) + 104 > cellWidth)
+    .filter(([, short]) => widestOf([short]) + 104 > cellWidth && !notes.some(({ podState }) => podState === short))
     .map(([words, short]) => ({ words, short, colour: BAD }));
 }
 

@@ -254,6 +254,10 @@ describe('workloads', () => {
     watched.cluster.startFault({ kind: 'container-crash', target: pod.slice('Pod/'.length) });
     watched.cluster.advance(0);
     expect(look(watched).text(pod)).toContain('crashed');
+    for (const width of [390, 800, 1176, 1280]) {
+      const { boxes } = answered(mapAt('machines'), watched, {}, { ...SIZE, width });
+      expect(boxes.find(({ id }) => id === 'Deployment/default/web')?.label).toMatch(/but 1 has crashed$/);
+    }
     watched.cluster.advance(20_000);
     expect(look(watched).text(pod)).not.toContain('crashed');
   });

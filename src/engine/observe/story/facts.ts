@@ -277,19 +277,8 @@ function workloadsApplied(writes: readonly Happening[], scene: StoryContext): Be
   const [first] = list as [Happening];
   const { before, object, key = '' } = first;
   if (list.some((one) => (one.before === undefined) !== (before === undefined))) return kept(list);
-  const apps = appsOf(list, scene);
-  const owners = distinct(apps, (app) => app.key.split('/')[0]);
   if (object === undefined || object.metadata.deletionTimestamp !== undefined)
-    return list.every((one) => isPod(one.key))
-      ? {
-          say: 'pods-deleted',
-          pods: list.length,
-          app: appOf(list, scene).name,
-          apps: apps.length,
-          owner: owners.length === 1 ? (owners[0] ?? '') : '',
-          isEviction: first.detail === 'eviction',
-        }
-      : kept(list);
+    return list.every((one) => isPod(one.key)) ? podsDeleted(list, scene) : kept(list);
   if (before === undefined) {
     if (list.every((one) => one.object?.kind === 'Pod'))
       return { say: 'pods-wanted', pods: list.map(nameIn), isGated: list.every(isGated) };
@@ -307,6 +296,23 @@ function workloadsApplied(writes: readonly Happening[], scene: StoryContext): Be
   const [old, image] = [was, is].map(({ spec }) => imagesOf(spec?.template?.spec?.containers)) as [string, string];
   if (isRollback(was, is, scene)) return { say: 'version-changed', app, image, isRollback: true };
   return old === image ? kept(list) : { say: 'version-changed', app, image };
+}
+
+/** A drain also evicts the cluster's own pods. As in the steps that follow, they are not counted among the user's. */
+function podsDeleted(all: readonly Happening[], scene: StoryContext): BeatFact {
+  const own = all.filter(({ key = '', object, before }) => !scene.isClustersOwn(key, object ?? before));
+  const list = own.length > 0 ? own : all;
+  const apps = appsOf(list, scene);
+  const owners = distinct(apps, (app) => app.key.split('/')[0]);
+  return {
+    say: 'pods-deleted',
+    pods: list.length,
+    app: appOf(list, scene).name,
+    apps: apps.length,
+    owner: owners.length === 1 ? (owners[0] ?? '') : '',
+    isEviction: list[0]?.detail === 'eviction',
+    ...(own.length === 0 && { isSystem: true }),
+  };
 }
 
 const isPod = (key: string | undefined): boolean => key?.startsWith('Pod/') === true;
@@ -365,11 +371,15 @@ function sharesOf(list: readonly Happening[]): readonly NodeShare[] {
   return [...shares].map(([node, pods]) => ({ node, pods })).sort((a, b) => (a.node < b.node ? -1 : 1));
 }
 
-/** Services whose lists of addresses have changed. */
-const servicesOf = (list: readonly Happening[]): readonly string[] =>
-  distinct(list, ({ what, object, before }) =>
-    what === 'endpoints-listed' ? (object ?? before)?.metadata.labels?.[SERVICE_NAME] : undefined,
+/** Services whose endpoints have changed. A step about pods leaves out those of other namespaces, which cannot select them. */
+function servicesOf(list: readonly Happening[]): readonly string[] {
+  const namespaceOf = ({ key }: Happening): string | undefined => key?.split('/')[1];
+  const namespaces = distinct(list, (one) => (isPod(one.key) ? namespaceOf(one) : undefined));
+  const listed = of(list, 'endpoints-listed').filter(
+    (one) => namespaces.length === 0 || namespaces.includes(namespaceOf(one) ?? ''),
   );
+  return distinct(listed, ({ object, before }) => (object ?? before)?.metadata.labels?.[SERVICE_NAME]);
+}
 
 function addressOf(service: Service | undefined): string | undefined {
   const ip = service?.spec?.clusterIP;

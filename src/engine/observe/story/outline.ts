@@ -1,5 +1,6 @@
 import type { BeatFact } from '../../../words/beat-facts.ts';
 import { hostOf } from '../../kernel/types.ts';
+import { AddOn } from './add-on.ts';
 import { areReady, brokenIn, readinessOf, refusedIn } from './apps.ts';
 import { FOLLOWS_MS, type Group } from './group.ts';
 import type { Happening } from './happening.ts';
@@ -67,6 +68,7 @@ export class Outline {
   /** What a person has written in one go. */
   private writes: Happening[] = [];
   private plan: Plan | undefined;
+  private addOn: AddOn | undefined;
   private readonly told = new Set<Say>();
   /** When the story said that all is ready. */
   private readyAt: number | undefined;
@@ -110,10 +112,12 @@ export class Outline {
   /** The groups in the order in which they are told, with all writes of a large manifest as one. */
   arrange(groups: readonly Group<Topic>[]): readonly Group<Topic>[] {
     const { writes, isLarge } = this;
-    if (writes.length === 0) return groups;
-    this.plan = this.planOfWrites();
+    if (writes.length === 0) return this.withoutAddOn(groups);
+    this.addOn = AddOn.among(writes, this.scene);
+    this.plan = this.addOn ? undefined : this.planOfWrites();
     this.writes = [];
     this.hasBegun = true;
+    if (this.addOn) return [...groupOf(APPLIED, this.addOn.writes), ...this.withoutAddOn(groups)];
     if (!isLarge) return groups;
     const all = (topic: Topic): Happening[] => groups.flatMap((group) => (group.topic === topic ? group.list : []));
     const rest = groups.flatMap(({ topic, list }) =>
@@ -128,8 +132,16 @@ export class Outline {
     return [...groupOf(APPLIED, writes), ...groupOf('made', all('made')), ...placed, ...rest];
   }
 
+  private withoutAddOn(groups: readonly Group<Topic>[]): readonly Group<Topic>[] {
+    const { addOn } = this;
+    if (addOn === undefined) return groups;
+    const isTold = (happening: Happening): boolean => !addOn.isRoutine(happening);
+    return groups.flatMap(({ topic, list }) => groupOf(topic, list.filter(isTold)));
+  }
+
   /** What is said of a group after so many steps; undefined when the outline leaves it out. */
   edit(fact: BeatFact, group: Group<Topic>, steps: number): BeatFact | undefined {
+    if (fact.say === 'autoscaler-blind' && this.addOn?.isStarting) return undefined;
     if (fact.say === 'broken' || fact.say === 'zone-lost')
       this.plan = steps === 0 ? this.planOfOutage(group) : undefined;
     const isOver = this.readyAt !== undefined && group.first > this.readyAt + AFTERMATH_MS;

@@ -1,10 +1,13 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { EndpointTally, Failure, FollowedRequest, Tally, UsersView } from '../../../model/views/users.ts';
 import type { BeatFact, Counted } from '../../../words/beat-facts.ts';
+import { wantedBy } from '../../packets/target.ts';
+import { distinct } from './lists.ts';
 
 /** What has to be asked of a cluster to tell how its users fare. */
 export interface Asked {
@@ -37,6 +40,9 @@ const between = (from: Counted, to: Counted): Counted => ({
 
 const podsAskedBy = ({ endpoints }: UsersView): EndpointTally[] => endpoints.filter(({ lately }) => lately.sent > 0);
 
+/** The name of the Service, Gateway or host that they call. */
+const targetOf = ({ spec }: UsersView): string => spec.host ?? wantedBy(spec).host;
+
 /** One in so many pods loses its requests. That is also the share of requests only if it is the same for every caller. */
 export function lostShareOf(users: readonly UsersView[]): number | undefined {
   const asked = users.map(podsAskedBy).filter((pods) => pods.length > 0);
@@ -52,6 +58,8 @@ export class RequestWatch {
   private readonly samples: Sample[];
   /** The users whose pod was gone before the story began: that their requests fail is no news. */
   private readonly withoutSender: readonly string[];
+  /** How many answers each group of users had when the story began. */
+  private readonly answeredBefore: ReadonlyMap<string, number>;
   private state: 'new' | 'well' | 'failing';
   /** Just before what is being watched began, and just after the last failure. */
   private since: Sample | undefined;
@@ -71,6 +79,7 @@ export class RequestWatch {
     this.withoutSender = users.flatMap(({ name, isAsking, failure }) =>
       !isAsking && failure?.because === 'no-sender' ? name : [],
     );
+    this.answeredBefore = new Map(users.map(({ name, total }) => [name, total.answered]));
     const first = this.sample();
     const lately = users.flatMap(({ seconds, isAsking }) => (isAsking ? seconds.slice(-3) : []));
     const fails = lately.some(({ lost, refused, failed }) => lost + refused + failed > 0);
@@ -117,7 +126,13 @@ export class RequestWatch {
     const counted = this.during(0, until);
     if (counted === undefined || this.hasToldFailures) return undefined;
     if (counted.unanswered > 0) return { say: 'requests-counted', ...counted, ...this.cause };
-    return !this.hasTold && counted.requests >= WATCH.requests ? { say: 'requests-counted', ...counted } : undefined;
+    if (this.hasTold || counted.requests < WATCH.requests) return undefined;
+    const answered = this.cluster
+      .users()
+      .filter(({ name, total }) => total.answered > 0 && total.answered !== this.answeredBefore.get(name));
+    // Only the latest address that a script has called is known, so the sentence could not say what it counts.
+    if (answered.some(({ isScript }) => isScript)) return undefined;
+    return { say: 'requests-counted', ...counted, targets: distinct(answered, targetOf) };
   }
 
   /** When the users began to fare as they do now, or last failed. */
@@ -137,8 +152,16 @@ export class RequestWatch {
     // An address that no pod has any more is that of one which has stopped, unless a fault has frozen the rules.
     const isGone = failure?.because === 'nobody-there' && about === undefined;
     const isStopping = isGone || (isOfPod && (pod === undefined || pod.metadata.deletionTimestamp !== undefined));
-    const because = this.selectsNothing(failure) ? 'no-match' : causeOfFailure(failure);
+    const because = this.selectsNothing(failure) ? 'no-match' : this.causeOf(failure);
     this.cause = { because: isStopping ? 'pod-stopping' : because, status };
+  }
+
+  /** A request finds no address also when what it asks for does not exist. */
+  private causeOf(failure: Failure | undefined): string | undefined {
+    if (failure?.because !== 'no-address') return causeOfFailure(failure);
+    const { kind, namespace, name } = splitKey(failure.name);
+    if (this.cluster.get(kind, namespace, name) !== undefined) return failure.because;
+    return kind === 'Gateway' ? 'no-gateway' : 'no-service';
   }
 
   /** Whether some requests hang on a call that was lost. */
@@ -212,7 +235,7 @@ export class RequestWatch {
     return {
       say: 'requests-fail',
       ...counted,
-      because: causeOfFailure(failure),
+      because: this.causeOf(failure),
       node,
       status,
       ...(oneIn && { oneIn }),

@@ -69,6 +69,8 @@ export class StoryContext {
   /** When an image was first asked for, by node and image. */
   private readonly askedAt = new Map<string, number>();
 
+  /** When a controller last changed an object, by its key. */
+  readonly changedAt = new Map<string, number>();
   /** Workloads that a person has written in this story. */
   private readonly applied = new Set<string>();
   /** What was wrong before the story began. */
@@ -293,6 +295,7 @@ export class StoryContext {
     const asked = `${host} ${detail}`;
     if (what === 'image-asked' && !this.askedAt.has(asked)) this.askedAt.set(asked, at);
     if (what === 'desired-state-stored' && key.startsWith('Service/') && before === undefined) this.services.add(key);
+    if (what === 'object-changed') this.changedAt.set(key, at);
     if (what === 'fault') this.hit.add(by);
     if (what === 'probe-fails' && /^(Liveness|Startup)/.test(detail)) {
       const { namespace, name } = (object as Event).involvedObject;

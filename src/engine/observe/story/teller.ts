@@ -260,14 +260,14 @@ export class Teller {
   }
 
   /** When a step that tells of these groups ends. */
-  private endOf(groups: readonly Group[]): number {
-    return groups.reduce(
-      (latest, { last, topic }) => Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0)),
-      this.until,
-    );
+  private endOf(groups: readonly Group<Topic>[]): number {
+    return groups.reduce((latest, { last, topic, list }) => {
+      const shownAt = typeof topic === 'string' ? undefined : topic.shownAt?.(list[0] as Happening, this.scene);
+      return Math.max(latest, last + (topic === 'leader' ? HEARS_MS : 0), shownAt ?? last);
+    }, this.until);
   }
 
-  private add(fact: BeatFact, groups: readonly Group[], end = this.until): void {
+  private add(fact: BeatFact, groups: readonly Group<Topic>[], end = this.until): void {
     const happenings = groups.flatMap(({ list }) => list);
     const from = this.until;
     const to = Math.max(end, this.endOf(groups));

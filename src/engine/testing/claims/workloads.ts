@@ -1,4 +1,5 @@
 /** What steps say of StatefulSets, Jobs, autoscalers, storage, preemption and custom resources. */
+import { metricFigures } from '../../../model/api/autoscalers.ts';
 import type * as Api from '../../../model/api/generated/types.ts';
 import type { MilestoneFacts } from '../../../words/milestone-facts.ts';
 import type { WorkloadBeatFacts } from '../../../words/workload-facts.ts';
@@ -78,7 +79,14 @@ export const WORKLOADS: Checks<WorkloadBeatFacts> = {
     [min, scalerOf(app, seen)?.spec.minReplicas],
     [max, scalerOf(app, seen)?.spec.maxReplicas],
   ],
-  'autoscaler-scales': ({ app, now }, seen) => [[now, seen.workload(app)?.spec.replicas]],
+  'autoscaler-scales': ({ app, now, use }, seen) => {
+    const { spec, status } = scalerOf(app, seen) ?? {};
+    const figures = spec?.metrics?.map((metric, i) => metricFigures(metric, status?.currentMetrics?.[i]).current);
+    return [
+      [now, seen.workload(app)?.spec.replicas],
+      [use?.current, figures?.find((figure) => figure === use?.current)],
+    ];
+  },
   'autoscaler-measures': ({ app }, seen) => [['True', conditionIn(scalerOf(app, seen), 'ScalingActive')?.status]],
   'autoscaler-holds': ({ app }, seen) => [
     ['ScaleDownStabilized', conditionIn(scalerOf(app, seen), 'AbleToScale')?.reason],

@@ -29,5 +29,5 @@ export function unreportedCrashes({ state, questions }: Sheet): (pod: Pod) => bo
 /** It follows the row's count of ready pods, which still includes them. */
 export function crashNotes(sheet: Sheet, { pods }: Row): Note[] {
   const count = pods.filter(unreportedCrashes(sheet)).filter((pod) => podState(pod).look === 'running').length;
-  return count > 0 ? [{ words: TEXT.row.crashed(count), colour: BAD, isDetail: true }] : [];
+  return count > 0 ? [{ words: TEXT.row.crashed(count), colour: BAD, isDetail: true, podState: TEXT.pod.crashed }] : [];
 }

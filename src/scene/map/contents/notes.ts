@@ -22,6 +22,8 @@ export interface Note {
   readonly colour: Colour;
   /** A figure leaves it out. */
   readonly isDetail?: boolean;
+  /** The state of pods that it reports, which then needs no line of its own. */
+  readonly podState?: string;
 }
 
 export function titleOf({ type, object, isSystem, namespace }: Row): readonly [kind: string, name: string] {

@@ -2,7 +2,9 @@ import { isHoldingBack, metricFigures, saysReason } from '../../../../model/api/
 import type { Deployment, HorizontalPodAutoscaler } from '../../../../model/api/generated/types.ts';
 import { quantityNanos } from '../../../../model/api/quantity.ts';
 import type { BeatFact } from '../../../../words/beat-facts.ts';
+import { FOLLOWS_MS } from '../group.ts';
 import type { Happening } from '../happening.ts';
+import { keyOf, type StoryContext } from '../scene.ts';
 import { isChangeOf, isNewlyApplied } from './taking.ts';
 import type { Thread } from './thread.ts';
 
@@ -22,10 +24,8 @@ export const AUTOSCALERS: readonly Thread[] = [
     takes: ({ actor, what }) =>
       actor === 'horizontal-pod-autoscaler' && (what === 'object-changed' || what === 'set-scaled'),
     fact([{ before, object }], scene) {
-      const { kind, metadata, spec } = object as Deployment;
-      const scaler = (scene.all(KIND, metadata.namespace) as HorizontalPodAutoscaler[]).find(
-        ({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name,
-      );
+      const { metadata, spec } = object as Deployment;
+      const scaler = scalerOf(object as Deployment, scene);
       return {
         say: 'autoscaler-scales',
         app: metadata.name,
@@ -34,9 +34,20 @@ export const AUTOSCALERS: readonly Thread[] = [
         use: scaler && leadingUse(scaler),
       };
     },
+    // An autoscaler scales first, and then writes its figures into its status.
+    shownAt({ object, at }, scene) {
+      const scaler = scalerOf(object as Deployment, scene);
+      const reportedAt = scaler && scene.changedAt.get(keyOf(scaler));
+      return reportedAt !== undefined && reportedAt < at + FOLLOWS_MS ? reportedAt : undefined;
+    },
     gapMs: 0,
   },
 ];
+
+const scalerOf = ({ kind, metadata }: Deployment, scene: StoryContext): HorizontalPodAutoscaler | undefined =>
+  (scene.all(KIND, metadata.namespace) as HorizontalPodAutoscaler[]).find(
+    ({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === metadata.name,
+  );
 
 /** Of the metrics that have a figure, the one that is highest against its target. */
 function leadingUse({

@@ -8,6 +8,8 @@ export interface Thread {
   takes(happening: Happening, scene: StoryContext): boolean;
   /** What is said of all that it took at about the same time; undefined for nothing. The main steps say no fact twice. */
   fact(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined;
+  /** When the cluster shows what the sentence says, if that is a moment after what it took. */
+  shownAt?(first: Happening, scene: StoryContext): number | undefined;
   /** So long after the last one something still belongs to the same beat; at most 1,100 ms. */
   readonly gapMs?: number;
   /** Told only when every part is. */
