@@ -28,8 +28,10 @@ export interface WishFacts {
   'objects-kept': { verb: 'create' | 'change' | 'delete'; kinds: readonly string[]; names: readonly string[] };
   /** The same, by a real program outside the cluster. */
   'program-writes': WishFacts['objects-kept'] & { program: string };
-  /** `owner`: the kind of the app; `Pod` when nobody has made it, `Node` for the mirror of a static pod. */
-  /** `isSystem`: all of them belong to the cluster itself. */
+  /**
+   * `owner`: the kind of the app; `Pod` when nobody has made it, `Node` for the mirror of a static pod.
+   * `isSystem`: all of them belong to the cluster itself.
+   */
   'pods-deleted': { pods: number; app: string; apps: number; owner: string; isEviction: boolean; isSystem?: boolean };
   'node-closed': { node: string; pods: number };
   'node-opened': { node: string };
