@@ -101,7 +101,8 @@ export async function lessonOpening(page, base) {
 
 /**
  * MB of the renderer (PSS, on Linux) of a page with twenty of the gallery's recorded or live figures, which are repeated
- * if it has fewer. Three recorded or six live ones are played in turn, and the highest reading counts.
+ * if it has fewer. Three recorded or six live ones are played in turn, and the highest reading counts. Close
+ * any other Chromium first, because PSS divides shared code among its processes.
  */
 export async function memoryOfGallery(page, base, areLive = false) {
   const address = new URL('figures/index.html', base).href;
