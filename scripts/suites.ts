@@ -48,6 +48,7 @@ export const CI: readonly string[] = [
   'src/worker/run-file.test.ts',
   'src/worker/runs/load.test.ts',
   'src/worker/runs/released.test.ts',
+  'src/figures/released.test.ts',
   // What was recorded in the field, and real programs beside the model.
   'src/engine/programs/kubectl/special-cases.test.ts',
   'src/engine/testing/field-cases.test.ts',
@@ -145,7 +146,6 @@ export const LONG: readonly string[] = [
   'src/figures/check.test.ts',
   'src/figures/compositions.test.ts',
   'src/figures/map.test.ts',
-  'src/figures/released.test.ts',
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/headless/picture-moves.test.ts',
