@@ -22,6 +22,8 @@ export interface Focus {
   /** A lesson shows only these parts, and points at these. The names are those of docs/teachers/lessons.md. */
   readonly only?: readonly string[];
   readonly points?: readonly string[];
+  /** The map leaves these out although its layers have them: the system's band, the rows' headings, or an agent. */
+  readonly without?: readonly string[];
   /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
   readonly commandsFrom?: number;
   /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */

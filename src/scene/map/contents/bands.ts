@@ -24,6 +24,7 @@ export function inBands(sheet: Sheet, rows: readonly Row[], wanted: readonly Row
       const isOpen = choice === undefined ? fits || members.some((row) => wanted.includes(row)) : choice === 'open';
       const band: Row = { ...first, id, type: 'band', colour: SYSTEM_COLOUR, apps: [], pods: [], services: [] };
       if (fits) open += members.length;
+      if (first.isSystem && sheet.focus.without?.includes('system')) continue;
       // On a projector, the teacher's apps need the room.
       if (!isOpen && first.isSystem && shown.length > 0 && sheet.focus.guided?.isPresented) continue;
       if (!isOpen) shown.push({ ...band, folded: members, pods: members.flatMap(({ pods }) => pods) });

@@ -138,7 +138,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
       const bars = hasBars ? barsOf(row, rows, services, entrances) : [];
       return {
         ...row,
-        hasHeading: row.type !== 'service',
+        hasHeading: row.type !== 'service' && !focus.without?.includes('workloads'),
         bars,
         shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures, answering),
         notes: [...crashNotes(sheet, row), ...notesOf(state, row, evictions), ...missingCallNotes(row, unanswerable)],
@@ -150,7 +150,8 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
 
   const entry = layers.has('rules') && users?.isAsking ? entryOf(state, users) : undefined;
   const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
-  const hasComponent = (part: string): boolean => layers.has('components') && showsPart(focus.only, part);
+  const hasComponent = (part: string): boolean =>
+    layers.has('components') && showsPart(focus.only, part) && !focus.without?.includes(part);
   const nodes = nodesOf(sheet, rows, entry);
   const plane = hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined;
   return {
@@ -226,7 +227,7 @@ function isLeftOver({ state, focus }: Sheet, { key, isBad }: Chip): boolean {
 }
 
 /** While a volume is bound, its claim stands for it. */
-function shelfOf(state: ClusterState, others: readonly KubernetesObject[], rows: readonly ShownRow[]): Chip[] {
+export function shelfOf(state: ClusterState, others: readonly KubernetesObject[], rows: readonly ShownRow[]): Chip[] {
   const onRows = new Set(rows.flatMap(({ chips }) => chips.map(({ key }) => key)));
   return others
     .filter((object) => !(object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Bound'))
