@@ -1,6 +1,17 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../model/lessons/homework.ts';
-import type { Conditions, Files, Goal, Lesson, Names, Question, Step, Stop, Task } from '../model/lessons/lesson.ts';
+import type {
+  Conditions,
+  Files,
+  Goal,
+  Lesson,
+  Marked,
+  Names,
+  Question,
+  Step,
+  Stop,
+  Task,
+} from '../model/lessons/lesson.ts';
 import { wordsOf } from '../model/lessons/mentions.ts';
 import {
   filesHandedOutAt,
@@ -188,21 +199,29 @@ function tasksOf(tasks: readonly Task[], { intro, question }: Stop, marking: Mar
     const canOpen = isShown || !task.afterPrevious;
     // After a prediction, even a count in the condition may be the answer.
     isShown =
-      canOpen && (marking !== 'safe' || (!question && saysNoMore(task.until, `${intro} ${task.text}`, context)));
+      canOpen &&
+      (marking !== 'safe' ||
+        (!question && saysNoMore([task.until, ...invariantsOf(task)].flat(), `${intro} ${task.text}`, context)));
     return {
       ...pick(task, ['text', 'example', 'points', 'afterPrevious']),
       ...(marking === 'hints' && pick(task, ['hints'])),
+      ...(isShown && markingOf(task)),
       until: isShown ? task.until : WITHHELD,
       solution: [],
     };
   });
 }
 
+const markingOf = (marked: Marked): Marked => pick(marked, ['marking', 'always', 'lasts']);
+
+const invariantsOf = ({ always = [] }: Marked): Conditions[] => always.map(({ holds }) => holds);
+
 function goalOf(goal: Goal, { intro }: Stop, marking: Marking): Goal {
-  const conditions = [goal.until ?? [], goal.also ?? []].flat();
+  const conditions = [goal.until ?? [], goal.also ?? [], ...invariantsOf(goal)].flat();
   // In troubleshooting, even the name of a field says where to look.
   const isSafe = saysNoMore(conditions, `${intro} ${goal.text}`) && !JSON.stringify(conditions).includes('"where"');
-  const shown = marking !== 'safe' || isSafe ? pick(goal, ['until', 'also']) : { until: WITHHELD };
+  const shown =
+    marking !== 'safe' || isSafe ? { ...pick(goal, ['until', 'also']), ...markingOf(goal) } : { until: WITHHELD };
   return { ...pick(goal, ['text', 'seconds']), ...shown, hints: [], solution: [] };
 }
 

@@ -18,6 +18,7 @@ import { MISCONCEPTIONS } from './misconceptions.ts';
 import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 import { longFormOf } from './schema/short-actions.ts';
+import { withMarking } from './strict-marking.ts';
 import { TEXT } from './text.ts';
 
 const MOST_MISTAKES = 12;
@@ -46,7 +47,7 @@ export function readLesson(text: string, examples: Files = {}): Read {
   const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
   const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
   const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
-  if (complaints.length === 0) return { lesson: whole };
+  if (complaints.length === 0) return { lesson: withMarking(whole) };
   return {
     mistakes: complaints.slice(0, MOST_MISTAKES).map(([path, what]) => mistakeAt(lineOfField(document, path), what)),
   };

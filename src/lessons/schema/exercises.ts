@@ -13,6 +13,34 @@ export const AIDS = {
   mark: text('The lines of the file and of the output that have this text are highlighted and scrolled to.'),
 };
 
+export const MARKING: Schema = choice(
+  'With `strict`, a repair has to survive the replacement of its pods, "stoppedApps" covers the whole attempt, and a task with "afterPrevious" does not count if it was done too early. At the top of a file, it applies to all tasks and goals.',
+  ['strict'],
+);
+
+const MARKED = {
+  marking: MARKING,
+  always: list(
+    'What has to hold from the start of the stop until this is done. Once it is broken, the reader has to rewind.',
+    fields(
+      'An invariant.',
+      {
+        holds: conditions('It is checked after every change, from the first moment at which it holds.'),
+        broken: sentence('Says what happened when it did not hold.'),
+      },
+      'holds',
+      'broken',
+    ),
+    1,
+    10,
+  ),
+  lasts: {
+    type: 'boolean',
+    description:
+      'Whether the work has to survive the replacement of its pods. If it is left out, strict marking asks that of a working app, as far as the solution survives it too.',
+  },
+} satisfies Record<string, Schema>;
+
 export const ANSWER: Schema = fields(
   'An answer.',
   {
@@ -111,6 +139,7 @@ export const GOAL = fields(
       120,
     ),
     also: conditions('What has to hold as well, to rule out shortcuts.'),
+    ...MARKED,
     unmet: sentence('Shown while the goal is met except for "also".'),
     hints: list(
       'Three hints: where to look, the rule that applies, and the solution.',
@@ -148,7 +177,9 @@ export const TASK = fields(
     text: sentence('What to do.', 1_000),
     until: conditions('The task is done once this holds, however the reader got there.'),
     ...AIDS,
+    ...MARKED,
     afterPrevious: { type: 'boolean', description: 'It counts only once the task before it is done.' },
+    target: { type: 'boolean', description: 'With false, the map does not outline what the solution adds.' },
     showsAnswer: { type: 'boolean', description: 'Learn answers the stop’s question right after this task.' },
     hints: list(
       'A hint with "when" describes a mistake, and the first that fits appears by itself. The others are shown one by one on request, followed by the solution.',
@@ -191,6 +222,7 @@ const EXAM_TASK = fields(
     domain: DOMAIN,
     points: whole('What it is worth.', 1, 100),
     lessons: list('The lessons of Learn that teach it, by their file names.', { type: 'string' }),
+    ...MARKED,
     prepare: steps('Done before the exam begins.'),
     checks: list(
       'Each earns an equal share of the points.',

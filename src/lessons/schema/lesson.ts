@@ -2,7 +2,7 @@
 import { DIFFICULTIES, TOPICS } from '../../model/lessons/curriculum.ts';
 import { acts, CLUSTER, steps } from './actions.ts';
 import { CONDITION, conditions, counted, WHERE } from './conditions.ts';
-import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, TASK } from './exercises.ts';
+import { AIDS, ANSWER, CONTROL, DOMAIN, EVIDENCE, EXAM, GOAL, MARKING, TASK } from './exercises.ts';
 import {
   choice,
   either,
@@ -76,7 +76,7 @@ const STOP = fields(
     stepwise: { type: 'boolean', description: 'In Present mode, each step of the story waits for a press.' },
     say: sentence('The text that is shown at the end of the stop.'),
     show: list(
-      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants.',
+      'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies.',
       PART,
     ),
     look: list('The parts that are highlighted.', PART),
@@ -133,6 +133,7 @@ export const LESSON_SCHEMA: Schema = fields(
       1_000,
     ),
     title: sentence('Its name.', 100),
+    marking: MARKING,
     independentStops: {
       type: 'boolean',
       description: 'Every `prepare` sets up all that its stop needs, so a jump does not play the stops before it.',

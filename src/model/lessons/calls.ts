@@ -13,7 +13,8 @@ import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';
 import type { OutageRun } from './outage.ts';
-import type { TaskMark } from './tasks.ts';
+import type { Target } from './target.ts';
+import type { FailedAttempt, TaskMark } from './tasks.ts';
 
 /** A stop with all that it refers to. */
 export interface StopData {
@@ -189,6 +190,8 @@ export interface Check {
   /** The value of that field, or the objects that come near the condition. */
   readonly instead?: string;
   readonly cause?: Cause;
+  /** The check is about the attempt as a whole, and has no condition of its own. */
+  readonly failure?: FailedAttempt;
 }
 
 /** Why a check is not met. `name` is that of a pod or a Service, and `detail` is the value that is at fault. */
@@ -238,9 +241,21 @@ export interface WrongWork {
     | 'lacking'
     | 'paused'
     | 'left'
+    | 'pods-edited'
+    | 'pods-copied'
+    | 'pods-deleted'
+    | 'pinned'
+    | 'scaled-by-hand'
+    | 'endpoints-forced'
+    | 'file-written'
+    | 'shrunk'
+    | 'unprotected'
+    | 'reordered'
     | 'granted';
   readonly right: string;
   readonly wrong: string;
+  /** What was typed for a wrong fix. */
+  readonly commands?: string;
 }
 
 /** Something that is untrue or unfair in a lesson, although the lesson plays. */
@@ -259,6 +274,7 @@ export interface Doubt {
     | 'builds-on'
     | 'imitated'
     | 'misnamed'
+    | 'wrong-fix'
     | 'wrong-work';
   readonly stop: number;
   /** The field of the stop: `tasks[1].until`. */
@@ -270,6 +286,10 @@ export interface Doubt {
   /** The wrong work that passes the task, and an `until` in YAML that none of it passes. */
   readonly passedBy?: readonly WrongWork[];
   readonly tighter?: string;
+  /** Further fields in YAML that rule out wrong fixes. */
+  readonly additions?: readonly string[];
+  /** Wrong fixes pass in a lesson that does not ask for strict marking. */
+  readonly isLenient?: boolean;
 }
 
 export interface Review {
@@ -329,6 +349,8 @@ export interface LessonCalls extends TeachingCalls, ImportCalls {
   sendUsers(users: UsersSpec): null;
   /** How near its goal is; the stop was entered at `since`. */
   streak(what: { readonly stopData: StopData; readonly since: number }): Streak;
+  /** What each of its tasks asks the reader to add. */
+  targets(question: TaskQuestion): Target[];
   /** What the command of its goal's symptom prints now. */
   symptom(stopData: StopData): string;
   /** What the commands of its goal's cause printed at `since`. */
@@ -369,5 +391,6 @@ export interface Streak {
   readonly seconds: number;
   /** All but the goal's `also` holds. */
   readonly lacksRest: boolean;
+  readonly failure?: FailedAttempt;
   readonly isMet: boolean;
 }

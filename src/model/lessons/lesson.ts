@@ -13,6 +13,8 @@ export interface Lesson {
   readonly lesson: 1;
   /** Raised when its stops are rewritten, so that a place that was saved in the old ones opens in their text. */
   readonly revision?: number;
+  /** Reading the file hands it down to each task and goal. */
+  readonly marking?: 'strict';
   readonly title: string;
   readonly tagline?: string;
   readonly description?: string;
@@ -126,7 +128,21 @@ export type Step =
   | { readonly wait: Conditions }
   | { readonly act: Act };
 
-export interface Task extends Aids {
+/** Something that has to hold during a whole attempt, and the sentence that says what happened if it did not. */
+export interface Invariant {
+  readonly holds: Conditions;
+  readonly broken: string;
+}
+
+/** How a task, a goal or a task of an exam is marked, beyond its conditions. */
+export interface Marked {
+  readonly marking?: 'strict';
+  readonly always?: readonly Invariant[];
+  /** Whether the work has to survive the replacement of its pods. Strict marking works that out if it is absent. */
+  readonly lasts?: boolean;
+}
+
+export interface Task extends Marked, Aids {
   readonly text: string;
   /** The task is done once this holds, however the reader got there. */
   readonly until: Conditions;
@@ -134,6 +150,8 @@ export interface Task extends Aids {
   readonly afterPrevious?: boolean;
   /** The stop's question is answered once this task is done, and not only after the last. */
   readonly showsAnswer?: boolean;
+  /** False where the outline of what the solution adds would give a puzzle away. */
+  readonly target?: boolean;
   readonly hints?: readonly Hint[];
   readonly solution: readonly Step[];
   /** Its weight in a score; 1 if it is left out. */
@@ -203,7 +221,7 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   readonly not?: Conditions;
   /** `output` and `ran` look only at the last command of each terminal. */
   readonly latest?: boolean;
-  /** `output` and `ran` leave out what only pretends, such as a dry run. */
+  /** `output` and `ran` leave out what only pretends, such as a dry run. A tainted node counts as unschedulable. */
   readonly strict?: boolean;
   readonly count?: Range;
 }
@@ -323,7 +341,7 @@ export interface Exam {
   readonly tasks: readonly ExamTask[];
 }
 
-export interface ExamTask {
+export interface ExamTask extends Marked {
   readonly title: string;
   readonly text: string;
   readonly domain: Domain;
@@ -339,7 +357,7 @@ export interface ExamTask {
 /** For how long a goal has to last, unless it says so. */
 export const GOAL_SECONDS = 10;
 
-export interface Goal {
+export interface Goal extends Marked {
   readonly text: string;
   /** Without it, the goal is that the users' requests are answered. */
   readonly until?: Conditions;

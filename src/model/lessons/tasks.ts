@@ -41,8 +41,20 @@ export function errorIn(output: string): string | undefined {
   return error && error.length > ERROR_LENGTH ? `${error.slice(0, ERROR_LENGTH).replace(/ \S*$/, '')} …` : error;
 }
 
+/** Why an attempt does not pass, whatever its conditions say now. */
+export type FailedAttempt =
+  /** `text` is the sentence of an invariant. */
+  | { readonly why: 'broken'; readonly text: string }
+  | { readonly why: 'stopped'; readonly app: string }
+  | { readonly why: 'early' }
+  /** `pods` are replaced to bring the fault back, as `namespace/name`. `isShown`: also in the reader's own cluster. */
+  | { readonly why: 'relapse'; readonly pods: readonly string[]; readonly isShown?: true };
+
 export interface TaskMark {
   readonly isDone: boolean;
+  readonly failure?: FailedAttempt;
+  /** It was done before its turn. This is a hash of what it had counted then, which changes when it is done again. */
+  readonly early?: number;
   /** The index of the first hint whose `when` holds now. */
   readonly hint?: number;
   /** What the latest command got wrong, where no hint is about its output. */

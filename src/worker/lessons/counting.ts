@@ -1,6 +1,6 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { ContainerdState } from '../../engine/components/runtime/state.ts';
-import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/lessons/lesson.ts';
 import { keyOf } from '../../model/objects/keys.ts';
@@ -12,12 +12,21 @@ import { fieldAt, hasFields } from './fields.ts';
 export function objectsOf(
   cluster: SimulatedCluster,
   which: string,
-  { namespace = 'default', where }: Condition = {},
+  { namespace = 'default', where, strict }: Condition = {},
 ): KubernetesObject[] {
   const [kind = '', name] = which.split('/');
   return cluster
     .list(kind, namespace === '*' ? undefined : namespace)
-    .filter((object) => (name === undefined || object.metadata.name === name) && hasFields(object, where));
+    .filter((object) => name === undefined || object.metadata.name === name)
+    .filter((object) => hasFields(strict && kind === 'Node' ? closedByTaint(object as Node) : object, where));
+}
+
+/** The taints that Kubernetes sets by itself go away by themselves, so they close no node. */
+function closedByTaint(node: Node): Node {
+  const isClosed = node.spec?.taints?.some(
+    ({ key, effect }) => effect !== 'PreferNoSchedule' && !/^node(-role)?\.kubernetes\.io\//.test(key),
+  );
+  return isClosed ? { ...node, spec: { ...node.spec, unschedulable: true } } : node;
 }
 
 /** Why a condition finds no object: its kind is unknown, or a field has another value. */
@@ -77,6 +86,13 @@ export function hasStopped(cluster: SimulatedCluster, before: KubernetesObject):
     fieldAt(now, 'spec.replicas') === 0 ||
     (isReady(before) && !isReady(now))
   );
+}
+
+/** The pods that a workload or a Service selects. */
+export function podsBehind(cluster: SimulatedCluster, object: KubernetesObject, are?: Condition['are']): Pod[] {
+  const labels = fieldAt(object, object.kind === 'Service' ? 'spec.selector' : 'spec.selector.matchLabels') ?? {};
+  const pairs = Object.entries(labels).map((pair) => pair.join('='));
+  return podsOf(cluster, pairs.join(), { namespace: object.metadata.namespace, are });
 }
 
 /** How many containers of a pod its node's containerd runs. */

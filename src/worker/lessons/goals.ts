@@ -2,13 +2,27 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData, Streak } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, GOAL_SECONDS, type Goal } from '../../model/lessons/lesson.ts';
+import { breachOf } from './invariants.ts';
+import { lostConditionsOf, relapseOf } from './lasting.ts';
 import { isTriedInCopy, runInCopy } from './probes.ts';
 import { Watch } from './watch.ts';
 
 /** How near the goal of a stop is. `start` is the cluster as it was when the stop began. */
-export function streakOf(cluster: SimulatedCluster, { stop, names }: StopData, start = cluster): Streak {
-  const { until, also, seconds: wanted = GOAL_SECONDS } = filled(stop.goal as Goal, names);
+export function streakOf(cluster: SimulatedCluster, { stop, names, files }: StopData, start = cluster): Streak {
+  const goal = filled(stop.goal as Goal, names);
   const watch = new Watch(cluster, start);
+  const breach = breachOf(watch, goal);
+  if (breach) return { seconds: 0, lacksRest: false, isMet: false, failure: breach };
+  const streak = streakNow(watch, goal);
+  const isLasting = (): boolean =>
+    lostConditionsOf(watch, { exercise: goal, isGoal: true, files: filled(files, names) }).length === 0;
+  if (streak.isMet && isLasting()) return streak;
+  const failure = relapseOf(watch, goal);
+  return failure ? { seconds: 0, lacksRest: false, isMet: false, failure } : streak;
+}
+
+function streakNow(watch: Watch, { until, also, seconds: wanted = GOAL_SECONDS }: Goal): Streak {
+  const { cluster, start } = watch;
   const seconds = until === undefined ? secondsAnswered(cluster) : watch.holds(until) ? wanted : 0;
   if (seconds === 0) return { seconds, lacksRest: false, isMet: false };
   if (!watch.holds(also)) return { seconds: 0, lacksRest: true, isMet: false };

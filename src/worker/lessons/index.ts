@@ -7,12 +7,13 @@ import { filled, type Stop } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { markExam } from './exams.ts';
-import { outputOfSymptom, outputsOfCause, streakOf } from './goals.ts';
+import { outputOfSymptom, outputsOfCause } from './goals.ts';
 import { applyFix, follow, outageOf, trigger } from './outages.ts';
 import { lessonHostOf } from './performer.ts';
 import type { PlayingCalls } from './serve.ts';
 import { begin, enter, performerOf, rehearse } from './stops.ts';
-import { reportOn, solve, startAt, tryApply } from './task-calls.ts';
+import { targetsOf } from './targets.ts';
+import { reportOn, reportOnGoal, solve, startAt, startOfAttempt, tryApply } from './task-calls.ts';
 import { attempt } from './trial.ts';
 import { Watch } from './watch.ts';
 
@@ -78,7 +79,8 @@ function callsOf(history: History, player: Player): PlayingCalls {
       player.story.end(history);
       return null;
     },
-    streak: ({ stopData, since }) => streakOf(history.cluster, stopData, startAt(history, since)),
+    streak: ({ stopData, since }) => reportOnGoal(history, stopData, since),
+    targets: ({ stopData, since }) => targetsOf(startAt(history, since), stopData),
     symptom: (stopData) => outputOfSymptom(history.cluster, stopData),
     cause: ({ stopData, since }) => outputsOfCause(startAt(history, since), stopData),
     attempt: ({ stopData, value, isKept }) => attempt(history.cluster, stopData, value, isKept ? history : undefined),
@@ -92,6 +94,6 @@ function callsOf(history: History, player: Player): PlayingCalls {
       run === undefined
         ? trigger(history, stopData)
         : follow(new Watch(history.cluster, startAt(history, run.since)), outageOf(stopData), run),
-    markExam: ({ stopData, since }) => markExam(history.cluster, stopData, startAt(history, since)),
+    markExam: ({ stopData, since }) => markExam(history.cluster, stopData, startOfAttempt(history, stopData, since)),
   };
 }

@@ -5,11 +5,12 @@ import { editedIn } from '../../model/lessons/stop-files.ts';
 import { objectsOf, podsOf } from './counting.ts';
 import { fieldAt } from './fields.ts';
 import { nthName, withRenamed } from './generated-names.ts';
+import { exercisesOf, followInvariants, forgetInvariants } from './invariants.ts';
 import { inKeyOrder, ownObjectsOf, wantedBy } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { provideFiles } from './tasks.ts';
 import { terminalLengths } from './typed-commands.ts';
-import type { Watch } from './watch.ts';
+import { Watch } from './watch.ts';
 
 /** A stop ends with the beat in which its condition came true, if that is over within so long. */
 const BEAT_ENDS_WITHIN_MS = 1_500;
@@ -17,6 +18,7 @@ const BEAT_ENDS_WITHIN_MS = 1_500;
 /** Prepares a stop, and finds what it has names for. */
 export function enter(lessonHost: LessonHost, { stop, files, names: known }: StopData): Entry {
   const from = lessonHost.cluster.now;
+  forgetInvariants(lessonHost.cluster);
   const names = withRenamed(lessonHost.cluster, stop.prepare, known);
   // What the cook has changed is the puzzle, and its introduction tells of it. A pause replaces nothing.
   const mayReplace = !stop.cook && stop.prepare?.some((step) => !/^sleep \d+$/.test(String(step)));
@@ -36,6 +38,7 @@ export function enter(lessonHost: LessonHost, { stop, files, names: known }: Sto
   }
   const found = namesOf(lessonHost.cluster, { stop, names });
   provideFiles(lessonHost, { stop, files, names: found });
+  followInvariants(new Watch(lessonHost.cluster), exercisesOf({ stop, files, names: found }));
   const printed = terminalLengths(lessonHost.cluster);
   return { at: lessonHost.cluster.now, names: found, from, printed, ...replacements?.() };
 }

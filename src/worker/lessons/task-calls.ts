@@ -1,12 +1,22 @@
 /** What the page asks about a stop with tasks while the reader works on it. */
 import { perform, type SimulatedCluster } from '../../engine/cluster.ts';
-import type { TaskQuestion, TaskReport } from '../../model/lessons/calls.ts';
+import type { StopData, Streak, TaskQuestion, TaskReport } from '../../model/lessons/calls.ts';
 import { filled } from '../../model/lessons/lesson.ts';
 import { editedIn } from '../../model/lessons/stop-files.ts';
-import { errorIn } from '../../model/lessons/tasks.ts';
+import { errorIn, type FailedAttempt } from '../../model/lessons/tasks.ts';
 import type { Outcome } from '../../model/protocol/act.ts';
 import type { History } from '../history.ts';
 import { damageIn } from './damage.ts';
+import { streakOf } from './goals.ts';
+import {
+  type Exercise,
+  exercisesOf,
+  followInvariants,
+  hasInvariants,
+  isFollowed,
+  withFindingsOf,
+} from './invariants.ts';
+import { relapseOf, showRelapse } from './lasting.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { markTasks, solveTasks, tickTasks } from './tasks.ts';
 import { commandsSince, terminalLengths } from './typed-commands.ts';
@@ -23,6 +33,44 @@ export function startAt(history: History, since: number): SimulatedCluster {
   return start;
 }
 
+/** The start of an attempt. After a rewind or a reload, the attempt is replayed once to check its invariants. */
+export function startOfAttempt(history: History, stopData: StopData, since: number): SimulatedCluster {
+  const { cluster } = history;
+  const start = startAt(history, since);
+  const exercises = exercisesOf(stopData);
+  const head = hasInvariants(exercises, start) && !isFollowed(new Watch(cluster, start)) && history.playheadAt(since);
+  if (head) {
+    followInvariants(new Watch(head.cluster, start), exercises);
+    head.replayTo(history.script, cluster.now);
+    withFindingsOf(head.cluster, cluster);
+  }
+  return start;
+}
+
+/**
+ * Lets the reader watch the fault come back. They are only told where that would break an invariant, and in homework,
+ * which has no solutions, and whose hand-in holds nothing but the student's own input.
+ */
+function shownRelapse(
+  history: History,
+  start: SimulatedCluster,
+  all: readonly Exercise[],
+  index = 0,
+): FailedAttempt | undefined {
+  const watch = new Watch(history.cluster, start);
+  const exercise = all[index] as Exercise;
+  if (!history.isPast && exercise.solution.length > 0 && !hasInvariants(all.slice(index), start))
+    showRelapse(history, watch, exercise);
+  return relapseOf(watch, exercise);
+}
+
+export function reportOnGoal(history: History, stopData: StopData, since: number): Streak {
+  const start = startOfAttempt(history, stopData, since);
+  const streak = streakOf(history.cluster, stopData, start);
+  if (streak.failure?.why !== 'relapse') return streak;
+  return { ...streak, failure: shownRelapse(history, start, exercisesOf(stopData)) };
+}
+
 /** A shorter wait is over before a sentence about it can be read. */
 const READING_MS = 2_500;
 const MOST_OUTPUT = 2_000;
@@ -33,7 +81,7 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const { stopData, since, marks: before, passMs, terminal, looksAhead } = question;
   const { cluster } = history;
   const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
-  const start = startAt(history, since);
+  const start = startOfAttempt(history, stopData, since);
   let marks = before;
   if (passMs !== undefined) {
     const performer = new Performer(history, {}, new Watch(cluster, start));
@@ -56,7 +104,9 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
   const damage = damageIn(cluster, start, tasks, originals);
   marks = markTasks(new Watch(cluster, start), tasks, marks);
   const open = marks.findIndex(({ isDone }) => !isDone);
-  const task = tasks[open];
+  if (marks[open]?.failure?.why === 'relapse')
+    marks = marks.with(open, { isDone: false, failure: shownRelapse(history, start, tasks, open) });
+  const task = marks.some(({ failure }) => failure) ? undefined : tasks[open];
   // A hint or the answer to an error takes the place of the forecast, and should not have to wait for it.
   const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(latest?.output ?? '') === undefined;
   const soonMs = READING_MS * (stopData.stop.speed ?? 1);
@@ -67,10 +117,10 @@ export function reportOn(history: History, question: TaskQuestion): TaskReport {
 /** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */
 export function solve(history: History, { stopData, since, marks, terminal }: TaskQuestion): void {
   const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
-  const start = startAt(history, since);
+  const start = startOfAttempt(history, stopData, since);
   const view = terminal === undefined ? undefined : history.cluster.terminal(terminal, Number.MAX_SAFE_INTEGER);
   const isFree = view?.waitsFor === 'command' && view.host === undefined;
-  for (const host of [lessonHostOf(history.cluster.fork()), history])
+  for (const host of [lessonHostOf(withFindingsOf(history.cluster)), history])
     solveTasks(host, new Watch(host.cluster, start), tasks, marks, undefined, isFree ? terminal : undefined);
   history.cluster.publish();
 }

@@ -1,9 +1,12 @@
-import type { StopData } from '../../model/lessons/calls.ts';
+import { LessonError, type StopData } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
 import { filesHandedOutAt } from '../../model/lessons/named-files.ts';
-import { COMMON_MISTAKES, type CommonMistake, type TaskMark } from '../../model/lessons/tasks.ts';
+import { COMMON_MISTAKES, type CommonMistake, type FailedAttempt, type TaskMark } from '../../model/lessons/tasks.ts';
+import { breachOf } from './invariants.ts';
+import { lostConditionsOf, relapseOf } from './lasting.ts';
 import { inKeyOrder } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
+import { isEarly, tallyOf } from './task-order.ts';
 import { Watch } from './watch.ts';
 
 /** A task that is not done must stay so for this long when nobody helps. */
@@ -16,8 +19,37 @@ const LEFT_ALONE_MS = 60_000;
 export function tickTasks(watch: Watch, tasks: readonly Task[], before: readonly TaskMark[] = []): TaskMark[] {
   const marks: TaskMark[] = [];
   for (const [i, task] of tasks.entries())
-    marks.push({ isDone: before[i]?.isDone === true || (isOpen(task, marks[i - 1]) && watch.holds(task.until)) });
+    marks.push(
+      before[i]?.isDone
+        ? { isDone: true }
+        : tickOf(watch, task, tasks.slice(0, i), isOpen(task, marks[i - 1]), before[i]),
+    );
   return marks;
+}
+
+function tickOf(watch: Watch, task: Task, earlier: readonly Task[], hasTurn: boolean, before?: TaskMark): TaskMark {
+  const breach = breachOf(watch, task);
+  if (breach) return { isDone: false, failure: breach };
+  const early = before?.early;
+  if (!hasTurn) {
+    const isAhead =
+      early === undefined ? task.marking && isEarly(watch, task, earlier.at(-1) as Task) : watch.holds(task.until);
+    return { isDone: false, ...(isAhead && { early: tallyOf(watch, task) }) };
+  }
+  if (watch.holds(task.until)) {
+    if (early !== undefined && early === tallyOf(watch, task))
+      return { isDone: false, early, failure: { why: 'early' } };
+    if (lostConditionsOf(watch, { exercise: task, earlier }).length === 0) return { isDone: true };
+  }
+  const failure = relapseOf(watch, task);
+  return { isDone: false, ...(failure && { failure }) };
+}
+
+/** For the author of a solution that fails. */
+export function reasonOf(failure: FailedAttempt): string {
+  if (failure.why === 'broken') return `It breaks "always": ${failure.text}`;
+  if (failure.why === 'stopped') return `It leaves ${failure.app} without a ready pod for a while.`;
+  return failure.why === 'early' ? 'It is done before its turn.' : 'It does not survive the replacement of its pods.';
 }
 
 const isOpen = ({ afterPrevious }: Task, previous: TaskMark | undefined): boolean =>
@@ -27,13 +59,13 @@ const isOpen = ({ afterPrevious }: Task, previous: TaskMark | undefined): boolea
 export function markTasks(watch: Watch, tasks: readonly Task[], before: readonly TaskMark[] = []): TaskMark[] {
   const ticks = tickTasks(watch, tasks, before);
   return tasks.map((task, i) => {
-    if (ticks[i]?.isDone) return { isDone: true };
+    if (ticks[i]?.isDone || ticks[i]?.failure) return ticks[i];
     const mistake = ticks.slice(0, i).every(({ isDone }) => isDone) && mistakeIn(watch);
     // After an error the cluster is not what the reader has written, so a hint about its state would mislead.
     const applies = (when: Conditions | undefined): boolean =>
       when !== undefined && (!mistake || [when].flat().some(({ output }) => output !== undefined)) && watch.holds(when);
     const hint = isOpen(task, ticks[i - 1]) ? (task.hints ?? []).findIndex(({ when }) => applies(when)) : -1;
-    return { isDone: false, ...(hint >= 0 ? { hint } : mistake && { mistake }) };
+    return { ...ticks[i], isDone: false, ...(hint >= 0 ? { hint } : mistake && { mistake }) };
   });
 }
 
@@ -77,15 +109,19 @@ export function solveTasks(
   let marks = markTasks(watch, tasks, before);
   const performer = new Performer(lessonHost, {}, watch);
   performer.terminal = terminal ?? performer.terminal;
+  // A solution is the measure of what has to last, so it is tried only where the author insists.
+  const trusted = tasks.map((task) => ({ ...task, lasts: task.lasts === true }));
   performer.onLook = () => {
-    marks = tickTasks(watch, tasks, marks);
+    marks = tickTasks(watch, trusted, marks);
   };
   for (const [i, { solution, until }] of tasks.entries()) {
     onTurn(i, marks);
     if (marks[i]?.isDone) continue;
     performer.inTurn(solution, `tasks[${i}].solution`);
-    if (!performer.pass(PATIENCE_MS, () => marks[i]?.isDone === true))
+    if (!performer.pass(PATIENCE_MS, () => marks[i]?.isDone === true || marks[i]?.failure !== undefined))
       throw performer.never(until, `tasks[${i}].until`);
+    const failure = marks[i]?.failure;
+    if (failure) throw new LessonError({ why: 'refused', path: `tasks[${i}].solution`, what: reasonOf(failure) });
   }
 }
 

@@ -7,7 +7,7 @@ import { Watch } from './watch.ts';
 
 const LOOKS_AHEAD_MS = 35_000;
 /** A single command that changes nothing is not worth a look ahead. */
-const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
+export const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
 
 interface Forecast {
   /** The task, and what the reader had done. */

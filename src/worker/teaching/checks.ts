@@ -3,8 +3,9 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Check } from '../../model/lessons/calls.ts';
 import type { Condition, Conditions } from '../../model/lessons/lesson.ts';
+import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
-import { hasFields, valuesAt } from '../lessons/fields.ts';
+import { valuesAt } from '../lessons/fields.ts';
 import { TEST_REQUESTS } from '../lessons/probes.ts';
 import type { Watch } from '../lessons/watch.ts';
 import { causeOf } from './causes.ts';
@@ -24,7 +25,11 @@ const textAt = (object: unknown, path: string): string | undefined =>
   );
 
 /** One check for each condition, or for each of its fields if it is about one object that exists. */
-export function checksOf(watch: Watch, conditions: Conditions): Check[] {
+export function checksOf(watch: Watch, conditions: Conditions, failure?: FailedAttempt): Check[] {
+  if (failure !== undefined) {
+    const others = [conditions].flat().filter(({ stoppedApps }) => !stoppedApps || failure.why !== 'stopped');
+    return [{ condition: {}, wanted: 1, count: 0, isMet: false, failure }, ...checksOf(watch, others)];
+  }
   const { cluster } = watch;
   watch.retryMs = 0;
   return [conditions].flat().flatMap((condition): Check[] => {
@@ -33,7 +38,7 @@ export function checksOf(watch: Watch, conditions: Conditions): Check[] {
     const [named] = objects?.includes('/') && count === undefined ? objectsOf(cluster, objects, { namespace }) : [];
     if (named !== undefined && Object.keys(where).length > 0)
       return Object.entries(where).map(([field, test]) => {
-        const isMet = hasFields(named, { [field]: test });
+        const isMet = objectsOf(cluster, objects ?? '', { ...condition, where: { [field]: test } }).includes(named);
         const lacksPods = !isMet && field.startsWith('status.') && WORKLOADS.includes(named.kind);
         const cause = lacksPods ? causeOf(cluster, watch.start, { ...podsOfWorkload(named), are: 'ready' }) : undefined;
         return { condition, field, wanted, isMet, count: Number(isMet), instead: textAt(named, field), cause };

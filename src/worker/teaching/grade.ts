@@ -21,6 +21,7 @@ import { variablesOf } from '../../model/lessons/variation.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { History } from '../history.ts';
 import { streakOf } from '../lessons/goals.ts';
+import { exercisesOf, followInvariants, withFindingsOf } from '../lessons/invariants.ts';
 import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play, unlessStuck } from '../lessons/stops.ts';
 import { tickTasks } from '../lessons/tasks.ts';
@@ -164,7 +165,9 @@ class Replay {
 
   private work(stopData: StopData, { inputs = [], ms = 0 }: StopWork): readonly TaskMark[] {
     const { host } = this;
-    const marker = new Marker(stopData, host.cluster.fork());
+    const start = host.cluster.fork();
+    const marker = new Marker(stopData, start);
+    followInvariants(new Watch(host.cluster, start), exercisesOf(stopData));
     this.markers[this.index] = marker;
     const since = host.cluster.now;
     const given = host.cluster.faults.map(({ id }) => id);
@@ -192,7 +195,7 @@ class Replay {
     }
     passTo(nearestTick(since + ms));
     if (!marker.isDone && !this.isTooLong && inputs.length > 0) {
-      const copy = host.cluster.fork();
+      const copy = withFindingsOf(host.cluster);
       let messages = 0;
       while (copy.now < lastInput + GRACE_MS && !marker.isDone && messages < MOST_MESSAGES / 10) {
         copy.advanceTo(copy.now + 2_000, () => ++messages >= MOST_MESSAGES / 10);
@@ -244,7 +247,7 @@ class Marker {
     const watch = this.watch ?? new Watch(cluster, this.start);
     const asked = tasks?.map(({ until }) => until) ?? [[goal?.until ?? [], goal?.also ?? []].flat()];
     this.checks = asked.map((conditions, i): Check[] | undefined =>
-      this.marks[i]?.isDone ? undefined : checksOf(watch, conditions),
+      this.marks[i]?.isDone ? undefined : checksOf(watch, conditions, this.marks[i]?.failure),
     );
   }
 
@@ -253,7 +256,8 @@ class Marker {
     const everyMs = this.stopData.stop.goal?.until === undefined ? 2_000 : COPY_EVERY_MS;
     if (!isThorough && cluster.now < this.goalSeenAt + everyMs) return;
     this.goalSeenAt = cluster.now;
-    this.marks = [{ isDone: streakOf(cluster, this.stopData, this.start).isMet }];
+    const { isMet, failure } = streakOf(cluster, this.stopData, this.start);
+    this.marks = [{ isDone: isMet, ...(failure && { failure }) }];
   }
 }
 

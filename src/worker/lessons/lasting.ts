@@ -1,0 +1,152 @@
+/** Tries whether a fix lasts: a copy of the cluster replaces the pods concerned, and runs on. */
+import { type Act, perform, type SimulatedCluster } from '../../engine/cluster.ts';
+import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
+import { LessonError } from '../../model/lessons/calls.ts';
+import type { Condition, Files } from '../../model/lessons/lesson.ts';
+import type { FailedAttempt } from '../../model/lessons/tasks.ts';
+import { valuesAt } from './fields.ts';
+import { conditionsOf, type Exercise } from './invariants.ts';
+import { lastingConditionsOf, nameOf, podsConcerned } from './lasting-conditions.ts';
+import { type LessonHost, lessonHostOf, Performer } from './performer.ts';
+import { isTriedInCopy } from './probes.ts';
+import { READS } from './under-way.ts';
+import { Watch } from './watch.ts';
+
+/** By then the old pods have stopped answering. */
+const STOPPING_MS = 4_000;
+/** New pods get this long to work, beyond the delays of their probes. */
+const RECOVERY_MS = 120_000;
+const STEADY_MS = 10_000;
+const LOOK_EVERY_MS = 2_000;
+
+export interface Repair {
+  readonly exercise: Exercise;
+  readonly isGoal?: boolean;
+  /** The tasks whose solutions come before its own. */
+  readonly earlier?: readonly Exercise[];
+  readonly files?: Files;
+}
+
+interface Trial {
+  readonly pods: readonly string[];
+  /** The conditions that do not hold again, as JSON. */
+  readonly lost: readonly string[];
+}
+
+interface Verdict extends Trial {
+  readonly at: number;
+  change: string;
+  isShown?: true;
+}
+
+/** By cluster and exercise. A run is deterministic, so a verdict stands until somebody acts. */
+const verdicts = new WeakMap<SimulatedCluster, Map<string, Verdict>>();
+/** By the cluster at the start of a stop, and exercise. */
+const solutions = new WeakMap<SimulatedCluster, Map<string, Trial | undefined>>();
+
+const keyOf = ({ since }: Watch, exercise: Exercise): string => JSON.stringify([since, conditionsOf(exercise)]);
+
+function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
+  const act = kernel.log.acts.findLast(({ body }) => body.type !== 'typed' || !READS.test(body.text));
+  return `${act?.id} ${faults.length}`;
+}
+
+/** It does not go through the reader's kubectl, so it is not one of their moves. */
+const deletionOf = (pod: string): Act => ({
+  act: 'request',
+  request: {
+    method: 'DELETE',
+    path: `/api/v1/namespaces/${pod.replace('/', '/pods/')}`,
+    body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 1 },
+  },
+});
+
+function tryReplacing(watch: Watch, conditions: readonly Condition[], isGoal: boolean): Trial {
+  const concerned = podsConcerned(watch, conditions, isGoal);
+  const pods = concerned.map(nameOf);
+  const copy = watch.cluster.fork();
+  const later = new Watch(copy, watch.start);
+  for (const pod of pods) perform(copy, deletionOf(pod));
+  copy.advance(STOPPING_MS);
+  const delays = valuesAt(concerned, '*.spec.containers.*.*.initialDelaySeconds'.split('.')).map(Number);
+  const end = copy.now + RECOVERY_MS + 1000 * Math.min(600, Math.max(0, ...delays));
+  const unmet = (isCostly: boolean): Condition[] =>
+    conditions.filter((one) => isTriedInCopy(one) === isCostly && !later.holds(one));
+  for (let steadySince = copy.now; ; copy.advance(LOOK_EVERY_MS)) {
+    const cheap = unmet(false);
+    const isDue = cheap.length === 0 ? copy.now >= steadySince + STEADY_MS : copy.now >= end;
+    const lost = isDue ? [...cheap, ...unmet(true)] : cheap;
+    if (isDue && (lost.length === 0 || copy.now >= end)) return { pods, lost: lost.map((one) => JSON.stringify(one)) };
+    if (lost.length > 0) steadySince = copy.now;
+  }
+}
+
+/** The same trial for the author's solution. Undefined if that does not work in this cluster. */
+function trySolution(start: SimulatedCluster, repair: Repair): Trial | undefined {
+  const { exercise, earlier = [], files = {}, isGoal = false } = repair;
+  const copy = start.fork();
+  const performer = new Performer(lessonHostOf(copy), files, new Watch(copy, start));
+  performer.keepsFiles = true;
+  const lasting = lastingConditionsOf(exercise, isGoal);
+  try {
+    for (const one of [...earlier, exercise]) {
+      performer.inTurn(one.solution, 'solution');
+      performer.until([...conditionsOf(one), ...(isGoal ? lasting : [])], 'until');
+    }
+  } catch (error) {
+    if (error instanceof LessonError) return undefined;
+    throw error;
+  }
+  return tryReplacing(performer.watch, lasting, isGoal);
+}
+
+/** Nobody is asked for more than the solution achieves, unless the author insists with `lasts`. */
+function beyondSolution(watch: Watch, repair: Repair, lost: Trial['lost']): Trial['lost'] {
+  const { exercise } = repair;
+  if (lost.length === 0 || exercise.lasts || exercise.solution.length === 0) return lost;
+  const key = keyOf(watch, exercise);
+  const known = solutions.get(watch.start) ?? new Map<string, Trial | undefined>();
+  const trial = known.has(key) ? known.get(key) : trySolution(watch.start, repair);
+  stopIfPartMissed();
+  solutions.set(watch.start, known.set(key, trial));
+  return trial === undefined ? [] : lost.filter((one) => !trial.lost.includes(one));
+}
+
+function verdictOf(watch: Watch, exercise: Exercise): Verdict | undefined {
+  const known = verdicts.get(watch.cluster)?.get(keyOf(watch, exercise));
+  return known && known.change === lastChangeIn(watch.cluster) ? known : undefined;
+}
+
+/** The conditions that hold now and would not last. Only those `among` some are tried, if these are given. */
+export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly Condition[]): Condition[] {
+  const { cluster } = watch;
+  const { exercise, isGoal = false } = repair;
+  const conditions = lastingConditionsOf(exercise, isGoal).filter((one) => among?.includes(one) !== false);
+  if (conditions.length === 0) return [];
+  let verdict = verdictOf(watch, exercise);
+  // The reader's own cluster has recovered from the replacement after all, only later than the copy was watched for.
+  if (verdict?.isShown && cluster.now > verdict.at + RECOVERY_MS && isGoal) return [];
+  if (verdict === undefined) {
+    const { pods, lost } = tryReplacing(watch, conditions, isGoal);
+    verdict = { pods, lost: beyondSolution(watch, repair, lost), at: cluster.now, change: lastChangeIn(cluster) };
+    stopIfPartMissed();
+    verdicts.set(cluster, (verdicts.get(cluster) ?? new Map()).set(keyOf(watch, exercise), verdict));
+  }
+  const { lost } = verdict;
+  return conditions.filter((one) => lost.includes(JSON.stringify(one)));
+}
+
+/** What the last trial has found, for as long as the reader has changed nothing since. */
+export function relapseOf(watch: Watch, exercise: Exercise): FailedAttempt | undefined {
+  const { lost = [], pods = [], isShown } = verdictOf(watch, exercise) ?? {};
+  return lost.length === 0 ? undefined : { why: 'relapse', pods, ...(isShown && { isShown }) };
+}
+
+/** Repeats a failed trial in the reader's own cluster, once. */
+export function showRelapse(host: LessonHost, watch: Watch, exercise: Exercise): void {
+  const verdict = verdictOf(watch, exercise);
+  if (!verdict?.lost.length || verdict.pods.length === 0 || verdict.isShown) return;
+  for (const pod of verdict.pods) host.input(deletionOf(pod), () => {});
+  verdict.isShown = true;
+  verdict.change = lastChangeIn(host.cluster);
+}

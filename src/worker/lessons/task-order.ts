@@ -1,0 +1,40 @@
+/** Notices a task that is done before the one that it has to follow. */
+import type { Task } from '../../model/lessons/lesson.ts';
+import { hashOf } from '../../model/lessons/variation.ts';
+import { podsOf } from './counting.ts';
+import { conditionsOf } from './invariants.ts';
+import { leavesOf } from './lasting-conditions.ts';
+import { lessonHostOf, Performer } from './performer.ts';
+import { isTriedInCopy } from './probes.ts';
+import { Watch } from './watch.ts';
+
+const UNDER_WAY_MS = 90_000;
+
+/** Changes when the task is done once more. */
+export function tallyOf(watch: Watch, task: Task): number {
+  const counts = conditionsOf(task)
+    .flatMap(leavesOf)
+    .map((one) => {
+      if (one.ran ?? one.output ?? one.restarts) return watch.count(one);
+      if (!one.pods || (one.are !== 'new' && one.are !== 'old')) return 0;
+      return podsOf(watch.cluster, one.pods, { namespace: one.namespace }).map(({ metadata }) => metadata.uid);
+    });
+  return hashOf(JSON.stringify(counts));
+}
+
+/** By cluster: until when the task before is known to be under way. */
+const excused = new WeakMap<object, number>();
+
+/** Whether the reader has done a task, but not yet their part of the one before it. */
+export function isEarly(watch: Watch, task: Task, previous: Task): boolean {
+  const { cluster, start } = watch;
+  const cheap = conditionsOf(task).filter((one) => !isTriedInCopy(one));
+  if (cluster.now <= (excused.get(cluster) ?? -1) || !watch.holds(cheap)) return false;
+  // A task that puts something back holds from the start.
+  if (new Watch(start).holds(cheap) || !watch.holds(task.until)) return false;
+  const copy = cluster.fork();
+  const ahead = new Watch(copy, start);
+  const isUnderWay = new Performer(lessonHostOf(copy), {}, ahead).pass(UNDER_WAY_MS, () => ahead.holds(previous.until));
+  if (isUnderWay) excused.set(cluster, copy.now);
+  return !isUnderWay;
+}
