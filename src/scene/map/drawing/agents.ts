@@ -12,6 +12,7 @@ import { PLAIN } from '../plain/text.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { namePlate } from './name-plate.ts';
 import { type MapDrawing, partOf, stepsBack } from './shared.ts';
+import { addSwitch } from './switches.ts';
 
 const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
 
@@ -31,13 +32,17 @@ export function addAgents(map: MapDrawing): void {
 function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): void {
   const { sheet, contents } = map;
   const address = `${agent}@${node}`;
-  const isDown = !sheet.state.machine(node)?.running.includes(agent);
+  // The network plugin is no daemon. It has no switch, and is out of action while it lacks its configuration.
+  const isPlugin = agent === 'cni';
+  const isDown =
+    !sheet.state.machine(node)?.running.includes(agent) ||
+    (isPlugin && viewOf(sheet.state.component(`containerd@${node}`), 'containerd')?.network === 'not ready');
   const acts = contents.roles.agentActs(address, sheet.focus);
   // On a node without power, a newcomer needs no further alarms.
   const isDark = contents.isPlain && isOff(sheet.state, node);
   const mode = isDown && !isDark ? 'down' : acts && !isDark ? 'acting' : 'idle';
   const { ink, paint } = partColours(hueOf(agent), mode);
-  const term = agent === 'cni' ? 'CNI' : agent;
+  const term = isPlugin ? 'CNI' : agent;
   const name = NAMES[agent] ?? agent;
   const job = mode === 'down' ? PLAIN.down : jobOf(map, agent, node);
   const lines = area.height > 76 ? 2 : area.height > 54 ? 1 : 0;
@@ -47,11 +52,13 @@ function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): voi
       .join(' ') === job
       ? job
       : undefined;
+  const switched = { id: address, name: SHARED.on(term, node), address };
+  const plate = isPlugin || contents.isPlain ? area : addSwitch(sheet, switched, area);
   const drawing = [
     box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
     contents.isPlain
       ? namePlate(sheet, area, { id: address, name, says, mode }, true)
-      : text(centre(area), name, { width: area.width, isBold: area.width > 84, colour: ink }),
+      : text(centre(plate), name, { width: plate.width, isBold: plate.width > 84, colour: ink }),
   ];
   sheet.add(address, faded(drawing, isDark || (mode === 'idle' && stepsBack(map))), {
     area,

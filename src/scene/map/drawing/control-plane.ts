@@ -11,9 +11,10 @@ import { box, faded, glyph, shifted } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../kit/sheet/type.ts';
-import { nodeLabel, nodeStatus } from '../../kit/status.ts';
+import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
+import { COMPONENTS } from '../contents/components.ts';
 import { GAP } from '../measures.ts';
 import { PLAIN } from '../plain/text.ts';
 import { heightOf, PART_HEIGHT, type PlacedPart, type PlaneLayout } from '../plane-layout.ts';
@@ -22,6 +23,7 @@ import { addCard } from './cards.ts';
 import { namePlate } from './name-plate.ts';
 import { addPlug, barColour, machineBar } from './nodes.ts';
 import { type MapDrawing, selecting, stepsBack } from './shared.ts';
+import { addSwitch } from './switches.ts';
 
 export function addControlPlane(map: MapDrawing, plane: PlaneLayout): void {
   const { sheet, contents } = map;
@@ -90,6 +92,10 @@ function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
   const { paint } = partColours(hue, mode);
   const usual = says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described;
   const height = contents.isPlain ? area.height : usual;
+  const whole = shown.nameArea ?? { ...area, height };
+  const [process] = COMPONENTS.some((one) => one === id) ? replicasOf(sheet.state, id) : [];
+  const hasSwitch = process !== undefined && replicas.length === 0 && !contents.isPlain;
+  const plate = hasSwitch ? addSwitch(sheet, { id, name, address: process.address }, whole) : whole;
   const drawing = [
     [2, 1].map(
       (i) =>
@@ -104,7 +110,7 @@ function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
         ...(mode === 'idle' && !isBoard && { fill: mix(hue, 7) }),
         strokeWidth: acts ? 4 : 2.5,
       }),
-    namePlate(sheet, shown.nameArea ?? { ...area, height }, { ...shown, mode }, contents.isPlain),
+    namePlate(sheet, plate, { ...shown, mode }, contents.isPlain),
   ];
   sheet.add(id, faded(drawing, mode === 'idle' && !acts && stepsBack({ sheet, contents })), {
     ...options,
@@ -124,6 +130,7 @@ function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentVie
     const colour = running ? hueOf(component) : BAD;
     const role = roleOf(replica);
     const sign = !running ? GLYPHS.x : isLeader(replica) ? GLYPHS.crown : GLYPHS.check;
+    const plate = addSwitch(sheet, { id: address, name: SHARED.on(name, host), address }, area);
     const drawing = [
       box(area, {
         radius: 7,
@@ -131,9 +138,9 @@ function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentVie
         stroke: colour,
         strokeWidth: isLeader(replica) ? 2.5 : 1,
       }),
-      widestOf([role]) < area.width
-        ? text(centre(area), role, { width: area.width, colour })
-        : glyph(centre(area), sign, 18, colour),
+      widestOf([role]) < plate.width
+        ? text(centre(plate), role, { width: plate.width, colour })
+        : glyph(centre(plate), sign, 18, colour),
     ];
     const label = `${SHARED.on(name, host)}, ${role}`;
     sheet.add(address, drawing, { area, label, tooltip: label, selects: { type: 'component', address } });

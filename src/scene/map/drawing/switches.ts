@@ -1,0 +1,53 @@
+/** The switch on a component, with which the reader of a lesson stops it and starts it again. */
+
+import type { Fault } from '../../../model/cluster.ts';
+import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { BAD, NODE_BAR, ON_NODE_BAR, SURFACE } from '../../kit/colours.ts';
+import { centre, type Rect, rect, right } from '../../kit/geometry.ts';
+import { doing } from '../../kit/sheet/acts.ts';
+import { disc, icon } from '../../kit/sheet/marks.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { TEXT } from '../text.ts';
+
+const SIZE = 34;
+const PREFIX = 'switch/';
+
+const ON_NODES: Readonly<Partial<Record<string, Fault['kind']>>> = {
+  kubelet: 'kubelet-stop',
+  containerd: 'runtime-stop',
+  'kube-proxy': 'kube-proxy-stop',
+};
+
+export interface Switched {
+  /** The id of the component's box. */
+  readonly id: string;
+  readonly name: string;
+  readonly address: string;
+}
+
+/** Puts a switch at the right end of a component's name plate, if it is offered, and returns what is left of the plate. */
+export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: Rect): Rect {
+  if (!sheet.offers(PREFIX + id) || !hasSwitches(sheet)) return plate;
+  const stop = faultFor(address);
+  const active = sheet.state.faults.filter(({ fault }) => fault.kind === stop.kind && fault.target === stop.target);
+  const isOn = active.length === 0;
+  const acts: Act[] = isOn ? [{ act: 'inject', fault: stop }] : active.map((one) => ({ act: 'heal', id: one.id }));
+  const label = isOn ? TEXT.plane.switchOff(name) : TEXT.plane.switchOn(name);
+  const area = rect(right(plate) - SIZE, centre(plate).y - SIZE / 2, SIZE, SIZE);
+  const drawing = [
+    disc(centre(area), 13, isOn ? { fill: NODE_BAR } : { fill: SURFACE, stroke: BAD, strokeWidth: 2 }),
+    icon(centre(area), 'power', 18, isOn ? ON_NODE_BAR : BAD),
+  ];
+  sheet.add(PREFIX + id, drawing, { area, layer: 'control', label, tooltip: label, action: doing(acts) });
+  return { ...plate, width: plate.width - SIZE + 6 };
+}
+
+/** Switches take room, so `touch` has to name them. The guide has no `touch`, and has them while a lesson picks the parts. */
+const hasSwitches = ({ focus: { guided, only } }: Sheet): boolean =>
+  guided ? guided.touch.some((name) => name.startsWith(PREFIX)) : only !== undefined;
+
+function faultFor(address: string): Fault {
+  const kind = ON_NODES[componentOf(address)];
+  return kind ? { kind, target: hostOf(address) } : { kind: 'component-crash', target: address, stay: true };
+}
