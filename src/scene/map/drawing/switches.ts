@@ -3,7 +3,7 @@
 import type { Fault } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import { BAD, NODE_BAR, ON_NODE_BAR, SURFACE } from '../../kit/colours.ts';
+import { BAD, INK, SURFACE } from '../../kit/colours.ts';
 import { centre, type Rect, rect, right } from '../../kit/geometry.ts';
 import { doing } from '../../kit/sheet/acts.ts';
 import { disc, icon } from '../../kit/sheet/marks.ts';
@@ -36,8 +36,8 @@ export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: 
   const label = isOn ? TEXT.plane.switchOff(name) : TEXT.plane.switchOn(name);
   const area = rect(right(plate) - SIZE, centre(plate).y - SIZE / 2, SIZE, SIZE);
   const drawing = [
-    disc(centre(area), 13, isOn ? { fill: NODE_BAR } : { fill: SURFACE, stroke: BAD, strokeWidth: 2 }),
-    icon(centre(area), 'power', 18, isOn ? ON_NODE_BAR : BAD),
+    disc(centre(area), 13, isOn ? { fill: INK } : { fill: SURFACE, stroke: BAD, strokeWidth: 2 }),
+    icon(centre(area), 'power', 18, isOn ? SURFACE : BAD),
   ];
   sheet.add(PREFIX + id, drawing, { area, layer: 'control', label, tooltip: label, action: doing(acts) });
   return { ...plate, width: plate.width - SIZE + 6 };
