@@ -111,6 +111,7 @@ export const CI: readonly string[] = [
 
 /** What does not fit into CI. This list outranks the folders above. */
 export const LONG: readonly string[] = [
+  'src/worker/lessons/strict-marking.test.ts',
   'src/ui/pages/full/presenter/what-if.test.ts',
   // Random runs and further seeds.
   'src/scene/map/situations.test.ts',
@@ -133,6 +134,8 @@ export const LONG: readonly string[] = [
   'src/scene/map/agreement.test.ts',
   'src/scene/map/stories.test.ts',
   'src/ui/features/lesson/of-run.test.ts',
+  'src/ui/features/lesson/off-script.test.ts',
+  'src/ui/features/lesson/random-acts.test.ts',
   'src/ui/features/runs/yaml-round-trip.test.ts',
   'src/worker/history.test.ts',
   'src/worker/parts.test.ts',

@@ -1,6 +1,7 @@
 /** Puts into words what a task expects and what was found, for the feedback sheet and for the teacher. */
 import type { Check } from '../model/lessons/calls.ts';
 import type { Condition, Range, Where } from '../model/lessons/lesson.ts';
+import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
 import { TEXT } from './homework-text.ts';
 
 export interface CheckLine {
@@ -41,7 +42,8 @@ const asWritten = (value: unknown): string =>
         .replaceAll('"', '')
     : String(value);
 
-export function lineOf({ condition, field, wanted, isMet, count, instead }: Check): CheckLine {
+export function lineOf({ condition, field, wanted, isMet, count, instead, failure }: Check): CheckLine {
+  if (failure) return { isMet, subject: ATTEMPT.whole, expected: WORDS.yes, found: textOfFailure(failure) };
   if (field !== undefined) {
     const subject = `${inWords(condition.objects)}: ${fieldInWords(field)}`;
     const test = condition.where?.[field] ?? '';

@@ -34,7 +34,7 @@ it.each<[Condition, string]>([
   [{ pods: 'all', node: 'kind-worker2', count: 0 }, 'Pods on kind-worker2: 1 now, but the task needs 0.'],
   [
     { objects: 'Node/kind-worker2', where: { 'spec.unschedulable': true } },
-    'Node kind-worker2 still accepts new pods.',
+    'Node kind-worker2 is not marked as unschedulable.',
   ],
   [
     { objects: 'Deployment/web', where: { 'status.readyReplicas': 5 } },

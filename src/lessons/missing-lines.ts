@@ -1,6 +1,7 @@
 /** Tells a student who is still at work what a task lacks. Finding a name or a value may be the task, so only those in `told` are repeated. */
 import type { Check } from '../model/lessons/calls.ts';
 import type { Condition, Where } from '../model/lessons/lesson.ts';
+import { textOfFailure } from './attempt-text.ts';
 import { causesOf, rangeOf, testOf } from './check-lines.ts';
 import { TEXT } from './homework-text.ts';
 
@@ -12,6 +13,7 @@ export type Secret = 'place' | 'outcome';
 /** `told` is what the student has been given to read. */
 export function missingLinesOf(checks: readonly Check[], told: string, secret?: Secret): string[] {
   const lineOf = (check: Check): string => {
+    if (check.failure) return textOfFailure(check.failure);
     if (secret === 'outcome' && check.condition.ran === undefined) return WORDS.noResult;
     return (secret && withoutPlace(check, told)) ?? sentenceOf(check, told);
   };

@@ -133,6 +133,14 @@ function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
       yield [`question.answers[${i}]`, TEXT.rightOrWrong];
     if (!isPlain && happens === undefined) yield [`question.answers[${i}]`, TEXT.allHappen];
   }
+  const marked = [
+    ['goal', goal] as const,
+    ...(stop.tasks ?? []).map((task, i) => [`tasks[${i}]`, task] as const),
+    ...(stop.exam?.tasks ?? []).map((task, i) => [`exam.tasks[${i}]`, task] as const),
+  ];
+  for (const [path, one] of marked)
+    if (/"(reaches|connects|can|succeeds)":/.test(JSON.stringify(one?.always ?? [])))
+      yield [`${path}.always`, TEXT.costlyInvariant];
   if (stop.touch && !(stop.tasks ?? goal)) yield ['touch', TEXT.nothingToTouch];
   if (stop.nudge && !stop.touch) yield ['nudge', TEXT.nothingToNudge];
   if (stop.typed && typeof stop.do?.find((step) => typeof step === 'string') !== 'string')

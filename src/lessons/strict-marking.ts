@@ -4,10 +4,16 @@ import { filesOfSteps, textsIn } from '../model/lessons/named-files.ts';
 
 export function withMarking(lesson: Lesson): Lesson {
   const { marking, files = {} } = lesson;
+  const mayPause = /rollout pause|paused\W+true/.test(
+    JSON.stringify([
+      files,
+      lesson.stops.map(({ prepare, tasks }) => [prepare, tasks?.map(({ solution }) => solution)]),
+    ]),
+  );
   const inherited = marking && { marking };
   const meant = <One extends Pick<Task, 'marking' | 'text' | 'solution'>>(until: Conditions, one: One): Conditions => {
     if (!(one.marking ?? marking)) return until;
-    const read = (condition: Condition): Condition => asMeant(condition, one.text, one.solution, files);
+    const read = (condition: Condition): Condition => asMeant(condition, one.text, one.solution, files, mayPause);
     return Array.isArray(until) ? until.map(read) : read(until as Condition);
   };
   const stops = lesson.stops.map((stop): Stop => {
@@ -27,10 +33,19 @@ export function withMarking(lesson: Lesson): Lesson {
   return { ...lesson, stops };
 }
 
-function asMeant(condition: Condition, text: string, solution: readonly Step[], files: Files): Condition {
+function asMeant(
+  condition: Condition,
+  text: string,
+  solution: readonly Step[],
+  files: Files,
+  mayPause: boolean,
+): Condition {
   // A text that does not name the means leaves it to the reader how a node is closed.
   if (condition.where?.['spec.unschedulable'] === true && condition.count !== 0)
     return /cordon|drain|unschedulable/i.test(text) ? condition : { strict: true, ...condition };
+  const isOfTemplate = Object.keys(condition.where ?? {}).some((path) => path.startsWith('spec.template.'));
+  if (isOfTemplate && condition.objects?.startsWith('Deployment'))
+    return mayPause ? condition : { strict: true, ...condition };
   const measure = condition.reaches === undefined ? 'connects' : 'reaches';
   const [, service, name = '', path = ''] = /^(Service\/[^/]+\/([^/:]+))(\/.*)?$/.exec(condition[measure] ?? '') ?? [];
   if (service === undefined || condition.count === 0) return condition;

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Drains and disruption budgets
 tagline: How do I repair a node while the shop stays open?
 description: You empty a node for repairs, first with an outage and then without one.
@@ -96,7 +98,11 @@ stops:
         until: { objects: PodDisruptionBudget/shop }
         solution: [kubectl apply -f budget.yaml]
       - text: Drain the second node. Errors in the terminal only mean "not yet".
-        until: { pods: app=shop, node: kind-worker, are: ready, count: 3 }
+        afterPrevious: true
+        until: [{ pods: app=shop, node: kind-worker, are: ready, count: 3.. }, { pods: app=shop, node: kind-worker2, count: 0 }]
+        always:
+          - holds: { pods: app=shop, are: ready, count: 2.. }
+            broken: Fewer than two pods were ready for a while. A budget protects the shop only from a drain, and only if it is there first.
         solution: [kubectl drain kind-worker2 --ignore-daemonsets]
     say: With a budget, a drain takes longer, because each eviction waits for a ready replacement. The shop stays open.
 
@@ -138,7 +144,12 @@ stops:
         until:
           - { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } }
           - { pods: app=shop, node: kind-worker, count: 0 }
-          - { pods: app=shop, are: ready, count: 4.. }
+          - { objects: Node/kind-worker, where: { spec.unschedulable: true } }
+          - { pods: app=shop, are: ready, count: 3.. }
+          - { pods: app=shop, are: unready, count: 0 }
+        always:
+          - holds: { pods: app=shop, are: ready, count: 3.. }
+            broken: Fewer than three pods were ready for a while, and the owner wants three at all times.
         hints:
           - when: { not: { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } } }
             text: 'The owner wants `minAvailable: 3`. Put it back, or start this step again.'

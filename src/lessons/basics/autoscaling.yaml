@@ -1,5 +1,6 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: Autoscaling
 tagline: How does the shop keep up with a rush?
 description: A rush overwhelms the shop. You let an autoscaler choose the number of pods, and play the crowd yourself.

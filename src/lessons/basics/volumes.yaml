@@ -1,5 +1,6 @@
 lesson: 1
-revision: 5
+revision: 6
+marking: strict
 title: Volumes and StatefulSets
 tagline: How does data outlive a pod?
 description: The shop loses its orders whenever it crashes. You move them to safer and safer places.
@@ -211,14 +212,19 @@ stops:
       - text: The pod needs that claim before it can start. Apply `claim.yaml`, which asks for 1 GiB.
         until: { pods: app=shop, are: ready, where: { spec.volumes.*.persistentVolumeClaim.claimName: orders } }
         solution: [kubectl apply -f claim.yaml]
-      - text: Save an order on the disk with +, and then replace the pod.
+      - text: Save an order on the disk with +.
+        afterPrevious: true
+        until: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
+        solution: [kubectl exec deployment/shop -- touch /data/order-1.txt]
+      - text: Press "Replace the pod".
         afterPrevious: true
         until:
-          - { ran: kubectl delete pod, strict: true }
+          - any:
+              - { ran: kubectl delete pod, strict: true }
+              - { ran: kubectl rollout restart, strict: true }
+              - { ran: kubectl scale 0, strict: true }
           - { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
-        solution:
-          - kubectl exec deployment/shop -- touch /data/order-1.txt
-          - kubectl delete pod -l app=shop
+        solution: [kubectl delete pod -l app=shop]
     say: The order is safe at last. The disk, a PersistentVolume, stays until you delete its claim.
 
   - name: A disk for each pod

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The Friday release
 description: A new version went out, and nothing came up.
 topic: workloads
@@ -45,6 +47,7 @@ stops:
     goal:
       text: All requests answered for 10 s
       seconds: 10
+      lasts: true
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Failed to pull'
@@ -61,6 +64,8 @@ stops:
       wrongFixes:
         - text: Deleting the pods brings new ones with the same image.
           do: [kubectl delete pods --all]
+        - text: A new image in one pod lasts only as long as that pod. Its replacement comes from the Deployment.
+          do: ['kubectl set image $(kubectl get pods -o name | head -1) $program=$program:$good']
         - text: More replicas are more pods that cannot pull the image.
           do: [kubectl scale deployment $app --replicas=5]
     say: The tag $bad does not exist. The strategy Recreate stopped the old pods first; a rolling update would have kept them.

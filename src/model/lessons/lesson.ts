@@ -63,8 +63,13 @@ export interface CookLines {
 export interface Stop extends Aids {
   readonly name: string;
   readonly prepare?: readonly Step[];
+  /** Why `prepare` removes or changes what the reader has made. */
+  readonly prepareReason?: string;
   readonly let?: Readonly<Record<string, Finding>>;
   readonly intro?: string;
+  /** What has to hold for `intro` to be true, and for `say`. */
+  readonly introIf?: Conditions;
+  readonly sayIf?: Conditions;
   /** Lines that Present mode shows in the picture's place, below the stop's name. */
   readonly bullets?: readonly string[];
   /** How the same thing is done in Docker. */
@@ -221,7 +226,7 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   readonly not?: Conditions;
   /** `output` and `ran` look only at the last command of each terminal. */
   readonly latest?: boolean;
-  /** `output` and `ran` leave out what only pretends, such as a dry run. A tainted node counts as unschedulable. */
+  /** `output` and `ran` leave out what only pretends, such as a dry run. `objects` are read as they take effect. */
   readonly strict?: boolean;
   readonly count?: Range;
 }
@@ -251,6 +256,8 @@ export type Conditions = Condition | readonly Condition[];
 
 export interface Finding extends Condition {
   readonly take: string;
+  /** In the stop's `say`, it has its present value. */
+  readonly live?: boolean;
   /** Counts the objects that were ever created with the `metadata.generateName` in `where`, from 1. */
   readonly nth?: number;
 }

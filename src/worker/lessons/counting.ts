@@ -18,7 +18,22 @@ export function objectsOf(
   return cluster
     .list(kind, namespace === '*' ? undefined : namespace)
     .filter((object) => name === undefined || object.metadata.name === name)
-    .filter((object) => hasFields(strict && kind === 'Node' ? closedByTaint(object as Node) : object, where));
+    .filter((object) => hasFields(strict ? inEffect(cluster, object) : object, where));
+}
+
+/** An object as it takes effect: a tainted node is unschedulable, and a paused Deployment has the template that it runs. */
+export function inEffect(cluster: SimulatedCluster, object: KubernetesObject): unknown {
+  if (object.kind === 'Node') return closedByTaint(object as Node);
+  if (object.kind !== 'Deployment' || !fieldAt(object, 'spec.paused')) return object;
+  const { namespace, uid = '' } = object.metadata;
+  const where = { 'metadata.ownerReferences.0.uid': uid, 'spec.replicas': { above: 0 } };
+  const revisionOf = ({ metadata }: KubernetesObject): number =>
+    Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
+  const [oldest] = objectsOf(cluster, 'ReplicaSet', { namespace, where }).sort((a, b) => revisionOf(a) - revisionOf(b));
+  return {
+    ...object,
+    spec: { ...(fieldAt(object, 'spec') as object), template: fieldAt(oldest ?? object, 'spec.template') },
+  };
 }
 
 /** The taints that Kubernetes sets by itself go away by themselves, so they close no node. */

@@ -1,4 +1,5 @@
 /** What playing a lesson needs of the engine. The page loads it on first use, as a part. */
+
 import { type Parts, part, stopIfPartMissed } from '../../engine/kernel/parts.ts';
 // This module declares the part `terminal`.
 import type {} from '../../engine/os/shell/builtins.ts';
@@ -6,6 +7,7 @@ import type { StopData, StopRun } from '../../model/lessons/calls.ts';
 import { filled, type Stop } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
+import { compare } from './comparison.ts';
 import { markExam } from './exams.ts';
 import { outputOfSymptom, outputsOfCause } from './goals.ts';
 import { applyFix, follow, outageOf, trigger } from './outages.ts';
@@ -69,10 +71,15 @@ function callsOf(history: History, player: Player): PlayingCalls {
       history.cluster.publish();
       return null;
     },
+    compare: (question) => compare(history, question),
     mark: (question) => reportOn(history, question),
-    checks({ stopData: { stop, names }, since, index }) {
+    checks({ stopData: { stop, names }, since, index, marks }) {
       const until = filled(stop.tasks?.[index]?.until ?? [], names);
-      return part('teaching').checksOf(new Watch(history.cluster, startAt(history, since)), until);
+      return part('teaching').checksOf(
+        new Watch(history.cluster, startAt(history, since)),
+        until,
+        marks[index]?.failure,
+      );
     },
     solve(question) {
       solve(history, question);

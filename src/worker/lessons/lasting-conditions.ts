@@ -21,7 +21,7 @@ const wantsSome = ({ count }: Condition): boolean => !isWithin(0, count);
 const pathsOf = ({ where = {} }: Condition): string => Object.keys(where).join(' ');
 
 /** It counts what has happened during the stop. */
-const isEvent = ({
+export const isEvent = ({
   ran,
   output,
   writes,

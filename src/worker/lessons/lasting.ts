@@ -34,7 +34,6 @@ interface Trial {
 }
 
 interface Verdict extends Trial {
-  readonly at: number;
   change: string;
   isShown?: true;
 }
@@ -55,6 +54,7 @@ function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
 const deletionOf = (pod: string): Act => ({
   act: 'request',
   request: {
+    program: 'lesson',
     method: 'DELETE',
     path: `/api/v1/namespaces/${pod.replace('/', '/pods/')}`,
     body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 1 },
@@ -124,11 +124,9 @@ export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly 
   const conditions = lastingConditionsOf(exercise, isGoal).filter((one) => among?.includes(one) !== false);
   if (conditions.length === 0) return [];
   let verdict = verdictOf(watch, exercise);
-  // The reader's own cluster has recovered from the replacement after all, only later than the copy was watched for.
-  if (verdict?.isShown && cluster.now > verdict.at + RECOVERY_MS && isGoal) return [];
   if (verdict === undefined) {
     const { pods, lost } = tryReplacing(watch, conditions, isGoal);
-    verdict = { pods, lost: beyondSolution(watch, repair, lost), at: cluster.now, change: lastChangeIn(cluster) };
+    verdict = { pods, lost: beyondSolution(watch, repair, lost), change: lastChangeIn(cluster) };
     stopIfPartMissed();
     verdicts.set(cluster, (verdicts.get(cluster) ?? new Map()).set(keyOf(watch, exercise), verdict));
   }

@@ -1,9 +1,9 @@
 /** Notices a task that is done before the one that it has to follow. */
-import type { Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Task } from '../../model/lessons/lesson.ts';
 import { hashOf } from '../../model/lessons/variation.ts';
 import { podsOf } from './counting.ts';
 import { conditionsOf } from './invariants.ts';
-import { leavesOf } from './lasting-conditions.ts';
+import { isEvent, leavesOf } from './lasting-conditions.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { isTriedInCopy } from './probes.ts';
 import { Watch } from './watch.ts';
@@ -22,16 +22,23 @@ export function tallyOf(watch: Watch, task: Task): number {
   return hashOf(JSON.stringify(counts));
 }
 
+/** What shows that the reader has acted on a task. Its other conditions may follow from the task before it. */
+export function signsOf(task: Task): Condition[] {
+  const cheap = conditionsOf(task).filter((one) => !isTriedInCopy(one));
+  const events = cheap.filter((one) => !one.stoppedApps && leavesOf(one).some(isEvent));
+  return events.length > 0 ? events : cheap;
+}
+
 /** By cluster: until when the task before is known to be under way. */
 const excused = new WeakMap<object, number>();
 
 /** Whether the reader has done a task, but not yet their part of the one before it. */
 export function isEarly(watch: Watch, task: Task, previous: Task): boolean {
   const { cluster, start } = watch;
-  const cheap = conditionsOf(task).filter((one) => !isTriedInCopy(one));
-  if (cluster.now <= (excused.get(cluster) ?? -1) || !watch.holds(cheap)) return false;
+  const signs = signsOf(task);
+  if (cluster.now <= (excused.get(cluster) ?? -1) || !watch.holds(signs)) return false;
   // A task that puts something back holds from the start.
-  if (new Watch(start).holds(cheap) || !watch.holds(task.until)) return false;
+  if (new Watch(start).holds(signs)) return false;
   const copy = cluster.fork();
   const ahead = new Watch(copy, start);
   const isUnderWay = new Performer(lessonHostOf(copy), {}, ahead).pass(UNDER_WAY_MS, () => ahead.holds(previous.until));

@@ -6,7 +6,7 @@ import { breachOf } from './invariants.ts';
 import { lostConditionsOf, relapseOf } from './lasting.ts';
 import { inKeyOrder } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
-import { isEarly, tallyOf } from './task-order.ts';
+import { isEarly, signsOf, tallyOf } from './task-order.ts';
 import { Watch } from './watch.ts';
 
 /** A task that is not done must stay so for this long when nobody helps. */
@@ -33,7 +33,7 @@ function tickOf(watch: Watch, task: Task, earlier: readonly Task[], hasTurn: boo
   const early = before?.early;
   if (!hasTurn) {
     const isAhead =
-      early === undefined ? task.marking && isEarly(watch, task, earlier.at(-1) as Task) : watch.holds(task.until);
+      early === undefined ? task.marking && isEarly(watch, task, earlier.at(-1) as Task) : watch.holds(signsOf(task));
     return { isDone: false, ...(isAhead && { early: tallyOf(watch, task) }) };
   }
   if (watch.holds(task.until)) {

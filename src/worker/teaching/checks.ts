@@ -4,8 +4,8 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import type { Check } from '../../model/lessons/calls.ts';
 import type { Condition, Conditions } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
-import { objectsOf, podsOf } from '../lessons/counting.ts';
-import { valuesAt } from '../lessons/fields.ts';
+import { inEffect, objectsOf, podsOf } from '../lessons/counting.ts';
+import { hasFields, valuesAt } from '../lessons/fields.ts';
 import { TEST_REQUESTS } from '../lessons/probes.ts';
 import type { Watch } from '../lessons/watch.ts';
 import { causeOf } from './causes.ts';
@@ -36,12 +36,13 @@ export function checksOf(watch: Watch, conditions: Conditions, failure?: FailedA
     const { objects, namespace, where = {}, count, seconds, reaches, connects } = condition;
     const wanted = seconds ?? count ?? ((reaches ?? connects) ? TEST_REQUESTS : '1..');
     const [named] = objects?.includes('/') && count === undefined ? objectsOf(cluster, objects, { namespace }) : [];
+    const seen = named && condition.strict ? inEffect(cluster, named) : named;
     if (named !== undefined && Object.keys(where).length > 0)
       return Object.entries(where).map(([field, test]) => {
-        const isMet = objectsOf(cluster, objects ?? '', { ...condition, where: { [field]: test } }).includes(named);
+        const isMet = hasFields(seen, { [field]: test });
         const lacksPods = !isMet && field.startsWith('status.') && WORKLOADS.includes(named.kind);
         const cause = lacksPods ? causeOf(cluster, watch.start, { ...podsOfWorkload(named), are: 'ready' }) : undefined;
-        return { condition, field, wanted, isMet, count: Number(isMet), instead: textAt(named, field), cause };
+        return { condition, field, wanted, isMet, count: Number(isMet), instead: textAt(seen, field), cause };
       });
     const isMet = watch.holds(condition);
     return [

@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'react';
 import { isWithheld } from '../../../model/lessons/homework.ts';
 import { GOAL_SECONDS, type Goal as Wanted } from '../../../model/lessons/lesson.ts';
+import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
+import { FailureNotice } from '../tasks/FailureNotice.tsx';
 import styles from './lesson.module.css';
 import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';
@@ -27,6 +29,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const segments = goal.until === undefined ? (goal.seconds ?? GOAL_SECONDS) : 1;
   const streak = isMet ? segments : measured;
   const [lacksRest, setLacksRest] = useState(false);
+  const [failure, setFailure] = useState<FailedAttempt>();
   useEffect(() => {
     if (since === undefined) return;
     const { speed } = session.playback.getState();
@@ -38,11 +41,12 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore(session).getState();
     call(session, 'streak', { stopData: stopDataNow(session), since }).then(
-      ({ seconds, lacksRest, isMet }) => {
+      ({ seconds, lacksRest, isMet, failure }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;
         setMeasured(seconds);
         setLacksRest(lacksRest);
+        setFailure(failure);
         lessonStore(session).setState({
           moves: movesOf(session.mirror.record, since),
           ...(isMet && { phase: 'reached' }),
@@ -74,6 +78,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       <span className={styles.moves}>
         <b>{TEXT.goal.moves(moves)}</b> · {TEXT.goal.free}
       </span>
+      <FailureNotice failure={failure} />
       {lacksRest && (
         <p role="alert" className={styles.unmet}>
           <Prose text={goal.unmet ?? TEXT.goal.unmet} />

@@ -28,7 +28,10 @@ export const yamlOf = (lesson: Lesson): string =>
 /** The file of a lesson that was made of a run. A comment lists what was left out. */
 export function textOfDraft({ cluster, stops, leftOut }: Draft): string {
   const written = stops.length > 0 ? stops.map(withSentences) : [{ name: TEXT.made.start, say: TEXT.made.say }];
-  return commentOn(leftOut) + yamlOf({ lesson: 1, title: TEXT.made.title, cluster, ...withManifestFiles(written) });
+  return (
+    commentOn(leftOut) +
+    yamlOf({ lesson: 1, marking: 'strict', title: TEXT.made.title, cluster, ...withManifestFiles(written) })
+  );
 }
 
 /** The stops that a slide needs, and the slide itself as far as it had come at that time. */
@@ -52,7 +55,13 @@ export function textOfDetour(leadIn: Lesson, draft: Draft, title: string, layers
     .map((stop): Stop => ({ ...stop, view: 'map', show: ['all'], objects: ['all'], choices: { layers } }));
   return (
     commentOn(draft.leftOut) +
-    yamlOf({ ...leadIn, title: plain(title, NAME_LENGTH), cluster: draft.cluster, stops: [...leadIn.stops, ...stops] })
+    yamlOf({
+      ...leadIn,
+      marking: 'strict',
+      title: plain(title, NAME_LENGTH),
+      cluster: draft.cluster,
+      stops: [...leadIn.stops, ...stops],
+    })
   );
 }
 

@@ -9,6 +9,7 @@ import { marksOf, openTaskOf } from '../lesson/task-steps.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { Example } from './Example.tsx';
+import { FailureNotice } from './FailureNotice.tsx';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
 
@@ -45,6 +46,7 @@ export function TaskList({ tasks, showsFeedback }: TaskListProps) {
               {isWithheld(task.until) && <small> ({LESSON.markedLater})</small>}
             </p>
             {state === 'now' && <Help task={task} feedback={feedback} />}
+            <FailureNotice failure={marks[i]?.failure} />
             {state !== 'done' && Below && <Below task={task} index={i} />}
             {state !== 'done' && <Example text={task.example} />}
           </li>

@@ -91,7 +91,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
       // The hints are out of date while the tick waits for the picture.
       keepMarks(
         session,
-        marksOf(asked).map(({ isDone }) => ({ isDone })),
+        marksOf(asked).map(({ isDone, early }) => ({ isDone, early })),
       );
       if (!(await untilShown(session, areAllDone(marks)))) return;
     }

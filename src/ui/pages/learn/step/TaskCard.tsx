@@ -10,6 +10,7 @@ import { marksOf, noteInVisit, openTaskOf } from '../../../features/lesson/task-
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Example } from '../../../features/tasks/Example.tsx';
+import { FailureNotice } from '../../../features/tasks/FailureNotice.tsx';
 import { TaskList, useHints } from '../../../features/tasks/TaskList.tsx';
 import { TEXT } from '../../../features/tasks/text.ts';
 import { untilShown } from '../../../features/tasks/until-shown.ts';
@@ -23,6 +24,7 @@ import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
 import { DamageNotice, Feedback } from './Feedback.tsx';
+import { Conclusion } from './OffScript.tsx';
 
 const NO_TASK: Task = { text: '', until: [], solution: [] };
 
@@ -38,6 +40,7 @@ export function TaskCard({
   tasks,
   tools,
   homework,
+  onAfresh,
   onFinish = () => {},
 }: CardProps & { tasks: readonly Task[] }) {
   const session = useSession();
@@ -45,6 +48,7 @@ export function TaskCard({
   const index = useLesson(openTaskOf);
   const isBusy = useLesson((state) => state.isBusy);
   const task = tasks[index];
+  const failure = marks.find((mark) => mark.failure)?.failure;
   const hints = useHints(task ?? NO_TASK);
   useEffect(() => {
     if (hints.isSolution) noteInVisit(session, { sawSolution: true });
@@ -90,18 +94,25 @@ export function TaskCard({
           file={homework || replaces(task, tools.mark) ? undefined : tools.file}
         />
       )}
-      {!homework && <DamageNotice task={task} mark={marks[index]} />}
-      {task && <Feedback task={task} mark={marks[index]} isHomework={homework !== undefined} />}
+      {!homework && <FailureNotice failure={failure} />}
+      {!homework && !failure && <DamageNotice task={task} mark={marks[index]} />}
+      {task && failure?.why !== 'broken' && (
+        <Feedback task={task} mark={marks[index]} isHomework={homework !== undefined} />
+      )}
       <div className={styles.hint} aria-live="polite">
         {hints.shown}
       </div>
       {isSkipped && <Said text={TEXT.skipped} />}
-      {isSolved && hasVerdict && prediction}
-      {isSolved && hasVerdict && <Said className={styles.say} text={stop.say} />}
-      {isSolved && !hasVerdict && (
-        <div className={styles.success} data-tone="good">
-          <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />
-        </div>
+      {isSolved && (
+        <Conclusion onAfresh={onAfresh}>
+          {hasVerdict && prediction}
+          {hasVerdict && <Said className={styles.say} text={stop.say} />}
+          {!hasVerdict && (
+            <div className={styles.success} data-tone="good">
+              <Icon name="check" /> <Said text={stop.say ?? homework?.ending ?? TEXT.wellDone} />
+            </div>
+          )}
+        </Conclusion>
       )}
       <Actions
         homework={homework}

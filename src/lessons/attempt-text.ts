@@ -1,0 +1,13 @@
+import english from '../languages/en/attempt.json' with { type: 'json' };
+import type { FailedAttempt } from '../model/lessons/tasks.ts';
+import { catalogue } from '../words/catalogue.ts';
+
+export const TEXT = catalogue('attempt', english);
+
+export function textOfFailure(failure: FailedAttempt): string {
+  if (failure.why === 'broken') return failure.text;
+  if (failure.why === 'stopped') return TEXT.stopped(failure.app);
+  if (failure.why === 'early') return TEXT.early;
+  if (failure.isShown) return TEXT.shown(failure.pods.length);
+  return failure.pods.length > 0 ? TEXT.relapse : TEXT.passing;
+}
