@@ -13,6 +13,7 @@ const WORDS = new Set([
   'description',
   'name',
   'intro',
+  'prepareReason',
   'button',
   'say',
   'notes',

@@ -17,6 +17,10 @@ export interface Visit extends Entry {
   readonly isSkipped?: boolean;
   /** The reader has opened the solution of one of its tasks. */
   readonly sawSolution?: boolean;
+  /** The keys of the objects that were created or changed in it; absent if the reader has had no chance to act. */
+  readonly made?: readonly string[];
+  /** Its names, with the present values of those that are live. */
+  readonly liveNames?: Names;
   /** A jump has gone past it, so it has to be prepared before it is shown. */
   readonly isPassedOver?: boolean;
 }

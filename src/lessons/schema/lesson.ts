@@ -28,11 +28,13 @@ const STOP = fields(
     prepare: steps(
       'Done one after the other before the stop is shown. The cluster then runs until it is idle, unless the last action is a "wait".',
     ),
+    prepareReason: sentence('Learn gives this reason when "prepare" removes or changes what the reader has made.', 200),
     let: map(
       'Variables for values that are known only at run time, to be used as $name from here on. Each is a condition on "pods" or "objects".',
       counted(
-        { take: text('The field of the first pod or object (spec.nodeName).') },
+        { take: text('The field of the first pod or object (spec.nodeName), or `count` for their number.') },
         {
+          live: { type: 'boolean', description: 'After tasks or a goal, Learn fills its present value into "say".' },
           nth: whole(
             'Takes the first, second or a later one that was created with the metadata.generateName in where.',
             1,
@@ -42,6 +44,7 @@ const STOP = fields(
       ),
     ),
     intro: sentence('The text that is shown before the actions.', 800),
+    introIf: conditions('Unless this holds when the stop begins, Learn marks the intro as what was planned.'),
     bullets: list('Lines for a slide without a picture, such as an agenda.', sentence('A line.', 160), 1, 8),
     docker: sentence('One sentence that relates the idea to Docker. Learn shows it below the intro.', 240),
     cook: fields('Learn draws the troublemaker of its course above the tasks.', {
@@ -75,6 +78,7 @@ const STOP = fields(
     endsAfterSeconds: number('Without "until", later consequences are left to the next stop.', 0, 900),
     stepwise: { type: 'boolean', description: 'In Present mode, each step of the story waits for a press.' },
     say: sentence('The text that is shown at the end of the stop.'),
+    sayIf: conditions('Unless this holds at the end, Learn marks the conclusion as what was planned.'),
     show: list(
       'The parts that are drawn from here on. Inside a node, the pods need kubelet, containerd or cni, the packet filter needs kube-proxy or services, and the routes need cni. With workers, users and workloads, `idea/cluster` says how many pods each workload wants, and with objects it adds their routes, settings, claims and policies.',
       PART,

@@ -9,6 +9,7 @@ import type { ClusterOptions } from '../runs/options.ts';
 import type { Run } from '../runs/run.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { SecondTally, UsersSpec } from '../views/users.ts';
+import type { Comparison, ComparisonQuestion } from './comparison.ts';
 import type { ExamMarks } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';
@@ -36,8 +37,9 @@ export interface Entry {
   readonly from?: number;
   /** A file of the stop's editor that was on the laptop, and to which the preparation has given another content. */
   readonly replacedFile?: string;
-  /** The preparation has changed or deleted an object that was there. */
-  readonly changedCluster?: true;
+  /** The keys of the objects that the preparation has deleted, and of those that it has changed. */
+  readonly removed?: readonly string[];
+  readonly changed?: readonly string[];
   /** How many characters each terminal had shown by then. */
   readonly printed?: Readonly<Record<string, number>>;
 }
@@ -337,6 +339,8 @@ export interface LessonCalls extends TeachingCalls, ImportCalls {
   begin(stopData: StopData): StopRun;
   /** Only does its acts. */
   act(what: { readonly stopData: StopData; readonly isStill: boolean }): null;
+  /** Says where the cluster has left the lesson's script. */
+  compare(question: ComparisonQuestion): Comparison;
   /** Marks its tasks, and reads the files that it edits. */
   mark(question: TaskQuestion): TaskReport;
   /** What the cluster has of each thing that one of its tasks asks for. */

@@ -33,11 +33,11 @@ it('notices damage to what the solution leaves alone, and nothing else', () => {
 it('says what a preparation has replaced, and only if it has', () => {
   const replacedBy = (step: Step) => {
     const stop = { name: 'Next', edit: 'a.yaml', prepare: [step] };
-    const { replacedFile, changedCluster } = enter(lessonHostOf(start.fork()), { stop, files: {}, names: {} });
-    return replacedFile ?? changedCluster;
+    const { replacedFile, changed } = enter(lessonHostOf(start.fork()), { stop, files: {}, names: {} });
+    return replacedFile ?? changed;
   };
   expect(replacedBy({ write: { 'a.yaml': POD.replace('name: a', 'name: b') } })).toBe('a.yaml');
   expect(replacedBy({ write: { 'a.yaml': `# The same.\n${POD}` } })).toBeUndefined();
-  expect(replacedBy('kubectl scale deployment shop --replicas=2')).toBe(true);
+  expect(replacedBy('kubectl scale deployment shop --replicas=2')).toEqual(['Deployment/default/shop']);
   expect(replacedBy('kubectl scale deployment shop --replicas=1')).toBeUndefined();
 });

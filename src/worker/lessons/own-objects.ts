@@ -9,12 +9,14 @@ const KINDS = [...WORKLOADS, 'Service', 'Ingress', 'Pod', 'ConfigMap', 'Secret',
 const isOwn = ({ metadata: { namespace, ownerReferences, deletionTimestamp, labels } }: KubernetesObject): boolean =>
   !namespace?.startsWith('kube-') && !ownerReferences?.length && !deletionTimestamp && labels?.owner !== 'helm';
 
-export const ownObjectsOf = (cluster: SimulatedCluster): Map<string, KubernetesObject> =>
+export const ownObjectsOf = (
+  cluster: SimulatedCluster,
+  furtherKinds: readonly string[] = [],
+): Map<string, KubernetesObject> =>
   new Map(
-    KINDS.flatMap((kind) => cluster.list(kind).filter(isOwn)).map((object) => [
-      keyOf(object.kind, object.metadata.namespace, object.metadata.name),
-      object,
-    ]),
+    [...KINDS, ...furtherKinds]
+      .flatMap((kind) => cluster.list(kind).filter(isOwn))
+      .map((object) => [keyOf(object.kind, object.metadata.namespace, object.metadata.name), object]),
   );
 
 export const inKeyOrder = (value: unknown): string =>

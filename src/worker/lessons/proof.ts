@@ -9,6 +9,7 @@ import { flawsOfExam } from './exam-proof.ts';
 import { flawsOfGoal } from './goal-proof.ts';
 import { flawsOfOutage } from './outage-proof.ts';
 import { type LessonHost, lessonHostOf } from './performer.ts';
+import { checkSentences } from './sentence-proof.ts';
 import { enter, play, stopRunOf } from './stops.ts';
 import { flawsOfTasks } from './tasks.ts';
 import { attempt } from './trial.ts';
@@ -72,7 +73,9 @@ export function flawsInPlay(lesson: Lesson, cluster: SimulatedCluster, observers
       names = enter(lessonHost, { stop, files, names }).names;
       const stopData = { stop, files, names };
       const observer = allAt(observers, i, stopData);
+      const ofSentences = checkSentences(cluster, stopData);
       flaws.push(...ofStop(lessonHost, stopData, observer).map(here));
+      flaws.push(...ofSentences().map(here));
       observer.onEnd();
     } catch (error) {
       if (error instanceof LessonError) return [...flaws, here(ofSetback(error.setback))];

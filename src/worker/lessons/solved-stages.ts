@@ -1,5 +1,7 @@
 /** What a step's own solution makes of the cluster. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Task } from '../../model/lessons/lesson.ts';
 import { ownObjectsOf } from './own-objects.ts';
@@ -10,17 +12,30 @@ import { Watch } from './watch.ts';
 
 type Stages = readonly ReadonlyMap<string, KubernetesObject>[];
 
+interface Solved {
+  readonly stages: Stages;
+  readonly end: SimulatedCluster;
+}
+
 /** By the cluster at the start of a stop. Its solution is played only once that matters. */
-const solved = new WeakMap<SimulatedCluster, Stages | undefined>();
+const solved = new WeakMap<SimulatedCluster, Solved | undefined>();
 
 /** The objects before each task of the solution, and after the last. One task may undo what another has done. */
-export function stagesOf(start: SimulatedCluster, tasks: readonly Task[]): Stages | undefined {
-  const play = (): Stages => {
+export const stagesOf = (start: SimulatedCluster, tasks: readonly Task[]): Stages | undefined =>
+  solvedFrom(start, tasks)?.stages;
+
+/** Undefined if the solution does not work from there. */
+export function solvedFrom(start: SimulatedCluster, tasks: readonly Task[]): Solved | undefined {
+  const play = (): Solved => {
     const copy = start.fork();
     const stages: Stages[number][] = [];
     solveTasks(lessonHostOf(copy), new Watch(copy, start), tasks, [], () => stages.push(ownObjectsOf(copy)));
-    return [...stages, ownObjectsOf(copy)];
+    return { stages: [...stages, ownObjectsOf(copy)], end: copy };
   };
-  if (!solved.has(start)) solved.set(start, unlessStuck(play));
+  if (!solved.has(start)) {
+    const result = unlessStuck(play);
+    stopIfPartMissed();
+    solved.set(start, result);
+  }
   return solved.get(start);
 }

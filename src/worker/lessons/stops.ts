@@ -6,8 +6,8 @@ import { objectsOf, podsOf } from './counting.ts';
 import { fieldAt } from './fields.ts';
 import { nthName, withRenamed } from './generated-names.ts';
 import { exercisesOf, followInvariants, forgetInvariants } from './invariants.ts';
-import { inKeyOrder, ownObjectsOf, wantedBy } from './own-objects.ts';
 import { APART_MS, type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
+import { watchReplacements } from './replacements.ts';
 import { provideFiles } from './tasks.ts';
 import { terminalLengths } from './typed-commands.ts';
 import { Watch } from './watch.ts';
@@ -20,8 +20,8 @@ export function enter(lessonHost: LessonHost, { stop, files, names: known }: Sto
   const from = lessonHost.cluster.now;
   forgetInvariants(lessonHost.cluster);
   const names = withRenamed(lessonHost.cluster, stop.prepare, known);
-  // What the cook has changed is the puzzle, and its introduction tells of it. A pause replaces nothing.
-  const mayReplace = !stop.cook && stop.prepare?.some((step) => !/^sleep \d+$/.test(String(step)));
+  // A pause replaces nothing.
+  const mayReplace = stop.prepare?.some((step) => !/^sleep \d+$/.test(String(step)));
   const replacements = mayReplace ? watchReplacements(lessonHost.cluster, stop) : undefined;
   if (stop.prepare !== undefined) {
     const performer = new Performer(lessonHost, filled(files, names));
@@ -43,37 +43,29 @@ export function enter(lessonHost: LessonHost, { stop, files, names: known }: Sto
   return { at: lessonHost.cluster.now, names: found, from, printed, ...replacements?.() };
 }
 
-/** Remembers what the reader has left. The returned function says what has been replaced since. */
-function watchReplacements(
-  cluster: SimulatedCluster,
-  stop: Stop,
-): () => Pick<Entry, 'replacedFile' | 'changedCluster'> {
-  const contentOf = (name: string): string | undefined => {
-    const text = cluster.laptopFile(name);
-    const read = text?.trim() ? cluster.parse(text) : undefined;
-    return read && ('error' in read ? text : inKeyOrder(read.objects));
-  };
-  const files = editedIn(stop).map((name) => ({ name, content: contentOf(name) }));
-  const objects = [...ownObjectsOf(cluster)];
-  return () => {
-    const file = files.find(({ name, content }) => content !== undefined && content !== contentOf(name));
-    if (file !== undefined) return { replacedFile: file.name };
-    const present = ownObjectsOf(cluster);
-    const isKept = objects.every(([key, before]) => {
-      const now = present.get(key);
-      return now !== undefined && (now === before || wantedBy(now) === wantedBy(before));
-    });
-    return isKept ? {} : { changedCluster: true };
-  };
-}
-
 /** The names that were known, and those of a stop. */
 export function namesOf(cluster: SimulatedCluster, { stop, names }: Pick<StopData, 'stop' | 'names'>): Names {
   const found = { ...withRenamed(cluster, stop, names) };
-  for (const [name, finding] of Object.entries(stop.let ?? {}))
-    found[name] = find(cluster, name, filled(finding, found));
+  for (const [name, finding] of Object.entries(stop.let ?? {})) {
+    const take = (): string | number => taken(new Watch(cluster), name, filled(finding, found));
+    found[name] = finding.live ? (unlessStuck(take) ?? '…') : take();
+  }
   return found;
 }
+
+/** The present values of a stop's live variables; undefined if one of them finds nothing. */
+export function liveNamesOf(watch: Watch, { stop, names }: StopData): Names | undefined {
+  const live = Object.entries(stop.let ?? {}).filter(([, finding]) => finding.live);
+  return unlessStuck(() =>
+    Object.fromEntries(live.map(([name, one]) => [name, taken(watch, name, filled(one, names))])),
+  );
+}
+
+/** An Event has a field named `count`. */
+const taken = (watch: Watch, name: string, finding: Finding): string | number =>
+  finding.take === 'count' && !finding.objects?.startsWith('Event')
+    ? watch.count(finding)
+    : find(watch.cluster, name, finding);
 
 /** Of pods it takes one on the first node by which no users come in: who switches that one off still sees the others. */
 function find(cluster: SimulatedCluster, name: string, finding: Finding): string {

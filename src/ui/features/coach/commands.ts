@@ -101,6 +101,11 @@ const SLIPS: readonly (readonly [keyof typeof TEXT.slips, RegExp, RegExp])[] = [
   ['taken', / (run|create|expose) /, /already exists/],
   ['capitals', /^/, /metadata\.name: Invalid value.*lowercase/],
   ['localhost', /^\s*(curl|wget) .*(localhost|127\.0\.0\.1)/, /Failed to connect|refused/],
+  [
+    'site',
+    /^\s*(curl|wget) /,
+    /(resolve host: |bad address ')(www\.|[\w.-]+\.(test|example|com|org|net|io)(?![\w.-]))/,
+  ],
   ['outside', /^\s*(curl|wget) /, /Could not resolve host|bad address/],
   ['yaml', /^\s*(- )?\w+:( |$)/, /command not found/],
   ['kubectl', /^\s*(get|describe|apply|delete|run|logs|scale|ku\w+|k\w+l) /i, /command not found/],

@@ -75,10 +75,14 @@ const filledStops = new WeakMap<Names, Map<Stop, Stop>>();
 /** A stop, the present one unless another is named, with its names filled in; the same object each time. */
 export function stopOf({ lesson, visits, variables, index: present }: LessonState, index = present): Stop | undefined {
   const stop = lesson?.stops[index];
-  const names = visits[index]?.names ?? variables;
+  const { names: first = variables, liveNames: names = first } = visits[index] ?? {};
   if (stop === undefined || names === undefined) return stop;
   const known = filledStops.get(names) ?? new Map();
-  if (!known.has(stop)) filledStops.set(names, known.set(stop, filled(stop, names)));
+  if (!known.has(stop))
+    filledStops.set(
+      names,
+      known.set(stop, { ...filled(stop, first ?? names), ...(stop.say && { say: filled(stop.say, names) }) }),
+    );
   return known.get(stop);
 }
 

@@ -26,6 +26,11 @@ it('adds up the stars of several visits, and counts each once', () => {
   expect(progress.getState().lessons['first-pod']?.earned).toEqual(['2/solved', '2/predicted']);
 });
 
+it('gives a second star for a puzzle', () => {
+  const index = lesson.stops.findIndex(({ cook }) => cook?.defeat);
+  expect(earnedIn({ ...atCrash(0), index, visits: lesson.stops.map(() => visit) })).toEqual(['solved', 'reasoned']);
+});
+
 it('rates a challenge by help and by moves', () => {
   const fixed = { ...atCrash(0), index: 0, lesson: lessonAt('src/lessons/challenges/no-answer.yaml') };
   expect(earnedIn({ ...fixed, moves: 1 })).toEqual(['fixed', 'unaided', 'par']);

@@ -3,10 +3,12 @@ import type { Goal, Lesson, Stop } from '../../../../model/lessons/lesson.ts';
 import type { LessonState } from '../../../features/lesson/store.ts';
 import { areAllDone } from '../../../features/lesson/task-steps.ts';
 
-export type Feat = 'predicted' | 'solved' | 'fixed' | 'unaided' | 'par';
+export type Feat = 'predicted' | 'solved' | 'reasoned' | 'fixed' | 'unaided' | 'par';
 
-export function featsOf({ question, tasks, goal }: Stop): Feat[] {
+export function featsOf({ question, tasks, goal, cook }: Stop): Feat[] {
   if (goal) return ['fixed', 'unaided', 'par'];
+  // In a puzzle nobody says what to do, so it is worth more than a step with instructions.
+  if (tasks && cook?.defeat && !question) return ['solved', 'reasoned'];
   return [...(question ? (['predicted'] as const) : []), ...(tasks ? (['solved'] as const) : [])];
 }
 
@@ -23,9 +25,11 @@ export const starsOf = ({ stops }: Lesson): string[] =>
 export function earnedIn({ lesson, index, phase, answers, visits, moves = 0, sawSolution }: LessonState): Feat[] {
   const [stop, visit] = [lesson?.stops[index], visits[index]];
   if (stop === undefined || visit === undefined || phase !== 'reached' || visit.isSkipped) return [];
+  const solved = areAllDone(visit.marks) && !visit.sawSolution;
   const isEarned: Record<Feat, boolean> = {
     predicted: stop.question?.answers[answers[index] ?? -1]?.right === true,
-    solved: areAllDone(visit.marks) && !visit.sawSolution,
+    solved,
+    reasoned: solved,
     fixed: true,
     unaided: !sawSolution,
     par: !sawSolution && stop.goal !== undefined && moves <= parOf(stop.goal),

@@ -1,8 +1,11 @@
 import { type CSSProperties, type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
+import { errorIn } from '../../../../model/lessons/tasks.ts';
+import { useEndedAsScripted } from '../../../features/lesson/off-script.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { areCustomersFailing } from '../../../features/tasks/until-shown.ts';
+import { latestStore } from '../../../features/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
 import { progress, progressIdOf } from '../progress/progress.ts';
 import { earnedIn, type Feat, featsOf, isWon, parOf, starsOf } from '../progress/stars.ts';
@@ -99,14 +102,17 @@ export function Praise({ stop }: { readonly stop: Stop }): ReactNode {
   const earned = earnedIn(useLesson((all) => all));
   const index = useLesson((state) => state.index);
   const [feat] = earned;
-  const isSober = useEndedBadly() && feat === 'solved';
+  const hasFailed = useStore(latestStore(useSession()), ({ output = '' }) => errorIn(output) !== undefined);
+  const isSober = (useEndedBadly() || hasFailed) && feat === 'solved';
+  const isTrue = useEndedAsScripted();
   if (feat === undefined) return null;
+  const praise = earned.length > 1 && feat === 'predicted' ? TEXT.both : nameOf(earned.at(-1) ?? feat, stop, index);
   return (
     <span className={styles.praise}>
       {earned.map((one, i) => (
         <Star key={one} turn={i + 1} />
       ))}
-      <b>{earned.length > 1 && !stop.goal ? TEXT.both : isSober ? TEXT.foundOut : nameOf(feat, stop, index)}</b>
+      {isTrue && <b>{isSober ? TEXT.foundOut : praise}</b>}
     </span>
   );
 }
@@ -115,8 +121,10 @@ export function Praise({ stop }: { readonly stop: Stop }): ReactNode {
 export function Win(): ReactNode {
   const hasWon = useLesson(isWon);
   const isSober = useEndedBadly();
+  const isTrue = useEndedAsScripted();
   return (
     hasWon &&
+    isTrue &&
     !isSober && (
       <div className={styles.win} aria-hidden="true">
         <Cheer />

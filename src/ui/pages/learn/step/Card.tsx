@@ -1,4 +1,5 @@
 /** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
+
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
@@ -17,6 +18,7 @@ import { Actions } from './Actions.tsx';
 import styles from './card.module.css';
 import { GoalCard } from './GoalCard.tsx';
 import { Narration } from './Narration.tsx';
+import { Conclusion } from './OffScript.tsx';
 import { TaskCard } from './TaskCard.tsx';
 import type { ToolChoice } from './use-tools.ts';
 import { isYourTurn, waitsForReader, YourTurn } from './YourTurn.tsx';
@@ -107,20 +109,22 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
 }
 
 /** A step that the lesson plays, after a prediction if it asks for one. */
-function WatchCard({ stop, homework, onFinish = () => {} }: CardProps) {
+function WatchCard({ stop, homework, onAfresh, onFinish = () => {} }: CardProps) {
   const state = useLesson((all) => all);
   const { phase } = state;
   const isTurn = isYourTurn(state);
   return (
     <>
-      {!isAsking(state) && <Said className={styles.asked} text={stop.question?.ask} />}
-      <Question isHeld={waitsForReader(stop)} />
-      {homework?.answer}
-      {phase === 'before' && <Example text={stop.example} />}
-      {isTurn && <YourTurn stop={stop} />}
-      {phase === 'before' && stop.control && !stop.question && <p>{LESSON.tryFirst}</p>}
-      {phase === 'playing' && <Narration />}
-      {phase === 'reached' && <Said className={styles.say} text={stop.say ?? homework?.ending} />}
+      <Conclusion onAfresh={onAfresh}>
+        {!isAsking(state) && <Said className={styles.asked} text={stop.question?.ask} />}
+        <Question isHeld={waitsForReader(stop)} />
+        {homework?.answer}
+        {phase === 'before' && <Example text={stop.example} />}
+        {isTurn && <YourTurn stop={stop} />}
+        {phase === 'before' && stop.control && !stop.question && <p>{LESSON.tryFirst}</p>}
+        {phase === 'playing' && <Narration />}
+        {phase === 'reached' && <Said className={styles.say} text={stop.say ?? homework?.ending} />}
+      </Conclusion>
       <Actions homework={homework} links={<Praise stop={stop} />}>
         {!isTurn && !isAsking(state) && <Onward onFinish={onFinish} />}
       </Actions>

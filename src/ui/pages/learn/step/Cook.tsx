@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import type { CookLines } from '../../../../model/lessons/lesson.ts';
 import { errorIn } from '../../../../model/lessons/tasks.ts';
 import { ON_APP } from '../../../../scene/kit/colours.ts';
+import { useEndedAsScripted, useOffScript } from '../../../features/lesson/off-script.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { latestStore } from '../../../features/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
 import styles from './cook.module.css';
@@ -33,16 +33,16 @@ const FACES = {
 
 /** The course's troublemaker looks over the task's card. He enjoys a failed command, and with nothing to lose he is cheerful throughout. */
 export function Cook({ lines: { taunt, defeat } }: { readonly lines: CookLines }): ReactNode {
-  const isOver = useLesson(({ phase }) => phase === 'reached');
   const hasSlipped = useStore(
     latestStore(useSession()),
     ({ damage, output = '' }) => damage?.isGone === true || errorIn(output) !== undefined,
   );
-  const isBeaten = isOver && defeat !== undefined;
+  const { ending } = useOffScript();
+  const isBeaten = useEndedAsScripted() && defeat !== undefined;
   const mood = isBeaten ? 'beaten' : defeat === undefined || hasSlipped ? 'laughing' : 'smug';
   const text = isBeaten ? defeat : taunt;
   const { lines, eyes, mouth } = FACES[mood];
-  if (text === undefined) return null;
+  if (text === undefined || ending.length > 0) return null;
   return (
     <figure className={styles.cook} data-mood={mood}>
       <svg viewBox="0 0 120 108" role="img" aria-label={TEXT.cook}>

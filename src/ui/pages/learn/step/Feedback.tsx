@@ -1,10 +1,9 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { appsOf } from '../../../../health/apps/apps.ts';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
-import { say } from '../../../../words/index.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
+import { useOffScript } from '../../../features/lesson/off-script.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
@@ -16,8 +15,8 @@ import { Button } from '../../../kit/Button.tsx';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
-import { useSlowMirror } from '../../../session/use-slow.ts';
 import { adviceOn, answerToLoss } from './advice.ts';
+import { useTrouble } from './use-trouble.ts';
 
 interface FeedbackProps {
   readonly task: Task;
@@ -38,12 +37,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
   const isEarlier = usePlayback(isPast);
   // The picture of an idea shows what is wrong by itself.
   const isMap = useView(({ address }) => !address.startsWith('idea/'));
-  const health = useSlowMirror('revision', () => {
-    // What became of a request that the reader has typed stands in the terminal, and may be from an earlier step.
-    // A refusal has had its own feedback, perhaps in an earlier step.
-    const trouble = appsOf(session.mirror).lines.find(({ of }) => of !== 'refused' && !of.startsWith('users Pod/'));
-    return trouble && `${say(trouble.brief)}. ${say(trouble.why)}`;
-  });
+  const health = useTrouble();
   const pods = session.mirror.keysOfKind('Pod');
   const { text: advice, error, isReply } = adviceOn(task, mark, latest, drafts, isUnderWay, pods);
   const isOutdated = useIsRunning() && (isReply || error !== undefined);
@@ -65,7 +59,8 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
 export function DamageNotice({ task, mark }: Partial<Pick<FeedbackProps, 'task' | 'mark'>>) {
   const session = useSession();
   const damage = useStore(latestStore(session), (latest) => latest.damage);
-  if (damage === undefined) return null;
+  const { ending } = useOffScript();
+  if (damage === undefined || ending.length > 0) return null;
   return (
     <div role="status" ref={intoSight} data-tone={damage.isGone ? 'bad' : 'plain'}>
       <Said

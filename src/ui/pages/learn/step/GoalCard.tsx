@@ -12,6 +12,7 @@ import { Aims } from '../stars/Score.tsx';
 import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
+import { Conclusion } from './OffScript.tsx';
 
 /** A challenge keeps its cause to itself until the goal is met. */
 export function GoalCard({
@@ -42,7 +43,9 @@ export function GoalCard({
           <Icon name="check" />
           <div>
             {!homework && <h2>{isCopied ? TEXT.goal.copied(moves) : TEXT.goal.met(moves)}</h2>}
-            <Said text={stop.say ?? homework?.ending} />
+            <Conclusion onAfresh={onAfresh}>
+              <Said text={stop.say ?? homework?.ending} />
+            </Conclusion>
           </div>
         </div>
       )}

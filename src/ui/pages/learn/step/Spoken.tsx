@@ -1,8 +1,11 @@
 import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
+import { sentencesOn } from '../../../features/coach/contradictions.ts';
+import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
+import { type OffScript, useOffScript } from '../../../features/lesson/off-script.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { viewOf } from '../../../features/lesson/stop-view.ts';
@@ -33,8 +36,11 @@ export function Spoken({ isOver }: { readonly isOver: boolean }) {
   const isUnderWay = useLesson(openTaskOf) === latest.underWay;
   const advise: Advise = (task, mark) =>
     adviceOn(task, mark, latest, drafts, isUnderWay, session.mirror.keysOfKind('Pod')).text;
+  const offScript = useOffScript();
   const text = useLesson((state) =>
-    isOver ? TEXT.end.title(state.lesson?.title ?? '') : piecesOf(state, advise).filter(Boolean).join(' '),
+    isOver
+      ? TEXT.end.title(state.lesson?.title ?? '')
+      : truePiecesOf(state, advise, offScript).filter(Boolean).join(' '),
   );
   return (
     <p className="visually-hidden" role="status">
@@ -44,6 +50,14 @@ export function Spoken({ isOver }: { readonly isOver: boolean }) {
 }
 
 type Advise = (task: Task, mark: TaskMark | undefined) => string | undefined;
+
+/** What contradicts the lesson is said first. */
+function truePiecesOf(state: LessonState, advise: Advise, offScript: OffScript): ReturnType<typeof piecesOf> {
+  const passage = state.phase === 'reached' ? 'ending' : 'opening';
+  if (passage === 'ending' && offScript.isPending) return [];
+  const instead = sentencesOn(offScript[passage]);
+  return [instead, instead && COACH.planned[passage], ...piecesOf(state, advise)];
+}
 
 function piecesOf(state: LessonState, advise: Advise): readonly (string | undefined | false)[] {
   const { lesson, index, phase, visits, answers, moves = 0 } = state;

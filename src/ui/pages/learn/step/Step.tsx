@@ -1,12 +1,13 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
-import { TEXT as COACH } from '../../../features/coach/text.ts';
+import { noteOnReplaced } from '../../../features/coach/replaced.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
+import { useComparing } from '../../../features/lesson/off-script.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
 import { restartStop } from '../../../features/lesson/runner.ts';
-import { Paragraphs, Said } from '../../../features/lesson/Said.tsx';
+import { Said } from '../../../features/lesson/Said.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
@@ -25,6 +26,7 @@ import { Cook } from './Cook.tsx';
 import { Frame } from './Frame.tsx';
 import styles from './frame.module.css';
 import { listenToKeys, useStepFocus } from './keys.ts';
+import { Introduction } from './OffScript.tsx';
 import { Record } from './Record.tsx';
 import { StepPicture } from './StepPicture.tsx';
 import { Files, Tools } from './Tools.tsx';
@@ -61,9 +63,8 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
   useMarking(isAsking(state), !leading.homework);
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
   useStepFocus(isSet ? `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}` : '', isAtWork && index);
-  const hasWorkedBefore = lesson.stops[index - 1]?.tasks && !state.visits[index - 1]?.isSkipped;
-  const { replacedFile, changedCluster } = (hasWorkedBefore && state.visits[index]) || {};
-  const replaced = replacedFile ? COACH.preparedFile(replacedFile) : changedCluster && COACH.preparedCluster;
+  useComparing();
+  const replaced = isSet && noteOnReplaced(stop, state.visits.slice(0, index + 1), state.isHomework);
   // The introduction can be read while the cluster starts, unless it names something in that cluster.
   const isReadable = isSet || !(leading.homework || stop.intro?.includes('$'));
   const outage = isSet ? stop.outage : undefined;
@@ -78,7 +79,7 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
   const words = (
     <div key={`words ${index}`} className={styles.words} ref={toTop}>
       <h1 tabIndex={-1}>{heading ?? stop.name}</h1>
-      {isReadable && <Paragraphs text={stop.intro} />}
+      {isReadable && <Introduction text={stop.intro} onAfresh={onAfresh} />}
       {isSet && <BulletList lines={stop.bullets} />}
       {isSet && stop.docker && (
         <p className={styles.docker}>
@@ -143,7 +144,7 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
         )
       }
     >
-      {isSet && replaced && state.phase !== 'reached' && <Said className={styles.replaced} text={replaced} />}
+      {replaced && !(isAtWork && state.phase === 'reached') && <Said className={styles.replaced} text={replaced} />}
       {isAtWork && stop.cook && <Cook lines={stop.cook} />}
       {outage && (
         <Boundary resetKey={index}>

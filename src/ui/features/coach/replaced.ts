@@ -1,0 +1,35 @@
+/** Tells the reader what of their own work a step's preparation has taken away, and why. */
+import type { Stop } from '../../../model/lessons/lesson.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Visit } from '../../../stepping/stops.ts';
+import { isAbout } from './contradictions.ts';
+import { TEXT } from './text.ts';
+
+/** `visits` end with that of the stop. In homework nothing is named, because finding it may be the task. */
+export function noteOnReplaced(stop: Stop, visits: readonly Visit[], isHomework = false): string | undefined {
+  const earlier = visits.slice(0, -1);
+  const own = new Set<string>();
+  for (const { removed = [], made = [] } of earlier) {
+    for (const key of removed) own.delete(key);
+    for (const key of made) own.add(key);
+  }
+  // What the cook has done to the objects of a puzzle is its secret, and the introduction tells of him.
+  const isPuzzle = (stop.cook ?? stop.goal) !== undefined;
+  const listOf = (keys: readonly string[] = []): string =>
+    keys
+      .filter((key) => own.has(key))
+      .map(splitKey)
+      .filter(({ name }) => !(isPuzzle && isAbout(stop, name)))
+      .map(({ kind, name }) => `${kind} \`${name}\``)
+      .join(', ');
+  const { replacedFile, removed, changed } = visits.at(-1) ?? {};
+  if (isHomework)
+    return earlier.at(-1)?.marks && !stop.cook && (replacedFile ?? removed) ? TEXT.preparedCluster : undefined;
+  const [gone, other] = [listOf(removed), listOf(changed)];
+  const file = !isPuzzle && earlier.some(({ made, isSkipped }) => made && !isSkipped) && replacedFile;
+  const overwritten = [file && `\`${file}\``, other].filter(Boolean).join(', ');
+  const losses = [gone && TEXT.prepared.removed(gone), overwritten && TEXT.prepared.changed(overwritten)].filter(
+    Boolean,
+  );
+  return losses.length === 0 ? undefined : [...losses, stop.prepareReason ?? TEXT.prepared.reason].join(' ');
+}

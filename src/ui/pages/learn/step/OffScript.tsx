@@ -1,0 +1,81 @@
+/** Where the cluster has left the lesson's script, the page says what it has instead, and offers the way back. */
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { Difference } from '../../../../model/lessons/comparison.ts';
+import { sentencesOn } from '../../../features/coach/contradictions.ts';
+import { TEXT as COACH } from '../../../features/coach/text.ts';
+import { useOffScript } from '../../../features/lesson/off-script.ts';
+import { restartStop } from '../../../features/lesson/runner.ts';
+import { Paragraphs, Said } from '../../../features/lesson/Said.tsx';
+import { stopOf } from '../../../features/lesson/store.ts';
+import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { TEXT as TASKS } from '../../../features/tasks/text.ts';
+import { latestStore } from '../../../features/tasks/use-marking.ts';
+import { Button } from '../../../kit/Button.tsx';
+import { useSession } from '../../../session/context.ts';
+import type { Leading } from './Card.tsx';
+import styles from './off-script.module.css';
+import { useTrouble } from './use-trouble.ts';
+
+type WayBack = Pick<Leading, 'onAfresh'>;
+
+/** The step's introduction, which is marked as the plan where the cluster contradicts it. */
+export function Introduction({ text, onAfresh }: WayBack & { readonly text: string | undefined }): ReactNode {
+  const { opening, ending } = useOffScript();
+  const isDamaged = useStore(latestStore(useSession()), ({ damage }) => damage !== undefined);
+  const isLeft = useLesson(({ preparing }) => preparing !== undefined);
+  if (opening.length === 0 || isLeft) return <Paragraphs text={text} />;
+  return (
+    <>
+      {text && (
+        <div className={styles.planned}>
+          <small>{COACH.planned.opening}</small>
+          <Paragraphs text={text} />
+        </div>
+      )}
+      {ending.length === 0 && !isDamaged && <Instead differences={opening} onAfresh={onAfresh} />}
+    </>
+  );
+}
+
+/** Its children conclude the step. They wait for the comparison, and give way to the facts where those differ. */
+export function Conclusion({ children, onAfresh }: WayBack & { readonly children: ReactNode }): ReactNode {
+  const { ending, isPending } = useOffScript();
+  const isOver = useLesson(({ phase }) => phase === 'reached');
+  const { question, say } = useLesson(stopOf) ?? {};
+  if (isOver && isPending) return null;
+  if (ending.length === 0) return children;
+  const right = question?.answers.find((answer) => answer.right);
+  return (
+    <>
+      <Instead differences={ending} onAfresh={onAfresh} />
+      {(right ?? say) && (
+        <div className={styles.planned}>
+          <small>{COACH.planned.ending}</small>
+          <Said text={right && `${question?.ask} ${right.text}.`} />
+          <Said text={say} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function Instead({ differences, onAfresh }: WayBack & { readonly differences: readonly Difference[] }): ReactNode {
+  const session = useSession();
+  const { isInherited } = useOffScript();
+  const stop = useLesson(stopOf);
+  const isOver = useLesson(({ phase }) => phase === 'reached');
+  const trouble = useTrouble();
+  // While a step is open, finding the cause may be its task.
+  const explains = isOver && differences.some(({ what }) => what === 'ready' || what === 'served');
+  const afresh = isInherited || stop?.tasks === undefined ? onAfresh : undefined;
+  return (
+    <div className={styles.instead} data-off-script="">
+      <Said text={sentencesOn(differences)} />
+      {explains && differences[0]?.what !== 'wanted' && differences[0]?.what !== 'exists' && <Said text={trouble} />}
+      <Button small icon="history" onClick={afresh ?? (() => void restartStop(session))}>
+        {afresh ? TASKS.fresh : TASKS.again}
+      </Button>
+    </div>
+  );
+}

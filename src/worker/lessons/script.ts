@@ -1,0 +1,75 @@
+/** The run that a lesson's sentences describe: every stop is done by its own solution, and nothing else happens. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
+import type { StopData } from '../../model/lessons/calls.ts';
+import { filled, type Lesson, type Names, type Stop } from '../../model/lessons/lesson.ts';
+import { filesAt } from '../../model/lessons/stop-files.ts';
+import { streakOf } from './goals.ts';
+import { lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
+import { solvedFrom } from './solved-stages.ts';
+import { enter, play, unlessStuck } from './stops.ts';
+
+const LOOK_EVERY_MS = 3_000;
+
+/** One stop of such a run. Its clusters stand still, and are worked out when they are first asked for. */
+export class ScriptedStop {
+  readonly start: SimulatedCluster;
+  readonly data: StopData;
+  private readonly lesson: Lesson;
+  private readonly index: number;
+
+  constructor(lesson: Lesson, index: number, names: Names, start: SimulatedCluster) {
+    this.lesson = lesson;
+    this.index = index;
+    this.start = start;
+    this.data = dataOf(lesson, index, names);
+  }
+
+  /** Undefined if the stop cannot be done from its start. */
+  readonly end = once((): SimulatedCluster | undefined => {
+    const { tasks, goal } = filled(this.data.stop, this.data.names);
+    if (tasks) return solvedFrom(this.start, tasks)?.end;
+    const host = lessonHostOf(this.start.fork());
+    if (goal === undefined) {
+      play(host, this.data);
+      return host.cluster;
+    }
+    const performer = new Performer(host, filled(this.data.files, this.data.names));
+    performer.keepsFiles = true;
+    performer.inTurn(goal.solution, 'goal.solution');
+    for (let waited = 0; waited < PATIENCE_MS; waited += LOOK_EVERY_MS) {
+      if (streakOf(host.cluster, this.data, this.start).isMet) return host.cluster;
+      performer.pass(LOOK_EVERY_MS);
+    }
+    return undefined;
+  });
+
+  private readonly next = once((): ScriptedStop | undefined => {
+    const cluster = this.end()?.fork();
+    if (cluster === undefined) return undefined;
+    const { names } = enter(lessonHostOf(cluster), dataOf(this.lesson, this.index + 1, this.data.names));
+    return new ScriptedStop(this.lesson, this.index + 1, names, cluster);
+  });
+
+  /** This stop or a later one. */
+  at(index: number): ScriptedStop | undefined {
+    return index <= this.index ? this : this.next()?.at(index);
+  }
+}
+
+const dataOf = (lesson: Lesson, index: number, names: Names): StopData => ({
+  stop: lesson.stops[index] as Stop,
+  files: filesAt(lesson, index),
+  names,
+});
+
+/** Keeps the result, which is undefined where the lesson cannot go on. */
+export function once<Result>(work: () => Result): () => Result | undefined {
+  let known: { readonly result: Result | undefined } | undefined;
+  return () => {
+    const result = known ? known.result : unlessStuck(work);
+    stopIfPartMissed();
+    known = { result };
+    return result;
+  };
+}
