@@ -47,7 +47,7 @@ export async function firstVisitToReload(browser: OtherBrowser, host: Host): Pro
   expect(await browser.evaluate(`getComputedStyle(${named(starting('visit.language'))}).appearance`)).toBe('none');
   await click(browser, starting('visit.guesses.minute'));
   // The tour stops the clock here.
-  await until(browser, isShown(starting('visit.waitAndSee')));
+  await until(browser, isShown(starting('visit.how')));
   await click(browser, starting('visit.wholeCluster'));
   await until(browser, isShown(DEAD_NODE));
   await runPod(browser);

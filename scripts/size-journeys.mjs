@@ -29,7 +29,8 @@ async function firstVisit({ page, reached }) {
   await button(page, words('ideas/kit')['pullPlug(node)'].replace('{node}', 'kind-worker2')).click();
   await button(page, visit.guesses.minute).click();
   // Only the engine can tell how the story goes on.
-  await button(page, visit.waitAndSee).waitFor();
+  await button(page, visit.how).click();
+  await page.locator('[data-outlined]').first().waitFor();
   await reached('first visit');
 }
 

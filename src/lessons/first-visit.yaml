@@ -16,7 +16,7 @@ stops:
       - { objects: Deployment/web, where: { status.conditions.Progressing.reason: NewReplicaSetAvailable } }
       - { objects: Service/web }
       - { rules: web }
-    notes: No component gives orders here. Each sees a change at the API server, and does its one job.
+    notes: No one component directs all of this. Each sees a change at the API server, and does its one job.
 
   - name: Cut a node’s power
     let:

@@ -9,12 +9,9 @@ import { stepOutOnBack } from '../../session/step-out.ts';
 import { tellSince } from '../../session/story.ts';
 import { App } from './App.tsx';
 
-/**
- * The full page for the run of the first visit. What the reader has seen there is not told again. The map begins with
- * the shop's traffic alone, unless they have asked for the whole architecture.
- */
-export function continueRun(session: Session, isWhole: boolean): ReactNode {
-  const map = isWhole ? FIRST_VIEW : 'map';
+/** The full page for the run of the first visit, with the map on which that ends. What was seen there is not told again. */
+export function continueRun(session: Session): ReactNode {
+  const map = FIRST_VIEW;
   tellSince(session, session.mirror.now);
   session.source.speed('story');
   session.view.setState({ address: map, outer: map, map, choices: {}, isFirstView: false });

@@ -1,14 +1,16 @@
 /** The words below the picture, what they ask of the reader, and the ways on. */
-import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
+import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { narrationOf } from './narration.ts';
-import { outageOf } from './outage.ts';
-import { isReplay, placeOf, STEP_COUNT } from './steps.ts';
+import { isFast, STOPS, stopOf } from './steps.ts';
 import { TEXT } from './text.ts';
-import { hasRepair, type Tour } from './tour.ts';
+import type { Tour } from './tour.ts';
 import type { Option, Turn } from './turns.ts';
 import styles from './visit.module.css';
+
+const DetourWords = lazy(() => import('./DetourWords.tsx'));
 
 const FIRST_LESSON = 'learn/first-pod.html#1';
 
@@ -27,26 +29,32 @@ interface NarratorProps {
 export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: NarratorProps): ReactNode {
   const state = useStore(tour.store);
   const { mirror } = useSession();
-  const { step, before } = state;
+  const { step, detour } = state;
   // It is said once for each place, so that the words do not change while they are read.
-  const told = useMemo(() => narrationOf(state, outageOf(mirror)), [state, mirror]);
+  const told = useMemo(() => narrationOf(state, mirror), [state, mirror]);
   // The reply to a wrong answer takes the second line, so a question that stood there moves up.
   const asked = tried && turn?.hint?.endsWith('?') ? turn.hint : turn?.ask;
   const [lead, rest] = [asked ?? told.lead, tried?.reply ?? turn?.hint ?? told.rest];
   const element = useRef<HTMLElement>(null);
-  const place = placeOf(step);
+  const place = STOPS.indexOf(stopOf(step));
   // biome-ignore lint/correctness/useExhaustiveDependencies: a question replaces the buttons too.
   useEffect(() => {
     // The button that was pressed may be gone. The keyboard then goes on from the next one.
     if (step !== 'start' && (document.activeElement === document.body || document.activeElement === element.current))
       (element.current?.querySelector<HTMLElement>('[data-next]') ?? element.current)?.focus({ preventScroll: true });
-  }, [step, turn]);
+  }, [step, turn, detour]);
   return (
-    <section ref={element} className={styles.narrator} tabIndex={-1} aria-label={TEXT.step(place + 1, STEP_COUNT)}>
+    <section ref={element} className={styles.narrator} tabIndex={-1} aria-label={TEXT.step(place + 1, STOPS.length)}>
       <div className={styles.words} aria-live="polite">
-        <p key={rest} data-wrong={turn && tried && ''}>
-          <b>{lead}</b> <span>{rest}</span>
-        </p>
+        {detour ? (
+          <Boundary fallback={<p>{TEXT.detour.hint}</p>}>
+            <DetourWords />
+          </Boundary>
+        ) : (
+          <p key={rest} data-wrong={turn && tried && ''}>
+            <b>{lead}</b> <span>{rest}</span>
+          </p>
+        )}
       </div>
       <div className={styles.choices}>
         {turn ? (
@@ -67,15 +75,15 @@ export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: Narra
         )}
       </div>
       <div className={styles.progress}>
-        <button type="button" disabled={before.length === 0} onClick={onBack}>
+        <button type="button" disabled={step === 'start'} onClick={onBack}>
           <span aria-hidden="true">←</span> {TEXT.back}
         </button>
         <span aria-hidden="true">
-          {Array.from({ length: STEP_COUNT }, (_, i) => i).map((i) => (
-            <i key={i} data-reached={i <= place} />
+          {STOPS.map((stop, i) => (
+            <i key={stop} data-reached={i <= place} />
           ))}
         </span>
-        <button type="button" disabled={step !== 'whole'} onClick={() => tour.restart()}>
+        <button type="button" disabled={step !== 'whole'} onClick={() => tour.again()}>
           {TEXT.again}
         </button>
       </div>
@@ -89,14 +97,14 @@ function Choices({
   onCourse,
   onPlay,
 }: Pick<NarratorProps, 'tour' | 'onCourse' | 'onNext' | 'onPlay'>): ReactNode {
-  const { step, trail } = useStore(tour.store);
-  if (step === 'cut')
-    return Object.values(TEXT.guesses).map((guess, i) => (
-      <button key={guess} type="button" onClick={() => tour.next(i)}>
+  const { step, detour } = useStore(tour.store);
+  if (step === 'cut' && !detour)
+    return Object.entries(TEXT.guesses).map(([id, guess]) => (
+      <button key={guess} type="button" onClick={() => tour.next(id)}>
         {guess}
       </button>
     ));
-  if (step === 'whole')
+  if (step === 'whole' && !detour)
     return (
       <>
         <a href={FIRST_LESSON} data-next="" onClick={onCourse}>
@@ -107,9 +115,8 @@ function Choices({
         </button>
       </>
     );
-  const isWaiting = step === 'noticed' || step === 'short';
-  const canAskWho = hasRepair(trail) && step !== 'noticing' && step !== 'replacing';
-  const caption = isReplay(step) ? TEXT.next : isWaiting ? TEXT.waitAndSee : canAskWho && TEXT.whoFixed;
+  const onward = step === 'noticed' ? TEXT.how : TEXT.next;
+  const caption = detour ? TEXT.detour.back : step !== 'start' && !isFast(step) && onward;
   return (
     caption && (
       <button type="button" data-next="" onClick={onNext}>

@@ -1,7 +1,6 @@
 /** The first visit: one large picture, and one narrator who waits for the reader. */
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Focus } from '../../../scene/kit/focus.ts';
 import { LANGUAGES } from '../../../words/languages.ts';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { keepTourInHistory, rememberVisit } from '../../kit/first-visit.ts';
@@ -11,42 +10,39 @@ import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { minuteText } from '../../kit/time.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { Narrator } from './Narrator.tsx';
-import { isReplay, partsAt, REPLAY, type Replayed } from './steps.ts';
 import { TEXT } from './text.ts';
-import type { Tour, TourPosition } from './tour.ts';
+import type { Tour, TourState } from './tour.ts';
 import { type Option, partsToAsk, turnAt } from './turns.ts';
 import { VisitStage } from './VisitStage.tsx';
 import styles from './visit.module.css';
 
 interface VisitProps {
   readonly tour: Tour;
-  /** Shows the same run in the full page: with all of its parts, or in the large picture. */
-  onLeave(isWhole: boolean): Promise<void>;
+  /** Shows the same run in the full page. */
+  onLeave(): Promise<void>;
 }
 
 const LEARN = 'learn/index.html';
 
 export function Visit({ tour, onLeave }: VisitProps): ReactNode {
   const state = useStore(tour.store);
-  const { shown, step, since, trail } = state;
+  const { shown, step, detour } = state;
   const live = useSession();
   const problem = useStore(live.playback, ({ missing, stopped }) => missing ?? stopped);
   const [isLeaving, setLeaving] = useState(false);
-  const coming = useMemo(() => turnAt(state, live.mirror), [state, live]);
+  const coming = useMemo(() => (state.detour ? undefined : turnAt(state.step, live.mirror)), [state, live]);
   // A step first tells what has happened. Its question comes when the reader goes on.
-  const [askedAt, setAskedAt] = useState<TourPosition>();
+  const [askedAt, setAskedAt] = useState<TourState>();
   const turn = askedAt === state ? coming : undefined;
-  const isTurn = turn !== undefined;
-  const focus = useMemo(() => focusAt({ step, since, trail }, isTurn), [step, since, trail, isTurn]);
   const goOn = (): void => (coming ? setAskedAt(state) : tour.next());
   const goBack = (): void => (turn ? setAskedAt(undefined) : tour.back());
-  const [tried, setTried] = useState<{ readonly at: TourPosition; readonly option: Option }>();
+  const [tried, setTried] = useState<{ readonly at: TourState; readonly option: Option }>();
   const choose = (option: Option): void =>
-    option.reply === undefined ? tour.answer(step, option.id) : setTried({ at: state, option });
+    option.reply === undefined ? tour.next(option.id) : setTried({ at: state, option });
   const latest = tried?.at === state && (turn || !coming) ? tried.option : undefined;
-  const leave = (isWhole: boolean): Promise<void> => {
+  const leave = (): Promise<void> => {
     setLeaving(true);
-    return onLeave(isWhole);
+    return onLeave();
   };
   useEffect(() => {
     if (state.step === 'whole') rememberVisit();
@@ -71,17 +67,18 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
         )}
         <Language />
         {document.documentElement.lang !== 'en' && <small>{TEXT.machineTranslated}</small>}
-        <button type="button" disabled={isLeaving} onClick={() => leave(true)}>
+        <button type="button" disabled={isLeaving} onClick={leave}>
           {isLeaving ? TEXT.opening : TEXT.wholeCluster}
         </button>
       </header>
       <SessionContext value={shown ?? live}>
         <main className={styles.main}>
-          <Heading place={state} title={turn?.title ?? TEXT.steps[step].title} />
+          <Heading tour={tour} title={(detour ? TEXT.detour : (turn ?? TEXT.steps[step])).title} />
           {shown ? (
             <VisitStage
-              focus={focus}
-              options={turn?.options ?? partsToAsk(step, shown.mirror)}
+              tour={tour}
+              isLive={shown === live}
+              options={detour ? [] : (turn?.options ?? partsToAsk(step, shown.mirror))}
               tried={latest}
               onPlug={(node) => tour.plug(node)}
               onChoose={choose}
@@ -105,49 +102,13 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
             onNext={goOn}
             onBack={goBack}
             onCourse={rememberVisit}
-            onPlay={() => leave(false)}
+            onPlay={leave}
           />
         </main>
       </SessionContext>
-      {!isLeaving && <DropZone prepare={() => leave(true)} />}
+      {!isLeaving && <DropZone prepare={leave} />}
     </div>
   );
-}
-
-/** In the second half, the part that the step is about acts, and the trail reaches back to the first cut. */
-function focusAt({ step, since, trail }: TourPosition, isTurn: boolean): Focus {
-  const isAboutRequests = step === 'whole' || step === (isTurn ? 'missed' : 'routed');
-  const only = partsAt(step).filter((part) => isAboutRequests || part !== 'kube-proxy');
-  if (!isReplay(step)) {
-    const isAsked = step === 'start' || step === 'back';
-    const choices = {
-      names: 'plain',
-      nodes: 'named',
-      street: 'endless',
-      ...(!isAsked && { 'tried/plug': 'yes' }),
-      ...(step === 'noticing' && { hurried: 'yes' }),
-      ...(step === 'replaced' && { newSince: `${since}` }),
-    };
-    return { only, guided: { touch: ['*'], hasNote: true, isSilent: false }, choices };
-  }
-  const { actor: last }: Replayed = REPLAY[step];
-  // During a turn only the part that the reader plays is lit.
-  const played = step === 'missed' || step === 'routed' ? 'controller-manager' : undefined;
-  const actor = isTurn ? played : last;
-  const node = trail.find(({ what }) => what === 'running')?.nodes[0];
-  const actors = actor === undefined ? [] : [actor === 'kubelet' ? `kubelet@${node}` : actor];
-  return {
-    ...{ only, guided: { touch: [], hasNote: false, isSilent: false } },
-    choices: {
-      names: 'plain',
-      nodes: 'named',
-      ...(step === 'whole' && { cards: 'small' }),
-      since: `${since}`,
-      pipes: isAboutRequests ? 'all' : 'none',
-      arrows: step === 'whole' || isTurn ? 'none' : 'latest',
-    },
-    step: { actors, parts: [], objects: [], messages: [] },
-  };
 }
 
 function Language(): ReactNode {
@@ -163,20 +124,19 @@ function Language(): ReactNode {
   );
 }
 
-function Heading({
-  place: { step, since },
-  title,
-}: {
-  readonly place: TourPosition;
-  readonly title: string;
-}): ReactNode {
+function Heading({ tour, title }: { readonly tour: Tour; readonly title: string }): ReactNode {
   const { mirror, playback } = useSession();
-  const time = useStore(mirror.store, () => since !== undefined && minuteText(mirror.now - since));
+  const { step, cut, detour, shown } = useStore(tour.store);
+  const now = useRef(0);
+  const time = useStore(mirror.store, () => {
+    if (!tour.isSeeking) now.current = mirror.now;
+    return shown && cut && minuteText(Math.max(0, now.current - cut.at));
+  });
   const pace = useStore(playback, ({ playing, speed }) => (!playing ? 'paused' : speed === 1 ? 'real' : 'fast'));
   return (
     <div className={styles.heading}>
       <h1 key={title}>{title}</h1>
-      {time && !/^(back|board|whole)$/.test(step) && (
+      {time && (detour ? pace === 'fast' : step !== 'whole') && (
         <p className={styles.clock} data-pace={pace}>
           <b>{time}</b> <span>{pace === 'fast' ? TEXT.fastForward : TEXT.sinceCut}</span>
         </p>

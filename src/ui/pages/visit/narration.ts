@@ -1,38 +1,41 @@
-/** What the narrator says at a step. Every name and number in it is the cluster's. */
+/** What the narrator says at a step. Its names and numbers are the cluster's. */
 import { shortHost } from '../../../model/machines/short-host.ts';
-import type { Outage } from './outage.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { countEndpoints } from '../../../model/traffic/requests.ts';
+import { outageOf } from './outage.ts';
 import { TEXT } from './text.ts';
-import type { TourPosition } from './tour.ts';
+import type { TourState } from './tour.ts';
 
 export interface Narration {
   readonly lead: string;
   readonly rest: string;
 }
 
-export function narrationOf(
-  { step, trail, since = 0, guess, picked }: TourPosition,
-  { unnoticed, running }: Outage,
-): Narration {
+export function narrationOf({ step, trail, cut, picked }: TourState, state: ClusterState): Narration {
   const entry = (what: string) => trail.find((one) => one.what === what);
-  const node = shortHost(entry('placed')?.nodes[0] ?? '');
+  const dead = shortHost(cut?.node ?? '');
+  const chosen = entry('placed')?.nodes[0] ?? '';
+  const seconds = Math.floor(((entry('silent')?.at ?? 0) - (cut?.at ?? 0)) / 1000);
   const { steps } = TEXT;
   switch (step) {
-    case 'cut':
-      return { ...steps.cut, lead: steps.cut.lead(unnoticed.length) };
-    case 'noticed': {
-      const seconds = Math.round(((entry('silent')?.at ?? since) - since) / 1000);
-      return { ...steps.noticed, lead: steps.noticed.lead(`${guess}`, seconds), rest: TEXT.fewer(running) };
+    case 'noticed':
+      return { ...steps.noticed, lead: steps.noticed.lead(`${picked}`, seconds) };
+    case 'service':
+    case 'rules':
+    case 'board':
+      return { ...steps[step], rest: steps[step].rest(dead) };
+    case 'endpoint': {
+      const { ready, all } = countEndpoints(state, 'Service/default/shop');
+      return { ...steps.endpoint, lead: steps.endpoint.lead(ready, all) };
     }
-    case 'short':
-      return { ...steps.short, rest: TEXT.fewer(running) };
-    case 'replaced':
-      return { ...steps.replaced, lead: steps.replaced.lead(entry('created')?.count ?? 1, node) };
+    case 'wanted':
+      return { ...steps.wanted, rest: steps.wanted.rest(outageOf(state).running) };
     case 'placed': {
-      const isSame = entry('placed')?.nodes.some((one) => picked === `node/${one}`) === true;
-      return { ...steps.placed, lead: steps.placed.lead(isSame, node) };
+      const choice = picked === undefined ? 'none' : picked === `node/${chosen}` ? 'same' : 'different';
+      return { ...steps.placed, lead: steps.placed.lead(choice, shortHost(chosen)) };
     }
     case 'started':
-      return { ...steps.started, lead: steps.started.lead(node) };
+      return { ...steps.started, lead: steps.started.lead(shortHost(chosen)) };
     default:
       return steps[step];
   }

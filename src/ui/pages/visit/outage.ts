@@ -2,7 +2,6 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { SHOP_PODS } from '../../../model/runs/first-visit.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 
 export interface Outage {
@@ -10,15 +9,16 @@ export interface Outage {
   readonly off: readonly string[];
   /** Those of them that have a pod of the shop, and that the API server still takes for ready. */
   readonly unnoticed: readonly string[];
-  readonly isDark: boolean;
   /** The shop's pods that are ready on a node with power. */
   readonly running: number;
   readonly areAllServed: boolean;
 }
 
+export const workersOf = (state: ClusterState): string[] =>
+  state.machineNames().filter((name) => state.machine(name)?.role === 'worker');
+
 export function outageOf(state: ClusterState): Outage {
-  const workers = state.machineNames().filter((name) => state.machine(name)?.role === 'worker');
-  const off = workers.filter((name) => state.machine(name)?.powered === false);
+  const off = workersOf(state).filter((name) => state.machine(name)?.powered === false);
   const pods = objectsOf<Pod>(
     state,
     state.keysOfKind('Pod').filter((key) => key.startsWith('Pod/default/')),
@@ -28,16 +28,7 @@ export function outageOf(state: ClusterState): Outage {
   return {
     off,
     unnoticed: off.filter((name) => isReady(name) && pods.some(({ spec }) => spec.nodeName === name)),
-    isDark: off.length > 0 && off.length === workers.length,
     running: pods.filter(({ spec }) => !off.includes(spec.nodeName ?? '')).length,
     areAllServed: mainUsers(state.users)?.served?.percent === 100,
   };
-}
-
-/** The step that is true after a plug has been pulled or put back. */
-export function stepFor({ off, unnoticed, isDark, running }: Outage): 'back' | 'dark' | 'cut' | 'short' | 'harmless' {
-  if (off.length === 0) return 'back';
-  if (isDark) return 'dark';
-  if (unnoticed.length > 0) return 'cut';
-  return running < SHOP_PODS ? 'short' : 'harmless';
 }

@@ -24,13 +24,13 @@ const session = createSession(
 
 function Page({ tour }: { readonly tour: Tour }): ReactNode {
   const [fullPage, setFullPage] = useState<ReactNode>();
-  const leave = async (isWhole: boolean): Promise<void> => {
+  const leave = async (): Promise<void> => {
     rememberVisit();
     const address = new URL(location.href);
     address.searchParams.delete(TOUR);
     history.replaceState(null, '', address);
     const [{ continueRun }] = await Promise.all([import('../full/continue-run.tsx'), tour.leave()]);
-    setFullPage(continueRun(session, isWhole));
+    setFullPage(continueRun(session));
   };
   return <SessionContext value={session}>{fullPage ?? <Visit tour={tour} onLeave={leave} />}</SessionContext>;
 }

@@ -1,53 +1,71 @@
-/** The steps of the first visit. The first half shows what happens, and the second rewinds to show who did it. */
+/** The steps of the first visit. After the opening, each adds at most one layer or part to the map. */
+import type { MapLayer } from '../../../model/map-layers.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 
-/** Of the second half: the part that it brings in, the write that it stops at, and how long after that. */
-export const REPLAY = {
-  board: { adds: ['apiserver', 'kubelet'], afterMs: 8_000, playsMs: 28_000 },
-  missed: { adds: ['controller-manager'], of: 'silent', actor: 'controller-manager' },
-  // Customers count as served once several requests in a row were answered.
-  routed: { adds: ['kube-proxy'], of: 'endpoints', actor: 'kube-proxy', afterMs: 8_000, playsMs: 200_000 },
-  created: { adds: [], of: 'created', actor: 'controller-manager' },
-  placed: { adds: ['scheduler'], of: 'placed', actor: 'scheduler' },
-  started: { adds: [], of: 'running', actor: 'kubelet' },
-  whole: { adds: ['etcd'], of: 'running', afterMs: 1_000, playsMs: 200_000 },
-} as const satisfies Readonly<Record<string, Replayed>>;
+/** So many milliseconds after the cut, or after the first write of a kind. */
+export type Moment = readonly [after: 'cut' | TrailEntry['what'], ms: number];
 
-export interface Replayed {
-  readonly adds: readonly string[];
-  readonly of?: TrailEntry['what'];
+export interface StepPlan {
+  readonly from: Moment;
+  /** Time runs until then, which is before the step's words would become false. Without it, time stands still. */
+  readonly to?: Moment;
+  /** It runs in fast-forward, and the next step follows by itself. */
+  readonly speed?: number;
+  readonly layer?: MapLayer;
+  readonly adds?: readonly string[];
+  /** The component that is lit, and the ids of the boxes that are outlined. */
   readonly actor?: string;
-  readonly afterMs?: number;
-  /** Time runs for so long, which ends before the next write. Otherwise it stands still. */
-  readonly playsMs?: number;
+  readonly outlines?: readonly string[];
 }
 
-export type ReplayStep = keyof typeof REPLAY;
-export const REPLAY_STEPS = Object.keys(REPLAY) as ReplayStep[];
+const UNNOTICED = { from: ['cut', 6_000], to: ['silent', -3_000] } as const;
+/** The map strikes out a removed rule for 15 seconds. */
+const REROUTED: Moment = ['endpoints', 13_000];
 
-/** `short`, `back`, `dark` and `harmless` are for the reader who pulls more plugs, or puts one back. */
-export type Step =
-  | ('start' | 'cut' | 'noticing' | 'noticed' | 'replacing' | 'replaced')
-  | ('short' | 'back' | 'dark' | 'harmless')
-  | ReplayStep;
+const PLANS = {
+  start: { from: ['cut', 0] },
+  cut: { from: ['cut', 3_000], to: ['cut', 25_000] },
+  noticing: { from: ['cut', 3_000], speed: 12 },
+  noticed: { from: REROUTED, to: ['silent', 90_000] },
+  service: { ...UNNOTICED, layer: 'traffic', outlines: ['Service/*'] },
+  rules: { ...UNNOTICED, layer: 'rules', outlines: ['rules/*'] },
+  board: { from: ['silent', 0], layer: 'components', adds: ['apiserver'], outlines: ['apiserver'] },
+  missed: { from: ['silent', 0], adds: ['controller-manager'], actor: 'controller-manager' },
+  endpoint: { from: ['endpoints', 0], actor: 'controller-manager', outlines: ['Service/*'] },
+  routed: {
+    from: ['endpoints', 1_500],
+    to: REROUTED,
+    adds: ['kube-proxy'],
+    actor: 'kube-proxy',
+    outlines: ['rules/*'],
+  },
+  wanted: { from: ['endpoints', 16_000], to: ['silent', 90_000], adds: ['workloads'], outlines: ['Deployment/*'] },
+  replacing: { from: ['endpoints', 16_000], to: ['silent', 285_000], speed: 50, outlines: ['Deployment/*'] },
+  created: { from: ['created', 1], actor: 'controller-manager' },
+  placed: { from: ['placed', 1], adds: ['scheduler'], actor: 'scheduler' },
+  started: { from: ['running', 1_500], to: ['running', 13_000], adds: ['kubelet'], actor: 'kubelet' },
+  whole: { from: ['running', 17_000], to: ['running', 200_000], adds: ['etcd', 'containerd', 'kubectl'] },
+} as const satisfies Readonly<Record<string, StepPlan>>;
 
-export const isReplay = (step: Step): step is ReplayStep => step in REPLAY;
+export type Step = keyof typeof PLANS;
+export const STEPS = Object.keys(PLANS) as Step[];
+export const planOf = (step: Step): StepPlan => PLANS[step];
+export const isFast = (step: Step): boolean => planOf(step).speed !== undefined;
 
-const PLACES: Readonly<Partial<Record<Step, number>>> = {
-  ...{ cut: 1, noticing: 1, dark: 1, noticed: 2, short: 2, replacing: 2, replaced: 3 },
-};
-const FIRST_HALF = 4;
-export const STEP_COUNT = FIRST_HALF + REPLAY_STEPS.length;
+/** The steps that wait for the reader. */
+export const STOPS = STEPS.filter((step) => !isFast(step));
 
-/** From 0. */
-export const placeOf = (step: Step): number =>
-  isReplay(step) ? FIRST_HALF + REPLAY_STEPS.indexOf(step) : (PLACES[step] ?? 0);
+const upTo = (step: Step): Step[] => STEPS.slice(0, STEPS.indexOf(step) + 1);
 
-/** The steps of the second half that the reader has seen at a step. */
-export const stepsUpTo = (step: Step): ReplayStep[] =>
-  isReplay(step) ? REPLAY_STEPS.slice(0, REPLAY_STEPS.indexOf(step) + 1) : [];
+/** The step itself, or the one at which its fast-forward began. */
+export const stopOf = (step: Step): Step => upTo(step).findLast((one) => !isFast(one)) ?? 'start';
+
+export const layersAt = (step: Step): MapLayer[] => upTo(step).flatMap((one) => planOf(one).layer ?? []);
+export const isOnMap = (step: Step): boolean => layersAt(step).length > 0;
 
 /** The parts that have been introduced at a step. */
-export function partsAt(step: Step): string[] {
-  return ['workers', 'users', ...stepsUpTo(step).flatMap((one) => REPLAY[one].adds)];
-}
+export const partsAt = (step: Step): string[] => [
+  'workers',
+  'users',
+  ...upTo(step).flatMap((one) => planOf(one).adds ?? []),
+];

@@ -1,16 +1,21 @@
+import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { record } from '../../../headless/record-visit.ts';
 import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
+import { countEndpoints } from '../../../model/traffic/requests.ts';
+import { Stepper } from '../../../stepping/stepper.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
+import { detourNarrationOf } from './detour-narration.ts';
 import { narrationOf } from './narration.ts';
 import { outageOf } from './outage.ts';
-import { REPLAY_STEPS, type Step } from './steps.ts';
+import { isFast, layersAt, partsAt, planOf, STEPS, STOPS, type Step, stopOf } from './steps.ts';
 import { type Bookmark, Tour } from './tour.ts';
+import { turnAt } from './turns.ts';
 
 const recording: RecordedVisit = JSON.parse(JSON.stringify(record()));
 const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
@@ -33,7 +38,7 @@ function visit(recorded?: RecordedVisit, bookmark?: Bookmark) {
     await tour.settled;
     await vi.waitUntil(() => tour.store.getState().step === step, { timeout: 60_000 });
     await tour.settled;
-    const { lead, rest } = narrationOf(tour.store.getState(), outageOf(live.mirror));
+    const { lead, rest } = narrationOf(tour.store.getState(), live.mirror);
     return `${lead} ${rest}`;
   };
   const plug = (...nodes: readonly string[]): void => {
@@ -64,82 +69,132 @@ it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the 
   );
 });
 
-it('shows the repair, and then rewinds to each write, forwards and backwards', async () => {
-  const { tour, comesTo, plug } = visit();
-  plug(TWO);
-  expect(await comesTo('cut')).toMatch(/One node is dead/);
-  tour.next(0);
-  expect(await comesTo('noticed')).toMatch(/^Right\. It noticed after [45]\d seconds.*only two run/);
-  tour.next();
-  expect(await comesTo('replaced')).toMatch(/A new pod runs on worker3?,/);
-  const seen = [];
-  for (const step of REPLAY_STEPS) {
-    tour.next();
-    await comesTo(step);
-    const { unnoticed, running, areAllServed } = outageOf(live.mirror);
-    seen.push([step, unnoticed.length, running, areAllServed, live.mirror.unboundPods().length].join());
-  }
-  expect(seen).toEqual([
-    'board,1,2,false,0',
-    'missed,0,2,false,0',
-    'routed,0,2,true,0',
-    'created,0,2,true,1',
-    'placed,0,2,true,0',
-    'started,0,3,true,0',
-    'whole,0,3,true,0',
-  ]);
-  for (const _ of [1, 2, 3]) tour.back();
-  await comesTo('created');
-  expect(live.mirror.unboundPods()).toHaveLength(1);
-  await tour.leave();
-  expect(outageOf(live.mirror)).toMatchObject({ off: [TWO], running: 3 });
+/** What the words of each step take for granted. `rules` are the lines on each working node. */
+const UNNOTICED = { unnoticed: 1, endpoints: 3, rules: [3, 3], running: 2 };
+const REROUTED = { unnoticed: 0, endpoints: 2, rules: [2, 2], running: 2, pods: 3 };
+const REPAIRED = { endpoints: 3, rules: [3, 3], running: 3, areAllServed: true };
+const CLAIMS: Readonly<Record<Step, object>> = {
+  start: { running: 3 },
+  cut: UNNOTICED,
+  noticing: { running: 2 },
+  noticed: { ...REROUTED, areAllServed: true },
+  service: UNNOTICED,
+  rules: UNNOTICED,
+  board: { ...UNNOTICED, unnoticed: 0 },
+  missed: { ...UNNOTICED, unnoticed: 0 },
+  endpoint: { ...REROUTED, rules: [3, 3] },
+  routed: REROUTED,
+  wanted: REROUTED,
+  replacing: REROUTED,
+  created: { ...REROUTED, pods: 4, unbound: 1 },
+  placed: { ...REROUTED, pods: 4, unbound: 0 },
+  started: REPAIRED,
+  whole: REPAIRED,
+};
+
+async function expectTrueWords(tour: Tour): Promise<void> {
+  const { mirror, source } = live;
+  const state = tour.store.getState();
+  const { step, cut, detour } = state;
+  const { lead, rest } = detour ? detourNarrationOf(mirror) : narrationOf(state, mirror);
+  const off = mirror.faults.map(({ fault }) => fault.target);
+  expect(lead + rest).not.toMatch(/undefined|NaN/);
+  if (detour) return void expect(lead).toMatch([/^Every node/, /^One node/, /^2 nodes/, /^3 nodes/][off.length] ?? '');
+  const outage = outageOf(mirror);
+  const working = [ONE, TWO, THREE].filter((node) => !off.includes(node));
+  const trees = await Promise.all(
+    working.map((node) => source.query({ ask: 'serviceRules', node, service: 'default/shop' })),
+  );
+  const shops = (keys: readonly string[]): number => keys.filter((key) => key.includes('/shop-')).length;
+  expect({
+    ...{ ...outage, step, unnoticed: outage.unnoticed.length },
+    endpoints: countEndpoints(mirror, 'Service/default/shop').ready,
+    rules: trees.map((all) => all?.[0]?.pickers[0]?.endpoints.length),
+    pods: shops(mirror.keysOfKind('Pod')),
+    unbound: mirror.unboundPods().length,
+  }).toMatchObject({ step, off: cut ? [cut.node] : [], ...CLAIMS[step] });
+  for (const [name] of lead.matchAll(/worker\d?/g)) expect(shops(mirror.podsOnNode(`kind-${name}`))).toBe(2);
+  for (const [name] of rest.matchAll(/worker\d?/g)) expect(off).toEqual([`kind-${name}`]);
+  expect(turnAt(step, mirror)?.options.some(({ reply }) => reply === undefined)).not.toBe(false);
+}
+
+const pass = (ms: number): Promise<void> => new Stepper(live).passTo(live.mirror.now + ms);
+
+it('adds one layer or part at a time, until the last step shows the rest', () => {
+  for (const [i, step] of STEPS.slice(1, -1).entries())
+    for (const shownAt of [layersAt, partsAt])
+      expect(shownAt(step).length - shownAt(STEPS[i] as Step).length).toBeLessThan(2);
 });
 
-it('follows a reader who pulls every plug, puts one back, and goes back to the start', async () => {
+it.each([1, 2, 3])(
+  'says only what is true and reaches its end, with random plugs and Back (seed %i)',
+  async (seed) => {
+    const dice = fc.sample(fc.noBias(fc.nat(599)), { seed, numRuns: 2_000 });
+    const roll = (sides: number): number => (dice.pop() as number) % sides;
+    const nodes = [ONE, TWO, THREE];
+    const { tour, comesTo, plug } = visit();
+    await tour.settled;
+    await pass(roll(100) * 100);
+    plug(nodes[seed % 3] as string);
+    for (const step of STEPS.slice(1)) {
+      await comesTo(step);
+      await expectTrueWords(tour);
+      if (roll(2) === 0) {
+        for (let plugs = roll(3); plugs >= 0; plugs--) {
+          plug(nodes[roll(3)] as string);
+          await tour.settled;
+          await pass([0, 2_000, 25_000, 70_000][roll(4)] as number);
+          await expectTrueWords(tour);
+        }
+        tour.next();
+        await comesTo(stopOf(step));
+        expect(tour.store.getState().detour).toBeUndefined();
+        await expectTrueWords(tour);
+        if (isFast(step)) tour.next();
+      } else if (step !== 'cut' && STOPS.includes(STEPS[STEPS.indexOf(step) - 1] as Step) && roll(3) === 0) {
+        tour.back();
+        await tour.settled;
+        await expectTrueWords(tour);
+        tour.next();
+      }
+      await comesTo(step);
+      // The words must hold for as long as time runs.
+      const [after, ms = 0] = planOf(step).to ?? [];
+      const { trail, cut } = tour.store.getState();
+      const event = after === 'cut' ? cut : trail.find(({ what }) => what === after);
+      if (event && step !== 'whole') await pass(event.at + ms - live.mirror.now);
+      if (isFast(step)) live.source.play();
+      else {
+        await expectTrueWords(tour);
+        tour.next();
+      }
+    }
+    await tour.leave();
+    expect(outageOf(live.mirror).running).toBe(3);
+  },
+  240_000,
+);
+
+it('steps aside for a second plug before the engine is there, and goes back to the start', async () => {
   const { tour, comesTo, plug } = visit(recording);
-  plug(ONE, ONE);
-  await comesTo('back');
-  plug(ONE, TWO, THREE);
-  await comesTo('dark');
-  plug(THREE);
-  expect(await comesTo('cut')).toMatch(/Two nodes are dead/);
-  tour.next(2);
-  expect(await comesTo('noticed')).toMatch(/only one runs/);
-  tour.next();
-  expect(await comesTo('replaced')).toMatch(/New pods are running/);
-  expect(
-    tour.store
-      .getState()
-      .trail.map(({ what }) => what)
-      .join(' '),
-  ).toBe('silent endpoints removed created placed running endpoints');
-  plug(ONE, ONE);
-  await comesTo('harmless');
-  tour.restart();
-  await comesTo('start');
-  expect(outageOf(live.mirror)).toMatchObject({ off: [], running: 3 });
+  plug(ONE, TWO);
+  await tour.settled;
+  expect(tour.store.getState().detour).toBeDefined();
+  await expectTrueWords(tour);
+  for (const step of ['cut', 'start'] as const) {
+    tour.back();
+    await comesTo(step);
+    await expectTrueWords(tour);
+  }
 });
 
-it('resumes at a bookmark, from where the reader can go back and on', async () => {
-  const bookmark = { step: 'placed', off: [TWO] } as const;
+it.each(['cut', 'endpoint', 'placed'] as const)('resumes at a bookmark of the step %s', async (step) => {
+  const bookmark = { step, cut: { node: TWO, at: 19_000 } };
   const { tour, comesTo } = visit(recording, bookmark);
-  expect(await comesTo('placed')).toMatch(/picks worker3?\./);
+  await comesTo(step);
   expect(tour.bookmark).toEqual(bookmark);
+  await expectTrueWords(tour);
   tour.back();
-  await comesTo('created');
-  expect(live.mirror.unboundPods()).toHaveLength(1);
-  tour.next();
-  await comesTo('placed');
-  expect(live.mirror.unboundPods()).toHaveLength(0);
-});
-
-it.each([
-  ['cut', 'noticed'],
-  ['noticed', 'replaced'],
-] as const)('resumes before the repair at %s, and goes on to %s', async (step, next) => {
-  const { tour, comesTo } = visit(recording, { step, off: [TWO] });
-  expect(await comesTo(step)).not.toContain('undefined');
-  expect(tour.bookmark).toEqual({ step, off: [TWO] });
-  tour.next();
-  await comesTo(next);
+  await comesTo(STOPS[STOPS.indexOf(step) - 1] as Step);
+  await expectTrueWords(tour);
 });

@@ -1,4 +1,7 @@
-/** Leads one reader through the first visit. It sets the speed and goes back in time; all else is the engine's doing. */
+/**
+ * Leads one reader through the first visit. Its script is the outage of one node. Any further plug begins a detour in a
+ * branch of its own, so the run that the script describes never changes.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import {
@@ -13,64 +16,46 @@ import { Queue } from '../../../stepping/queue.ts';
 import { Stepper } from '../../../stepping/stepper.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
-import { outageOf, stepFor } from './outage.ts';
+import { outageOf } from './outage.ts';
 import { Prelude } from './prelude.ts';
-import {
-  isReplay,
-  placeOf,
-  REPLAY,
-  REPLAY_STEPS,
-  type Replayed,
-  type ReplayStep,
-  type Step,
-  stepsUpTo,
-} from './steps.ts';
+import { isFast, type Moment, planOf, STEPS, type Step, stopOf } from './steps.ts';
 
-export interface TourPosition {
+/** A reader's place in the script. */
+export interface Bookmark {
   readonly step: Step;
-  /** When the first plug of this outage was pulled, and the latest. */
-  readonly since?: number;
-  readonly cutAt?: number;
-  /** The reader's answer to how long it takes to notice. */
-  readonly guess?: number;
-  /** The id of the option with which the reader got on from the step before. */
+  /** The node whose plug was pulled first, and when. */
+  readonly cut?: { readonly node: string; readonly at: number };
+  /** The reader's answer to the latest question. */
   readonly picked?: string;
-  /** What has been written since the outage began, as of the last result. */
-  readonly trail: readonly TrailEntry[];
 }
 
-export interface TourState extends TourPosition {
+export interface TourState extends Bookmark {
+  /** What is written after the cut, as far as the script's run has got. */
+  readonly trail: readonly TrailEntry[];
+  /** While the reader is off the script: the script's branch, and the time of their latest plug. */
+  readonly detour?: { readonly from: number; readonly at: number };
   /** The recording's session until the engine has caught up with it. Undefined while there is nothing to show. */
   readonly shown: Session | undefined;
-  /** Where "Back" leads, last first, each with the time at which it was left. */
-  readonly before: readonly (TourPosition & { readonly at: number })[];
 }
 
-/** A reader's place, with the nodes whose plugs they have pulled. */
-export interface Bookmark extends Pick<TourPosition, 'step' | 'guess' | 'picked'> {
-  readonly off: readonly string[];
-}
-
-const FAST: Readonly<Partial<Record<Step, number>>> = { noticing: 12, replacing: 50 };
-/** Time stops this long after a step began, so that nothing happens before the reader has asked for it. */
-const HOLDS_AFTER_MS = 25_000;
-/** A frame can show a write before its watch event, from which the trail is made, has been sent. */
-const WATCH_MS = 100;
-const NOTICED_MS = 70_000;
-const REPAIRED_MS = 370_000;
-/** A repair that has not come by then will not come. */
-const GIVES_UP_MS = 12 * 60_000;
+/** The run is searched for a write in strides of this length. */
+const STRIDE_MS = 20_000;
+/** By then the cluster has done all that it can about a plug. */
+const AFTERMATH_MS = 420_000;
+const DETOUR_SPEED = 12;
+/** A longer calm before the cut is not played again for a bookmark. */
+const LONGEST_CALM_MS = 120_000;
 
 export class Tour {
-  readonly store = createStore<TourState>(() => ({ step: 'start', trail: [], shown: undefined, before: [] }));
+  readonly store = createStore<TourState>(() => ({ step: 'start', trail: [], shown: undefined }));
+  /** The cluster is on its way to another step, through moments that are not to be shown. */
+  isSeeking = false;
   readonly #live: Session;
-  #recording: RecordedVisit | undefined;
+  readonly #recording: RecordedVisit | undefined;
   #prelude: Prelude | undefined;
   /** What the reader asks for is done in order, and only once the engine is there. */
   readonly #presses = new Queue();
   readonly #stepper: Stepper;
-  #off = '';
-  #enteredAt = 0;
   readonly #stopWatching: () => void;
 
   constructor(live: Session, recording: RecordedVisit | undefined, bookmark?: Bookmark) {
@@ -78,74 +63,65 @@ export class Tour {
     this.#stepper = new Stepper(live);
     this.#recording = recording;
     this.#stopWatching = live.mirror.subscribe('frame', () => this.#watch());
-    if (bookmark === undefined) this.restart();
-    else this.#then(() => this.#resume(bookmark));
+    const { step = 'start', cut, picked } = bookmark ?? {};
+    if (cut === undefined || !STEPS.includes(step)) this.restart();
+    else
+      this.#then(async () => {
+        await this.#create();
+        await this.#stepper.passTo(Math.min(cut.at, LONGEST_CALM_MS));
+        await this.#cut(cut.node);
+        await this.#show(step, picked);
+      });
   }
 
-  /** Undefined while all plugs are in. */
-  get bookmark(): Bookmark | undefined {
-    const { step, guess, picked, shown = this.#live } = this.store.getState();
-    const { off } = outageOf(shown.mirror);
-    return step === 'start' || off.length === 0 ? undefined : { step, guess, picked, off };
+  get bookmark(): Bookmark {
+    const { step, cut, picked } = this.store.getState();
+    return { step: stopOf(step), cut, picked };
   }
 
   restart(): void {
     this.#prelude?.pause();
     const prelude = this.#recording && new Prelude(this.#recording);
     this.#prelude = prelude;
-    this.store.setState({ step: 'start', trail: [], shown: prelude?.session, before: [] }, true);
+    this.store.setState({ step: 'start', trail: [], shown: prelude?.session }, true);
     this.#then(() => this.#open(prelude));
   }
 
   /** Pulls a node's plug, or puts it back. */
   plug(node: string): void {
-    const prelude = this.#prelude;
-    if (prelude?.pull(node)) {
-      const at = prelude.cut?.at;
-      this.store.setState({ step: 'cut', since: at, cutAt: at, before: [{ step: 'start', trail: [], at: 0 }] });
-      return;
-    }
-    this.#then(async () => {
-      const { source, mirror } = this.#live;
-      await Promise.all(switchPower(mirror, node).map((act) => source.input(act)));
-      await this.#stepper.passTo(mirror.now + 1);
-      this.#followPlugs();
-    });
+    if (this.#prelude?.pull(node)) this.store.setState({ step: 'cut', cut: this.#prelude.cut });
+    else
+      this.#then(async () => {
+        if (this.#prelude !== undefined) return;
+        await (this.store.getState().cut === undefined ? this.#cut(node) : this.#leaveScript(node));
+        this.#run();
+      });
   }
 
-  /** `guess` is the answer to the question of the step `cut`. */
-  next(guess?: number): void {
-    const { step, trail } = this.store.getState();
-    if (step === 'cut' || step === 'noticed' || step === 'short') {
-      this.#enter({ step: step === 'cut' ? 'noticing' : 'replacing', guess });
+  /** Goes on, with the answer to the step's question. From a detour, it returns to the step that was left. */
+  next(picked?: string): void {
+    const { step, detour, picked: earlier } = this.store.getState();
+    const next = STEPS[STEPS.indexOf(step) + 1];
+    if (detour !== undefined) this.#move(stopOf(step), earlier);
+    else if (next === undefined || step === 'start' || isFast(step)) return;
+    else if (isFast(next) && !this.isSeeking) {
+      // The words need not wait for the engine.
+      this.store.setState({ step: next, picked });
       this.#then(async () => this.#run());
-    } else if (isReplay(step) || hasRepair(trail)) this.answer(step);
-  }
-
-  /** Goes on from that step to the next one of the second half. A second click on the same answer does nothing. */
-  answer(step: Step, picked?: string): void {
-    this.#then(async () => {
-      const later = REPLAY_STEPS.slice(isReplay(step) ? REPLAY_STEPS.indexOf(step) + 1 : 0);
-      const next = later.find((one) => this.#timeOf(one) !== undefined);
-      if (next === undefined || this.store.getState().step !== step) return;
-      const leftAt = this.#live.mirror.now;
-      await this.#seek(this.#timeOf(next) as number);
-      this.#enter({ step: next, picked }, leftAt);
-      if ('playsMs' in REPLAY[next]) this.#run();
-    });
+    } else this.#move(next, picked);
   }
 
   back(): void {
-    if (this.store.getState().before[0]?.step === 'start') this.restart();
-    else
-      this.#then(async () => {
-        const [last, ...before] = this.store.getState().before;
-        if (last === undefined) return;
-        if (last.step === 'start') return this.restart();
-        const { at, ...place } = last;
-        await this.#seek(at);
-        this.store.setState({ ...place, before, shown: this.#live }, true);
-      });
+    const { step, detour } = this.store.getState();
+    const before = stopOf(STEPS[STEPS.indexOf(step) - 1] ?? 'start');
+    if (detour !== undefined) this.next();
+    else if (before === 'start' && this.#prelude !== undefined) this.restart();
+    else this.#move(before);
+  }
+
+  /** Starts again, once what was asked for before has been done. */
+  again(): void {
+    this.#move('start');
   }
 
   /** Hands the run over as it is at its newest moment. */
@@ -160,11 +136,22 @@ export class Tour {
 
   /** Resolves when all that was asked for has been done. */
   get settled(): Promise<unknown> {
-    return this.#presses.add(async () => {});
+    return this.#presses.add(async () => {}).then(() => this.#presses.add(async () => {}));
   }
 
   #then(task: () => Promise<void>): void {
     this.#presses.add(task).catch((error) => console.error(error));
+  }
+
+  /** A press is dropped if the reader is elsewhere by its turn, as after a double click. */
+  #move(to: Step, picked?: string): void {
+    const pressedAt = this.store.getState();
+    this.#then(async () => {
+      const { step, detour } = this.store.getState();
+      if (step !== pressedAt.step || Boolean(detour) !== Boolean(pressedAt.detour)) return;
+      if (to === 'start') this.restart();
+      else await this.#show(to, picked);
+    });
   }
 
   async #create(): Promise<void> {
@@ -173,35 +160,6 @@ export class Tour {
       void this.#live.source.input(act);
       await this.#stepper.passTo(until);
     }
-  }
-
-  /** Plays an outage of the same nodes unseen, and goes to the bookmark's step. */
-  async #resume({ step, guess, picked, off }: Bookmark): Promise<void> {
-    const { source, mirror } = this.#live;
-    await this.#create();
-    const since = mirror.now;
-    for (const node of off) void source.input(pullingPlug(node));
-    if (step !== 'replaced' && !isReplay(step)) {
-      const isNoticed = placeOf(step) === placeOf('noticed');
-      await this.#stepper.passTo(since + (isNoticed ? NOTICED_MS : 1));
-      const trail = await this.#trailSince(since);
-      this.#off = off.join();
-      this.#enter({ step: isNoticed ? 'noticed' : stepFor(outageOf(mirror)), guess, since, cutAt: since, trail });
-      this.store.setState({ shown: this.#live });
-      return this.#run();
-    }
-    await this.#stepper.passTo(since + REPAIRED_MS);
-    const trail = await this.#trailSince(since);
-    if (!hasRepair(trail)) return this.restart();
-    this.#enter({ step: 'replaced', since, cutAt: since, trail });
-    let at = mirror.now;
-    for (const one of stepsUpTo(step)) {
-      this.#enter({ step: one, picked }, at);
-      at = this.#timeOf(one) ?? at;
-    }
-    await this.#seek(at);
-    this.store.setState({ shown: this.#live });
-    if (!isReplay(step) || 'playsMs' in REPLAY[step]) this.#run();
   }
 
   /** Makes the cluster, and brings it to the moment that the recording shows. */
@@ -221,97 +179,96 @@ export class Tour {
       await this.#stepper.passTo(prelude.session.mirror.now + 1);
       prelude.session.close();
     }
-    this.#off = outageOf(mirror).off.join();
     this.store.setState({ shown: this.#live });
     this.#run();
   }
 
-  async #trailSince(since: number): Promise<readonly TrailEntry[]> {
-    return (await this.#live.source.query({
-      ask: 'picture',
-      name: 'trail',
-      about: { outageAt: since },
-    })) as TrailEntry[];
-  }
-
-  async #seek(at: number): Promise<void> {
+  async #switchPower(node: string): Promise<void> {
     const { source, mirror } = this.#live;
-    source.pause();
-    await this.#stepper.goTo(at);
-    this.#off = outageOf(mirror).off.join();
+    for (const act of switchPower(mirror, node)) void source.input(act);
+    await this.#stepper.passTo(mirror.now + 1);
   }
 
-  #timeOf(step: ReplayStep): number | undefined {
-    const { trail, since } = this.store.getState();
-    const { of, afterMs = 1 }: Replayed = REPLAY[step];
-    const at = of === undefined ? since : trail.find(({ what }) => what === of)?.at;
-    return at === undefined ? undefined : at + afterMs;
+  async #cut(node: string): Promise<void> {
+    const { mirror } = this.#live;
+    await this.#switchPower(node);
+    this.store.setState({ step: 'cut', cut: { node, at: mirror.faults[0]?.since ?? mirror.now } });
   }
 
-  /** "Back" skips the steps that only wait, and those that only answer a plug. */
-  #enter(
-    next: Partial<TourPosition> & Pick<TourPosition, 'step'>,
-    leftAt = this.store.getState().shown?.mirror.now ?? 0,
-  ): void {
-    const { shown: _shown, before, ...place } = this.store.getState();
-    const isKept = place.step !== next.step && !/^(noticing|replacing|back|dark|harmless)$/.test(place.step);
-    this.store.setState({ ...next, before: isKept ? [{ ...place, at: leftAt }, ...before] : before });
+  async #leaveScript(node: string): Promise<void> {
+    const { source, mirror } = this.#live;
+    const { now, branch } = mirror;
+    const { detour } = this.store.getState();
+    if (detour === undefined) {
+      // An act in the past begins a branch.
+      source.pause();
+      await this.#stepper.passTo(now + 1);
+      await this.#stepper.goTo(now);
+    }
+    this.store.setState({ detour: { from: detour?.from ?? branch, at: now } });
+    await this.#switchPower(node);
+  }
+
+  async #show(step: Step, picked?: string): Promise<void> {
+    const { source, mirror } = this.#live;
+    const { detour, cut } = this.store.getState();
+    const { from, to = from } = planOf(step);
+    let { trail } = this.store.getState();
+    this.isSeeking = true;
+    try {
+      source.pause();
+      if (detour !== undefined && mirror.branch !== detour.from) {
+        const { branch } = mirror;
+        source.seek(this.#timeOf(from) ?? 0, detour.from);
+        await this.#stepper.passTo(0);
+        source.deleteBranch(branch);
+      }
+      while ([from, to].some((moment) => this.#timeOf(moment, trail) === undefined)) {
+        await this.#stepper.goToNewest();
+        await this.#stepper.passTo(mirror.now + STRIDE_MS);
+        trail = await this.#trailSince(cut?.at ?? 0);
+        if (mirror.now > (cut?.at ?? 0) + 2 * AFTERMATH_MS) throw new Error(`The run has no moment for ${step}.`);
+      }
+      await this.#stepper.goTo(this.#timeOf(from, trail) as number);
+    } finally {
+      this.isSeeking = false;
+    }
+    this.store.setState({ step, picked, trail, detour: undefined, shown: this.#live });
+    this.#run();
+  }
+
+  async #trailSince(outageAt: number): Promise<readonly TrailEntry[]> {
+    return (await this.#live.source.query({ ask: 'picture', name: 'trail', about: { outageAt } })) as TrailEntry[];
+  }
+
+  #timeOf([after, ms]: Moment, trail = this.store.getState().trail): number | undefined {
+    const event = after === 'cut' ? this.store.getState().cut : trail.find(({ what }) => what === after);
+    return event && event.at + ms;
   }
 
   #run(): void {
-    const { source, mirror } = this.#live;
-    this.#enteredAt = mirror.now;
-    source.speed(FAST[this.store.getState().step] ?? 1);
-    source.play();
-  }
-
-  #followPlugs(): void {
-    const { mirror } = this.#live;
-    const outage = outageOf(mirror);
-    const { since, trail } = this.store.getState();
-    const isAnother = outage.off.some((name) => !this.#off.split(',').includes(name));
-    const isNewOutage = since === undefined || this.#off === '' || hasRepair(trail);
-    const cutAt = Math.max(...mirror.faults.map((fault) => fault.since));
-    const step = stepFor(outage);
-    const begun = isAnother && step !== 'harmless' && { cutAt, ...(isNewOutage && { since: cutAt, trail: [] }) };
-    this.#off = outage.off.join();
-    this.#enter({ step, guess: undefined, ...begun });
-    this.#run();
+    const { source } = this.#live;
+    const { step, detour } = this.store.getState();
+    const { to, speed } = planOf(step);
+    source.speed(detour ? DETOUR_SPEED : (speed ?? 1));
+    if (detour || to || speed || step === 'start') source.play();
   }
 
   #watch(): void {
     const { mirror, source, playback } = this.#live;
-    const { step, since = 0, shown } = this.store.getState();
-    if (this.#presses.isBusy || shown !== this.#live || !playback.getState().playing) return;
-    const waited = mirror.now - this.#enteredAt;
-    if (isReplay(step)) {
-      const { playsMs = 0 }: Replayed = REPLAY[step];
-      if (waited > playsMs) source.pause();
+    const { step, picked, detour, shown } = this.store.getState();
+    const { playing, speed } = playback.getState();
+    if (this.#presses.isBusy || shown !== this.#live || !playing) return;
+    const { unnoticed, running, areAllServed } = outageOf(mirror);
+    if (detour !== undefined) {
+      const wanted = running >= SHOP_PODS && areAllServed ? 1 : DETOUR_SPEED;
+      if (mirror.now > detour.at + AFTERMATH_MS) source.pause();
+      else if (speed !== wanted) source.speed(wanted);
       return;
     }
-    const outage = outageOf(mirror);
-    const isThere =
-      step === 'noticing'
-        ? outage.unnoticed.length === 0 && outage.areAllServed
-        : step === 'replacing' && outage.running >= SHOP_PODS && outage.areAllServed;
-    // After going back, the plugs that were pulled later are pulled again.
-    if (outage.off.join() !== this.#off) this.#followPlugs();
-    else if (isThere)
-      this.#then(async () => {
-        source.speed(1);
-        await this.#stepper.passTo(mirror.now + WATCH_MS);
-        const trail = await this.#trailSince(since);
-        const isWhole = outage.running >= SHOP_PODS;
-        this.#enter({ step: !isWhole ? 'noticed' : hasRepair(trail) ? 'replaced' : 'harmless', trail });
-        this.#run();
-      });
-    else if (FAST[step] !== undefined && waited > GIVES_UP_MS) {
-      this.#enter({ step: 'dark' });
-      this.#run();
-    } else if (/^(cut|noticed|short|dark)$/.test(step) && waited > HOLDS_AFTER_MS) source.pause();
+    const { to } = planOf(step);
+    const isOver = to ? mirror.now >= (this.#timeOf(to) ?? 0) : step === 'noticing' && unnoticed.length === 0;
+    if (isOver && isFast(step)) this.#move(STEPS[STEPS.indexOf(step) + 1] as Step, picked);
+    else if (isOver) source.pause();
   }
 }
-
-/** Whether a pod was created and runs, so that the second half has something to show. */
-export const hasRepair = (trail: readonly TrailEntry[]): boolean =>
-  trail.some(({ what }) => what === 'created') && trail.some(({ what }) => what === 'running');

@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useSession } from '../../session/context.ts';
+import { detourNarrationOf } from './detour-narration.ts';
+
+/** They follow the cluster. The second line may count down, so it is not announced. */
+export default function DetourWords(): ReactNode {
+  const { mirror } = useSession();
+  useStore(mirror.store);
+  const { lead, rest } = detourNarrationOf(mirror);
+  return (
+    <p>
+      <b>{lead}</b> <span aria-live="off">{rest}</span>
+    </p>
+  );
+}

@@ -1,0 +1,87 @@
+/** The ordinary stage. It takes over the opening's picture, so that nodes and pods glide from there onto the map. */
+import '@xyflow/react/dist/base.css';
+import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Size } from '../../../scene/kit/geometry.ts';
+import type { Box, Scene, View } from '../../../scene/kit/scene.ts';
+import { useSession } from '../../session/context.ts';
+import { direct } from '../../session/direction.ts';
+import { Flow } from '../../stage/Flow.tsx';
+import { mapView } from './map-view.ts';
+import { openingView } from './opening-view.ts';
+import { isOnMap, planOf } from './steps.ts';
+import { type Controls, descriptionOf, Targets } from './Targets.tsx';
+import type { Tour, TourState } from './tour.ts';
+import styles from './visit.module.css';
+
+interface FlowStageProps extends Controls {
+  readonly tour: Tour;
+  readonly room: Size;
+  onDrawn(isDrawn: boolean): void;
+}
+
+/** Its boxes only show, because the visit has no inspector and no close-ups. `targets` are the boxes as they were. */
+interface VisitScene extends Scene {
+  readonly targets?: readonly Box[];
+}
+
+/** The stage draws its first scene in portions, within so many frames. */
+const FIRST_FRAMES = 24;
+
+export default function FlowStage({ tour, room, onDrawn, ...controls }: FlowStageProps): ReactNode {
+  const session = useSession();
+  const state = useStore(tour.store);
+  const [latest] = useState<{ scene?: VisitScene }>({});
+  useLayoutEffect(() => {
+    const view: View = (...given) => {
+      const isCurrent = !tour.isSeeking && tour.store.getState() === state;
+      if (isCurrent || latest.scene === undefined) latest.scene = sceneAt(state, ...given);
+      return latest.scene;
+    };
+    const guided = { touch: [], hasNote: false, isSilent: false, isInFrame: true };
+    session.view.setState({ adapt: () => view, guided });
+    direct(session, { outlined: outlinedAt(state) });
+    return () => {
+      session.view.setState({ adapt: undefined, guided: undefined, selection: null, contextMenu: null });
+      direct(session, {});
+    };
+  }, [session, tour, state, latest]);
+  useEffect(() => {
+    let frame = 0;
+    const count = (left: number): void => {
+      if (left === 0) onDrawn(true);
+      else frame = requestAnimationFrame(() => count(left - 1));
+    };
+    count(FIRST_FRAMES);
+    return () => {
+      cancelAnimationFrame(frame);
+      onDrawn(false);
+    };
+  }, [onDrawn]);
+  const renderOver = ({ targets = [] }: VisitScene): ReactNode => (
+    <div className={styles.over}>
+      <div role="img" aria-label={descriptionOf(targets)} />
+      <Targets boxes={targets} {...controls} />
+    </div>
+  );
+  return <Flow size={room} isEmbedded perform={() => {}} renderOver={renderOver} />;
+}
+
+function outlinedAt({ step, trail, detour }: TourState): readonly string[] | undefined {
+  if (detour !== undefined) return undefined;
+  const isOfNewPod = step === 'created' || step === 'placed';
+  return isOfNewPod ? trail.flatMap(({ what, key }) => (what === 'created' ? key : [])) : planOf(step).outlines;
+}
+
+function sceneAt(state: TourState, ...given: Parameters<View>): VisitScene {
+  const { step, detour } = state;
+  const { live, beads = live?.beads, ...scene } = (isOnMap(step) ? mapView(state) : openingView(step))(...given);
+  const isStill = isOnMap(step) && planOf(step).to === undefined && detour === undefined;
+  return {
+    ...scene,
+    beads: isStill ? [] : beads,
+    targets: scene.boxes,
+    boxes: scene.boxes.map(({ label: _label, action: _action, selects: _selects, opens: _opens, ...box }) => box),
+    wires: scene.wires.map(({ link: _link, action: _action, ...wire }) => wire),
+  };
+}

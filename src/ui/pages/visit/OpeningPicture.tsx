@@ -1,0 +1,66 @@
+/** The opening as plain SVG, so that the first load needs neither the stage nor React Flow. */
+import { memo, type ReactNode, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
+import type { Size } from '../../../scene/kit/geometry.ts';
+import type { Answers } from '../../../scene/kit/questions.ts';
+import type { Box, Layer } from '../../../scene/kit/scene.ts';
+import { line } from '../../../scene/kit/sheet/marks.ts';
+import { Shapes } from '../../kit/Shapes.tsx';
+import { BeadLayer } from '../../session/BeadLayer.tsx';
+import { useSession } from '../../session/context.ts';
+import { useAnswers } from '../../session/use-answers.ts';
+import { openingView } from './opening-view.ts';
+import type { Step } from './steps.ts';
+import { type Controls, descriptionOf, Targets } from './Targets.tsx';
+import styles from './visit.module.css';
+
+interface OpeningPictureProps extends Controls {
+  readonly step: Step;
+  readonly room: Size;
+}
+
+export function OpeningPicture({ step, room, ...controls }: OpeningPictureProps): ReactNode {
+  const { mirror, playback } = useSession();
+  const position = useStore(mirror.store);
+  const [answers, setAnswers] = useState<Answers>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the position stands for the mirror's contents.
+  const scene = useMemo(() => openingView(step)(mirror, { answers }, room), [mirror, position, step, answers, room]);
+  const { width, height, boxes, wires, queries = [], live } = scene;
+  useAnswers(queries, position, setAnswers);
+  const isMoving = useStore(playback, ({ playing }) => playing);
+  const of = (...layers: readonly Layer[]): ReactNode =>
+    layers.flatMap((layer) => boxes.filter((box) => box.layer === layer)).map((box) => <Part key={box.id} box={box} />);
+  return (
+    <div className={styles.sheet} style={{ width, height }}>
+      <svg width={width} height={height} aria-hidden="true">
+        {of('frame')}
+        {wires.map(({ id, points, colour, width: strokeWidth }) => (
+          <g key={id} data-part={`wire/${id}`}>
+            <Shapes shapes={markShapes(line(points, { stroke: colour, strokeWidth }))} />
+          </g>
+        ))}
+        {of('card')}
+      </svg>
+      {isMoving && <BeadLayer beads={live?.beads ?? []} />}
+      <svg width={width} height={height} role="img" aria-label={descriptionOf(boxes)}>
+        {of('item', 'control')}
+      </svg>
+      <Targets boxes={boxes} {...controls} />
+    </div>
+  );
+}
+
+/** A pod glides to its new place, and everything else takes it at once. */
+const Part = memo(
+  function Part({ box }: { readonly box: Box }): ReactNode {
+    const { id, x, y, marks, isFixed } = box;
+    return (
+      <g data-part={id} className={isFixed ? undefined : styles.glides} style={{ translate: `${x}px ${y}px` }}>
+        <Shapes shapes={marks.flatMap(markShapes)} />
+      </g>
+    );
+  },
+  ({ box: one }, { box: other }) =>
+    one.x === other.x && one.y === other.y && JSON.stringify(one.marks) === JSON.stringify(other.marks),
+);

@@ -1,0 +1,44 @@
+/** The buttons over a picture: its plugs, and the boxes that can be chosen. */
+import type { ReactNode } from 'react';
+import type { Box } from '../../../scene/kit/scene.ts';
+import { TEXT } from './text.ts';
+import type { Option } from './turns.ts';
+import styles from './visit.module.css';
+
+export interface Controls {
+  /** Those that name a box can be clicked. */
+  readonly options: readonly Option[];
+  readonly tried: Option | undefined;
+  onPlug(node: string): void;
+  onChoose(option: Option): void;
+}
+
+export function Targets({
+  boxes,
+  options,
+  tried,
+  onPlug,
+  onChoose,
+}: Controls & { readonly boxes: readonly Box[] }): ReactNode {
+  return boxes.map(({ id, label, action, x, y, width, height }) => {
+    const option = options.find((one) => one.id === id && one.caption === undefined);
+    const isPlug = id.startsWith('plug/') && action !== undefined;
+    return (
+      (isPlug || option) && (
+        <button
+          key={id}
+          type="button"
+          className={isPlug ? styles.plug : styles.target}
+          style={{ left: x, top: y, width, height }}
+          aria-label={label}
+          title={isPlug ? label : undefined}
+          data-tried={id === tried?.id}
+          onClick={() => (option ? onChoose(option) : onPlug(id.slice('plug/'.length)))}
+        />
+      )
+    );
+  });
+}
+
+export const descriptionOf = (boxes: readonly Box[]): string =>
+  TEXT.picture(boxes.flatMap(({ id, label }) => (/^(users|node\/|card\/|rules\/)/.test(id) && label) || []).join('. '));
