@@ -28,7 +28,7 @@ export const STATES: States = {
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/writes rules.*runs containers.*starts pods.*asks the cloud/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/writes rules.*runs containers.*runs pods.*asks the cloud/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')

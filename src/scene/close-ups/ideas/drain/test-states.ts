@@ -18,7 +18,7 @@ export const STATES: States = {
   'without a budget the app is down': (reader) =>
     draining(reader, 'noBudget')
       .wait(16_000)
-      .until(/0 shop pods.*app is down.*all at once/),
+      .until(/0 shop pods.*no pod is ready.*all at once/),
   'a budget blocks for ever': (reader) => reader.example('blocked').until(/Stuck: the budget.*wait for ever/),
   'a lower budget lets it go on': (reader) =>
     reader

@@ -92,6 +92,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
         selection === null ||
         selection === before.selection ||
         file !== undefined ||
+        terminalsStore(session).getState().shown?.waitsFor === 'editor' ||
         tab === 'cause' ||
         tab === 'yaml'
       )
