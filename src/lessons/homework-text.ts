@@ -1,5 +1,5 @@
 import english from '../languages/en/homework.json' with { type: 'json' };
-import type { Doubt } from '../model/lessons/calls.ts';
+import type { Doubt, WrongWork } from '../model/lessons/calls.ts';
 import { itemsOf } from '../model/lessons/homework.ts';
 import type { Lesson } from '../model/lessons/lesson.ts';
 import { catalogue } from '../words/catalogue.ts';
@@ -7,15 +7,24 @@ import { catalogue } from '../words/catalogue.ts';
 export const TEXT = catalogue('homework', english);
 
 export function textOfDoubt(doubt: Doubt): string {
-  const { kind, about, part, passedBy = [], tighter = '' } = doubt;
-  if (kind !== 'wrong-work') return TEXT.doubts[kind](doubt);
-  const ways = passedBy.map((work) => TEXT.wrongWork[work.what](work)).join('; ');
+  const { kind, about, part, passedBy = [], tighter, additions = [], isLenient } = doubt;
+  if (kind !== 'wrong-work' && kind !== 'wrong-fix') return TEXT.doubts[kind](doubt);
+  const ways = passedBy.map(textOfWork).join('; ');
   const sentences = [
     part && TEXT.wrongWork.repeats(about, part),
     ways && TEXT.wrongWork.passes(about, ways),
-    TEXT.wrongWork.instead(tighter),
+    isLenient && TEXT.wrongWork.lenient,
   ];
-  return sentences.filter(Boolean).join(' ');
+  const advice = [
+    tighter && TEXT.wrongWork.instead(tighter),
+    additions.length > 0 && TEXT.wrongWork.add(additions.join('\n')),
+  ].filter(Boolean);
+  return [...sentences, advice.join('\n') || TEXT.wrongWork.split].filter(Boolean).join(' ');
+}
+
+function textOfWork(work: WrongWork): string {
+  const text = TEXT.wrongWork[work.what](work);
+  return work.commands === undefined || text.includes(work.commands) ? text : TEXT.wrongWork.typed(text, work.commands);
 }
 
 /** "Question 3", for a stop whose name only repeats what it asks, as those from the editor's forms do. */

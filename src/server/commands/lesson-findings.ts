@@ -101,7 +101,8 @@ function withLine(text: string, { mentions, ...finding }: TrafficFinding): Findi
 }
 
 /**
- * Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes.
+ * Answers that do not last, and tasks that are too easily passed. The lesson has to play. In homework they are mistakes,
+ * except that a wrong fix is one only with strict marking, so that a file that has passed the check goes on passing.
  * A lesson whose tasks have points is probably meant as homework, so it gets notes of what that check would find.
  */
 export function findingsInFairness(text: string, examples?: Files, isHomework = false): Finding[] {
@@ -113,11 +114,11 @@ export function findingsInFairness(text: string, examples?: Files, isHomework = 
     line: lineIn(text, `stops[${doubt.stop}].${doubt.path}`),
     what: textOfDoubt(doubt),
     // A teacher may well want one step to build on another.
-    ...((!isHomework || doubt.kind === 'builds-on') && { level: 'warning' }),
+    ...((!isHomework || doubt.kind === 'builds-on' || doubt.isLenient) && { level: 'warning' }),
   });
-  const findings = reviewOf({ lesson, isHomework }).doubts.map(findingOf);
+  const findings = reviewOf({ lesson, isHomework, triesFixes: true }).doubts.map(findingOf);
   if (isHomework || !lesson.stops.some(({ tasks }) => tasks?.some(({ points }) => points))) return findings;
-  const notes = reviewOf({ lesson, isHomework: true })
+  const notes = reviewOf({ lesson, isHomework: true, triesFixes: false })
     .doubts.map(findingOf)
     .filter(({ line }) => findings.every((one) => one.line !== line))
     .map(({ line, what }): Finding => ({ line, what: `As homework: ${what}`, level: 'note' }));

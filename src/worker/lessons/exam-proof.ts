@@ -4,6 +4,7 @@ import type { ExamMarks } from '../../model/lessons/exam.ts';
 import { filled } from '../../model/lessons/lesson.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { markExam } from './exams.ts';
+import { followInvariants } from './invariants.ts';
 import { type LessonHost, Performer } from './performer.ts';
 import { Watch } from './watch.ts';
 
@@ -13,6 +14,7 @@ export function flawsOfExam(lessonHost: LessonHost, stopData: StopData): Flaw[] 
   const { cluster } = lessonHost;
   const tasks = filled(stopData.stop.exam?.tasks ?? [], stopData.names);
   const start = cluster.fork();
+  followInvariants(new Watch(cluster, start), tasks);
   const free = checksWhere(markExam(cluster, stopData), true, 'This is earned without doing anything. Ask for more.');
   if (free.length > 0) return free;
   const performer = new Performer(lessonHost, filled(stopData.files, stopData.names));

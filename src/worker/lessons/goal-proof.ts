@@ -3,7 +3,9 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
 import { filled, type Goal, type Step } from '../../model/lessons/lesson.ts';
 import { outputOfSymptom, outputsOfCause, streakOf } from './goals.ts';
+import { followInvariants } from './invariants.ts';
 import { type LessonHost, lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
+import { reasonOf } from './tasks.ts';
 import { Watch } from './watch.ts';
 
 /** A broken cluster has to stay broken for so long when nobody helps, or after a wrong fix. */
@@ -18,9 +20,12 @@ export function flawsOfGoal(lessonHost: LessonHost, stopData: StopData): Flaw[] 
   const isMetAfter = (host: LessonHost, steps: readonly Step[], path: string, ms: number): boolean => {
     const performer = new Performer(host, filled(stopData.files, stopData.names));
     performer.keepsFiles = true;
+    followInvariants(new Watch(host.cluster, start), [goal]);
     performer.inTurn(steps, path, true);
-    for (const end = host.cluster.now + ms; host.cluster.now < end; performer.pass(LOOK_EVERY_MS))
-      if (streakOf(host.cluster, stopData, start).isMet) return true;
+    for (const end = host.cluster.now + ms; host.cluster.now < end; performer.pass(LOOK_EVERY_MS)) {
+      const { isMet, failure } = streakOf(host.cluster, stopData, start);
+      if (isMet || failure) return isMet;
+    }
     return false;
   };
   const flaws = ofCause(start, stopData, goal);
@@ -32,13 +37,19 @@ export function flawsOfGoal(lessonHost: LessonHost, stopData: StopData): Flaw[] 
   if (isMetAfter(lessonHost, [], 'goal', LEFT_ALONE_MS))
     return [['goal', 'The goal is met without a move. Break the cluster in "prepare", or ask for more in "until".']];
   if (!isMetAfter(lessonHost, goal.solution, 'goal.solution', PATIENCE_MS))
-    flaws.push(['goal.solution', `The solution does not meet the goal. ${whyUnmet(lessonHost.cluster, start, goal)}`]);
+    flaws.push([
+      'goal.solution',
+      `The solution does not meet the goal. ${whyUnmet(lessonHost.cluster, start, stopData)}`,
+    ]);
   else if (goal.symptom && outputOfSymptom(start, stopData) === outputOfSymptom(lessonHost.cluster, stopData))
     flaws.push(['goal.symptom', 'The command prints the same before and after the solution.']);
   return flaws;
 }
 
-function whyUnmet(cluster: SimulatedCluster, start: SimulatedCluster, { until, also }: Goal): string {
+function whyUnmet(cluster: SimulatedCluster, start: SimulatedCluster, stopData: StopData): string {
+  const { failure } = streakOf(cluster, stopData, start);
+  if (failure) return reasonOf(failure);
+  const { until, also } = filled(stopData.stop.goal as Goal, stopData.names);
   const watch = new Watch(cluster, start);
   const unmet = watch.unmet(until) ?? watch.unmet(also);
   const failing = until === undefined ? whyRequestsFail(cluster) : undefined;

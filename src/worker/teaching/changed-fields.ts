@@ -85,7 +85,7 @@ export function omissionsIn(
 }
 
 /** The command that gives a field another value, or none. */
-export function patchOf(which: Condition, { keys }: Field, value: unknown): string {
+export function patchOf(which: Condition, { keys }: Pick<Field, 'keys'>, value: unknown): string {
   const path = keys.map((key) => `/${key.replaceAll('/', '~1')}`).join('');
   const patch = [{ op: value === undefined ? 'remove' : 'replace', path, value }];
   return `kubectl patch ${targetOf(which)} --type=json -p ${quoted(JSON.stringify(patch))}`;

@@ -21,36 +21,56 @@ import {
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { streakOf } from '../lessons/goals.ts';
-import { type LessonHost, lessonHostOf, Performer, textOf } from '../lessons/performer.ts';
+import { type LessonHost, lessonHostOf, textOf } from '../lessons/performer.ts';
 import { enter, play, stopRunOf, unlessStuck } from '../lessons/stops.ts';
 import { solveTasks } from '../lessons/tasks.ts';
 import { attempt } from '../lessons/trial.ts';
 import { Watch } from '../lessons/watch.ts';
+import { copyAfter, MINUTE_MS, passedTasks, withoutWaits } from './attempts.ts';
 import { omissionsIn } from './changed-fields.ts';
 import { podChangesIn } from './changed-pods.ts';
-import { missingWorkIn, repeatsCount, unnamedWorkIn, workloadsFor } from './earlier-work.ts';
+import { missingWorkIn, repeatsCount, unnamedWorkIn, withoutEarlierRepairs, workloadsFor } from './earlier-work.ts';
+import {
+  additionsFor,
+  exerciseOf,
+  type Found,
+  type TestedStop,
+  tighterOf,
+  wrongFixesOfExam,
+  wrongFixesOfGoal,
+  wrongFixesOfTask,
+  wrongOrderOfTasks,
+} from './exercises.ts';
 import { disposalsIn, pretencesOf, recreationsFor, removalsFor } from './lazy-work.ts';
 import { misnamedIn } from './misnamed.ts';
 import { cordonsFor, deadServicesIn, drainedBy, grantsFor } from './missed-purpose.ts';
 import { standInsFor } from './stand-ins.ts';
 import { uncheckedRepairsOf } from './stopped-parts.ts';
-import { inFlowStyle, withCondition, withVariables } from './suggestions.ts';
+import { changesSomething, nameOf, singleSteps } from './subjects.ts';
+import { inFlowStyle, withVariables } from './suggestions.ts';
+import { passedFixesOf, type Tally } from './wrong-fixes.ts';
 import { slipsIn } from './wrong-work.ts';
 
-const MINUTE_MS = 60_000;
-/** By then a change has reached the rules of every node. */
-const SPREADS_MS = 5_000;
-
-type Found = Omit<Doubt, 'stop'>;
-
-interface ReviewedStop extends StopData {
-  /** The text of this stop and then of the earlier ones, whose objects it may work on. */
-  readonly soFar: string;
+interface ReviewedStop extends TestedStop {
+  readonly triesFixes: boolean;
+  /** For an exam, the cluster before the stop was entered. */
+  readonly unprepared?: SimulatedCluster;
   /** In homework, the cluster of a student who has done no task. */
   readonly lazy?: SimulatedCluster;
 }
 
-export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Review => {
+type Question = Parameters<TeachingCalls['review']>[0] & {
+  /** Wrong fixes take long to try, so by default only homework gets them. */
+  readonly triesFixes?: boolean;
+  readonly tally?: Tally;
+};
+
+export const reviewOf = ({
+  lesson,
+  isHomework = false,
+  triesFixes = isHomework,
+  tally = () => {},
+}: Question): Review => {
   const seed = lesson.cluster?.seed ?? 1;
   const host = lessonHostOf(createCluster({ ...lesson.cluster, seed }));
   const doubts: Doubt[] = [];
@@ -64,18 +84,20 @@ export const reviewOf: TeachingCalls['review'] = ({ lesson, isHomework }): Revie
   for (const [index, stop] of lesson.stops.entries()) {
     const known = { stop, files: filesAt(lesson, index), names };
     try {
+      const unprepared = stop.exam && triesFixes ? host.cluster.fork() : undefined;
       names = enter(host, known).names;
       const skipped = lazy && unlessStuck(() => ofSkipping(lazy as LessonHost, known, host.cluster, names));
       const building = lazy ? ofBuildingOn(filled(stop, names), host.cluster, lazy.cluster, skipped === undefined) : [];
       if (skipped === undefined) lazy = isHomework && stop.tasks ? lessonHostOf(host.cluster.fork()) : undefined;
       const soFar = JSON.stringify([lesson.stops.slice(0, index + 1).toReversed(), known.files]);
+      const reviewed = { ...known, names, soFar, lazy: lazy?.cluster, triesFixes, tally, unprepared };
       const found = [
-        ...ofStop(host, { ...known, names, soFar, lazy: lazy?.cluster }, isHomework ? secrets : undefined),
+        ...ofStop(host, reviewed, isHomework ? secrets : undefined),
         ...(skipped?.length ? skipped : building),
       ];
       for (const one of found)
-        if (!doubts.some(({ stop, path, tighter }) => stop === index && path === one.path && !tighter))
-          doubts.push({ ...one, stop: index });
+        if (!doubts.some(({ stop, path, passedBy }) => stop === index && path === one.path && !passedBy))
+          doubts.push({ ...one, stop: index, ...(one.kind === 'wrong-fix' && !lesson.marking && { isLenient: true }) });
     } catch (error) {
       if (error instanceof LessonError) return { doubts, end: { stop: index, setback: error.setback } };
       throw error;
@@ -91,9 +113,10 @@ function ofStop(host: LessonHost, stopData: ReviewedStop, secrets?: Files): Foun
   if (goal) {
     const broken = host.cluster.fork();
     play(host, { ...stopData, stop: { name, do: goal.solution } });
-    return secrets ? ofGoal(stopData, goal.text, broken, host.cluster) : [];
+    const imitated = secrets ? ofGoal(stopData, goal.text, broken, host.cluster) : [];
+    return imitated.length === 0 && stopData.triesFixes ? wrongFixesOfGoal(stopData, broken) : imitated;
   }
-  if (exam) return [];
+  if (exam) return stopData.unprepared ? wrongFixesOfExam(stopData, stopData.unprepared, host.cluster) : [];
   if (control)
     return control.asked === undefined ? [] : ofKey(stop, attempt(host.cluster, stopData, control.asked).happened);
   const start = host.cluster.fork();
@@ -107,8 +130,12 @@ function ofStop(host: LessonHost, stopData: ReviewedStop, secrets?: Files): Foun
       const easy = ofTask(tasks, i, host.cluster, start);
       // A drain that is not needed is reported with the condition that would need it.
       const isTried = easy[0] ? easy[0].kind === 'cordoned' : secrets !== undefined;
+      const setting = { cluster: host.cluster, start, earlier: tasks.slice(0, i) };
       const wrong = isTried ? ofWrongWork(stopData, i, secrets ?? {}, host.cluster, start) : [];
-      found.push(...(wrong.length > 0 ? wrong : easy));
+      const [doubt] = wrong.length > 0 ? wrong : easy;
+      if (doubt) found.push(doubt);
+      else if (stopData.triesFixes) found.push(...wrongFixesOfTask(stopData, i, setting));
+      if (stopData.triesFixes) found.push(...wrongOrderOfTasks(stopData, i, setting));
     });
   const wrong = ofKey(stop, (tasks ? stopRunOf(watch, stop) : play(host, stopData)).happened);
   return [...found, ...(wrong.length > 0 ? wrong : ofLasting(stop, host.cluster, start))];
@@ -153,46 +180,19 @@ function ofLasting({ question }: Stop, cluster: SimulatedCluster, start: Simulat
 }
 
 /** A copy of the cluster in which these steps have got a task done within a minute, if they do. */
-function passed(
-  { until }: Task,
+const passed = (
+  task: Task,
   steps: readonly Step[],
   cluster: SimulatedCluster,
   start: SimulatedCluster,
-): SimulatedCluster | undefined {
-  const copy = cluster.fork();
-  const performer = new Performer(lessonHostOf(copy), {}, new Watch(copy, start));
-  let isDone = false;
-  performer.onLook = () => {
-    isDone ||= performer.watch.holds(until);
-  };
-  unlessStuck(() => {
-    performer.inTurn(
-      steps.filter((step) => typeof step === 'string' || !('wait' in step)),
-      'solution',
-    );
-    performer.pass(MINUTE_MS, () => isDone);
-  });
-  return isDone ? copy : undefined;
-}
-
-const ONLY_LOOKS =
-  /^(sleep|echo|cat|ls|curl|helm (search|show|list|status|history)|kubectl (exec .* -- (ls|cat|printenv)|get|describe|logs|top|wait|auth|explain|rollout (status|history)))\b/;
-
-/** A solution may write a file as it is, in case the reader has changed it. */
-function changesSomething(step: Step, cluster: SimulatedCluster): boolean {
-  if (typeof step === 'string') return !ONLY_LOOKS.test(step) || /[>|]/.test(step);
-  if (!('write' in step)) return !('wait' in step);
-  const lines = (text = ''): string => text.replace(/^\s*#.*\n/gm, '').trim();
-  return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
-}
+  earlier?: readonly Task[],
+): SimulatedCluster | undefined => passedTasks([task], withoutWaits(steps), { cluster, start, earlier });
 
 /** `cluster` has the solutions of the tasks before this one, and `start` has none. */
 function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster, start: SimulatedCluster): Found[] {
   const task = tasks[index] as Task;
   const at = { path: `tasks[${index}].until`, about: task.text };
-  const steps = task.solution.flatMap((step): Step[] =>
-    typeof step === 'string' && !/['"\n$]/.test(step) ? step.split(/ *(?:&&|;) +/) : [step],
-  );
+  const steps = singleSteps(task.solution);
   // To wait is the solution of some tasks.
   const isWaiting = steps.every((step) => (typeof step === 'string' ? step.startsWith('sleep') : 'wait' in step));
   if (isWaiting) return [];
@@ -200,7 +200,9 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   const needless = steps.find((step, i) => {
     const weaker = drainedBy(step);
     const rest = steps.toSpliced(i, 1, ...(weaker ? [`kubectl cordon ${weaker}`] : []));
-    return changesSomething(step, cluster) && rest.length > 0 && passed(task, rest, cluster, start);
+    return (
+      changesSomething(step, cluster) && rest.length > 0 && passed(task, rest, cluster, start, tasks.slice(0, index))
+    );
   });
   const node = needless && drainedBy(needless);
   if (node) return [{ kind: 'cordoned', ...at, part: node }];
@@ -211,15 +213,17 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
 
 /** Tries a task with other values than it names, by pretending, by removing what it is about, and with work that misses its purpose. */
 function ofWrongWork(
-  { stop, names, soFar, lazy }: ReviewedStop,
+  reviewed: ReviewedStop,
   index: number,
   secrets: Files,
   cluster: SimulatedCluster,
   start: SimulatedCluster,
 ): Found[] {
+  const { stop, names, lazy } = reviewed;
   const given = stop.tasks?.[index] as Task;
   const intro = filled(stop.intro ?? '', names);
   const told = `${intro} ${filled(given.text, names)}`;
+  const earlier = filled(stop.tasks?.slice(0, index), names);
   const parts = [given.until].flat();
   const repeated = parts.filter((one) => lazy && repeatsCount(filled(one, names), told, cluster, lazy));
   const withoutCount = ({ count: _, ...rest }: Condition): Condition => rest;
@@ -232,6 +236,11 @@ function ofWrongWork(
   // What an earlier task has set in motion is not this one's result.
   const idle = copyAfter([], cluster);
   let passesDryRun = false;
+  let alone: { cluster?: SimulatedCluster } | undefined;
+  const solvedAlone = (): SimulatedCluster | undefined => {
+    alone ??= { cluster: lazy && index === 0 ? unlessStuck(() => solvedCopy(task, lazy, lazy)) : undefined };
+    return alone.cluster;
+  };
   for (const { work, attempts, isAfterSolution, isLastResort, caughtBy } of [
     ...slipsIn(task, cluster, filled(secrets, names)),
     ...cordonsFor(task, workloads, idle),
@@ -250,12 +259,12 @@ function ofWrongWork(
     for (const steps of attempts) {
       const spoiled = isAfterSolution && copyAfter(steps, solved);
       const passes = (one: Task): SimulatedCluster | undefined => {
-        if (!spoiled) return passed(one, steps, cluster, start);
+        if (!spoiled) return passed(one, steps, cluster, start, earlier);
         return new Watch(spoiled, start).holds(one.until) ? spoiled : undefined;
       };
       const wrong = passes({ ...task, until: asked });
       if (wrong === undefined) continue;
-      const condition = caughtBy(solved, wrong);
+      const condition = withoutEarlierRepairs(caughtBy(solved, wrong), solvedAlone);
       const key = JSON.stringify(condition);
       passesDryRun ||= work.what === 'dry-run';
       if (condition === undefined || caught.has(key) || !new Watch(solved, start).holds(condition)) break;
@@ -273,11 +282,14 @@ function ofWrongWork(
   if (caught.size === 0 && repeated.length === 0)
     return passesDryRun && !/--dry-run/.test(JSON.stringify(task.solution)) ? [{ kind: 'dry-run', ...at }] : [];
   const added = [...caught.values()].flatMap(({ condition }) => condition);
-  const until = withVariables(added, names, soFar).reduce(withCondition, written.until);
-  const tighter = inFlowStyle(until);
-  const passedBy = [...caught.values()].map(({ work }) => work);
+  const tightened = { ...task, until: [...task.until, ...added] };
+  const fixes = reviewed.triesFixes
+    ? passedFixesOf(exerciseOf(tightened, { cluster, start, earlier }), reviewed.tally)
+    : [];
+  const tighter = tighterOf(written, [...added, ...fixes.flatMap(({ until }) => until)], reviewed);
+  const passedBy = [...caught.values(), ...fixes].map(({ work }) => work);
   const part = repeated[0] && textOf(repeated[0]);
-  return [{ kind: 'wrong-work', ...at, part, passedBy, tighter }];
+  return [{ kind: 'wrong-work', ...at, part, passedBy, tighter, additions: additionsFor(fixes, reviewed) }];
 }
 
 function solvedCopy(task: Task, cluster: SimulatedCluster, start: SimulatedCluster): SimulatedCluster {
@@ -286,21 +298,6 @@ function solvedCopy(task: Task, cluster: SimulatedCluster, start: SimulatedClust
   copy.advanceTo(copy.now + MINUTE_MS);
   return copy;
 }
-
-function copyAfter(steps: readonly Step[], cluster: SimulatedCluster, ms = SPREADS_MS): SimulatedCluster {
-  const copy = cluster.fork();
-  const performer = new Performer(lessonHostOf(copy), {});
-  unlessStuck(() => performer.inTurn(steps, 'solution'));
-  performer.pass(ms);
-  return copy;
-}
-
-const nameOf = (step: Step): string =>
-  typeof step === 'string'
-    ? (step.split('\n')[0] ?? '')
-    : 'write' in step
-      ? `write: ${Object.keys(step.write).join(', ')}`
-      : JSON.stringify(step).replaceAll('"', '').slice(0, 80);
 
 /** The part of a task's condition that holds where earlier work is missing, but would have to be worked for otherwise. */
 function heldOnlyIn(task: Task, lazy: Watch, diligent: Watch, ofDiligent: Task): Condition | undefined {

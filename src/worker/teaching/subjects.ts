@@ -1,10 +1,35 @@
 /** Which objects a task's sentences, steps and conditions are about. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Conditions, Step } from '../../model/lessons/lesson.ts';
 import { fieldAt } from '../lessons/fields.ts';
 
 export const textsOf = (step: Step): string[] =>
   typeof step === 'string' ? [step] : 'apply' in step ? [step.apply] : 'write' in step ? Object.values(step.write) : [];
+
+const ONLY_LOOKS =
+  /^(sleep|echo|cat|ls|curl|helm (search|show|list|status|history)|kubectl (exec .* -- (ls|cat|printenv)|get|describe|logs|top|wait|auth|explain|rollout (status|history)))\b/;
+
+/** A solution may write a file as it is, in case the reader has changed it. */
+export function changesSomething(step: Step, cluster: SimulatedCluster): boolean {
+  if (typeof step === 'string') return !ONLY_LOOKS.test(step) || /[>|]/.test(step);
+  if (!('write' in step)) return !('wait' in step);
+  const lines = (text = ''): string => text.replace(/^\s*#.*\n/gm, '').trim();
+  return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
+}
+
+export const nameOf = (step: Step): string =>
+  typeof step === 'string'
+    ? (step.split('\n')[0] ?? '')
+    : 'write' in step
+      ? `write: ${Object.keys(step.write).join(', ')}`
+      : JSON.stringify(step).replaceAll('"', '').slice(0, 80);
+
+/** The steps with each command of a simple line by itself. */
+export const singleSteps = (steps: readonly Step[]): Step[] =>
+  steps.flatMap((step): Step[] =>
+    typeof step === 'string' && !/['"\n$]/.test(step) ? step.split(/ *(?:&&|;) +/) : [step],
+  );
 
 /** The name has to be whole: `web-cache` does not name `web`. */
 export const isNamedIn = (text: string, { metadata: { name = '' } }: KubernetesObject): boolean =>

@@ -19,6 +19,10 @@ export interface WrongWay {
   readonly isLastResort?: boolean;
   /** Undefined if the two clusters do not differ in this respect, so that the work was not wrong after all. */
   caughtBy(solved: SimulatedCluster, wrong: SimulatedCluster): Conditions | undefined;
+  /** What holds throughout the solution, and not throughout the attempt. */
+  harm?(): Condition | undefined;
+  /** It is wrong even though it ends like the solution. */
+  readonly needsOrder?: boolean;
 }
 
 /** A value in a command or a manifest: what stands before it, and what a careless student might give instead. */
@@ -29,7 +33,8 @@ interface Slip {
 }
 
 export const AT_LEAST = /at least|or more|mindestens|al menos/i;
-const plus = (value: string, by: number): string => value.replace(/\d+/, (digits) => String(Number(digits) + by));
+export const plus = (value: string, by: number): string =>
+  value.replace(/\d+/, (digits) => String(Number(digits) + by));
 
 export const otherImage = (image: string): string => (image.startsWith('httpd') ? 'nginx:1.27' : 'httpd:2.4');
 
@@ -115,7 +120,7 @@ function imageTest(image: string, taskText: string): FieldTest | undefined {
   return tag !== undefined && mentions(taskText, tag) ? undefined : { contains: name };
 }
 
-function withTexts(step: Step, change: (text: string) => string): Step {
+export function withTexts(step: Step, change: (text: string) => string): Step {
   if (typeof step === 'string') return change(step);
   if ('apply' in step) return { apply: change(step.apply) };
   if (!('write' in step)) return step;
