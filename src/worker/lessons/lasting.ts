@@ -46,7 +46,12 @@ const solutions = new WeakMap<SimulatedCluster, Map<string, Trial | undefined>>(
 const keyOf = ({ since }: Watch, exercise: Exercise): string => JSON.stringify([since, conditionsOf(exercise)]);
 
 function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
-  const act = kernel.log.acts.findLast(({ body }) => body.type !== 'typed' || !READS.test(body.text));
+  const onlyReads = (text: string): boolean =>
+    text
+      .trim()
+      .split('\n')
+      .every((line) => READS.test(line));
+  const act = kernel.log.acts.findLast(({ body }) => body.type !== 'typed' || !onlyReads(body.text));
   return `${act?.id} ${faults.length}`;
 }
 

@@ -2,9 +2,10 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Stop, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions, Stop, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
+import { Watch } from '../lessons/watch.ts';
 import { isCountedBy, isNamedIn, isUsedBy } from './subjects.ts';
 import { ownObjects, WORKLOADS } from './wrong-work.ts';
 
@@ -61,6 +62,24 @@ export function workloadsFor(
   const named = all.filter(({ object }) => isNamedIn(`${intro} ${text}`, object) || isCountedBy(until, object));
   const near = all.filter(({ which }) => has(lazy, which) || !has(start, which));
   return (named.length > 0 ? named : near).map(({ object }) => object);
+}
+
+/**
+ * Leaves out of a suggestion that pods have to be ready, if only an earlier repair makes them so. `solved` gives the
+ * cluster of a student who has done this task and no other.
+ */
+export function withoutEarlierRepairs(
+  suggested: Conditions | undefined,
+  solved: () => SimulatedCluster | undefined,
+): Conditions | undefined {
+  const all = [suggested ?? []].flat();
+  const cluster = all.some(({ are }) => are === 'ready') ? solved() : undefined;
+  if (cluster === undefined) return suggested;
+  const watch = new Watch(cluster);
+  return all.map((one) => {
+    const { are, ...existing } = one;
+    return are === 'ready' && !watch.holds(one) && watch.holds(existing) ? existing : one;
+  });
 }
 
 /** Whether a condition asks again for the number of pods from an earlier task, which the student is not `told` now. */

@@ -24,8 +24,12 @@ export function cordonsFor(
     if (node === undefined) return [];
     const cordon = `kubectl cordon ${node}`;
     const deletion = `kubectl delete pods -A --field-selector spec.nodeName=${node},metadata.namespace!=kube-system`;
-    // A drain that waits for a disruption budget prints errors before it succeeds.
-    const drained = { ran: 'kubectl drain', strict: true, contains: `${node} drained` };
+    // Its last line may be piped away, but a drain that waits for a disruption budget prints errors before that.
+    const withoutError = { ran: `kubectl drain ${node}`, strict: true };
+    const mayWait = before.list('PodDisruptionBudget').length > 0 || solution.length > 1;
+    const drained: Condition = mayWait
+      ? { any: [withoutError, { ran: 'kubectl drain', strict: true, contains: `${node} drained` }] }
+      : withoutError;
     const ofNoPod = `kubectl drain ${node} --pod-selector=no=pod`;
     const leftBehind = (solved: SimulatedCluster, wrong: SimulatedCluster): Condition[] | undefined => {
       const ifLeft = (which: Condition): Condition[] => {

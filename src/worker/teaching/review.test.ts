@@ -20,7 +20,7 @@ function doubtsIn(stops: readonly object[], isHomework = false): string[] {
 const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
 const deploy = { text: 'Deploy.', until: { pods: 'app=web', are: 'ready', count: 3 }, solution: [CREATE] };
 const cordoned = { objects: 'Node/kind-worker', where: { 'spec.unschedulable': true } };
-const drained = { ran: 'kubectl drain', strict: true, contains: 'kind-worker drained' };
+const drained = { ran: 'kubectl drain kind-worker', strict: true };
 const drain = {
   text: 'Drain.',
   until: [cordoned, { pods: 'app=web', node: 'kind-worker', count: 0 }],
@@ -114,7 +114,7 @@ it('a Service that never answers, a cordon and a grant of everything get conditi
   expect(reviewOf({ lesson, isHomework: true }).doubts.map(({ tighter }) => tighter)).toEqual([
     expect.stringContaining('{ reaches: Service/default/web, from: kind-control-plane }'),
     expect.stringContaining(
-      '{ pods: app=web, node: kind-worker, count: 0 }, { pods: app=web, are: ready }, { ran: "kubectl drain"',
+      '{ pods: app=web, node: kind-worker, count: 0 }, { pods: app=web, are: ready }, { ran: "kubectl drain kind-worker"',
     ),
     expect.stringContaining('{ can: "delete secrets", as: ada, count: 0 }'),
   ]);
