@@ -1,8 +1,9 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../model/lessons/calls.ts';
 import { filled, isNamed, type Lesson, objectsAt, shownAt, viewAt } from '../model/lessons/lesson.ts';
+import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { withOnly } from '../model/objects/only-objects.ts';
-import { isViewAddress } from '../model/view-addresses.ts';
+import { isMap, isViewAddress } from '../model/view-addresses.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import type { Flaw, Observer, StopObserver } from '../worker/lessons/proof.ts';
 import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
@@ -15,7 +16,10 @@ const DAWDLES_MS = 15 * 60_000;
 /** The boxes of a picture at the beginning of a stop, between its tasks, at its end, and after dawdling. */
 type Moments = (readonly Box[])[];
 
-const NO_IDEA: Flaw = ['touch', 'Only the picture of an idea has controls. Set "view" to one, or remove "touch".'];
+const NO_IDEA: Flaw = [
+  'touch',
+  'Only the map and the picture of an idea have controls. Set "view" to one, or remove "touch".',
+];
 
 export class PictureCheck implements Observer {
   readonly flaws: Flaw[] = [];
@@ -36,12 +40,16 @@ export class PictureCheck implements Observer {
     };
     const touch = stop.touch === true ? ['*'] : stop.touch || [];
     const address = filled(viewAt(lesson, index) ?? '', names);
-    if (!address.startsWith('idea/') || !isViewAddress(address) || (stop.control ?? stop.exam)) {
+    if (
+      !(address.startsWith('idea/') || (isMap(address) && touch.length > 0)) ||
+      !isViewAddress(address) ||
+      (stop.control ?? stop.exam)
+    ) {
       if (touch.length > 0) report([NO_IDEA]);
       return {};
     }
     const view = this.#views(address);
-    const guided = { touch: ['*'], hasNote: false, isSilent: false };
+    const guided = { touch: ['*', ...touch], hasNote: false, isSilent: false, isBesideTask: isLessonMap(address) };
     const focus = { guided, choices: stop.choices, only: shownAt(lesson, index), hasControls: false, isLive: true };
     const rooms = Object.entries(ROOMS).map(([device, size]) => ({ device, size, moments: [] as Moments }));
     const look = ({ cluster, state }: WatchedCluster = this.#watched): void => {

@@ -17,7 +17,7 @@ export const PARTS = [
   'dns',
   'cloud',
 ];
-const DRAWN = [...PARTS, 'workers', 'pods', 'control-planes', 'users', 'workloads', 'all'];
+const DRAWN = [...PARTS, 'workers', 'pods', 'control-planes', 'users', 'workloads', 'objects', 'all'];
 export const PART: Schema = {
   type: 'string',
   pattern: `^(${DRAWN.join('|')}|.+[/@].+)$`,

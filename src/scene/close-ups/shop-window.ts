@@ -26,9 +26,9 @@ export function shopWindow(
   const shop = shopfrontOf(sheet, wrongPage);
   if (shop !== undefined && isSlim) {
     const { pleased, shown } = shop;
-    addPage(sheet, rect(4, 3, 252, 56), shown);
-    const words = verdict(point(hasFaces ? 308 : 274, 29), shop, { width: 192, size: SMALL, align: 'start' });
-    sheet.add('customers', [hasFaces && person(point(283, 31), pleased < 100, 0.8), words], {
+    addPage(sheet, rect(4, 3, 216, 56), shown);
+    const words = verdict(point(hasFaces ? 266 : 232, 29), shop, { width: 176, size: SMALL, align: 'start' });
+    sheet.add('customers', [hasFaces && person(point(243, 31), pleased < 100, 0.8), words], {
       label: verdictText(shop),
     });
   } else if (shop !== undefined) {
@@ -38,6 +38,6 @@ export function shopWindow(
     const words = verdict(point(hasFaces ? 238 : 310, 68), shop, { width: 216, size: 23, align: 'end' });
     sheet.add('customers', [hasFaces && customers(point(670, 105), pleased), words], { label: verdictText(shop) });
   }
-  const size = isSlim ? { width: 500, height: 62 } : { width: 800, height: 146 };
+  const size = isSlim ? { width: 442, height: 62 } : { width: 800, height: 146 };
   return { ...size, boxes: sheet.boxes, wires: [], queries: sheet.questions.queries };
 }

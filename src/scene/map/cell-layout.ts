@@ -114,9 +114,12 @@ const ownNameOf = ({ key }: ShownPod): string =>
 const nodeOf = ({ pod }: ShownPod): string =>
   TEXT.pod.on(shorten(shortHost(pod.spec.nodeName ?? ''), { size: SMALL, isBold: true }, 110, true));
 
+const tagInside = (tag: string | undefined, size: number): string | undefined =>
+  tag !== undefined && widestOf([tag]) <= size - 6 ? tag : undefined;
+
 function withCaptions(pods: Item['pods'], size: number, name?: string, address?: string): Item {
   const [{ tag, word, tone }] = pods;
-  const inside = tag !== undefined && widestOf([tag]) <= size - 6 ? tag : undefined;
+  const inside = tagInside(tag, size);
   const title = pods.length > 1 ? `× ${SHARED.count(pods.length)}` : name;
   // A rule names a pod by its address, which then matters more than its name.
   const first =
@@ -135,7 +138,12 @@ function withOwnName(pod: ShownPod, size: number, { form, width }: NonNullable<C
     { words: width < LEAST_NAME ? '' : shorten(first, { size: SMALL, isBold: true }, width - 1), colour: INK },
     { words: remark ?? second, colour: remark ? pod.tone : SOFT },
   ];
-  return { pods: [pod], size, captions: captions.filter(({ words }) => words !== '') };
+  return {
+    pods: [pod],
+    size,
+    inside: tagInside(pod.tag, size),
+    captions: captions.filter(({ words }) => words !== ''),
+  };
 }
 
 /** All pods of a row are named alike: by the longest of their names that fits in the fullest cell. */

@@ -76,9 +76,15 @@ export function headingOf(
   const chips = flow(shownChips(sheet, contents, row, isThin), take(0), chipSize);
   height = Math.max(height, ...chips.map(({ area }) => bottom(area) + 4));
   const isScaled = isSelected(sheet, row.id) && sheet.canAct && traitsOf(row.object.kind).isScaled;
-  const scaling = isScaled && !sheet.focus.guided?.isPresented ? take(44) : undefined;
+  const scaling = isScaled && stepper === 0 && !sheet.focus.guided?.isPresented ? take(44) : undefined;
   return { width, height, isOneLine, hasTab, onBar, notes, waiting, chips, scaling, stepper };
 }
+
+const STEPPER_WIDTH = 84;
+
+/** The width of a row's − and +, which is 0 unless the reader may use them. */
+export const stepperOf = (sheet: Sheet, { id, type, object }: ShownRow): number =>
+  type === 'owner' && traitsOf(object.kind).isScaled && sheet.offers(`scale-up/${id}`) ? STEPPER_WIDTH : 0;
 
 /** Whether a workload's only Service has its name. */
 export const hasNamesake = ({ type, bars, object }: ShownRow): boolean =>
@@ -114,9 +120,14 @@ function longReasons({ shown, folded, notes }: ShownRow, cellWidth: number): Not
 const isSelected = ({ focus: { selection } }: Sheet, key: string): boolean =>
   selection?.type === 'object' && selection.key === key;
 
-function shownChips(sheet: Sheet, { layers, roles }: Contents, row: ShownRow, isThin: boolean): readonly Chip[] {
+function shownChips(
+  sheet: Sheet,
+  { layers, roles, isPlain }: Contents,
+  row: ShownRow,
+  isThin: boolean,
+): readonly Chip[] {
   const { chips, object } = row;
-  if (isSelected(sheet, keyIn(object)) || chips.some(({ key }) => isSelected(sheet, key))) return chips;
+  if (isPlain || isSelected(sheet, keyIn(object)) || chips.some(({ key }) => isSelected(sheet, key))) return chips;
   const usual = [
     ...chips.filter(({ isStorage }) => !isStorage && !isThin).slice(0, FEW_CHIPS),
     ...chips.filter(({ isStorage }) => isStorage && layers.has('storage')).slice(0, FEW_STORAGE_CHIPS),

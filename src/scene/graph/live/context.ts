@@ -13,6 +13,7 @@ import { runsIngressNginx } from '../../../model/network/routes.ts';
 import { workloadsBehind } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { type ObjectStore, storeOf } from '../../../model/objects/object-store.ts';
+import { withPreview } from '../../../model/objects/with-preview.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
@@ -20,7 +21,6 @@ import { type Context, contextOf } from '../../kit/cards/context.ts';
 import type { Focus } from '../../kit/focus.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { type Change, changesOf } from './changes.ts';
-import { withPreview } from './preview.ts';
 import { WORDS } from './text.ts';
 
 export interface AppsContext extends Context {

@@ -1,6 +1,5 @@
 /** Where everything on a figure's map stands. It has no gutter, and is only as high as its contents. */
 
-import { traitsOf } from '../../../model/objects/kinds.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { bottom, columns, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -10,7 +9,7 @@ import { type Column, columnsOf } from '../contents/columns.ts';
 import { alertsOf } from '../contents/components.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import { lanesOf } from '../contents/lanes.ts';
-import { chipSize, type Heading, type HeadingRoom, hasNamesake, headingOf } from '../heading-layout.ts';
+import { chipSize, type Heading, type HeadingRoom, hasNamesake, headingOf, stepperOf } from '../heading-layout.ts';
 import { agentLinesOf, feetOf, type Layout, type Placed, type PlacedRow, placeAlerts, placeRow } from '../layout.ts';
 import { AGENTS_SIDE_BY_SIDE, flow, GAP, LINE, NODE_HEAD } from '../measures.ts';
 import { heightBelow, planeLayoutOf } from '../plane-layout.ts';
@@ -42,7 +41,6 @@ const CALL_LANES = { wide: { first: 22, pitch: 12, most: 72 }, phone: { first: 1
 const STEM = 10;
 const WIRE_ROOM = 22;
 const CLOCK_WIDTH = 104;
-const STEPPER_WIDTH = 84;
 
 function spanOf(sheet: Sheet, { hasUsers, calls, layers }: Contents): Rect {
   const margin = isPhone(sheet) ? 6 : 10;
@@ -190,8 +188,7 @@ function topOf(
 function compactHeading(sheet: Sheet, contents: Contents, row: ShownRow, room: HeadingRoom): Heading {
   // The disk inside its node stands for the claim of a local volume.
   const chips = row.chips.filter(({ key }) => !localVolumeOf(sheet.state, key));
-  const isScaled = row.type === 'owner' && traitsOf(row.object.kind).isScaled && sheet.offers(`scale-up/${row.id}`);
-  return headingOf(sheet, contents, { ...row, chips }, { ...room, stepper: isScaled ? STEPPER_WIDTH : 0 });
+  return headingOf(sheet, contents, { ...row, chips }, { ...room, stepper: stepperOf(sheet, row) });
 }
 
 function footnotesOf(

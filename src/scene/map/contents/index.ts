@@ -165,7 +165,10 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
     nodes,
     important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
     plane: plane && focus.guided?.isPresented && !focus.only ? forProjector(sheet, plane) : plane,
-    agents: ['kube-proxy', 'kubelet', 'containerd', 'cni'].filter(hasComponent),
+    agents: ['kube-proxy', 'kubelet', 'containerd', 'cni']
+      .filter(hasComponent)
+      // The users imply kube-proxy only together with its rules.
+      .filter((agent) => agent !== 'kube-proxy' || layers.has('rules') || (focus.only?.includes(agent) ?? true)),
     hasUsers:
       layers.has('traffic') &&
       showsPart(focus.only, 'users') &&

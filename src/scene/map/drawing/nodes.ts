@@ -199,10 +199,11 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
 
 const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 
-export function columnLabel(state: ClusterState, { isCompact, rows }: Contents, column: Column): string {
+export function columnLabel(state: ClusterState, { isCompact, isPlain, rows }: Contents, column: Column): string {
   const drawnOn = (node: string): number =>
-    rows.flatMap(({ shown }) => shown).filter(({ pod }) => pod.spec.nodeName === node).length;
-  if (column.node !== undefined) return nodeLabel(state, column.node, isCompact ? drawnOn(column.node) : undefined);
+    rows.flatMap(({ shown }) => shown).filter(({ key }) => state.podsOnNode(node).includes(key)).length;
+  if (column.node !== undefined)
+    return nodeLabel(state, column.node, isCompact || isPlain ? drawnOn(column.node) : undefined);
   const troubles = troublesOf(state, column).map(({ words }) => words);
   return [TEXT.node.folded(column.nodes.length), column.zone, ...troubles].filter(Boolean).join(', ');
 }

@@ -9,6 +9,7 @@ import { hasService, type Row, rowsOf } from '../contents/rows.ts';
 import { hasPods } from '../layout.ts';
 import type { Cast } from './cast.ts';
 import { hostsOf } from './message.ts';
+import { ownRows, withObjects } from './objects.ts';
 import { plainPods } from './pods.ts';
 import { controlPlaneNode } from './static-pods.ts';
 
@@ -19,12 +20,14 @@ const MOST_BARS = 3;
 export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
   const { state, focus } = sheet;
   const hasPlane = cast.has('apiserver');
+  const hasObjects = !hasPlane && cast.isAskedFor('objects');
   const users = mainUsers(state.users);
   const hasUsers = cast.has('users') && users?.isAsking === true;
   const own = controlPlaneNode(sheet, cast);
-  const rows = inOrder(own ? [] : rowsOf(sheet).filter(({ object }) => !isSystemKey(keyIn(object))), []);
+  const all = inOrder(own ? [] : rowsOf(sheet).filter(({ object }) => !isSystemKey(keyIn(object))), []);
+  const rows = hasObjects ? ownRows(all) : all;
   // In free play, several apps can only be told apart by their names.
-  const namesAll = focus.hasControls === true && !focus.guided && rows.length > 1;
+  const namesAll = hasObjects || (focus.hasControls === true && !focus.guided && rows.length > 1);
   const hasHeading = !hasPlane && (namesAll || cast.isAskedFor('workloads'));
   const hasBar = (key: string): boolean =>
     !hasPlane && (namesAll || (cast.isAskedFor('services') && (!hasUsers || key === users?.service)));
@@ -45,7 +48,7 @@ export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
     ...(focus.step?.objects.slice(0, MOST_NAMED) ?? []),
   ];
   const firstPods = rows.flatMap(({ pods }) => pods.slice(0, FEW_PODS).map(keyIn));
-  return {
+  const contents: Contents = {
     isPlain: true,
     hasPlugs: !cast.isGrowing,
     layers: new Set(),
@@ -63,6 +66,7 @@ export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
     requests: [],
     failures: new Map(),
   };
+  return hasObjects ? withObjects(state, contents) : contents;
 }
 
 function withPods(sheet: Sheet, cast: Cast, row: Row, rows: readonly Row[], hasHeading: boolean): ShownRow {

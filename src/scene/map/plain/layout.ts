@@ -7,9 +7,9 @@ import { WIDE } from '../../kit/sheet/sheet.ts';
 import { SMALL } from '../../kit/sheet/type.ts';
 import { columnsOf } from '../contents/columns.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
-import { headingOf } from '../heading-layout.ts';
+import { headingOf, stepperOf } from '../heading-layout.ts';
 import { hasPods, type Layout, type PlacedRow, placeRow } from '../layout.ts';
-import { AGENT_PITCH, GAP, NODE_HEAD, WAITING_HEIGHT } from '../measures.ts';
+import { AGENT_PITCH, CHIP_PITCH, GAP, NODE_HEAD, WAITING_HEIGHT } from '../measures.ts';
 import { boardLayoutOf } from './board-layout.ts';
 import type { Trail } from './cards.ts';
 import { Cast } from './cast.ts';
@@ -79,9 +79,10 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
   const foot = hasPlane ? 0 : NODE_HEAD + 4;
   const headEnd = top + (hasPlane ? NODE_HEAD : 0) + 6;
   const agentsHeight = foot + contents.agents.length * agentPitch(sheet, contents.agents.length) + 2;
+  const shelfHeight = contents.shelf.length > 0 ? CHIP_PITCH + 4 : 0;
   const below = hasPlane
     ? WIRE_ROOM + (isPlaneBeside ? 36 : planeHeight)
-    : 8 + (trail.waiting.length > 0 ? WAITING_HEIGHT : 0);
+    : 8 + shelfHeight + (trail.waiting.length > 0 ? WAITING_HEIGHT : 0);
   const room = rect(left, headEnd, end - left, sheet.height - headEnd - agentsHeight - below);
   const rows = rowsIn(sheet, cast, contents, room);
   const rowsEnd = Math.max(
@@ -115,7 +116,7 @@ export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trai
     plane: hasPlane ? boardLayoutOf(plainParts(sheet, cast, trail), trail, forPlane, isPlaneBeside) : undefined,
     isPlaneBeside,
     history: none,
-    shelf: none,
+    shelf: { ...none, y: sheet.height - CHIP_PITCH },
   };
 }
 
@@ -131,7 +132,7 @@ function stripHeight({ width, height, isNarrow }: Sheet, cast: Cast, { hasUsers,
   if (!hasUsers) return 0;
   if (cast.has('apiserver')) return isBesideOn({ width, height }) ? 76 : 64;
   if (height < Math.min(600, 310 + 100 * Math.max(1, rows.length))) return 86;
-  if (height >= 620 && rows.length < 2) return Math.max(250, 0.39 * height);
+  if (height >= 620 && rows.length < 2 && !cast.isAskedFor('objects')) return Math.max(250, 0.39 * height);
   return isNarrow ? 150 : 174;
 }
 
@@ -142,7 +143,13 @@ function rowsIn(sheet: Sheet, cast: Cast, contents: Contents, room: Rect): Place
   const place = (rows: readonly ShownRow[], height: number): PlacedRow[] => {
     let { y } = room;
     return rows.map((row, i) => {
-      const forHeading = { width: room.width, cellWidth: Infinity, isThin: false, hasGutter: false };
+      const forHeading = {
+        width: room.width,
+        cellWidth: Infinity,
+        isThin: false,
+        hasGutter: false,
+        stepper: sheet.focus.guided?.isBesideTask ? stepperOf(sheet, row) : 0,
+      };
       const placed = placeRow(row, headingOf(sheet, contents, row, forHeading), { ...room, y, height }, forHeading);
       const shift = hasLane(row, i) ? PIPE_LANE : 0;
       y = bottom(placed.area) + shift + 2;

@@ -6,6 +6,7 @@ import { bottom, centre, type Point, point } from '../../kit/geometry.ts';
 import { cross, pipe } from '../../kit/sheet/shapes.ts';
 import { shopfrontOf } from '../../kit/sheet/shopfront.ts';
 import { hasService } from '../contents/rows.ts';
+import { entranceArea } from '../drawing/bars.ts';
 import type { PodPlace } from '../drawing/pods.ts';
 import type { MapDrawing } from '../drawing/shared.ts';
 import type { PlacedRow } from '../layout.ts';
@@ -22,6 +23,12 @@ export function addPipes({ sheet, contents, layout }: MapDrawing, pods: Readonly
   const along = (row: PlacedRow | undefined, x: number): Point[] => {
     const bar = row?.bars.find(({ key }) => key === service) ?? row?.bars[0];
     const y = bar ? centre(bar.area).y : (row?.cells.y ?? layout.headEnd + 22) - 8;
+    const routed = bar?.entrances.findIndex(({ key }) => key === contents.users?.route) ?? -1;
+    if (row && bar && routed >= 0) {
+      const entrance = entranceArea(row, bar, routed);
+      const turn = point(entrance.x + 28, centre(entrance).y);
+      return [start, point(start.x, turn.y), turn, point(turn.x, y), point(x, y)];
+    }
     if (!layout.forksAbove) return [start, point(start.x, y), point(x, y)];
     if (row === layout.rows[0]) return [start, fork, point(x, fork.y)];
     // To a lower row it runs down the node's edge, past the other pods.

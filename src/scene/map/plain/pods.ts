@@ -8,12 +8,10 @@ import { viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { BAD, GOOD, SOFT } from '../../kit/colours.ts';
 import { Evictions } from '../../kit/evictions.ts';
-import { doing, remove } from '../../kit/sheet/acts.ts';
 import { shortPodName, type TileState, tileOf } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { TEXT as KIT } from '../../kit/sheet/text.ts';
 import type { Note } from '../contents/notes.ts';
-import { type PodName, readyPods, type ShownPod } from '../contents/pod-looks.ts';
+import { deletionOf, type PodName, readyPods, type ShownPod } from '../contents/pod-looks.ts';
 import type { Row } from '../contents/rows.ts';
 import { justMade } from './cards.ts';
 import type { Cast } from './cast.ts';
@@ -32,19 +30,18 @@ export function plainPods(sheet: Sheet, cast: Cast, { pods }: Row, service: stri
     .filter((pod) => pod.spec.nodeName && !untold.has(keyIn(pod)))
     .map((pod) => {
       const key = keyIn(pod);
-      const label = KIT.deletePod(pod.metadata.name);
-      const deletes = isDeletable && !pod.metadata.deletionTimestamp;
       const { words, colour = SOFT } = (hasWords && remarkOn(sheet, pod)) || {};
       return {
         key,
         pod,
         tile: { ...tileOf(sheet, pod), state: stateOnNode(sheet, pod) },
         names: hasWords && !(words && sheet.choice('names')) ? namesOf(sheet, pod) : [],
+        tag: cast.isAskedFor('objects') ? sheet.apps.revisionOf(pod)?.tag : undefined,
         word: words,
         tone: colour,
         isFailing: false,
         isEndpoint: ready.has(key),
-        control: deletes ? { action: doing(remove(key), 'delete'), label, tooltip: label } : undefined,
+        control: isDeletable || sheet.isAskedFor(key) ? deletionOf(pod) : undefined,
       };
     });
 }

@@ -14,6 +14,7 @@ import { missedOf } from './progress/solved.ts';
 import { Cheer } from './stars/Cheer.tsx';
 import { OwnShop } from './stars/OwnShop.tsx';
 import { FinalScore } from './stars/Score.tsx';
+import { FreePlay } from './step/FreePlay.tsx';
 import { useFocus } from './step/use-focus.ts';
 import { TEXT } from './text.ts';
 
@@ -45,6 +46,7 @@ export function End({ data, lesson }: { readonly data: PageData; readonly lesson
       )}
       <p className="ways">
         <NextLesson data={data} />
+        <FreePlay />
         {commands && data.id && <a href="index.html#cheat-sheet">{TEXT.cheatSheet.title}</a>}
         {standingOf(data).after && <a href="index.html">{TEXT.end.home}</a>}
       </p>

@@ -1,6 +1,7 @@
 import { lazy, useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { shownAt } from '../../../../model/lessons/lesson.ts';
+import { isLessonMap, type LessonMap, mapAt } from '../../../../model/lessons/lesson-map.ts';
 import { hasShopAt } from '../../../../model/lessons/tasks.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
@@ -9,20 +10,21 @@ import { narrowingOf, showOwnView, viewOf } from '../../../features/lesson/stop-
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { fragmentOf, takeMoment } from '../../../features/runs/moment.ts';
 import { TEXT } from '../../../features/tasks/text.ts';
 import { holdTicks } from '../../../features/tasks/until-shown.ts';
-import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
-import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
+import closeUp from './close-up.module.css';
 import { KeepCrop, useCrop } from './crop.ts';
+import { FreePlay } from './FreePlay.tsx';
 import Furniture from './Furniture.tsx';
 import { Pointers } from './Pointers.tsx';
 import styles from './picture.module.css';
+import { IntoCloseUp, SmallMap } from './SmallMap.tsx';
+import { useTarget } from './use-target.ts';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
 
 const Shop = lazy(() => import('./Shop.tsx').then(({ Shop }) => ({ default: Shop })));
@@ -51,6 +53,11 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const symptom = useLesson(stopOf)?.goal?.symptom;
   useGuidance(isWhole || isEarlier);
   useWhole(isWhole);
+  useTarget();
+  const map = useMap(isWhole || isEarlier);
+  const isCloseUp = map !== undefined && !isLessonMap(address);
+  const hasOwnCustomers = isLessonMap(address) && map?.only?.includes('users');
+  const shop = <Boundary isFloating>{hasShop && !(isWhole || isEarlier || hasOwnCustomers) && <Shop />}</Boundary>;
   return (
     <div className={styles.picture}>
       {isWhole && <Views offersFreePlay={offersFreePlay} />}
@@ -59,19 +66,29 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
           <Icon name="history" size={14} /> {LESSON.cause.broken}
         </b>
       )}
-      <Boundary isFloating>{hasShop && !isWhole && !isEarlier && <Shop />}</Boundary>
+      {isCloseUp ? (
+        <div className={closeUp.above} data-small-map="">
+          <Boundary isFloating>
+            <SmallMap map={map} />
+          </Boundary>
+          {shop}
+        </div>
+      ) : (
+        shop
+      )}
       <Boundary isFloating>{symptom && !isWhole && !isEarlier && <Symptom command={symptom} />}</Boundary>
-      <div className={styles.stage}>
+      <div className={isCloseUp ? `${styles.stage} ${closeUp.framed}` : styles.stage}>
         <Boundary resetKey={own}>
           <ClusterDiagram
             isEmbedded
             hasWords={false}
-            hasBreadcrumb={address !== own && !isEarlier && !address.startsWith('idea/')}
+            hasBreadcrumb={address !== own && !map && !isEarlier && !address.startsWith('idea/')}
             renderOver={(scene) => (
               <>
                 <KeepCrop scene={scene} />
                 <Furniture scene={scene} />
                 {scene.live?.slowMotion && <SlowMotion notice={scene.live.slowMotion} />}
+                {map && !isCloseUp && !isLessonMap(own) && <IntoCloseUp address={own} scene={scene} />}
                 {!isWhole && <Pointers scene={scene} />}
                 {turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
               </>
@@ -82,6 +99,13 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
       <Boundary isFloating>{outage && !isWhole && <OutageRuns outage={outage} />}</Boundary>
     </div>
   );
+}
+
+/** The map of which the step's other views are close-ups. An outage needs that room for its chart. */
+function useMap(isAside: boolean): LessonMap | undefined {
+  const lesson = useLesson((state) => state.lesson);
+  const index = useLesson((state) => state.index);
+  return lesson === undefined || isAside || lesson.stops[index]?.outage ? undefined : mapAt(lesson, index);
 }
 
 function SlowMotion({ notice }: { readonly notice: string }) {
@@ -150,17 +174,7 @@ function Views({ offersFreePlay }: Pick<StepPictureProps, 'offersFreePlay'>) {
           </button>
         ))}
       </fieldset>
-      {offersFreePlay && (
-        <Button look="plain" onClick={() => void openInFreePlay(session)}>
-          {TEXT.freePlay}
-        </Button>
-      )}
+      {offersFreePlay && <FreePlay />}
     </div>
   );
-}
-
-/** The cluster goes along, with its files and its terminal. The lesson stays here, for the Back button. */
-async function openInFreePlay(session: Session): Promise<void> {
-  const moment = await takeMoment(session);
-  location.assign(`../index.html${await fragmentOf({ ...moment, sight: { view: moment.sight.view } })}`);
 }

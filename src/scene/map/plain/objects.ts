@@ -1,0 +1,44 @@
+/** With the part `objects`, the plain map has all that belongs to an app. It still says nothing of their faults. */
+
+import type { Service } from '../../../model/api/generated/types.ts';
+import { isPeoples } from '../../../model/apps/app-map.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { affecting, type Chip, chipOf, otherObjects } from '../contents/chips.ts';
+import { type Entrance, entrancesOf } from '../contents/entrances.ts';
+import { type Contents, shelfOf } from '../contents/index.ts';
+import type { Row } from '../contents/rows.ts';
+
+/** Add-ons are left out, and a pod that comes for a visit does not push the apps down. */
+export function ownRows(rows: readonly Row[]): Row[] {
+  const own = rows.filter(({ isSystem }) => !isSystem);
+  return [...own.filter(({ type }) => type === 'owner'), ...own.filter(({ type }) => type !== 'owner')];
+}
+
+/** Add-ons bring these along, so they are drawn only on a row that they affect. */
+const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\//;
+
+export function withObjects(state: ClusterState, contents: Contents): Contents {
+  const entrances = entrancesOf(state)
+    .filter((one) => state.object(one.service) && !isNodePort(state, one))
+    .map(({ problem, ...entrance }) => entrance);
+  const others = otherObjects(state).filter(
+    (one) => one.kind !== 'Service' && isPeoples(one) && !entrances.some(({ key }) => key === keyIn(one)),
+  );
+  const listed = new Set(others.map(keyIn));
+  const rows = contents.rows.map((row) => ({
+    ...row,
+    bars: row.bars.map((bar) => ({ ...bar, entrances: entrances.filter(({ service }) => service === bar.id) })),
+    chips: (row.hasHeading ? [`Namespace//${row.namespace}`, ...affecting(state, row, others)] : [])
+      .filter((key) => listed.has(key))
+      .map((key) => silent(chipOf(state, key))),
+  }));
+  const shelf = shelfOf(state, others, rows).filter(({ key }) => !OF_THE_CLUSTER.test(key));
+  return { ...contents, layers: new Set(['storage']), rows, shelf: shelf.map(silent) };
+}
+
+/** The customers' pipe stands for it. */
+const isNodePort = (state: ClusterState, { key, service }: Entrance): boolean =>
+  key === service && state.object<Service>(service)?.spec.type === 'NodePort';
+
+const silent = ({ status, ...chip }: Chip): Chip => ({ ...chip, isBad: false });
