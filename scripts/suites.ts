@@ -157,6 +157,8 @@ export const LONG: readonly string[] = [
   'src/worker/lessons/puzzles.test.ts',
   'src/worker/teaching/review.test.ts',
   'src/worker/teaching/shortcuts.test.ts',
+  'src/worker/teaching/wrong-fixes.test.ts',
+  'src/worker/teaching/built-in-lessons.test.ts',
   // Further cases of what the lessons or the journeys in CI use too.
   'src/ui/features/lesson/runner.test.ts',
   'src/engine/inputs/users/users.test.ts',
