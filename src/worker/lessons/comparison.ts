@@ -47,7 +47,9 @@ class StopComparison {
 
   private readonly atBeginning = once(() => {
     const differences = differencesOf(atStart(this.own), atStart(this.script));
-    return new Watch(this.own.start).holds(stopIn(this.own).introIf) ? differences : differences.set('intro', UNMET);
+    const { introIf, tasks } = stopIn(this.own);
+    const isBlocked = tasks !== undefined && differences.size > 0 && this.own.end() === undefined;
+    return !isBlocked && new Watch(this.own.start).holds(introIf) ? differences : differences.set('intro', UNMET);
   });
 
   private readonly inherited = once((): Difference[] => {

@@ -8,9 +8,13 @@ export type Passage = 'opening' | 'ending';
 
 function textOf({ intro, say, question, tasks = [], cook }: Stop, passage: Passage): string {
   const right = question?.answers.find((answer) => answer.right);
+  // A task that waits for exactly so many pods cannot be finished with another number.
+  const awaited = tasks
+    .flatMap(({ until }) => until)
+    .map(({ pods, count }) => (pods && typeof count === 'number' ? count : ''));
   const sentences =
     passage === 'opening'
-      ? [intro, question?.ask, cook?.taunt, ...tasks.map(({ text }) => text)]
+      ? [intro, question?.ask, cook?.taunt, ...tasks.map(({ text }) => text), ...awaited]
       : [say, right?.text, right?.reply, question?.evidence?.text];
   return sentences.join(' ');
 }

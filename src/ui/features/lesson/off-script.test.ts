@@ -48,6 +48,12 @@ it('leaves a sentence alone that an act does not touch, and marks a later one th
   expect((await reader.type(scale(3))).opening).toEqual([]);
 });
 
+it('says why a task that waits for a number of pods stays open', async () => {
+  const until = [{ ran: 'kubectl get pods' }, { pods: 'app=web', count: 3 }];
+  await reader.open(lessonOf({ tasks: tasks.map((task) => ({ ...task, until })) }));
+  expect(await reader.type(scale(7))).toMatchObject({ opening: [{ what: 'wanted' }], isInherited: false });
+});
+
 it('remembers an outage that is over, until the step is started again', async () => {
   await reader.open(lessonOf({ say: 'The site stayed open.' }));
   await reader.type(scale(0));

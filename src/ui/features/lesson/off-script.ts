@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { LessonError } from '../../../model/lessons/calls.ts';
-import type { Comparison, ComparisonQuestion, Difference, StopPlace } from '../../../model/lessons/comparison.ts';
+import type { ComparisonQuestion, Difference, StopPlace } from '../../../model/lessons/comparison.ts';
 import { isWorkedOn } from '../../../model/lessons/homework.ts';
 import { filled } from '../../../model/lessons/lesson.ts';
 import type { Visit } from '../../../stepping/stops.ts';
@@ -27,7 +27,6 @@ export interface OffScript {
 
 const ON_SCRIPT: OffScript = { opening: [], ending: [] };
 const PENDING: OffScript = { ...ON_SCRIPT, isPending: true };
-const NO_DIFFERENCE: Comparison = { opening: [], ending: [], inherited: [], names: {}, made: [] };
 const COMPARE_EVERY_MS = 1_000;
 
 const offScriptStore = perSession(() => createImmerStore<OffScript & { readonly place?: string }>(ON_SCRIPT));
@@ -50,11 +49,7 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
   const asked = lessonStore(session).getState();
   const question = questionOf(asked);
   if (question === undefined) return ON_SCRIPT;
-  const { opening, ending, inherited, names, made } = await call(session, 'compare', question).catch((error) => {
-    // The lesson's conclusion must not wait for ever.
-    if (error instanceof LessonError) return NO_DIFFERENCE;
-    throw error;
-  });
+  const { opening, ending, inherited, names, made } = await call(session, 'compare', question);
   const state = lessonStore(session).getState();
   const [visit, written] = [state.visits[state.index], state.lesson?.stops[state.index]];
   if (!visit || !written || state.isBusy || state.lesson !== asked.lesson || placeOf(state) !== placeOf(asked))
@@ -85,7 +80,11 @@ export function useComparing(): void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isOver = false;
     const again = async (): Promise<void> => {
-      await compareWithScript(session);
+      await compareWithScript(session).catch((error) => {
+        // The lesson's conclusion must not wait for ever.
+        offScriptStore(session).setState({ ...ON_SCRIPT, place }, true);
+        if (!(error instanceof LessonError)) throw error;
+      });
       if (!isOver) timer = setTimeout(again, COMPARE_EVERY_MS);
     };
     void again();

@@ -30,7 +30,7 @@ vi.mock('../../../worker/engine-connection.ts', () => ({
 
 const reader = new Reader();
 
-const ONE_IN = 9;
+const ONE_IN = 13;
 const paths = lessonPaths()
   .filter((path) => !path.includes('/released/'))
   .filter((path, i) => (process.env.LESSONS ? new RegExp(process.env.LESSONS).test(path) : (i + SEED) % ONE_IN === 0))

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Difference } from '../../../../model/lessons/comparison.ts';
-import { sentencesOn } from '../../../features/coach/contradictions.ts';
+import { contradictionsOf, sentencesOn } from '../../../features/coach/contradictions.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { useOffScript } from '../../../features/lesson/off-script.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
@@ -23,17 +23,23 @@ type WayBack = Pick<Leading, 'onAfresh'>;
 export function Introduction({ text, onAfresh }: WayBack & { readonly text: string | undefined }): ReactNode {
   const { opening, ending } = useOffScript();
   const isDamaged = useStore(latestStore(useSession()), ({ damage }) => damage !== undefined);
+  const isOver = useLesson(({ phase }) => phase === 'reached');
   const isLeft = useLesson(({ preparing }) => preparing !== undefined);
   if (opening.length === 0 || isLeft) return <Paragraphs text={text} />;
+  const isUntrue = text && contradictionsOf(opening, { name: '', intro: text }, 'opening').length > 0;
   return (
     <>
-      {text && (
+      {isUntrue ? (
         <div className={styles.planned}>
           <small>{COACH.planned.opening}</small>
           <Paragraphs text={text} />
         </div>
+      ) : (
+        <Paragraphs text={text} />
       )}
-      {ending.length === 0 && !isDamaged && <Instead differences={opening} onAfresh={onAfresh} />}
+      {ending.length === 0 && (isUntrue || !isOver) && !isDamaged && (
+        <Instead differences={opening} onAfresh={onAfresh} />
+      )}
     </>
   );
 }
