@@ -13,7 +13,8 @@ import { Watch } from './watch.ts';
 type Stages = readonly ReadonlyMap<string, KubernetesObject>[];
 
 interface Solved {
-  readonly stages: Stages;
+  /** Before each task, and after the last. */
+  readonly stages: readonly SimulatedCluster[];
   readonly end: SimulatedCluster;
 }
 
@@ -22,15 +23,15 @@ const solved = new WeakMap<SimulatedCluster, Solved | undefined>();
 
 /** The objects before each task of the solution, and after the last. One task may undo what another has done. */
 export const stagesOf = (start: SimulatedCluster, tasks: readonly Task[]): Stages | undefined =>
-  solvedFrom(start, tasks)?.stages;
+  solvedFrom(start, tasks)?.stages.map(ownObjectsOf);
 
 /** Undefined if the solution does not work from there. */
 export function solvedFrom(start: SimulatedCluster, tasks: readonly Task[]): Solved | undefined {
   const play = (): Solved => {
     const copy = start.fork();
-    const stages: Stages[number][] = [];
-    solveTasks(lessonHostOf(copy), new Watch(copy, start), tasks, [], () => stages.push(ownObjectsOf(copy)));
-    return { stages: [...stages, ownObjectsOf(copy)], end: copy };
+    const stages: SimulatedCluster[] = [];
+    solveTasks(lessonHostOf(copy), new Watch(copy, start), tasks, [], () => stages.push(copy.fork()));
+    return { stages: [...stages, copy.fork()], end: copy };
   };
   if (!solved.has(start)) {
     const result = unlessStuck(play);

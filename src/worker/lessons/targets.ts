@@ -9,10 +9,7 @@ import { editedIn } from '../../model/lessons/stop-files.ts';
 import type { Target, WantedPods } from '../../model/lessons/target.ts';
 import { isSystemKey, keyIn } from '../../model/objects/keys.ts';
 import { fieldAt } from './fields.ts';
-import { lessonHostOf } from './performer.ts';
-import { unlessStuck } from './stops.ts';
-import { solveTasks } from './tasks.ts';
-import { Watch } from './watch.ts';
+import { solvedFrom } from './solved-stages.ts';
 
 const KEEP_PODS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 /** Other kinds count where a task's condition names them. */
@@ -28,12 +25,7 @@ const NO_TARGET: Target = { objects: [], workloads: [] };
 /** One for each task of the stop, which began with the cluster `start`. None if its solution no longer works. */
 export function targetsOf(start: SimulatedCluster, { stop, names }: StopData): Target[] {
   const tasks = filled(stop.tasks ?? [], names);
-  const stages = unlessStuck(() => {
-    const copy = start.fork();
-    const before: SimulatedCluster[] = [];
-    solveTasks(lessonHostOf(copy), new Watch(copy, start), tasks, [], () => before.push(copy.fork()));
-    return [...before, copy];
-  });
+  const stages = solvedFrom(start, tasks)?.stages;
   const given = [stop.intro, stop.example, ...editedIn(stop).map((name) => start.laptopFile(name))].join(' ');
   return tasks.map((task, i) => {
     const [before, after] = [stages?.[i], stages?.[i + 1]?.fork()];

@@ -66,7 +66,7 @@ export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
     requests: [],
     failures: new Map(),
   };
-  return hasObjects ? withObjects(state, contents) : contents;
+  return hasObjects ? withObjects(sheet, contents) : contents;
 }
 
 function withPods(sheet: Sheet, cast: Cast, row: Row, rows: readonly Row[], hasHeading: boolean): ShownRow {

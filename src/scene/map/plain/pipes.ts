@@ -5,6 +5,7 @@ import { BAD, BRAND } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point } from '../../kit/geometry.ts';
 import { cross, pipe } from '../../kit/sheet/shapes.ts';
 import { shopfrontOf } from '../../kit/sheet/shopfront.ts';
+import type { Entrance } from '../contents/entrances.ts';
 import { hasService } from '../contents/rows.ts';
 import { entranceArea } from '../drawing/bars.ts';
 import type { PodPlace } from '../drawing/pods.ts';
@@ -19,11 +20,14 @@ export function addPipes({ sheet, contents, layout }: MapDrawing, pods: Readonly
   const start = point(layout.forksAbove ? centre(shop).x : layout.agents.x / 2 + 2, bottom(layout.users) - 12);
   const fork = point(start.x, (bottom(layout.users) + (layout.columns[0]?.area.y ?? layout.headEnd)) / 2 - 2);
   const [width, radius] = layout.plane || sheet.isNarrow ? [13, 14] : [17, 19];
-  const colour = sheet.apps.of(service)?.colour ?? BRAND;
+  const isUsersRoute = ({ key }: Entrance): boolean => key === contents.users?.route;
+  // Behind a route, the customers' Service is that of the proxy.
+  const routedTo = layout.rows.find(({ bars }) => bars.some(({ entrances }) => entrances.some(isUsersRoute)));
+  const colour = routedTo?.colour ?? sheet.apps.of(service)?.colour ?? BRAND;
   const along = (row: PlacedRow | undefined, x: number): Point[] => {
     const bar = row?.bars.find(({ key }) => key === service) ?? row?.bars[0];
     const y = bar ? centre(bar.area).y : (row?.cells.y ?? layout.headEnd + 22) - 8;
-    const routed = bar?.entrances.findIndex(({ key }) => key === contents.users?.route) ?? -1;
+    const routed = bar?.entrances.findIndex(isUsersRoute) ?? -1;
     if (row && bar && routed >= 0) {
       const entrance = entranceArea(row, bar, routed);
       const turn = point(entrance.x + 28, centre(entrance).y);
