@@ -16,7 +16,7 @@ const asWord = (value: string): RegExp =>
 function otherThan({ path, value }: Field): string {
   const text = String(value);
   if (path.endsWith('.image')) return text.replace(/:[^/]*$/, ':latest');
-  return /^\d/.test(text) ? plus(text, 1) : `${text}x`;
+  return /^\d/.test(text) ? plus(text, 1) : text.replace(/\w+/, 'other');
 }
 
 export function changedValuesIn(

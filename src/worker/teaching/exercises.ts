@@ -8,7 +8,7 @@ import { enter, unlessStuck } from '../lessons/stops.ts';
 import { copyAfter, MINUTE_MS, passedExam, passedGoal, passedTasks, type Setting, withoutWaits } from './attempts.ts';
 import { otherResultIn } from './differences.ts';
 import { harmOf, isPutToTest } from './other-order.ts';
-import { changesSomething, nameOf } from './subjects.ts';
+import { changesSomething, commandsOf } from './subjects.ts';
 import { inFlowStyle, withCondition, withVariables } from './suggestions.ts';
 import { type Exercise, type PassedFix, passedFixesOf, SPARE_MS, type Tally } from './wrong-fixes.ts';
 
@@ -127,7 +127,7 @@ export function wrongOrderOfTasks(tested: TestedStop, index: number, setting: Se
   const isWrong = wrong !== undefined && Boolean(always ?? other ?? isPutToTest(first.solution, second.solution));
   tested.tally('order', isWrong);
   if (!isWrong) return [];
-  const work = { what: 'reordered', right: '', wrong: '', commands: steps.map(nameOf).join('; ') } as const;
+  const work = { what: 'reordered', right: '', wrong: '', commands: commandsOf(steps) } as const;
   const fixes = [{ work, until: other ? [other] : [], always }];
   const additions = [...(second.afterPrevious ? [] : ['afterPrevious: true']), ...additionsFor(fixes, tested, 'until')];
   return doubtsOf(fixes, { path: `tasks[${index + 1}].text`, about: second.text, additions });

@@ -1,10 +1,11 @@
 /** The right steps in another order, or in a hurry. That is wrong only if it does harm on the way, or ends differently. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import { fieldAt } from '../lessons/fields.ts';
 import { lessonHostOf, Performer } from '../lessons/performer.ts';
 import { unlessStuck } from '../lessons/stops.ts';
 import { copyAfter, perform, withoutWaits } from './attempts.ts';
-import { otherResultIn, podsIn, workloadsConcerned } from './differences.ts';
+import { otherResultIn, workloadsConcerned } from './differences.ts';
 import { drainedBy } from './missed-purpose.ts';
 import { changesSomething, isCountedBy, isNamedIn, singleSteps } from './subjects.ts';
 import { ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
@@ -17,7 +18,7 @@ export function harmOf(
   wrong: readonly Step[],
   before: SimulatedCluster,
 ): Condition | undefined {
-  const keptDuring = (steps: readonly Step[], conditions: readonly Condition[]): readonly Condition[] => {
+  const keptDuring = (steps: readonly Step[], conditions: Condition[][]): Condition[][] => {
     if (conditions.length === 0) return [];
     const performer = new Performer(lessonHostOf(before.fork()), {});
     let kept = conditions;
@@ -28,12 +29,13 @@ export function harmOf(
     unlessStuck(() => performer.pass(WATCHED_MS, () => kept.length === 0));
     return kept;
   };
+  // Pods with the same labels may belong to another workload, which the solution removes.
   const running = ownObjects(before, WORKLOADS)
-    .filter(({ object }) => podsIn(before, object, 'ready').length > 0)
-    .map(({ object }): Condition => ({ ...podsOfWorkload(object), are: 'ready' }));
+    .filter(({ object }) => fieldAt(object, 'status.readyReplicas') ?? fieldAt(object, 'status.numberReady'))
+    .map(({ object, which }): Condition[] => [{ ...podsOfWorkload(object), are: 'ready' }, which]);
   const kept = keptDuring(wrong, running);
   const lost = running.filter((condition) => !kept.includes(condition));
-  return keptDuring(right, lost)[0];
+  return keptDuring(right, lost)[0]?.[0];
 }
 
 const MOST_SWAPS = 3;

@@ -25,6 +25,10 @@ export const nameOf = (step: Step): string =>
       ? `write: ${Object.keys(step.write).join(', ')}`
       : JSON.stringify(step).replaceAll('"', '').slice(0, 80);
 
+/** The steps on one line, without the middle of a long manifest. */
+export const commandsOf = (steps: readonly Step[]): string =>
+  steps.map((step) => nameOf(step).replace(/^(.{120}).{60,}(.{40})$/, '$1…$2')).join('; ');
+
 /** The steps with each command of a simple line by itself. */
 export const singleSteps = (steps: readonly Step[]): Step[] =>
   steps.flatMap((step): Step[] =>

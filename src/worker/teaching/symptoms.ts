@@ -21,10 +21,10 @@ interface Treatment {
 
 export function symptomsTreatedIn(task: Task, before: SimulatedCluster, solved: SimulatedCluster): WrongWay[] {
   const services = versionsIn(before, solved, ['Service']).filter(({ old }) => fieldAt(old, 'spec.selector'));
+  const scales = task.solution.flatMap(textsOf).some((text) => text.includes('kubectl scale'));
+  const treatments = [editedPods, copiedPods, pinnedPods, ...(scales ? [] : [scaledByHand])];
   return [
-    ...workloadsConcerned(before, solved).flatMap((one) =>
-      [editedPods, copiedPods, pinnedPods, scaledByHand].flatMap((treat) => treat(one, before, solved)),
-    ),
+    ...workloadsConcerned(before, solved).flatMap((one) => treatments.flatMap((treat) => treat(one, before, solved))),
     ...services.flatMap((one) => [relabelledPods, forcedEndpoints].flatMap((treat) => treat(one, before, solved))),
     ...writtenFiles(task, before),
   ]

@@ -11,7 +11,7 @@ import { disposalsIn, removalsFor } from './lazy-work.ts';
 import { grantsFor } from './missed-purpose.ts';
 import { hurriedDrainsOf, otherOrdersOf } from './other-order.ts';
 import { standInsFor } from './stand-ins.ts';
-import { changesSomething, nameOf } from './subjects.ts';
+import { changesSomething, commandsOf } from './subjects.ts';
 import { symptomsTreatedIn } from './symptoms.ts';
 import { slipsIn, type WrongWay } from './wrong-work.ts';
 
@@ -57,7 +57,7 @@ export function passedFixesOf(exercise: Exercise, tally: Tally): PassedFix[] {
     const found = [caughtBy(solved, wrong) ?? []].flat();
     const until = new Watch(solved, start).holds(found) ? found : [];
     const always = harm?.();
-    const commands = steps.map(nameOf).join('; ');
+    const commands = commandsOf(steps);
     return until.length > 0 || always || needsOrder ? { work: { ...work, commands }, until, always } : undefined;
   };
   // What an earlier task has set in motion is not this one's result.
