@@ -80,8 +80,14 @@ class StopComparison {
   private atEnd(cluster: SimulatedCluster): Difference[] {
     const { start } = this.own;
     const [stop, end, watch] = [stopIn(this.own), this.script.end(), new Watch(cluster, start)];
+    const against = (other: SimulatedCluster): Map<string, Difference> =>
+      differencesOf({ cluster, start }, { cluster: other, start: this.script.start });
+    const differences = end && against(end);
+    // The solution is quicker than any reader, and may end an outage before a request has failed.
+    const slowEnd = stop.tasks && differences?.has('failed') && this.script.slowEnd();
+    if (slowEnd && !against(slowEnd).has('failed')) differences?.delete('failed');
     return [
-      ...(end ? differencesOf({ cluster, start }, { cluster: end, start: this.script.start }).values() : []),
+      ...(differences?.values() ?? []),
       ...unless(watch.holds(stop.sayIf) && (!stop.tasks || watch.holds(answerOf(stop)) || !this.doesAnswerLast())),
     ];
   }

@@ -1,4 +1,5 @@
 /** The run that a lesson's sentences describe: every stop is done by its own solution, and nothing else happens. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
@@ -8,7 +9,10 @@ import { streakOf } from './goals.ts';
 import { lessonHostOf, PATIENCE_MS, Performer } from './performer.ts';
 import { solvedFrom } from './solved-stages.ts';
 import { enter, play, unlessStuck } from './stops.ts';
+import { solveTasks } from './tasks.ts';
+import { Watch } from './watch.ts';
 
+const READING_MS = 60_000;
 const LOOK_EVERY_MS = 3_000;
 
 /** One stop of such a run. Its clusters stand still, and are worked out when they are first asked for. */
@@ -42,6 +46,16 @@ export class ScriptedStop {
       performer.pass(LOOK_EVERY_MS);
     }
     return undefined;
+  });
+
+  /** The same for a reader who takes a while over each task. */
+  readonly slowEnd = once((): SimulatedCluster => {
+    const host = lessonHostOf(this.start.fork());
+    const tasks = filled(this.data.stop.tasks ?? [], this.data.names);
+    solveTasks(host, new Watch(host.cluster, this.start), tasks, [], () =>
+      host.advanceTo(host.cluster.now + READING_MS),
+    );
+    return host.cluster;
   });
 
   private readonly next = once((): ScriptedStop | undefined => {

@@ -115,6 +115,7 @@ it.each(paths)('%s says nothing false, and always has a way on', { timeout: 600_
     expectCalm(await reader.finish());
     expect(isStuck(), `step ${i + 1}: ${reader.state.problems}`).toBe(false);
     claims.push({ opening, ending: trueClaimsIn(textOf('ending')) });
+    if (isWorkedOn(stop)) expectCalm(await reader.type('kubectl get namespaces', 15));
   }
 
   const expectTruth = (passage: 'opening' | 'ending', offScript: OffScript): void => {

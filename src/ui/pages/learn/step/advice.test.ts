@@ -42,6 +42,7 @@ it.each([
   ['kubectl scale shop=3', slips.scale],
   ['curl localhost:8080', slips.localhost],
   ['curl shop', slips.outside],
+  ['curl shop.test/api', slips.site],
   ['get pods', slips.kubectl],
   ['kubectl delte pods', TEXT.meant('delete')],
   ['kubectl get logs shop', TEXT.ownCommand('logs')],
