@@ -106,6 +106,7 @@ export class Machines extends Traffic {
       startedAt: this.now,
     };
     this.processes.set(address, process);
+    this.turnover++;
     this.agenda.admit(address);
     if (name === component) machine.ran.add(component);
     machine.booting = false;
@@ -148,6 +149,7 @@ export class Machines extends Traffic {
     definition.ending?.(state, this.now);
     if (definition.save) this.machine(host).disks[component] = definition.save(state);
     this.processes.delete(address);
+    this.turnover++;
     this.heartbeats?.interrupt();
     // A client whose answer is still in flight has a connection too.
     const answered = answers.filter(({ from }) => from === address).map(({ to }) => to);

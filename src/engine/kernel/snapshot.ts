@@ -126,6 +126,7 @@ export function fill(kernel: Kernel, dump: Omit<Snapshot, 'shared'>, read: Trans
   for (const written of dump.processes) {
     const process = read.value(written) as Process;
     kernel.processes.set(process.address, process);
+    kernel.turnover++;
     agenda.admit(process.address);
   }
   const byId = new Map<number, Message>();

@@ -29,6 +29,8 @@ export class Traffic {
   agenda = new Agenda();
   readonly machines = new Map<string, Machine>();
   readonly processes = new Map<Address, Process>();
+  /** Counts up whenever `processes` gains or loses one. Snapshots do not keep it. */
+  turnover = 0;
   readonly streams = new Map<Address, Stream>();
   wires: Wires;
   /** Cut or bad wires, wrong clocks, slow processes; null until there is the first. */
@@ -58,6 +60,7 @@ export class Traffic {
   clear(): void {
     this.agenda = new Agenda();
     this.processes.clear();
+    this.turnover++;
     this.streams.clear();
     this.wires = new Wires(this.seed);
     this.disturbances = null;

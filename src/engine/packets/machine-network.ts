@@ -4,7 +4,8 @@ import type { MachineState } from '../components/machine/state.ts';
 import { type ContainerdDisk, createContainerd } from '../components/runtime/saved-state.ts';
 import type { ContainerdState, Sandbox } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Machine } from '../kernel/types.ts';
+import { onceForEach } from '../kernel/once-for-each.ts';
+import type { Machine, Process } from '../kernel/types.ts';
 import { newConnectionTable } from '../os/network/conntrack.ts';
 import { type Resolver, resolverOptionsOf } from '../os/network/resolver.ts';
 import { prefixOf } from '../os/network/routes.ts';
@@ -14,6 +15,12 @@ import { hostPortChains } from './cni-rules.ts';
 import type { FilterHost } from './filter.ts';
 import { withRules } from './shared-rules.ts';
 
+interface OwnProcesses {
+  readonly turnover: number;
+  readonly system: Process | undefined;
+  readonly containerd: Process | undefined;
+}
+
 /** The network of one machine as its kernel has it: addresses, routes, and the namespaces of pods. */
 export class MachineNetwork implements FilterHost {
   readonly name: string;
@@ -21,8 +28,7 @@ export class MachineNetwork implements FilterHost {
   private readonly kernel: Kernel;
   private readonly machine: Machine;
   private readonly config: MachineConfig;
-  private readonly system: string;
-  private readonly containerd: string;
+  private found: OwnProcesses | undefined;
   private readonly chances: string;
   /** The range of the machine's own pods, and its address there. */
   private range = '';
@@ -35,19 +41,29 @@ export class MachineNetwork implements FilterHost {
     this.name = name;
     this.config = machine.config as MachineConfig;
     this.address = this.config.internalIP;
-    this.system = `machine@${name}`;
-    this.containerd = `containerd@${name}`;
     this.chances = `netfilter@${name}`;
   }
 
+  /** Each packet asks for these a dozen times, so they are looked up only after a process has started or ended. */
+  private get own(): OwnProcesses {
+    const { turnover, processes } = this.kernel;
+    if (this.found?.turnover !== turnover)
+      this.found = {
+        turnover,
+        system: processes.get(`machine@${this.name}`),
+        containerd: processes.get(`containerd@${this.name}`),
+      };
+    return this.found;
+  }
+
   get state(): MachineState | undefined {
-    const state = this.kernel.state<MachineState>(this.system);
+    const state = this.own.system?.state as MachineState | undefined;
     return state && withRules(this.kernel, this.name, state);
   }
 
   /** What runs in containers: it goes on when containerd does not. */
   get runtime(): ContainerdState | undefined {
-    const running = this.kernel.state<ContainerdState>(this.containerd);
+    const running = this.own.containerd?.state as ContainerdState | undefined;
     if (running !== undefined) return running.rebooted ? undefined : running;
     const { disks, boots } = this.machine;
     const disk = disks.containerd as ContainerdDisk | undefined;
@@ -63,7 +79,7 @@ export class MachineNetwork implements FilterHost {
   /** What has its connection table. That is made on first use, and only while containerd runs, which keeps it. */
   get tracker(): ContainerdState | undefined {
     const { runtime } = this;
-    if (runtime !== undefined && runtime.connectionTable === undefined && this.kernel.processes.has(this.containerd))
+    if (runtime !== undefined && runtime.connectionTable === undefined && this.own.containerd !== undefined)
       runtime.connectionTable = newConnectionTable();
     return runtime;
   }
@@ -100,27 +116,23 @@ export class MachineNetwork implements FilterHost {
     return podSubnet !== '' && address !== this.gateway && cidrContains(podSubnet, address);
   }
 
+  sandboxAt(address: string): Sandbox | undefined {
+    return this.runtime?.sandboxes.by('ip', address)[0];
+  }
+
   /** Key of the pod that has the address here. */
   podAt(address: string): string | undefined {
-    const { runtime } = this;
-    for (const key of runtime?.sandboxes.keysBy('ip', address) ?? []) {
-      const config = runtime?.sandboxes.get(key)?.config;
-      return `Pod/${config?.namespace}/${config?.name}`;
-    }
-    return undefined;
+    const config = this.sandboxAt(address)?.config;
+    return config && podKeyOf(config);
   }
 
   /** The name server and the search list of the pod that has the address here. */
   resolverAt(address: string): Resolver | undefined {
-    const { runtime } = this;
-    for (const key of runtime?.sandboxes.keysBy('ip', address) ?? []) {
-      const dns = runtime?.sandboxes.get(key)?.config.dns;
-      const server = dns?.servers[0];
-      return server === undefined
-        ? undefined
-        : { server, searches: dns?.searches ?? [], options: resolverOptionsOf(dns?.options ?? []) };
-    }
-    return undefined;
+    const dns = this.sandboxAt(address)?.config.dns;
+    const server = dns?.servers[0];
+    return server === undefined
+      ? undefined
+      : { server, searches: dns?.searches ?? [], options: resolverOptionsOf(dns?.options ?? []) };
   }
 
   /** The machine to which packets for that address are given; undefined when no route says it. */
@@ -172,6 +184,9 @@ export class MachineNetwork implements FilterHost {
 
 /** Counters outlive their rules; with more than so many the oldest begin anew. */
 const MAX_COUNTERS = 50_000;
+
+/** Every request keeps these keys and looks things up by them, so each is made once. */
+const podKeyOf = onceForEach(({ namespace, name }: Sandbox['config']): string => `Pod/${namespace}/${name}`);
 
 const networks = new WeakMap<Kernel, Map<string, MachineNetwork>>();
 

@@ -78,7 +78,8 @@ const UNKNOWN_SPEECH: HttpAnswer = { ...OF_WORLD, body: '' };
 
 /** Whether that very process still runs. */
 export function isServing(kernel: Kernel, machine: string, server: string): boolean {
-  const [id = '', startedAt] = server.split(' ');
+  const id = idOf(server);
+  const startedAt = server.slice(id.length + 1, server.lastIndexOf(' '));
   if (id === PROXY || id === API_SERVER)
     return String(kernel.processes.get(`${id}@${machine}`)?.startedAt) === startedAt;
   const container = networkOf(kernel, machine).runtime?.containers.get(id);
@@ -128,13 +129,15 @@ export function answerOf(
           kernel.now,
         );
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
-  if (id === API_SERVER || runtime.containers.get(id)?.program.component === 'kube-apiserver')
+  const row = id === API_SERVER ? undefined : runtime.containers.get(id);
+  if (row === undefined || row.program.component === 'kube-apiserver')
     return isRaw ? UNKNOWN_SPEECH : { status: 200, body: '', headers: { [API_SERVER_AT]: machine } };
-  const row = runtime.containers.get(id) as Container;
   const version = versionOf(runtime) + runtime.probeLines.changes;
   const answer = receive(runtime, row, request, kernel.now, upstream);
   // Any request is load, except one that comes from the pod itself and leaves no trace, as that of an exec probe.
-  const isOwn = ['127.0.0.1', runtime.sandboxes.get(row.podSandboxId)?.ip].includes(request.client.split(':')[0]);
+  const { client } = request;
+  const source = client.slice(0, client.indexOf(':'));
+  const isOwn = source === '127.0.0.1' || source === runtime.sandboxes.get(row.podSandboxId)?.ip;
   if (!isOwn || versionOf(runtime) + runtime.probeLines.changes !== version)
     resumeProbesOn(kernel, machine, row.podUid);
   afterWork(kernel, machine);

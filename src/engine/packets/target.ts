@@ -3,6 +3,7 @@ import type { EndpointSlice, Node, Pod, Service, ServicePort } from '../../model
 import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type Failure, type UsersSpec } from '../../model/views/users.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
+import { extended } from '../api/share.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { RecordType } from '../os/network/messages.ts';
 import { NODE_NAME_SERVER } from '../os/network/outside-names.ts';
@@ -197,7 +198,7 @@ export function targetOf(spec: UsersSpec, site: Site): Target | Failure {
     headers: Object.fromEntries(Object.entries(headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])),
     ...(wanted.isTls && { tls: { serverName: target.host, trusts: 'all' } }),
   };
-  return { ...target, sent };
+  return extended(target, { sent });
 }
 
 /** Who asks for a Gateway asks for the Service of its proxy, at the port of a listener. */
@@ -251,7 +252,7 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
       ? CLOUD_HOST
       : (machineWith(kernel, destination) ?? announcerOf(kernel, destination));
     const first = isOutside ? (spec.via ?? owner ?? entry) : entry;
-    return { ...sender, first, destination, port, host: spec.host ?? host, path };
+    return extended(sender, { first, destination, port, host: spec.host ?? host, path });
   }
   const found = site.get('Service', ...service) as Service | undefined;
   const asked = wanted.port;

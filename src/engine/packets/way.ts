@@ -3,6 +3,7 @@ import type { Endpoint, Hop, Match, Obstacle, Packet, Way } from '../../model/ne
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { dropsNewConnection } from '../components/runtime/connection-table.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { onceForEach } from '../kernel/once-for-each.ts';
 import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
 import { passCloud } from './cloud-network.ts';
 import { Passage } from './filter.ts';
@@ -43,7 +44,8 @@ export function openWay(site: Site, packet: Packet, from: string, first: string,
         ? { matches: [], ...passCloud(kernel, goes) }
         : pass(site, machine, goes, isOwn && machine.podAt(goes.source) === undefined);
     const { pod, to, obstacle, matches } = passed;
-    hops.push({ place: next, afterMs: at, came: goes, goes: passed.goes, matches });
+    // A list that has grown has spare room, and the ways of a thousand requests and all their calls are kept.
+    hops.push({ place: next, afterMs: at, came: goes, goes: passed.goes, matches: matches.slice() });
     if (obstacle !== undefined) return { hops, obstacle };
     goes = passed.goes;
     if (pod !== undefined) {
@@ -53,7 +55,7 @@ export function openWay(site: Site, packet: Packet, from: string, first: string,
     here = next;
     next = to;
   }
-  return { hops };
+  return { hops: hops.slice() };
 }
 
 /** What a machine makes of a packet: it goes to one of its pods, to another machine, to itself, or no further. */
@@ -87,8 +89,7 @@ function throughHooks(site: Site, machine: MachineNetwork, passage: Passage, isO
   if (verdict === 'ACCEPT') verdict = passage.through('filter', isOwn ? 'OUTPUT' : isForMachine ? 'INPUT' : 'FORWARD');
   const stopped = (obstacle: Obstacle): Passed => ({ goes: passage.packet, matches, obstacle });
   if (verdict !== 'ACCEPT') {
-    const { fact } = (matches.at(-1) as Match).rule;
-    const service = 'service' in fact && fact.say !== 'rule-wrong-port' ? fact.service?.split(':')[0] : undefined;
+    const service = serviceOfRule((matches.at(-1) as Match).rule);
     const because = verdict === 'DROP' ? 'dropped' : 'rejected';
     const isUntold = verdict === 'REJECT' && !machine.tellsRefusal(packet.source);
     return stopped({ because, machine: name, ...(service && { service }), ...(isUntold && { isUntold }) });
@@ -99,6 +100,10 @@ function throughHooks(site: Site, machine: MachineNetwork, passage: Passage, isO
   passage.through('nat', 'POSTROUTING');
   return passage.isMasqueraded ? { ...left, goes: masqueraded(passage, machine, left.pod !== undefined) } : left;
 }
+
+const serviceOfRule = onceForEach(({ fact }: Match['rule']): string | undefined =>
+  'service' in fact && fact.say !== 'rule-wrong-port' ? fact.service?.split(':')[0] : undefined,
+);
 
 /** Where it goes from here: to a pod of this machine, or by a route to another one. */
 function leave(site: Site, machine: MachineNetwork, goes: Packet, matches: readonly Match[]): Passed {

@@ -1,4 +1,5 @@
 /** Every request reaches a container here, whoever sends it: users, a pod, a terminal, the API server or the kubelet. */
+import { extended } from '../../api/share.ts';
 import { part } from '../../kernel/parts.ts';
 import { WEBHOOK_AGENT } from '../../os/network/messages.ts';
 import {
@@ -60,7 +61,7 @@ export function receive(
   const isFree = request.isFromKubelet && answer.cpuMs === undefined;
   const taken = isFree ? waitFor(state, row, PROBE, now) : takeWork(state, row, job, now);
   if (answer.delayMs && !isFree) hold(state, row, now + answer.delayMs, now);
-  return taken.waitMs > 0 ? { ...answer, ...taken } : answer;
+  return taken.waitMs > 0 ? extended(answer, taken) : answer;
 }
 
 /** How many times its usual cost an answer has, so long after the server began to listen. */

@@ -1,4 +1,5 @@
 /** What containers have used lately, for the pictures. Nothing is kept for a container whose use has never changed. */
+import { onceForEach } from '../../kernel/once-for-each.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { cpuOf, memoryOf } from './processes.ts';
 import type { Container, ContainerdState, UseRecord, UseSample } from './state.ts';
@@ -10,7 +11,7 @@ const MOST_RECORDS = 64;
 
 const newRecords = defineTable<UseRecord>('containerd/use-records');
 
-const keyOf = ({ podUid, config }: Container): string => `${podUid}/${config.name}`;
+const keyOf = onceForEach(({ podUid, config }: Container): string => `${podUid}/${config.name}`);
 
 const sampleOf = (row: Container, at: number): UseSample => ({
   at,

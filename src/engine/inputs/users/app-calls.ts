@@ -2,6 +2,7 @@
  * The calls that a pod makes while it answers users, when `UsersSpec.followsCalls` is on. They are inferred from its
  * spec, made all at once, and each goes through DNS, rules and policies like any other request.
  */
+
 import type { Service } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { blockTo } from '../../../model/apps/blocked-calls.ts';
@@ -11,6 +12,9 @@ import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { remembered } from '../../../model/objects/remembered.ts';
 import type { CallTally, Failure, UsersSpec } from '../../../model/views/users.ts';
+import type { Sandbox } from '../../components/runtime/state.ts';
+import { onceForEach } from '../../kernel/once-for-each.ts';
+import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import { NOWHERE, type Target, targetOf } from '../../packets/target.ts';
 import { changed, newRequest } from './request.ts';
@@ -47,15 +51,17 @@ export function startCalls(usersState: UsersState, site: Site, served: Request):
   const { now } = site.kernel;
   const left = served.until - now;
   const patienceMs = left - Math.min(MARGIN_MS, left / 5);
-  const started = wanted.map(({ to, service, spec }): StartedCall => {
+  const chain = [...callers, from];
+  const started = wanted.map((planned): StartedCall => {
+    const { to, service } = planned;
     if (service !== undefined && users.calledServices?.[to] !== service)
       users.calledServices = { ...users.calledServices, [to]: service };
-    const target = targetOf(spec, site);
+    const target = targetOfCall(planned, site);
     const isUnsent = 'because' in target;
     const request = Object.assign(newRequest(usersState, undefined, isUnsent ? NOWHERE : target, now, patienceMs), {
       users: users.id,
       lookUp: isUnsent ? undefined : keptName(users, target, now),
-      call: { from, to, caller: served.id, root, callers: [...callers, from] },
+      call: { from, to, caller: served.id, root, callers: chain },
     });
     return { request, failure: isUnsent ? target : undefined };
   });
@@ -69,7 +75,28 @@ export function startCalls(usersState: UsersState, site: Site, served: Request):
 /** The workload of a pod, and the calls that the pod makes for each request. */
 interface Plan {
   readonly from: string;
-  readonly calls: readonly { id: string; to: string; service: Service | undefined; spec: UsersSpec }[];
+  readonly calls: readonly PlannedCall[];
+}
+
+interface PlannedCall {
+  readonly id: string;
+  readonly to: string;
+  readonly service: Service | undefined;
+  readonly spec: UsersSpec;
+  /** Its latest target, if that was a name, and the sandbox whose resolver is asked for it. */
+  named?: { readonly target: Target; readonly sandbox: Sandbox | undefined } | undefined;
+}
+
+/** Within one plan, the target for a name changes only with the pod's sandbox, or when a machine gets that name. */
+function targetOfCall(call: PlannedCall, site: Site): Target | Failure {
+  const { kernel } = site;
+  const sandboxOf = ({ from, source }: Target): Sandbox | undefined => networkOf(kernel, from).sandboxAt(source);
+  const { named } = call;
+  if (named && named.sandbox === sandboxOf(named.target) && !kernel.machines.has(named.target.host))
+    return named.target;
+  const target = targetOf(call.spec, site);
+  call.named = 'question' in target ? { target, sandbox: sandboxOf(target) } : undefined;
+  return target;
 }
 
 interface Plans {
@@ -122,8 +149,10 @@ function withOpenPortFirst(
   return { ...service, spec: { ...service.spec, ports: [...open, ...ports] } };
 }
 
-function keptName({ knownToPods }: Users, { source, host }: Target, now: number): Request['lookUp'] {
-  const known = knownToPods?.[`${source} ${host}`];
+const nameKeyOf = onceForEach(({ source, host }: Target): string => `${source} ${host}`);
+
+function keptName({ knownToPods }: Users, target: Target, now: number): Request['lookUp'] {
+  const known = knownToPods?.[nameKeyOf(target)];
   return known && known.until > now ? known.lookUp : undefined;
 }
 
@@ -132,7 +161,7 @@ function keepName(users: Users, { lookUp, target, sentAt }: Request, { to }: App
   if (lookUp.records[0] !== users.calledServices?.[to]?.spec.clusterIP) return;
   users.knownToPods ??= {};
   const until = sentAt + lookUp.ttl * 1000;
-  users.knownToPods[`${target.source} ${target.host}`] = { lookUp: { ...lookUp, queries: 0 }, until };
+  users.knownToPods[nameKeyOf(target)] = { lookUp: { ...lookUp, queries: 0 }, until };
 }
 
 /** Counts a call that is over. Returns the request that it was made for, once that waits for no other. */
@@ -164,7 +193,11 @@ function countCall(users: Users, { end, endsAt, failure, inner }: Request, { fro
   const latest = isFailed ? (inner?.failure ?? failure) : before;
   users.calls ??= {};
   users.calls[id] = {
-    ...{ from, to, made: made + 1, failed: failed + Number(isFailed), lastAt: endsAt ?? 0 },
+    from,
+    to,
+    made: made + 1,
+    failed: failed + Number(isFailed),
+    lastAt: endsAt ?? 0,
     recent: [...recent.slice(1 - RECENT), isFailed],
     ...(latest && { failure: latest }),
   };

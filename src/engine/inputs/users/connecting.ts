@@ -1,5 +1,5 @@
 /** From a request's first packet, through its name server, to the process that accepts it. */
-import type { Packet } from '../../../model/network/packet.ts';
+import type { Packet, Way } from '../../../model/network/packet.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { USUAL_RESOLVER } from '../../os/network/resolver.ts';
@@ -61,9 +61,7 @@ export function send(runner: Runner, request: Request): void {
       : openAgain(runner.site, packet, target.from, target.first, request.way, sinceMs);
   const ms = (way.hops.at(-1)?.afterMs ?? sinceMs) - sinceMs;
   const went =
-    target.portThen !== undefined && isLookUp(request)
-      ? changed(request, { way })
-      : named(runner, changed(request, { way }));
+    target.portThen !== undefined && isLookUp(request) ? changed(request, { way }) : named(runner, request, way);
   if (way.obstacle === undefined) connect(runner, went, ms);
   else if (way.obstacle.because === 'rejected' && (!way.obstacle.isUntold || isBesideUsers(runner, went)))
     refuse(runner, went, way.obstacle, ms);
@@ -79,11 +77,11 @@ function isBesideUsers(runner: Runner, request: Request): boolean {
   return runner.usersState.users.some(({ isAsking, spec }) => isAsking && (spec.from ?? OUTSIDE) === OUTSIDE);
 }
 
-/** Notes who is to answer, once that is known. */
-function named(runner: Runner, request: Request): Request {
-  const endpoint = endpointOf(runner.kernel, request.way) ?? null;
-  if (endpoint?.address === request.endpoint?.address) return request;
-  const named = changed(request, { endpoint });
+/** Notes its way, and who is to answer, once that is known. */
+function named(runner: Runner, request: Request, way: Way): Request {
+  const endpoint = endpointOf(runner.kernel, way) ?? null;
+  if (endpoint?.address === request.endpoint?.address) return changed(request, { way });
+  const named = changed(request, { way, endpoint });
   const users = usersOf(runner, request);
   if (users === undefined) return named;
   for (const what of request.isLost ? (['sent', 'lost'] as const) : (['sent'] as const)) {
@@ -148,7 +146,12 @@ function lookUp(runner: Runner, request: Request, machine: string, ms: number, s
   }
   // The resolver opens a new socket for each name.
   if (answer.queries > 1 && !request.isKept) trackAlong(runner.kernel, request.way, request.packet, answer.queries - 1);
-  later(runner, 'named', tookMs, { ...request, lookUp: answer, ...(waitMs > 0 && { server, isSlow: true }) });
+  later(
+    runner,
+    'named',
+    tookMs,
+    waitMs > 0 ? { ...request, lookUp: answer, server, isSlow: true } : changed(request, { lookUp: answer }),
+  );
 }
 
 /** A replica that has kept a query waiting may have ended meanwhile. */

@@ -1,5 +1,7 @@
 /** A request has reached its server, which answers it or first asks others. */
+
 import type { Failure } from '../../../model/views/users.ts';
+import { extended } from '../../api/share.ts';
 import { ANSWER_MS } from '../../components/runtime/work/take.ts';
 import { type HttpQuestion, type HttpReply, NO_ANSWER } from '../../os/shell/network.ts';
 import { answerOf, connectFor, isProxy, isServing, withOomKill } from '../../packets/servers.ts';
@@ -33,7 +35,13 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
   if (upstream === undefined && !isProxy(kernel, machine, request.server, asked.port) && makeCalls(runner, served))
     return;
   const calledMs = upstream || request.calls ? kernel.now - (request.servedAt ?? kernel.now) : 0;
-  const answer = answerOf(kernel, machine, request.server, calledMs > 0 ? { ...asked, calledMs } : asked, upstream);
+  const answer = answerOf(
+    kernel,
+    machine,
+    request.server,
+    calledMs > 0 ? extended(asked, { calledMs }) : asked,
+    upstream,
+  );
   const users = answer?.route === undefined ? undefined : usersOf(runner, request);
   if (users) users.route = answer?.route;
   const service = failedCallOf(request)?.call?.to;
@@ -48,8 +56,9 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
     sendFromPod(runner, machine, connect, carried === undefined ? script : { ...script, carried });
   } else if (answer !== undefined && (answer.status !== NO_ANSWER || request.script)) {
     const { delayMs = 0, waitMs = 0, slowedBy } = answer;
-    const slow = delayMs + waitMs > 0 && !request.script?.replyTo ? { ...served, isSlow: true as const } : served;
-    const waited = slowedBy ? { ...slow, slowedBy } : slow;
+    const slow =
+      delayMs + waitMs > 0 && !request.script?.replyTo ? extended(served, { isSlow: true as const }) : served;
+    const waited = slowedBy ? extended(slow, { slowedBy }) : slow;
     const answered = answeredWith(unlost(runner, waited), answer.status, answer.body, answer.headers);
     endLater(
       runner,
