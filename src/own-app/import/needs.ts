@@ -164,18 +164,30 @@ export const makersOf = ({ objects }: App, name: string): KubernetesObject[] =>
     .filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
 
 /** The keys of Secrets and ConfigMaps that a pod's variables and volumes require. */
-export function keysNamedIn(value: unknown, field = ''): { kind: string; name: string; key: string }[] {
-  if (typeof value !== 'object' || value === null) return [];
-  if (!/^(secret|configMap)(KeyRef)?$/.test(field))
-    return Object.entries(value).flatMap(([name, inner]) => keysNamedIn(inner, name));
-  const fields = value as Fields;
-  const holder = {
-    kind: field.startsWith('secret') ? 'Secret' : 'ConfigMap',
-    name: String(fields.secretName ?? fields.name),
+export function keysNamedIn(spec: unknown): NamedKey[] {
+  const keys: NamedKey[] = [];
+  const visit = (value: unknown, field: string): void => {
+    if (typeof value !== 'object' || value === null) return;
+    if (/^(secret|configMap)(KeyRef)?$/.test(field)) keys.push(...keysOfSource(value as Fields, field));
+    else if (Array.isArray(value)) for (const item of value) visit(item, '');
+    else for (const name in value) visit((value as Fields)[name], name);
   };
+  visit(spec, '');
+  return keys;
+}
+
+interface NamedKey {
+  readonly kind: string;
+  readonly name: string;
+  readonly key: string;
+}
+
+function keysOfSource(fields: Fields, field: string): NamedKey[] {
+  const kind = field.startsWith('secret') ? 'Secret' : 'ConfigMap';
+  const name = String(fields.secretName ?? fields.name);
   return fields.optional
     ? []
-    : [fields, ...listAt(fields, 'items')].flatMap(({ key }) => (key ? { ...holder, key: String(key) } : []));
+    : [fields, ...listAt(fields, 'items')].flatMap(({ key }) => (key ? { kind, name, key: String(key) } : []));
 }
 
 export function accounts(app: App): Assumption {

@@ -47,9 +47,8 @@ export function flushDisks(state: ContainerdState): Effect[] {
 const toDisk = (access: DiskAccess): Effect => send(CLOUD, access);
 
 function contentOf({ files }: ContainerdState, root: string): DiskContent {
-  const folders = [...files.indexValues('directory')].filter(
-    (folder) => folder === root || folder.startsWith(`${root}/`),
-  );
+  const inside = `${root}/`;
+  const folders = [...files.indexValues('directory')].filter((folder) => folder === root || folder.startsWith(inside));
   const below = folders.flatMap((folder) => [...files.keysBy('directory', folder)]).sort();
   const paths = files.get(root)?.mode === undefined ? below : [root, ...below];
   return Object.fromEntries(paths.map((path) => [path.slice(root.length), files.get(path) ?? {}]));

@@ -121,7 +121,7 @@ function sourceRanges(ranges: readonly string[]): readonly string[] {
 }
 
 function endpointsOf(slices: readonly EndpointSlice[], portName: string, protocol: string): readonly Endpoint[] {
-  const all = slices.flatMap((slice) => endpointsIn(slice, portName, protocol));
+  const all = ([] as Endpoint[]).concat(...slices.map((slice) => endpointsIn(slice, portName, protocol)));
   // The sort is stable, so that of an address that is there twice the first slice's stays; sorted runs cost it little.
   if (slices.length > 1) all.sort(byEndpointKey);
   return all.filter(({ key }, i) => i === 0 || key !== all[i - 1]?.key);
