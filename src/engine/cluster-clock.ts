@@ -61,7 +61,7 @@ export class ClusterClock extends ClusterQueries {
   protected readonly loop: EventLoop;
   /** @internal */
   protected recovery: CrashRecovery | undefined;
-  /** @internal It may only read the cluster, and a copy does not inherit it. */
+  /** It may only read the cluster, and a copy does not inherit it. */
   afterMessage: (() => void) | undefined;
   /** True during a replay after a crash, whose messages the observers have seen already. */
   private isReplaying = false;

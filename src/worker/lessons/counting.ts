@@ -155,6 +155,16 @@ export const loadsOf = (cluster: SimulatedCluster, which: string, condition: Con
     pods: podsOf(cluster, which, condition).map(({ metadata }) => keyOf('Pod', metadata.namespace, metadata.name)),
   });
 
+/** For how many whole seconds up to now every request was answered. */
+export function secondsAnswered(cluster: SimulatedCluster): number {
+  const streaks = cluster.users().map(({ seconds }) => {
+    const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
+    return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)
+      .length;
+  });
+  return streaks.length === 0 ? 0 : Math.min(...streaks);
+}
+
 const LOAD_SECONDS = 5;
 
 /** One figure of what users have got in the last seconds. */

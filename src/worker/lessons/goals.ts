@@ -2,6 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData, Streak } from '../../model/lessons/calls.ts';
 import { type Conditions, filled, GOAL_SECONDS, type Goal } from '../../model/lessons/lesson.ts';
+import { secondsAnswered } from './counting.ts';
 import { breachOf } from './invariants.ts';
 import { lostConditionsOf, relapseOf } from './lasting.ts';
 import { isTriedInCopy, runInCopy } from './probes.ts';
@@ -29,16 +30,6 @@ function streakNow(watch: Watch, { until, also, seconds: wanted = GOAL_SECONDS }
   if (until === undefined) return { seconds, lacksRest: false, isMet: seconds >= wanted };
   const isMet = lasts(new Watch(cluster.fork(), start), [until, also ?? []].flat(), wanted);
   return { seconds: isMet ? wanted : 0, lacksRest: false, isMet };
-}
-
-/** For how many whole seconds up to now every request was answered. */
-function secondsAnswered(cluster: SimulatedCluster): number {
-  const streaks = cluster.users().map(({ seconds }) => {
-    const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
-    return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)
-      .length;
-  });
-  return streaks.length === 0 ? 0 : Math.min(...streaks);
 }
 
 /** A pod that keeps crashing is ready now and then, so a condition has to go on holding in a copy that is left alone. */

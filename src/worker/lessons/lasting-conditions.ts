@@ -10,7 +10,7 @@ import { READS } from './under-way.ts';
 import type { Watch } from './watch.ts';
 
 /** What a goal without `until` asks for. */
-const SERVED: Condition = { load: 'failing', count: 0 };
+export const SERVED: Condition = { load: 'failing', count: 0 };
 
 export const leavesOf = (condition: Condition): Condition[] =>
   (condition.any ?? condition.not)

@@ -4,9 +4,10 @@ import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Condition, Files } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
+import { secondsAnswered } from './counting.ts';
 import { valuesAt } from './fields.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';
-import { lastingConditionsOf, nameOf, podsConcerned } from './lasting-conditions.ts';
+import { lastingConditionsOf, nameOf, podsConcerned, SERVED } from './lasting-conditions.ts';
 import { type LessonHost, lessonHostOf, Performer } from './performer.ts';
 import { isTriedInCopy } from './probes.ts';
 import { READS } from './under-way.ts';
@@ -75,8 +76,10 @@ function tryReplacing(watch: Watch, conditions: readonly Condition[], isGoal: bo
   copy.advance(STOPPING_MS);
   const delays = valuesAt(concerned, '*.spec.containers.*.*.initialDelaySeconds'.split('.')).map(Number);
   const end = copy.now + RECOVERY_MS + 1000 * Math.min(600, Math.max(0, ...delays));
+  const holds = (one: Condition): boolean =>
+    one === SERVED ? 1000 * secondsAnswered(copy) >= LOOK_EVERY_MS : later.holds(one);
   const unmet = (isCostly: boolean): Condition[] =>
-    conditions.filter((one) => isTriedInCopy(one) === isCostly && !later.holds(one));
+    conditions.filter((one) => isTriedInCopy(one) === isCostly && !holds(one));
   for (let steadySince = copy.now; ; copy.advance(LOOK_EVERY_MS)) {
     const cheap = unmet(false);
     const isDue = cheap.length === 0 ? copy.now >= steadySince + STEADY_MS : copy.now >= end;
