@@ -3,8 +3,7 @@ import { findings } from './findings.ts';
 import { kept } from './free-play.ts';
 import { hold } from './hold.ts';
 import { button, node, object, service } from './locators.ts';
-import { skipAhead } from './time.ts';
-import { like, pattern, say } from './words.ts';
+import { pattern, say } from './words.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -16,7 +15,7 @@ const SOME_FAIL = say('ideas/shopfront.fare', { percent: 67 });
 const GREETING = 'Espresso 2 €';
 const QUESTION = say('visit.steps.start.title');
 
-test('by keyboard: a plug, the repair, one part at a time, and the same run in the full page', {
+test('by keyboard: a plug, the map one part at a time, and the same run in the full page', {
   tag: '@quick',
 }, async ({ page }) => {
   await page.goto('index.html');
@@ -31,41 +30,41 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await expect(page.getByText(SOME_FAIL)).toBeVisible();
   await button(page, say('visit.guesses.hour')).press('Enter');
   await expect(page.getByText(say('visit.steps.noticing.lead'))).toBeVisible();
-  await skipAhead(page, 55);
-  await expect(button(page, say('visit.waitAndSee'))).toBeFocused();
+  await expect(button(page, say('visit.how'))).toBeFocused({ timeout: 60_000 });
   await page.keyboard.press('Enter');
-  await expect(page.getByText(pattern`^${like('ideas/cluster.waitsFor', { time: /\d:\d\d/ })}$`)).toBeVisible();
-  await skipAhead(page, 290);
-  await expect(button(page, say('visit.whoFixed'))).toBeFocused();
-  await page.keyboard.press('Enter');
-  const part = (id: string) => page.locator(`[data-part="${id}"]`);
+  const part = (id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
   const next = () => button(page, say('visit.next')).press('Enter');
-  await expect(part('report/kind-worker2')).toBeVisible();
+  const rules = part('rules/kind-worker');
+  await expect(part('Service/default/shop')).toBeVisible();
+  for (const added of [rules, part('apiserver'), part('controller-manager')]) {
+    await expect(added).toHaveCount(0);
+    await next();
+    await expect(added).toBeVisible();
+  }
   await next();
-  await expect(part('card/silent')).toBeVisible();
-  await next();
-  await expect(page.locator('[data-part^="lost/"]')).toHaveCount(1);
   // The pods stand in the order of their nodes.
   await object(page, 'Pod', 'shop').first().press('Enter');
   await expect(page.getByText(say('visit.turns.missed.works'))).toBeVisible();
   await object(page, 'Pod', 'shop').nth(1).press('Enter');
-  await expect(part('kube-proxy@kind-worker')).toBeVisible();
-  await expect(page.locator('[data-part^="lost/"]')).toHaveCount(0);
+  await expect(page.getByText(say('visit.steps.endpoint.lead', { ready: 2, all: 3 }))).toBeVisible();
+  await expect(rules).not.toContainText('50');
   await next();
-  await button(page, say('visit.turns.routed.answers.create.caption')).press('Enter');
+  await expect(part('kube-proxy@kind-worker')).toBeVisible();
+  await expect(rules).toContainText('50');
+  await next();
+  await expect(heading(page, say('visit.steps.wanted.title'))).toBeVisible();
+  await next();
+  await button(page, say('visit.turns.wanted.answers.create.caption')).press('Enter');
+  await expect(heading(page, say('visit.steps.created.title'))).toBeVisible({ timeout: 60_000 });
   await next();
   await node(page, 'kind-worker2').press('Enter');
   await expect(page.getByText(say('visit.turns.created.off'))).toBeVisible();
   await node(page, 'kind-worker3').press('Enter');
-  const verdict = page.getByText(like('visit.steps.placed.lead', { node: /worker\d?/ }));
-  const [chosen] = /worker\d?/.exec(await verdict.innerText()) ?? [];
+  await expect(part('scheduler')).toBeVisible();
   await next();
-  await button(page, new RegExp(`^kubelet .*kind-${chosen},`)).press('Enter');
-  await expect(part('card/running')).toBeVisible();
+  await expect(part('kubelet@kind-worker')).toBeVisible();
   await expect(part('etcd')).toHaveCount(0);
   await next();
-  await button(page, say('visit.turns.started.answers.nobody.caption')).press('Enter');
-  await expect(page.locator('[data-part=etcd]')).toBeVisible();
   await expect(page.getByRole('link', { name: say('visit.startCourse') })).toBeFocused();
   await expect(page.getByRole('link', { name: say('visit.startCourse') })).toHaveAttribute(
     'href',
@@ -74,12 +73,11 @@ test('by keyboard: a plug, the repair, one part at a time, and the same run in t
   await button(page, /^etcd/).press('Enter');
   await expect(page.getByText(say('visit.jobs.etcd'))).toBeVisible();
   await button(page, say('visit.explore')).press('Enter');
-  await expect(page.locator('[data-view]')).toHaveAttribute('data-view', 'map');
-  await expect(page.getByText(GREETING)).toBeVisible();
+  await expect(page.locator('[data-stage] [data-view]')).toHaveAttribute('data-view', 'machines');
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await expect(service(page, 'shop')).toBeVisible();
   // The tab saves its run a moment after each change, and opens it again in the view that it has saved.
-  await kept(page, '"view":"map"');
+  await kept(page, '"view":"machines"');
   await page.goto('index.html');
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 });
@@ -98,9 +96,29 @@ test('a plug can be pulled before the engine is there, and nothing of the full p
   release();
   await expect(heading(page, say('visit.steps.noticed.title'))).toBeVisible({ timeout: 60_000 });
   await button(page, say('visit.back')).click();
-  await expect(page.getByText(say('visit.steps.cut.lead', { count: 1 }))).toBeVisible();
+  await expect(page.getByText(say('visit.steps.cut.lead'))).toBeVisible();
   await button(page, say('visit.back')).click();
   await expect(heading(page, QUESTION)).toBeVisible();
+});
+
+test('a second plug leaves the script, and the browser’s Back returns to the step', { tag: '@long' }, async ({
+  page,
+}) => {
+  const step = heading(page, say('visit.steps.service.title'));
+  await page.goto('index.html');
+  await plug(page, 'kind-worker').click();
+  await button(page, say('visit.guesses.minute')).click();
+  await button(page, say('visit.how')).click({ timeout: 60_000 });
+  await expect(step).toBeVisible();
+  await plug(page, 'kind-worker3').click();
+  await expect(page.getByText(say('visit.detour.off', { count: 2 }))).toBeVisible();
+  await button(page, say('visit.detour.back')).click();
+  await expect(plug(page, 'kind-worker3')).toBeVisible();
+  expect(await findings(page)).toEqual([]);
+  await page.getByRole('link', { name: say('visit.learn'), exact: true }).click();
+  await page.waitForURL(/learn/);
+  await page.goBack();
+  await expect(step).toBeVisible({ timeout: 60_000 });
 });
 
 test('Back from Learn leads to the unfinished tour, also if the tour had not arrived', { tag: '@long' }, async ({

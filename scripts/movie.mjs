@@ -11,14 +11,24 @@ const WINDOW = { width: 1100, height: 680 };
 const FRAME_MS = 160;
 const READING_MS = 2_200;
 
+/** Each step, and the button that leads on from it. */
+const PRESSES = [
+  ['start', /^Pull the plug of kind-worker2(?!\d)/],
+  ['cut', /^About a minute/],
+  ['noticed', /^How did it do that/],
+  ...['service', 'rules', 'board', 'missed'].map((step) => [step, /^Next/]),
+  ['missed', /^Pod /, 1],
+  ['endpoint', /^Next/],
+];
+
 async function play(page) {
-  for (const name of [/^Pull the plug of kind-worker2(?!\d)/, /^About a minute/, /^Wait and see/]) {
-    const button = page.getByRole('button', { name });
+  for (const [step, name, place = 0] of PRESSES) {
+    const button = page.locator(`[data-step=${step}]`).getByRole('button', { name }).nth(place);
     await button.waitFor();
     await page.waitForTimeout(READING_MS);
     await button.click();
   }
-  await page.getByRole('button', { name: 'Who fixed that?' }).waitFor();
+  await page.locator('[data-step=routed]').waitFor();
   await page.waitForTimeout(READING_MS);
 }
 

@@ -22,10 +22,12 @@ export interface Focus {
   /** A lesson shows only these parts, and points at these. The names are those of docs/teachers/lessons.md. */
   readonly only?: readonly string[];
   readonly points?: readonly string[];
-  /** The map leaves these out although its layers have them: the system's band, the rows' headings, or an agent. */
+  /** The map leaves these out although its layers have them: `system`, `entrances`, `workloads`, or an agent. */
   readonly without?: readonly string[];
   /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
   readonly commandsFrom?: number;
+  /** The controls that a lesson's stop names, also where it allows all others. */
+  readonly touch?: readonly string[];
   /** What the reader has folded, unfolded or paged to, by the name that the `choose` action gave. */
   readonly choices?: Readonly<Record<string, string>>;
   /** Objects that are not applied. The Apps view draws them among the others. */

@@ -124,7 +124,8 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
   );
 
   const hasBars = layers.has('traffic') || layers.has('rules');
-  const entrances = layers.has('traffic') ? entrancesOf(state).filter(({ service }) => state.object(service)) : [];
+  const hasEntrances = layers.has('traffic') && !focus.without?.includes('entrances');
+  const entrances = hasEntrances ? entrancesOf(state).filter(({ service }) => state.object(service)) : [];
   const drawn = new Set([
     ...all.flatMap(({ id, namespace }) => [id, `Namespace//${namespace}`]),
     ...entrances.map(({ key }) => key),

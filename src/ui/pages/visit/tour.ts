@@ -229,7 +229,12 @@ export class Tour {
         trail = await this.#trailSince(cut?.at ?? 0);
         if (mirror.now > (cut?.at ?? 0) + 2 * AFTERMATH_MS) throw new Error(`The run has no moment for ${step}.`);
       }
-      await this.#stepper.goTo(this.#timeOf(from, trail) as number);
+      const [start, end] = [from, to].map((moment) => this.#timeOf(moment, trail)) as [number, number];
+      // A jump holds up the clock for a moment, so there is none if the step is near, or has enough of its time left.
+      const isNear =
+        mirror.now > start - STRIDE_MS &&
+        mirror.now <= start + Math.max(0, Math.min(STRIDE_MS, end - start - STRIDE_MS));
+      await (isNear ? this.#stepper.passTo(start) : this.#stepper.goTo(start));
     } finally {
       this.isSeeking = false;
     }
