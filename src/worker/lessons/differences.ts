@@ -38,12 +38,16 @@ function agree(expected: Observation | undefined, found: Observation | undefined
 /** By the ids of the observations. */
 export function differencesOf(own: Moment, script: Moment): Map<string, Difference> {
   const [found, expected] = [observe(own.cluster, own.start), observe(script.cluster, script.start)];
-  let open = [...expected].filter(([id, one]) => (found.has(id) ? !agree(one, found.get(id)) : one.what === 'exists'));
+  // The script may end just before its users recover, so an outage is compared with what follows.
+  const isOutage = ({ what, value }: Observation): boolean => what === 'served' && value !== 'all';
+  let open = [...expected].filter(([id, one]) =>
+    found.has(id) ? isOutage(one) || !agree(one, found.get(id)) : one.what === 'exists',
+  );
   if (open.length === 0) return new Map();
   const later = futures.get(script.cluster) ?? [...futureOf(script)];
   futures.set(script.cluster, later);
   const isInScript = (id: string, seen: Observations): boolean =>
-    [expected, ...later].some((one) => agree(one.get(id), seen.get(id)));
+    (id === 'served' ? later : [expected, ...later]).some((one) => agree(one.get(id), seen.get(id)));
   open = open.filter(([id]) => !isInScript(id, found));
   const future = futureOf(own);
   while (open.some(([, { what }]) => PASSING.includes(what))) {
@@ -55,7 +59,8 @@ export function differencesOf(own: Moment, script: Moment): Map<string, Differen
   return new Map(
     open.map(([id, one]) => {
       const isChoice = before.get(id)?.value !== one.value;
-      return [id, { ...(found.get(id) ?? { ...one, value: 0 }), expected: one.value, isChoice }];
+      const { value } = (isOutage(one) && later.at(-1)?.get(id)) || one;
+      return [id, { ...(found.get(id) ?? { ...one, value: 0 }), expected: value, isChoice }];
     }),
   );
 }

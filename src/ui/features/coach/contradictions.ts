@@ -50,7 +50,7 @@ function matters({ what, name, value, expected, isChoice }: Difference, text: st
       return mentions(text, String(expected).split(':').slice(-1));
     case 'nodesOff':
     case 'cordoned':
-      return mentions(text, [...wordsFor('nodes'), ...name.split(', ')]);
+      return mentions(text, [...wordsFor(what === 'cordoned' ? 'placement' : 'nodes'), ...name.split(', ')]);
     case 'served':
       return expected === 'all' || mentions(text, wordsFor('requests'));
     case 'failed':
