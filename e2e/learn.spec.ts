@@ -2,9 +2,10 @@ import { expect, test } from '@playwright/test';
 import { EXAMPLE } from '../src/lessons/test-example.ts';
 import { findings } from './findings.ts';
 import { webService } from './free-play.ts';
-import { answerText, builtIn, hintText, rightAnswer, shown, stopAt } from './lesson-text.ts';
+import { press, run } from './keys.ts';
+import { answerText, builtIn, hintText, rightAnswer, shown, stopAt, taskText } from './lesson-text.ts';
 import { button, service } from './locators.ts';
-import { waitUntil } from './steps.ts';
+import { ONWARD, waitUntil } from './steps.ts';
 import { like, pattern, say } from './words.ts';
 
 test('a chapter is finished by keys and the live region alone, and asked about a day later', { tag: '@quick' }, async ({
@@ -18,13 +19,19 @@ test('a chapter is finished by keys and the live region alone, and asked about a
   expect(await findings(page)).toEqual([]);
   await page.getByRole('link', { name: say('learn.startPart', { place: 1 }) }).press('Enter');
   const spoken = page.getByRole('status').last();
-  await expect(spoken).toContainText(say('lesson.place', { place: 1, count: 5, name: stopAt(chapter, 1).name }));
+  await expect(spoken).toContainText(taskText(stopAt(chapter, 1), 1));
+  const tasks = chapter.stops.flatMap((stop) => stop.tasks ?? []);
   const heard: string[] = [];
   while (heard.at(-1) !== done) {
-    await expect(spoken).not.toHaveText(heard.at(-1) ?? '');
+    await expect(spoken).not.toHaveText(heard.at(-1) ?? '', { timeout: 30_000 });
     const text = (await spoken.textContent()) ?? '';
     heard.push(text);
     if (['', done, say('lesson.watch')].includes(text)) continue;
+    if (like('tasks.count').test(text)) {
+      if (tasks[0] && text.includes(shown(tasks[0].text))) await run(page, String(tasks.shift()?.solution[0]));
+      else if (chapter.stops.some((stop) => text.includes(shown(stop.say)))) await press(page, ONWARD);
+      continue;
+    }
     await page.keyboard.type(text.match(typing)?.groups?.command ?? '');
     await page.keyboard.press(like('lesson.spoken.answer', { key: 2 }).test(text) ? '2' : 'Enter');
   }

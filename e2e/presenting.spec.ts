@@ -198,8 +198,8 @@ test.describe('from the back row', () => {
     const task = page.getByText(taskText(stop, 1)).first();
     await expect(task).toBeVisible();
     await button(page, PRESENT).click();
-    const served = `${say('ideas/shopfront.who', { percent: 100 })} ${say('ideas/shopfront.fare', { percent: 100 })}`;
-    for (const text of [task, page.getByText(shown(stop.intro)), page.getByText(served)])
+    const served = say('map.users.served', { percent: 100 });
+    for (const text of [task, page.getByText(shown(stop.intro)), page.getByText(served).first()])
       await expect(text).toBeVisible();
     await expect(button(page, say('ideas/stage.examples'))).toBeHidden();
     await isReadable(page);

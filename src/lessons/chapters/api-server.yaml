@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: API server
 tagline: Why does everything go through the API server?
 description: The components of Kubernetes do not give each other orders. They read and write through the API server, which checks every request and notifies everyone who watches.
-minutes: 6
+minutes: 7
 parts: [apiserver]
 learned:
   - Name the checks that every request has to pass.
@@ -14,7 +15,8 @@ commands:
 cluster: { workers: 2 }
 stops:
   - name: Everything is an object
-    view: idea/cluster
+    view: map
+    choices: { layers: 'components' }
     show: [kubectl, controller-manager, scheduler, workers, kubelet]
     intro: You want to open a shop. You never tell a computer to run it. You put a note on the cluster’s noticeboard, the API server.
     docker: The Docker daemon also takes your requests, but it does the work itself.
@@ -40,8 +42,15 @@ stops:
     notes: Mention that objects are also validated. Mutating admission runs before validation, and validating admission after it.
 
   - name: A stolen key
-    view: idea/cluster
-    show: [kubectl, workers, kubelet]
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, controller-manager, scheduler, workers, kubelet, users]
+    objects: [Deployment, Service, Pod]
+    prepare:
+      - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
     intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of kind-worker, and tries to close worker2.
     question:
       ask: With the credentials of one node, somebody tries to change another node. Does it work?
@@ -65,7 +74,7 @@ stops:
     say: The cluster’s own components pass the same checks as you. With a single entry point, there is only one place to secure.
 
   - name: A new pod arrives
-    show: [kubectl, controller-manager, scheduler, workers, kubelet]
+    choices: { layers: 'traffic,components' }
     intro: The shop needs a second pod, and the scheduler has to pick a node for it. But first it has to hear of it.
     question:
       ask: How soon does the scheduler act on a new pod?
@@ -80,7 +89,9 @@ stops:
         - text: At its next round, once a minute
           reply: There are no rounds. It is told of each pod as soon as that is stored.
           happens: { seconds: 30.. }
-      evidence: { text: 'The dotted arrow is the news of the pod, on its way to the scheduler.' }
+      evidence:
+        text: The outlined scheduler has already given the new pod a node.
+        look: [scheduler]
     typed: true
     do:
       - kubectl scale deployment shop --replicas=2
@@ -88,6 +99,7 @@ stops:
     say: 'The scheduler asked once to be told of every change to pods. That open request is a watch, and every component has some.'
 
   - name: Cut the scheduler off
+    choices: { layers: 'traffic,components' }
     prepare:
       - wait: { pods: app=shop, are: ready, count: 2 }
     intro: Now cut the scheduler’s connection to the API server. It can still reach both workers. We then ask for a third pod.
@@ -115,6 +127,7 @@ stops:
     say: Components only work together through the API server. The two pods that already run are not affected.
 
   - name: After an outage
+    choices: { layers: 'traffic,components' }
     intro: The third pod is still waiting. It was announced while the scheduler could not listen.
     question:
       ask: The scheduler was cut off when a pod was created. What happens when it is back?
@@ -136,3 +149,29 @@ stops:
       - heal: all
     until: { pods: app=shop, are: ready, count: 3 }
     say: There are no orders to miss. A component that starts reads the desired state, and watches from there. So any component can crash and recover.
+
+  - name: Switch it off
+    choices: { layers: 'traffic,components' }
+    touch: [switch/apiserver]
+    speed: 2
+    intro: Every component depends on the API server. Find out whether your customers do.
+    tasks:
+      - text: Press the switch on the API server, and watch the customers.
+        until: { running: apiserver, count: 0 }
+        solution:
+          - break: { kind: component-crash, target: apiserver, stay: true }
+      - text: Try to list the pods.
+        example: kubectl get pods
+        afterPrevious: true
+        until: [{ running: apiserver, count: 0 }, { output: refused }]
+        hints:
+          - when: { running: apiserver }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl get pods
+      - text: Switch it on again.
+        afterPrevious: true
+        until: [{ running: apiserver }, { succeeds: kubectl get pods }]
+        solution:
+          - heal: all
+    say: Without the API server, nobody can read or change an object. Containers keep running, and customers’ requests never pass through it.

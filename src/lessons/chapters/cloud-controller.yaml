@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: Cloud controller
 tagline: Who orders a load balancer?
 description: Kubernetes has no load balancers or machines of its own. The cloud controller manager gets both from the cloud provider, and reports back.
@@ -13,8 +14,10 @@ commands:
 cluster: { profile: cloud }
 stops:
   - name: A public address, please
-    view: idea/entrances/Service/default/shop
-    touch: [type/LoadBalancer]
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [cloud, workers, users]
+    touch: [switch/cloud-controller-manager]
     prepare:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
       - kubectl expose deployment shop --port=80 --target-port=8080
@@ -24,21 +27,40 @@ stops:
     intro: Your shop runs on rented machines, but nobody on the internet can get in. The type of its Service decides who can.
     docker: This is the cloud’s version of publishing a port with `-p`.
     tasks:
+      - text: First see what Kubernetes can do alone. Press the switch on the cloud controller.
+        until: { running: cloud-controller-manager, count: 0 }
+        solution:
+          - break: { kind: component-crash, target: cloud-controller-manager, stay: true }
       - text: Switch the type to LoadBalancer.
+        example: kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}'
+        afterPrevious: true
         until: { objects: Service/shop, where: { spec.type: LoadBalancer } }
-        solution: ['kubectl patch service shop -p ''{"spec":{"type":"LoadBalancer"}}''']
-    say: Kubernetes has no public addresses to give out. One has just been ordered from the cloud, and it is pending until the cloud delivers.
+        solution:
+          - kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}'
+      - text: Look for its public address.
+        example: kubectl get service shop
+        afterPrevious: true
+        until: [{ running: cloud-controller-manager, count: 0 }, { ran: kubectl get, contains: LoadBalancer }]
+        mark: pending
+        hints:
+          - when: { running: cloud-controller-manager }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl get service shop
+    say: Kubernetes has no public addresses to give out. The address stays pending until somebody orders one from the cloud.
 
   - name: Between cluster and cloud
+    choices: { layers: 'traffic,components' }
     intro: The cloud controller manager watches for such Services. It speaks to the API server on one side, and to the cloud on the other.
-    button: Wait for the cloud
+    button: Start it again
+    buttonAt: cloud-controller-manager
     do:
-      - sleep 45; kubectl get service shop
+      - heal: all
     until: [{ objects: Service/shop, where: { status.loadBalancer.ingress: '*' } }, { requests: answered, count: 3.. }]
     say: The cloud built a load balancer in front of the nodes. The controller wrote its address into the Service.
 
   - name: When the order goes wrong
-    view: idea/entrances/Service/default/outlet
+    choices: { layers: 'traffic,components' }
     prepare:
       - break: { kind: cloud-api-error }
       - kubectl expose deployment shop --name=outlet --port=80 --target-port=8080 --type=LoadBalancer
@@ -64,8 +86,7 @@ stops:
     say: The controller tries again until it works. Without such a controller, as in a cluster on a laptop, the address stays pending for ever.
 
   - name: A machine vanishes
-    view: idea/cluster
-    show: [controller-manager, scheduler, cloud, workers, kubelet]
+    choices: { layers: 'traffic,components' }
     intro: The cluster gives an unreachable node almost six minutes, because it might come back. Now delete a worker’s machine in the cloud.
     question:
       ask: The cloud deletes a node’s machine. When is its pod replaced?
@@ -89,7 +110,7 @@ stops:
     say: When the heartbeats stopped, the controller asked the cloud. The machine was gone for good, so it deleted the Node without waiting.
 
   - name: Deleting the Service
-    show: [kubectl, cloud, workers]
+    choices: { layers: 'traffic,components' }
     intro: The outlet is closing, and its load balancer costs money for as long as it exists.
     question:
       ask: You delete a Service that has a load balancer, and list it right afterwards. What do you find?

@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: CNI
 tagline: Who gives out addresses?
 description: The network plugin on each node connects pods to the network. See where a pod’s address comes from, how long it lasts, and who can reach it.
-minutes: 5
+minutes: 6
 parts: [cni]
 learned:
   - Say where a pod’s address comes from, and how long it lasts.
@@ -13,8 +14,9 @@ commands:
 cluster: { workers: 2 }
 stops:
   - name: An address for each pod
-    view: idea/cluster
-    show: [kubectl, workers, kubelet, containerd]
+    view: map
+    choices: { layers: 'components,rules' }
+    show: [workers, containerd, cni]
     intro: Nobody can visit your shop without an address. Before a pod’s first container starts, containerd calls the node’s network plugin. CNI is the name of that call.
     docker: The plugin does the job of Docker’s bridge network, but across computers.
     button: Start the shop
@@ -25,14 +27,13 @@ stops:
     say: The plugin gave the pod a network connection and an address of its own. So any number of pods on a node can use port 80.
 
   - name: No two alike
-    view: idea/rules/Service/default/shop
-    touch: [add]
+    choices: { layers: 'components,rules' }
+    touch: [scale-up/Deployment/default/shop]
     speed: 2
     prepare:
       - kubectl expose deployment shop --port=80 --target-port=8080
-      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: [{ rules: shop }, { pods: client, are: ready }]
-    intro: This list has the address of each shop pod. The plugins of the two nodes never ask each other, yet no address is given twice.
+      - wait: { rules: shop }
+    intro: Each node lists the addresses of the shop’s pods. The plugins of the two nodes never ask each other, yet no address is given twice.
     tasks:
       - text: Press + until there are four pods, and compare the third number of their addresses.
         until: { rules: shop, count: 4.. }
@@ -40,8 +41,9 @@ stops:
     say: Each node gives out addresses from a range of its own. So an address also tells every other node where to send the packet.
 
   - name: A replacement pod
-    view: idea/pod/Deployment/default/shop
-    touch: [replace]
+    choices: { layers: 'components,rules' }
+    show: [workers, containerd, cni, kube-proxy]
+    touch: ['Pod/*']
     speed: 2
     prepare:
       - kubectl scale deployment shop --replicas=1
@@ -67,20 +69,21 @@ stops:
           happens: { pods: app=shop, are: new, where: { status.podIP: $address } }
       evidence: { text: The new pod has a new address. }
     tasks:
-      - text: Press “Replace the pod”, and watch its address.
+      - text: Click the pod to delete it, and compare the address of the next one.
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
         solution: [kubectl delete pods -l app=shop]
     say: Addresses come from the network plugin alone, and a new pod gets a new one. Never write a pod’s address down.
 
   - name: A call from another namespace
-    view: idea/cluster
-    show: [workers]
+    choices: { layers: 'traffic,components' }
+    show: [workers, containerd, cni]
     prepare:
       - heal: all
+      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - kubectl create namespace other
       - wait: { objects: ServiceAccount, namespace: other }
       - kubectl run stranger -n other --image=busybox:1.36 -- sleep 3600
-      - wait: [{ pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 3 }]
+      - wait: [{ pods: client, are: ready }, { pods: stranger, namespace: other, are: ready }, { running: kube-proxy, count: 3 }]
     let:
       address: { pods: app=shop, take: status.podIP }
     intro: 'Another team runs a pod, stranger, in a namespace of its own: a folder for its objects. It calls your pod by its address.'
@@ -128,13 +131,39 @@ stops:
                 ingress: [{ from: [{ podSelector: { matchLabels: { run: client } } }] }]
     say: The stranger’s packets are now dropped by the network plugin. With a plugin that does not support NetworkPolicy, the policy has no effect.
 
-  - name: Inside the node
+  - name: A node without its plugin
+    view: map
+    choices: { layers: 'components,rules' }
+    show: [workers, cni]
+    objects: [Deployment/shop, Service/shop]
     prepare:
       - users: stop
-    let:
-      pod: { pods: app=shop, take: metadata.name }
-    view: pod/default/$pod
-    show: [workers, cni]
-    look: [cni]
-    intro: Finally, look at what the plugin built for your pod.
+    intro: containerd finds the plugin through a file in `/etc/cni/net.d`. Take that file away from kind-worker. We then ask for four pods.
+    button: Take the file away
+    buttonAt: cni@kind-worker
+    do:
+      - ssh kind-worker mv /etc/cni/net.d/10-kindnet.conflist /root
+      - kubectl scale deployment shop --replicas=4
+    until:
+      - { objects: Node/kind-worker, where: { status.conditions.Ready.status: 'False' } }
+      - { pods: app=shop, node: kind-worker, where: { status.podIP: { exists: false } } }
+    say: A new pod gets no address there, so its container cannot start. The node reports NotReady, as in a new cluster that has no plugin yet.
+
+  - name: Inside the node
+    choices: { layers: 'components,rules' }
+    speed: 2
+    intro: Repair the node, and look at what the plugin builds for each pod.
+    tasks:
+      - text: Put the file back.
+        example: ssh kind-worker mv /root/10-kindnet.conflist /etc/cni/net.d
+        until: [{ objects: Node/kind-worker, where: { status.conditions.Ready.status: 'True' } }, { rules: shop, count: 4.. }]
+        solution:
+          - ssh kind-worker mv /root/10-kindnet.conflist /etc/cni/net.d
+      - text: Find the pods’ addresses among the node’s routes.
+        example: ssh kind-worker ip route
+        afterPrevious: true
+        until: { output: dev veth }
+        mark: veth
+        solution:
+          - ssh kind-worker ip route
     say: A virtual cable, called a veth pair, joins the pod to its node. A route leads the pod’s address there.

@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: containerd
 tagline: What is a container?
 description: A container is an ordinary process, started from an image and isolated from others. containerd pulls the image, starts the process, and reports when it exits.
-minutes: 5
+minutes: 7
 parts: [containerd]
 learned:
   - Explain why a crashing container waits longer and longer.
@@ -28,26 +29,41 @@ files:
       template:
         metadata: { labels: { app: shop } }
         spec:
+          nodeName: kind-worker
           containers:
             - name: shop
               image: orrery/shop:1.1
               env: [{ name: PRICE, valueFrom: { configMapKeyRef: { name: prices, key: price } } }]
 stops:
   - name: From image to process
-    view: idea/cluster
-    show: [kubectl, workers, kubelet, containerd]
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [workers, kubelet, containerd, users]
+    prepare:
+      - apply: shop.yaml
+      - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop }
+      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - wait: { requests: answered, count: 6.. }
     intro: Your shop is an image. The kubelet decides what has to run on its node, and calls a container runtime to run it. Here that is containerd.
     docker: Docker itself uses containerd to run your containers.
-    button: Start the shop
-    do:
-      - kubectl create deployment shop --image=orrery/shop:1.1
-    until: { pods: app=shop, are: ready }
-    say: containerd pulled the image, a package of files, and started one program from it. That isolated process is the container.
+    tasks:
+      - text: Call containerd as the kubelet does, with `crictl` on the node. List the shop’s container.
+        example: ssh kind-worker crictl ps --name shop
+        until: [{ output: POD ID }, { output: shop- }]
+        solution:
+          - ssh kind-worker crictl ps --name shop
+      - text: Stop that container, and watch its pod.
+        example: ssh kind-worker 'crictl stop $(crictl ps -q --name shop)'
+        afterPrevious: true
+        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }]
+        solution:
+          - ssh kind-worker 'crictl stop $(crictl ps -q --name shop)'
+    say: A container is an isolated process, started from an image. containerd ended it for you, and started another because the kubelet asked for it.
 
   - name: It lives as long as its process
     view: idea/probes/Deployment/default/shop
     prepare:
-      - apply: shop.yaml
       - kubectl set image deployment/shop shop=orrery/shop:3.0
       - wait: { restarts: app=shop, count: 2.. }
     intro: When the process exits, the container stops, and the kubelet asks for another. Version 3.0 of the shop has a bug, and exits at once.
@@ -56,7 +72,8 @@ stops:
     say: The first restart comes at once. Then the kubelet waits about 10 seconds, 20, 40, up to five minutes, so that a broken program does not keep the node busy.
 
   - name: Between two tries
-    view: idea/pod/Deployment/default/shop
+    view: map
+    choices: { layers: 'traffic,components' }
     intro: During these pauses, kubectl shows Error or CrashLoopBackOff. A pod also has a phase, which scripts often check.
     question:
       ask: A pod’s container crashes again and again. What is the pod’s phase?
@@ -81,16 +98,15 @@ stops:
     say: The phase is Running as long as the kubelet keeps trying. To know whether an app works, look at “ready”.
 
   - name: A file and a crash
-    view: idea/storage/Deployment/default/orders
+    view: idea/storage/Deployment/default/shop
     touch: [crash]
     speed: 2
     prepare:
       - kubectl set image deployment/shop shop=orrery/shop:1.1
-      - kubectl create deployment orders --image=orrery/shop:1.1
-      - wait: { pods: all, are: ready, count: 2 }
+      - wait: { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
     let:
-      pod: { pods: app=orders, take: metadata.name }
-    intro: The working version is back. A second app keeps the orders in a file inside its container.
+      pod: { pods: app=shop, take: metadata.name }
+    intro: The working version is back. Suppose that it keeps the orders in a file inside its container.
     question:
       ask: A container writes a file, crashes, and is restarted. Is the file still there?
       answers:
@@ -106,12 +122,12 @@ stops:
       evidence: { text: The new container starts without the file. }
     tasks:
       - text: Write the file.
-        example: kubectl exec deploy/orders -- touch /tmp/orders
-        until: { file: /tmp/orders, in: app=orders }
-        solution: [kubectl exec deploy/orders -- touch /tmp/orders]
+        example: kubectl exec deploy/shop -- touch /tmp/orders
+        until: { file: /tmp/orders, in: app=shop }
+        solution: [kubectl exec deploy/shop -- touch /tmp/orders]
       - text: Press “Crash the container”.
         afterPrevious: true
-        until: [{ restarts: app=orders }, { pods: app=orders, are: ready }, { not: { file: /tmp/orders, in: app=orders } }]
+        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }, { not: { file: /tmp/orders, in: app=shop } }]
         solution:
           - break: { kind: container-crash, target: default/$pod }
     say: A restart is a new container from the untouched image. Data that has to survive belongs in a volume.
@@ -132,3 +148,30 @@ stops:
           - text: Waiting does not help. It takes a new process, so replace the pod.
         solution: [kubectl rollout restart deployment shop]
     say: A process gets its environment once, when it starts. Only the next container will see the new value.
+
+  - name: Without the runtime
+    view: map
+    choices: { layers: 'traffic,components' }
+    touch: [switch/containerd@kind-worker, scale-up/Deployment/default/shop]
+    prepare:
+      - sleep 15
+    intro: containerd has started the shop’s process. Find out whether that process still needs it.
+    tasks:
+      - text: Press the switch on the runtime, and watch the customers.
+        until: { faults: runtime-stop }
+        solution:
+          - break: { kind: runtime-stop, target: kind-worker }
+      - text: Press + to ask for another pod, and see how far it gets.
+        afterPrevious: true
+        until: [{ faults: runtime-stop }, { pods: app=shop, where: { status.phase: Pending } }]
+        hints:
+          - when: { faults: runtime-stop, count: 0 }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl scale deployment shop --replicas=2
+      - text: Switch the runtime on again.
+        afterPrevious: true
+        until: [{ faults: runtime-stop, count: 0 }, { pods: app=shop, are: new }, { pods: app=shop, are: unready, count: 0 }]
+        solution:
+          - heal: all
+    say: Running containers outlive containerd, but none can be started or stopped without it. If it stays away, the kubelet reports its node as NotReady.

@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: Controller manager
 tagline: Who keeps three replicas running?
 description: A controller keeps comparing the desired state with the actual state, and closes the gap. Take pods away and watch it reconcile.
-minutes: 5
+minutes: 6
 parts: [controller-manager]
 learned:
   - Explain how a controller compares what you want with what exists.
@@ -14,9 +15,9 @@ commands:
 cluster: { workers: 2 }
 stops:
   - name: A pod on its own
-    view: idea/cluster
-    show: [kubectl, controller-manager, scheduler, workers, kubelet]
-    shop: true
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, controller-manager, workers, users]
     touch: ['Pod/*']
     prepare:
       - kubectl run shop --image=orrery/shop:1.1 --labels=app=shop
@@ -32,6 +33,7 @@ stops:
     say: No object says that this pod should exist, so nothing replaces it. For that you need an object that outlives its pods.
 
   - name: Ask for a number
+    choices: { layers: 'traffic,components' }
     intro: 'A Deployment is such an object: “keep three replicas of this running”. The controller manager reads it.'
     docker: Compose has `replicas` too, but counts only when you run `up`.
     typed: true
@@ -42,9 +44,9 @@ stops:
     notes: Point out that the controller only writes pod objects. It starts nothing.
 
   - name: Compare, and close the gap
-    view: idea/replicas/Deployment/default/shop
-    touch: [more-pods, fewer]
-    intro: The large number is what you want, the desired state. The pods are what exists, the actual state.
+    choices: { layers: 'traffic,components' }
+    touch: [scale-up/Deployment/default/shop, scale-down/Deployment/default/shop]
+    intro: The Deployment has the number that you want, the desired state. The pods are what exists, the actual state.
     tasks:
       - text: A sale begins. Press + until you want five pods.
         until: { pods: app=shop, are: ready, count: 5.. }
@@ -56,6 +58,7 @@ stops:
     say: 'The controller counts, and adds or removes only the difference. Like a thermostat: you set the temperature, not how long to heat.'
 
   - name: Take one away
+    choices: { layers: 'traffic,components' }
     touch: ['Pod/*']
     prepare:
       - kubectl scale deployment shop --replicas=3
@@ -84,37 +87,65 @@ stops:
     say: A pod is never moved or revived. It is replaced.
 
   - name: While the controller is down
+    choices: { layers: 'traffic,components' }
+    touch: [switch/controller-manager, 'Pod/*']
+    speed: 2
     prepare:
-      - break: { kind: component-crash, target: controller-manager, stay: true }
-      - kubectl delete pods -l app=shop
-      - wait: [{ objects: Pod, count: 0 }, { requests: unanswered, count: 24.. }]
-    intro: The controller manager has crashed, and all three pods were deleted meanwhile. Nobody is counting, so the shop stays closed.
+      - kubectl scale deployment shop --replicas=3
+      - wait: { rules: shop, count: 3 }
+    let:
+      hash: { pods: app=shop, take: metadata.labels.pod-template-hash }
+      pod: { pods: app=shop, take: metadata.name }
+    intro: Now do the controller’s job yourself. It recognizes its pods by their labels.
     question:
-      ask: Pods were deleted while the controller manager was down. What does it do when it is back?
+      ask: While the controller manager is down, you replace a lost pod by hand, with the same labels. What does it do when it is back?
       answers:
-        - text: It creates three new pods
+        - text: It counts your pod as its own
           right: true
-          happens: { pods: app=shop, are: new, count: 3 }
-        - text: 'Nothing: nobody told it'
+          happens: { objects: Pod/mine, where: { metadata.ownerReferences.0.kind: ReplicaSet } }
+        - text: It hears of the loss, and adds a fourth
           misconception: controllers-call
           reply: It needs no message. It counts what is there now.
-          happens: { pods: app=shop, count: 0 }
-        - text: It starts the three old pods again
-          reply: Nothing is left of the old pods. Only their template and their number are stored.
-          happens: { pods: app=shop, are: old, count: 3 }
+          happens: { pods: app=shop, count: 4.. }
+        - text: It deletes your pod, and makes its own
+          reply: It adopts any pod that has its labels and no other controller.
+          happens: { objects: Pod/mine, count: 0 }
       evidence:
-        text: The three outlined pods were created after the controller manager had returned.
-        look: ['Pod/default/shop-*']
-    button: Start it again
-    buttonAt: controller
-    do:
-      - heal: all
-    until: [{ pods: app=shop, are: ready, count: 3 }, { requests: answered, count: 24.. }]
+        text: Your pod has joined the Deployment’s row.
+        look: [Pod/default/mine]
+    tasks:
+      - text: Press the switch on the controller manager.
+        until: { running: controller-manager, count: 0 }
+        solution:
+          - break: { kind: component-crash, target: controller-manager, stay: true }
+      - text: Click a pod to delete it.
+        afterPrevious: true
+        until: [{ running: controller-manager, count: 0 }, { pods: app=shop, count: ..2 }]
+        hints:
+          - when: { running: controller-manager }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl delete pod $pod
+      - text: Nobody replaces it. Create the missing pod.
+        example: kubectl run mine --image=orrery/shop:1.1 -l app=shop,pod-template-hash=$hash
+        afterPrevious: true
+        until: { pods: mine, are: ready, where: { metadata.labels.app: shop, metadata.labels.pod-template-hash: $hash } }
+        hints:
+          - when: { running: controller-manager }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl run mine --image=orrery/shop:1.1 -l app=shop,pod-template-hash=$hash
+      - text: Requests still go to the lost pod, because a controller keeps that list too. Switch the controller manager on.
+        afterPrevious: true
+        until: [{ objects: Pod/mine, where: { metadata.ownerReferences.0.kind: ReplicaSet } }, { reaches: Service/default/shop, from: kind-worker }]
+        solution:
+          - heal: all
     say: A controller does not need to know what happened. It compares the actual state with the desired state. Most of Kubernetes is dozens of such loops.
     notes: This is called level-triggered, as opposed to edge-triggered.
 
   - name: A quiet night
-    touch: ['Pod/*', more-pods, fewer]
+    choices: { layers: 'traffic,components' }
+    touch: ['Pod/*', scale-up/Deployment/default/shop, scale-down/Deployment/default/shop]
     intro: At night one pod is enough, and the other two cost money.
     tasks:
       - text: Get down to one pod, and make it stay that way.

@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: DNS
 tagline: Who turns names into addresses?
 description: Pods find each other by the names of Services. CoreDNS answers for them, and is itself just two pods behind a Service.
-minutes: 5
+minutes: 6
 parts: [dns]
 learned:
   - Call a Service in another namespace by its name.
@@ -14,21 +15,27 @@ commands:
 cluster: { workers: 2 }
 stops:
   - name: Call it by its name
-    view: idea/request/Service/default/shop
-    request: kubectl exec client -- curl -sS -m 3 shop
+    view: map
+    choices: { layers: 'traffic' }
+    show: [workers, dns, users]
     prepare:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
       - kubectl expose deployment shop --port=80 --target-port=8080
       - kubectl run client --image=nicolaka/netshoot -- sleep infinity
       - wait: [{ rules: shop, count: 2 }, { pods: client, are: ready }]
+      - users: { from: Pod/default/client, to: 'http://shop', perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
     let:
       address: { objects: Service/shop, take: spec.clusterIP }
     intro: Nobody wants addresses in their code. Every Service has a name, and CoreDNS, the cluster’s name server, knows them all.
     docker: Compose services also call each other by name.
     tasks:
-      - text: Press “Send a request”, and see which address the name `shop` stands for.
-        until: { output: Welcome to the shop }
-        solution: [kubectl exec client -- curl -sS -m 3 shop]
+      - text: Ask CoreDNS which address the name `shop` stands for.
+        example: kubectl exec client -- nslookup shop
+        until: [{ output: shop.default.svc }, { output: $address }]
+        mark: $address
+        solution:
+          - kubectl exec client -- nslookup shop
     say: The name leads to the Service’s address, and the node’s rules pick a pod. So the answer stays true while pods come and go.
 
   - name: Short names
@@ -36,6 +43,7 @@ stops:
     objects: [Deployment/stock, Service/stock, Pod/client]
     touch: ['name/*']
     prepare:
+      - users: stop
       - kubectl create namespace depot
       - kubectl create deployment stock -n depot --image=orrery/stock:1.0
       - kubectl expose deployment stock -n depot --port=80 --target-port=8080
@@ -51,11 +59,12 @@ stops:
     say: A short name is completed with the caller’s own namespace. Add the other namespace, and any Service can be found.
 
   - name: A name that comes later
-    view: idea/request
+    view: map
+    choices: { layers: 'traffic' }
     objects: [all]
     prepare:
       - users: stop
-      - kubectl delete service,deployment stock -n depot
+      - kubectl delete namespace depot
       - users: { from: Pod/default/client, to: 'http://store', perSecond: 2 }
       - wait: { requests: unanswered, count: 6.. }
     intro: The shop is getting a second name, `store`. The client already calls it, but that Service does not exist yet.
@@ -80,10 +89,14 @@ stops:
     say: CoreDNS watches the API server like everybody else, and soon knows the name. Apps that try again can be started in any order.
 
   - name: CoreDNS is down
+    choices: { layers: 'traffic' }
+    touch: [scale-down/Deployment/kube-system/coredns, scale-up/Deployment/kube-system/coredns]
+    speed: 2
     prepare:
-      - kubectl scale deployment coredns -n kube-system --replicas=0
-      - wait: [{ running: coredns, count: 0 }, { requests: unanswered, count: 30.. }]
-    intro: CoreDNS is an ordinary Deployment, and somebody has scaled it to zero. Calls by name fail.
+      - users: stop
+      - users: { from: Pod/default/client, to: 'http://shop', perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
+    intro: The client calls `shop` again. CoreDNS is an ordinary Deployment, so you can scale it to zero.
     question:
       ask: CoreDNS is down. Can a pod still reach a Service by its address?
       answers:
@@ -100,16 +113,24 @@ stops:
       evidence:
         text: The marked line is the shop’s answer to a call by address.
         mark: Welcome
-    do:
-      - users: stop
-      - sleep 15; kubectl exec client -- curl -sS $address
-    until: { output: Welcome }
+    tasks:
+      - text: Press − until CoreDNS has no pod, and watch the requests.
+        until: [{ running: coredns, count: 0 }, { requests: unanswered, count: 4.. }]
+        solution:
+          - kubectl scale deployment coredns -n kube-system --replicas=0
+      - text: Do its job yourself, and call the shop by its Service’s address.
+        example: kubectl exec client -- curl -sS $address
+        afterPrevious: true
+        until: [{ running: coredns, count: 0 }, { output: Welcome, latest: true }]
+        solution:
+          - kubectl exec client -- curl -sS $address
     say: Only name resolution is broken, not the network. When addresses work and names do not, look at CoreDNS.
 
   - name: Bring the names back
+    choices: { layers: 'traffic' }
     speed: 2
     prepare:
-      - users: { from: Pod/default/client, to: 'http://shop', perSecond: 2 }
+      - kubectl scale deployment coredns -n kube-system --replicas=0
       - wait: { requests: unanswered, count: 4.. }
     intro: Your customers do not know the address. The Deployment is called `coredns`, and is in the namespace `kube-system`.
     example: kubectl scale deployment NAME -n NAMESPACE --replicas=2

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: etcd
 tagline: What does the cluster remember?
 description: Everything that a cluster knows is stored in etcd, on several computers that have to agree. Take its members away, and see what stops and what keeps working.
@@ -11,8 +12,9 @@ learned:
 cluster: { etcdMembers: 3, workers: 2 }
 stops:
   - name: The only data store
-    view: idea/cluster
-    show: [kubectl, etcd, workers]
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, etcd, workers, users]
     prepare:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
@@ -56,8 +58,9 @@ stops:
     notes: Ask why half is not enough. Any two majorities share a member, so nothing that was confirmed can be forgotten.
 
   - name: Without a majority
-    shop: true
-    touch: ['member/*']
+    view: map
+    choices: { layers: 'traffic,components' }
+    touch: ['switch/etcd@*']
     prepare:
       - heal: all
       - break: { kind: component-crash, target: etcd@kind-etcd2, stay: true }
@@ -80,14 +83,14 @@ stops:
           happens: [{ requests: answered }, { requests: unanswered, count: 0 }]
       evidence: { text: 'etcd cannot save, and the customers are still served.' }
     tasks:
-      - text: Click a second member to stop it.
+      - text: Press the switch of a second member of etcd.
         until: [{ running: etcd, count: ..1 }, { requests: ended, count: 6.. }]
         solution:
           - break: { kind: component-crash, target: etcd@kind-etcd, stay: true }
     say: The cluster is frozen, not dead. Nothing can be changed, but what runs keeps running.
 
   - name: The power returns
-    shop: false
+    choices: { layers: 'traffic,components' }
     intro: No price can be changed, and no lost pod replaced. Start the members again.
     question:
       ask: etcd was without a majority for a while. What is left of the data from before?
@@ -101,9 +104,9 @@ stops:
         - text: Only what all three members had
           reply: A member that has missed something copies it from the leader.
           happens: { objects: ConfigMap/orrery-price, where: { data.price: '10' } }
-      evidence: { text: All three members have the newest price again. }
+      evidence: { text: All three members have the newest price again., view: idea/quorum }
     button: Switch them on
-    buttonAt: side/0
+    buttonAt: etcd
     do:
       - heal: all
       - sleep 40
@@ -112,7 +115,8 @@ stops:
     say: Every confirmed write was on at least two disks. The members elect a leader and go on. A backup is for when the disks are lost.
 
   - name: Who talks to etcd?
-    show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet]
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, etcd, workers, kubelet, users]
     intro: Now cut every connection between etcd and the workers. We then ask for a third pod.
     question:
       ask: No worker can reach etcd. Do new pods still start?
@@ -129,10 +133,9 @@ stops:
           happens: { pods: app=shop, are: ready, count: 2 }
       evidence:
         text: The third pod runs. Only one line leads to the outlined etcd.
-        view: idea/cluster
         look: [etcd]
     button: Cut it off from the workers
-    buttonAt: side/0
+    buttonAt: etcd
     do:
       - break: { kind: partition, target: [kind-worker, kind-worker2], to: [etcd@kind-control-plane, kind-etcd, kind-etcd2] }
       - kubectl scale deployment shop --replicas=3

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: kube-proxy
 tagline: Who writes the rules?
 description: kube-proxy makes the address of a Service work on every node. Stop it, and see what it was doing.
@@ -39,8 +40,10 @@ files:
       containers: [{ name: client, image: 'curlimages/curl:8.17.0', command: [sleep, infinity] }]
 stops:
   - name: One address, three pods
-    view: idea/rules/Service/default/shop
-    touch: [add]
+    view: map
+    choices: { layers: 'traffic,components,rules' }
+    show: [workers, kube-proxy, users]
+    touch: [scale-up/Deployment/default/shop]
     prepare:
       - apply: shop.yaml
       - wait: [{ rules: shop, count: 2 }, { pods: client, are: ready }]
@@ -55,9 +58,7 @@ stops:
     notes: Mention that these are iptables or nftables rules in the node’s kernel.
 
   - name: Stop it
-    view: idea/cluster
-    show: [workers, kube-proxy]
-    shop: true
+    choices: { layers: 'traffic,components,rules' }
     prepare:
       - kubectl scale deployment shop --replicas=3
       - sleep 10
@@ -77,8 +78,7 @@ stops:
           happens: { requests: pods, count: 1 }
       evidence:
         text: The outlined kube-proxy is stopped, and requests still reach all three pods.
-        view: idea/rules/Service/default/shop
-        look: [kube-proxy]
+        look: [kube-proxy@kind-worker]
     button: Stop kube-proxy
     buttonAt: kube-proxy@kind-worker
     do:
@@ -87,8 +87,8 @@ stops:
     say: Despite its name, no request passes through kube-proxy. It only writes the rules. Linux follows them, with or without it.
 
   - name: What stays, and what does not
-    view: idea/rules/Service/default/shop
-    touch: [fewer]
+    choices: { layers: 'traffic,components,rules' }
+    touch: [scale-down/Deployment/default/shop, scale-up/Deployment/default/shop]
     speed: 2
     intro: kube-proxy is still stopped. The rush is over, and two pods would do.
     question:
@@ -112,21 +112,29 @@ stops:
     say: Each node uses the last rules that it got. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
 
   - name: Catching up
+    choices: { layers: 'traffic,components,rules' }
+    touch: [switch/kube-proxy@kind-worker]
     prepare:
       - kubectl scale deployment shop --replicas=2
       - wait: [{ endpoints: shop, count: 2 }, { requests: unanswered, count: 3.. }]
     intro: Some customers are still sent to a pod that no longer exists.
-    button: Start kube-proxy again
-    buttonAt: kube-proxy
-    do:
-      - heal: all
-      - sleep 20
-    until: { rules: shop, node: kind-worker, count: 2 }
+    tasks:
+      - text: Read the node’s real rules, and find the address that no pod has.
+        example: ssh kind-worker iptables-save | grep -o 'shop -> [0-9.]*'
+        until: { output: shop -> }
+        solution:
+          - ssh kind-worker iptables-save | grep -o 'shop -> [0-9.]*'
+      - text: Press the switch on kube-proxy, and watch its list.
+        afterPrevious: true
+        until: [{ running: kube-proxy, count: 3 }, { reaches: Service/default/shop, from: client }]
+        solution:
+          - heal: all
     say: kube-proxy read the current endpoints and rewrote its rules. It is one more loop that compares and corrects.
 
   - name: Whose turn is it?
-    shop: false
+    view: idea/rules/Service/default/shop
     prepare:
+      - heal: all
       - kubectl scale deployment shop --replicas=3
       - sleep 6
       - wait: { rules: shop, count: 3 }

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: kubelet
 tagline: Who starts containers?
 description: The kubelet is the cluster’s agent on each node. It runs the pods that are assigned to its node, checks on them, and sends heartbeats.
@@ -15,53 +16,76 @@ commands:
 cluster: { workers: 2 }
 files:
   shop.yaml: |
-    apiVersion: v1
-    kind: Pod
-    metadata: { name: shop, labels: { app: shop } }
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: shop }
     spec:
-      nodeSelector: { kubernetes.io/hostname: kind-worker }
-      containers:
-        - name: shop
-          image: orrery/shop:1.1
-          readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 2 }
+      selector: { matchLabels: { app: shop } }
+      template:
+        metadata: { labels: { app: shop } }
+        spec:
+          nodeName: kind-worker
+          containers:
+            - name: shop
+              image: orrery/shop:1.1
+              readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 2 }
 stops:
   - name: Pods assigned to this node
-    view: idea/cluster
-    show: [kubectl, scheduler, workers, kubelet]
-    shop: true
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, workers, kubelet, users]
+    touch: [switch/kubelet@kind-worker, scale-up/Deployment/default/shop]
     prepare:
-      - break: { kind: kubelet-stop, target: kind-worker }
       - apply: shop.yaml
-      - kubectl expose pod shop --port=80 --target-port=8080 --type=NodePort
+      - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
-      - wait: { requests: unanswered, count: 6.. }
-    intro: The shop’s pod has a node, and still nothing runs. Only that node’s agent, the kubelet, can start it, and it is stopped.
+      - wait: { requests: answered, count: 6.. }
+    intro: This shop’s pods are all assigned to kind-worker. Only that node’s agent, the kubelet, can start them.
     docker: The kubelet does what you would do with `docker run` on that computer.
-    button: Start the kubelet
-    buttonAt: kubelet@kind-worker
-    do:
-      - heal: all
-    until: [{ pods: shop, are: ready }, { requests: answered, count: 24.. }]
+    tasks:
+      - text: Press the switch on the kubelet.
+        until: { running: kubelet, count: ..2 }
+        solution:
+          - break: { kind: kubelet-stop, target: kind-worker }
+      - text: Press + to ask for another pod, and see how far it gets.
+        afterPrevious: true
+        until: [{ running: kubelet, count: ..2 }, { pods: app=shop, where: { status.phase: Pending } }]
+        hints:
+          - when: { running: kubelet, count: 3 }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl scale deployment shop --replicas=2
+      - text: The pod has a node, but no container. Switch the kubelet on.
+        afterPrevious: true
+        until: [{ running: kubelet, count: 3 }, { pods: app=shop, are: new }, { pods: app=shop, are: unready, count: 0 }]
+        solution:
+          - heal: all
     say: The kubelet started the container, and reported its status. What `kubectl get pods` shows for a running pod is that report.
 
   - name: A crash
-    view: idea/pod/Pod/default/shop
+    view: idea/pod/Deployment/default/shop
     touch: ['crash/*']
     speed: 2
     prepare:
+      - heal: all
+      - kubectl scale deployment shop --replicas=1
+      - sleep 10
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - wait: { running: controller-manager, count: 0 }
-    intro: Here is the pod from inside. We have stopped the controller manager, which replaces lost pods.
+    let:
+      pod: { pods: app=shop, take: metadata.name }
+    intro: We are back to one pod, seen from inside. We have stopped the controller manager, which replaces lost pods.
     question:
       ask: A container crashes while the controller manager is down. What happens?
       answers:
         - text: It stays down until that is back
           misconception: manager-restarts
           reply: Controllers look after pods. Containers are the job of their own node.
-          happens: { containers: shop, count: 0 }
+          happens: { containers: app=shop, count: 0 }
         - text: It restarts in the same pod
           right: true
-          happens: { restarts: shop }
+          happens: { restarts: app=shop }
         - text: A new pod replaces it
           misconception: restart-is-new-pod
           reply: The pod was never lost. Only the container inside it ended.
@@ -69,20 +93,23 @@ stops:
       evidence: { text: 'The container has restarted, and the pod is the same as before.' }
     tasks:
       - text: Press “Crash”.
-        until: [{ restarts: shop }, { pods: shop, are: ready }]
+        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }]
         solution:
-          - break: { kind: container-crash, target: default/shop }
+          - break: { kind: container-crash, target: default/$pod }
     say: The kubelet restarts containers by itself, in place. The pod keeps its name and its address. Only the restart count goes up.
 
   - name: Are you ready?
-    view: idea/probes/Pod/default/shop
+    view: idea/probes/Deployment/default/shop
+    shop: true
     touch: [break]
     speed: 2
     prepare:
       - heal: all
-      - kubectl replace --force -f shop.yaml
+      - kubectl delete pods -l app=shop
       - sleep 50
       - wait: { rules: shop }
+    let:
+      pod: { pods: app=shop, take: metadata.name }
     intro: Every two seconds the kubelet asks this app whether it can take requests. That is its readiness probe.
     docker: It is like a `HEALTHCHECK`.
     question:
@@ -90,29 +117,30 @@ stops:
       answers:
         - text: It only reports “not ready”
           right: true
-          happens: [{ pods: shop, are: unready }, { containers: shop }]
+          happens: [{ pods: app=shop, are: unready }, { containers: app=shop }]
         - text: It restarts the container
           misconception: readiness-restarts
           reply: The app may just be busy, so a failed readiness probe never causes a restart.
-          happens: { restarts: shop }
+          happens: { restarts: app=shop }
         - text: It deletes the pod
           reply: The pod stays, and the kubelet keeps asking in case it recovers.
-          happens: { pods: shop, count: 0 }
+          happens: { pods: app=shop, count: 0 }
       evidence: { text: 'After three failed checks the requests stop, but the container runs on.' }
     tasks:
       - text: Make its checks fail, with the button in the picture.
-        until: { pods: shop, are: unready }
+        until: { pods: app=shop, are: unready }
         solution:
-          - break: { kind: probe-fail, target: default/shop }
+          - break: { kind: probe-fail, target: default/$pod }
     say: It is Running, but not ready, so it gets no requests. For a restart you would add a liveness probe.
 
   - name: Heartbeats
-    view: idea/cluster
-    show: [controller-manager, workers, kubelet]
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, controller-manager, workers, kubelet, users]
     shop: false
     prepare:
       - heal: all
-      - wait: [{ pods: shop, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
+      - wait: [{ pods: app=shop, are: ready }, { writes: Lease/kind-worker, namespace: kube-node-lease }]
     intro: The shop has recovered. Every ten seconds the kubelet also tells the API server that it is alive. That is its heartbeat.
     question:
       ask: A kubelet stops. When does its node count as lost?
@@ -139,7 +167,8 @@ stops:
     notes: Ask what a shorter limit would cost. The heartbeat is a Lease, and the limit is node-monitor-grace-period.
 
   - name: Who starts the control plane?
-    show: [kubectl, scheduler, workers, kubelet]
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, controller-manager, scheduler, workers, kubelet, users]
     prepare:
       - heal: all
       - wait: { rules: shop }

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: Scheduler
 tagline: Which node gets the pod?
 description: The scheduler filters out the nodes that have no room, scores the rest, and binds the pod to the best one. Drag a pod’s CPU request and see it decide.
@@ -41,38 +42,61 @@ files:
     spec:
       nodeName: kind-worker2
       containers: [{ name: app, image: 'orrery/stock:1.0', resources: { requests: { cpu: 2400m } } }]
+  binding.json: |
+    {
+      "apiVersion": "v1",
+      "kind": "Binding",
+      "metadata": { "name": "$pod" },
+      "target": { "kind": "Node", "name": "" }
+    }
 stops:
   - name: A pod without a node
-    view: idea/cluster
-    show: [kubectl, controller-manager, scheduler, workers, kubelet]
-    shop: true
+    view: map
+    choices: { layers: 'traffic,components' }
+    show: [kubectl, scheduler, workers, kubelet, users]
+    touch: [switch/scheduler, scale-up/Deployment/default/shop]
+    speed: 2
     prepare:
-      - break: { kind: component-crash, target: scheduler, stay: true }
       - apply: shop.yaml
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
+      - wait: { rules: shop }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
-      - wait: { requests: unanswered, count: 10.. }
-    intro: Your shop is closed. Its pod exists, but only as a record, because nobody has picked a computer for it. That is the job of the scheduler, which is stopped.
+      - wait: { requests: answered, count: 6.. }
+    intro: A new pod is only a record, until somebody picks a computer for it. That is the job of the scheduler.
     docker: Docker has one computer, so it never has to choose.
-    button: Start the scheduler
-    buttonAt: scheduler
-    do:
-      - heal: all
-    until: [{ pods: app=shop, are: ready }, { requests: answered, count: 24.. }]
+    tasks:
+      - text: Press the switch on the scheduler.
+        until: { running: scheduler, count: 0 }
+        solution:
+          - break: { kind: component-crash, target: scheduler, stay: true }
+      - text: Press + to ask for another pod, and see how far it gets.
+        afterPrevious: true
+        until: [{ running: scheduler, count: 0 }, { pods: app=shop, are: unplaced }]
+        hints:
+          - when: { running: scheduler }
+            text: It is running again. Switch it off for this task.
+        solution:
+          - kubectl scale deployment shop --replicas=2
+      - text: Switch it on again.
+        afterPrevious: true
+        until: [{ running: scheduler }, { pods: app=shop, are: new, where: { status.phase: Running } }]
+        solution:
+          - heal: all
     say: The scheduler only wrote a node’s name into the pod. That node saw it, and started the shop. The hard part is the choice.
     notes: Point at the card that the scheduler writes. It is called a binding, and it sets spec.nodeName.
 
   - name: Who has room?
     view: idea/capacity/Deployment/default/shop
-    shop: false
     touch: [request]
     nudge: true
     speed: 2
     prepare:
+      - heal: all
+      - kubectl scale deployment shop --replicas=1
       - apply: tenants.yaml
       - kubectl delete pod -l app=shop
       - wait: { pods: all, are: ready, count: 3 }
-    intro: Two other apps have moved in. Each pod reserves some CPU, which is called its request. A sale is coming, and the shop needs more.
+    intro: We are back to one pod, and two other apps have moved in. Each pod reserves some CPU, which is called its request. A sale is coming, and the shop needs more.
     tasks:
       - text: Drag the round handle until only one node has room for the shop, and let go.
         until: { pods: app=shop, are: placed, where: { spec.containers.0.resources.requests.cpu: { above: 900m } } }
@@ -142,6 +166,8 @@ stops:
     notes: First filter, then score. The scores are the sums of all the scheduler’s plugins.
 
   - name: Before maintenance
+    view: map
+    choices: { layers: 'traffic,components' }
     prepare:
       - kubectl taint node kind-worker gpu-
       - kubectl delete pod stock --ignore-not-found
@@ -170,8 +196,7 @@ stops:
     say: A cordon is one more filter, and filters are for new pods only. To empty a node there is `kubectl drain`.
 
   - name: An empty node
-    view: idea/cluster
-    show: [workers, users]
+    choices: { layers: 'traffic,components' }
     prepare:
       - kubectl drain kind-worker --ignore-daemonsets --delete-emptydir-data --force
       - sleep 15
@@ -201,15 +226,40 @@ stops:
     notes: Ask how the class would fix this, before you go on.
 
   - name: Use both nodes
-    show: [kubectl, controller-manager, scheduler, workers, kubelet]
-    touch: [add, 'Pod/*']
-    intro: You cannot move a pod, but you can give the scheduler something new to decide.
+    choices: { layers: 'traffic,components' }
+    touch: [switch/scheduler]
+    edit: binding.json
+    prepare:
+      - break: { kind: component-crash, target: scheduler, stay: true }
+      - kubectl scale deployment shop --replicas=4
+      - wait: { pods: app=shop, are: unplaced }
+    let:
+      pod: { pods: app=shop, are: unplaced, take: metadata.name }
+    intro: We have stopped the scheduler and asked for a fourth pod. This time you decide, so that the shop survives a power cut.
     tasks:
-      - text: Get the shop running on both nodes.
-        until:
-          - { pods: app=shop, are: ready, node: kind-worker }
-          - { pods: app=shop, are: ready, node: kind-worker2 }
+      - text: Write `kind-worker` or `kind-worker2` into the Binding, and send it with this command.
+        example: kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f binding.json
+        until: [{ pods: $pod, are: ready, node: kind-worker }, { output: Success }]
         hints:
-          - text: Any new pod will do. Add one, or click one to delete it.
-        solution: [kubectl scale deployment shop --replicas=4]
-    say: The new pod went to the emptier node. The shop can now lose either of them.
+          - when: { output: no matches for kind, latest: true }
+            text: Send the Binding with the command above, instead of applying it.
+          - when: { pods: $pod, are: placed, where: { spec.nodeName: { not: kind-worker } } }
+            text: That is not the empty worker, and a binding is final. Start this step again.
+          - when: [{ pods: $pod, are: placed }, { output: Success, count: 0 }]
+            text: The scheduler was quicker. Start this step again, and leave it off.
+        solution:
+          - write:
+              binding.json: |
+                {
+                  "apiVersion": "v1",
+                  "kind": "Binding",
+                  "metadata": { "name": "$pod" },
+                  "target": { "kind": "Node", "name": "kind-worker" }
+                }
+          - kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f binding.json
+      - text: Switch the scheduler on, to give it its job back.
+        afterPrevious: true
+        until: { running: scheduler }
+        solution:
+          - heal: all
+    say: You sent the same request that the scheduler sends. The kubelet starts a pod that has its node’s name, whoever wrote it there.

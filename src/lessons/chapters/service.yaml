@@ -1,9 +1,10 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: Service
 tagline: How can one address mean many pods?
 description: A Service gives a changing set of pods one stable address. Change labels and probes, and see which pods get the requests.
-minutes: 5
+minutes: 7
 parts: [services]
 learned:
   - Tell which pods get a Service’s requests.
@@ -28,9 +29,21 @@ files:
               image: orrery/shop:1.1
               readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 2 }
               lifecycle: { preStop: { sleep: { seconds: 2 } } }
+  slice.yaml: |
+    apiVersion: discovery.k8s.io/v1
+    kind: EndpointSlice
+    metadata:
+      name: mine
+      labels: { kubernetes.io/service-name: shop }
+    addressType: IPv4
+    ports: [{ port: 8080 }]
+    endpoints:
+      - addresses: [ADDRESS]
 stops:
   - name: A Service for three pods
-    view: idea/request
+    view: map
+    choices: { layers: 'traffic' }
+    show: [workers, services, users]
     prepare:
       - apply: shop.yaml
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
@@ -70,6 +83,8 @@ stops:
     say: A Service knows nothing about Deployments. It only looks at labels.
 
   - name: A failing probe
+    view: map
+    choices: { layers: 'traffic' }
     prepare:
       - kubectl delete pod stray --ignore-not-found
       - sleep 5
@@ -99,6 +114,7 @@ stops:
     say: The label and readiness decide together. The pod is left alone, and gets requests again as soon as its probe passes.
 
   - name: A broken home page
+    choices: { layers: 'traffic' }
     prepare:
       - heal: all
       - wait: { rules: shop, count: 3 }
@@ -124,6 +140,7 @@ stops:
     say: Kubernetes does not read the responses. All that it knows about your app’s health is what your probe tells it.
 
   - name: Back to the real shop
+    choices: { layers: 'traffic' }
     speed: 2
     intro: Nobody else is going to fix this.
     tasks:
@@ -131,3 +148,47 @@ stops:
         until: [{ reaches: 'http://shop', from: client, contains: Welcome }, { pods: app=shop, are: old, count: 0 }]
         solution: [kubectl rollout undo deployment shop]
     say: Every pod was replaced twice, and the customers never had to learn a new address.
+
+  - name: Write the list yourself
+    choices: { layers: 'traffic,rules' }
+    shop: false
+    edit: slice.yaml
+    prepare:
+      - wait: [{ rules: shop, count: 3 }, { pods: app=shop, are: leaving, count: 0 }]
+    let:
+      address: { pods: app=shop, are: ready, take: status.podIP }
+    intro: A controller writes the addresses of the selected pods into an object, an EndpointSlice. You can write one too.
+    tasks:
+      - text: Break the Service with a selector that matches no pod.
+        example: kubectl set selector service shop app=nothing
+        until: [{ objects: Service/shop, where: { spec.selector.app: { not: shop } } }, { endpoints: shop, count: 0 }]
+        solution:
+          - kubectl set selector service shop app=nothing
+      - text: Put the address of a shop pod into the file, and apply it.
+        afterPrevious: true
+        until: [{ objects: EndpointSlice/mine }, { reaches: 'http://shop', from: client }]
+        hints:
+          - text: '`kubectl get pods -o wide` lists the addresses.'
+        solution:
+          - write:
+              slice.yaml: |
+                apiVersion: discovery.k8s.io/v1
+                kind: EndpointSlice
+                metadata:
+                  name: mine
+                  labels: { kubernetes.io/service-name: shop }
+                addressType: IPv4
+                ports: [{ port: 8080 }]
+                endpoints:
+                  - addresses: [$address]
+          - kubectl apply -f slice.yaml
+      - text: Your list will be wrong once that pod is replaced. Give the job back to the controller.
+        example: kubectl set selector service shop app=shop; kubectl delete endpointslice mine
+        afterPrevious: true
+        until:
+          - { objects: Service/shop, where: { spec.selector.app: shop } }
+          - { objects: EndpointSlice/mine, count: 0 }
+          - { reaches: 'http://shop', from: client }
+        solution:
+          - kubectl set selector service shop app=shop; kubectl delete endpointslice mine
+    say: The nodes’ rules follow the EndpointSlices, whoever writes them. A selector only asks the controller to keep them up to date.

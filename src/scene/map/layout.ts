@@ -9,7 +9,7 @@ import { type Column, columnsOf } from './contents/columns.ts';
 import { type Alert, alertsOf } from './contents/components.ts';
 import type { Bar, Contents, ShownRow } from './contents/index.ts';
 import type { Row } from './contents/rows.ts';
-import { type Heading, type HeadingRoom, hasNamesake, headingOf } from './heading-layout.ts';
+import { type Heading, type HeadingRoom, hasNamesake, headingOf, stepperOf } from './heading-layout.ts';
 import {
   AGENT_PITCH,
   AGENTS_SIDE_BY_SIDE,
@@ -231,7 +231,10 @@ function roomyHeight({ rows }: Contents, cells: number): number {
 /** The rows, as high as the room allows. If even the lowest do not fit, the map scrolls. */
 function fitRows(sheet: Sheet, contents: Contents, room: Rect, forHeadings: HeadingRoom): PlacedRow[] {
   const { isThin } = forHeadings;
-  const headings = contents.rows.map((row) => headingOf(sheet, contents, row, forHeadings));
+  const headings = contents.rows.map((row) => {
+    const stepper = sheet.isAskedFor(`scale-up/${row.id}`) ? stepperOf(sheet, row) : 0;
+    return headingOf(sheet, contents, row, { ...forHeadings, stepper });
+  });
   const place = (cells: number): PlacedRow[] => {
     let y = room.y + (contents.rows.every(({ isSystem }) => isSystem) ? cells : 0);
     return contents.rows.map((row, i) => {

@@ -137,6 +137,8 @@ export interface Direction {
   readonly points?: readonly string[];
   /** Commands before this time are not shown. */
   readonly commandsFrom?: number;
+  /** The controls that a lesson's stop names, also where it allows all others. */
+  readonly touch?: readonly string[];
   /** The boxes with these ids, which may end in `*`, get an outline. */
   readonly outlined?: readonly string[];
   /** Stands beside the first that is pointed at, in the place of the story's own sentence. */

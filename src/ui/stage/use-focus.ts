@@ -19,11 +19,11 @@ export function useReaderFocus(hasControls: boolean): Focus {
   const choices = useView((state) => state.choices);
   const preview = useView((state) => state.preview);
   const guided = useView((state) => state.guided);
-  const { only, points, commandsFrom } = useStore(session.direction);
+  const { only, points, touch, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
   return useMemo(
-    () => ({ selection, choices, preview, only, points, commandsFrom, labels, hasControls, guided }),
-    [selection, choices, preview, only, points, commandsFrom, labels, hasControls, guided],
+    () => ({ selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided }),
+    [selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided],
   );
 }
 

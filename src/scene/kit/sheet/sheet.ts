@@ -99,6 +99,13 @@ export class Sheet implements Size {
     return this.canAct && isNamed(this.focus.guided?.touch ?? ['*'], id);
   }
 
+  /** Whether a lesson names this control. One that takes room, or changes what a click does, is drawn only then. */
+  isAskedFor(id: string): boolean {
+    const { touch, guided } = this.focus;
+    const names = (touch ?? (guided?.isInFrame ? [] : guided?.touch) ?? []).filter((name) => name !== '*');
+    return this.offers(id) && isNamed(names, id);
+  }
+
   /** The first value on a wide sheet, and the second on a narrow one. */
   by<T>(wide: T, narrow: T): T {
     return this.isNarrow ? narrow : wide;

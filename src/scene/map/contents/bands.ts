@@ -18,6 +18,11 @@ export function inBands(sheet: Sheet, rows: readonly Row[], wanted: readonly Row
   for (const [, all] of namespaces)
     for (const [page, members] of groupBy(all, (row) => Math.floor(all.indexOf(row) / MOST_OPEN_ROWS))) {
       const [first] = members;
+      // Beside a task, the system has only the rows that the lesson asks for.
+      if (first.isSystem && sheet.focus.guided?.isBesideTask && sheet.focus.only && !sheet.choice('system')) {
+        shown.push(...members.filter((row) => wanted.includes(row)));
+        continue;
+      }
       const id = `band/${first.isSystem ? '' : first.namespace}/${page}`;
       const fits = !first.isSystem && open + members.length <= MOST_OPEN_ROWS;
       const choice = sheet.choice(id) ?? (first.isSystem && sheet.choice('system') === 'shown' ? 'open' : undefined);

@@ -9,9 +9,11 @@ import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { BAD, GOOD, mix, SOFT, WARN } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
+import { doing, remove } from '../../kit/sheet/acts.ts';
 import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
+import { TEXT as KIT } from '../../kit/sheet/text.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { isStoppedComponent } from './components.ts';
@@ -82,8 +84,15 @@ export function shownPods(
       tone: failure === undefined ? own.tone : BAD,
       isFailing: failure !== undefined,
       isEndpoint: ready.has(key),
+      control: sheet.isAskedFor(key) ? deletionOf(pod) : undefined,
     };
   });
+}
+
+export function deletionOf(pod: Pod): BoxOptions | undefined {
+  if (pod.metadata.deletionTimestamp) return undefined;
+  const label = KIT.deletePod(pod.metadata.name);
+  return { action: doing(remove(keyIn(pod)), 'delete'), label, tooltip: label };
 }
 
 const OLD_SHADE = '#ffffff';

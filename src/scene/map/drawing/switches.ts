@@ -28,7 +28,7 @@ export interface Switched {
 
 /** Puts a switch at the right end of a component's name plate, if it is offered, and returns what is left of the plate. */
 export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: Rect): Rect {
-  if (!sheet.offers(PREFIX + id) || !hasSwitches(sheet)) return plate;
+  if (!sheet.isAskedFor(PREFIX + id)) return plate;
   const stop = faultFor(address);
   const active = sheet.state.faults.filter(({ fault }) => fault.kind === stop.kind && fault.target === stop.target);
   const isOn = active.length === 0;
@@ -42,10 +42,6 @@ export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: 
   sheet.add(PREFIX + id, drawing, { area, layer: 'control', label, tooltip: label, action: doing(acts) });
   return { ...plate, width: plate.width - SIZE + 6 };
 }
-
-/** Switches take room, so `touch` has to name them. The guide has no `touch`, and has them while a lesson picks the parts. */
-const hasSwitches = ({ focus: { guided, only } }: Sheet): boolean =>
-  guided ? guided.touch.some((name) => name.startsWith(PREFIX)) : only !== undefined;
 
 function faultFor(address: string): Fault {
   const kind = ON_NODES[componentOf(address)];

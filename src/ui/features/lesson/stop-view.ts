@@ -28,6 +28,7 @@ export function followLesson(session: Session): void {
     direct(session, {
       only: lesson && shownAt(lesson, index),
       points,
+      touch: typeof stop?.touch === 'object' ? stop.touch : undefined,
       commandsFrom:
         (stop?.goal ?? stop?.tasks ?? stop?.prepare ?? stop?.choices?.cards) === undefined
           ? undefined

@@ -32,8 +32,14 @@ export function Pointers({ scene }: { readonly scene: Scene }): ReactNode {
   const names = typeof stop.touch === 'object' ? stop.touch : [];
   const isForOther = (label: string): boolean =>
     !task.text.includes(label) && stop.tasks?.some(({ text }) => text.includes(label)) === true;
+  // Where a step has a switch, that is for the tasks that break or heal, and the other controls are for the rest.
+  const isSwitch = (id: string): boolean => id.startsWith('switch/');
+  const needsSwitch =
+    names.some(isSwitch) &&
+    task.solution.some((step) => typeof step === 'object' && ('break' in step || 'heal' in step));
   const controls = scene.boxes.filter(
-    ({ id, label, action }) => action && isNamed(names, id) && !(label && isForOther(label)),
+    ({ id, label, action }) =>
+      action && isNamed(names, id) && isSwitch(id) === needsSwitch && !(label && isForOther(label)),
   );
   if (controls.length > MOST_RINGS) return null;
   return ringsAround(controls).map(({ id, x, y, width, height }) => (

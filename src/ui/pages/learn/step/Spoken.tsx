@@ -71,7 +71,7 @@ function piecesOf(state: LessonState, advise: Advise): readonly (string | undefi
     const task = stop.tasks[open];
     const count = TASKS.count(marks.filter(({ isDone }) => isDone).length, stop.tasks.length);
     if (phase === 'reached') return [`${count}.`, ...(question ? verdictOf(question, answers[index]) : []), say];
-    return [`${count}.`, task && (advise(task, marks[open]) ?? task.text)];
+    return [`${count}.`, task && (advise(task, marks[open]) ?? task.text), task?.example];
   }
   const label = isAsking(state) ? undefined : onwardLabel(state);
   const press = label && LESSON.spoken.press(label);

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { createCluster, perform } from '../../engine/index.ts';
+import { sceneOf, watchCluster } from '../../headless/scene.ts';
+import type { Box } from '../kit/scene.ts';
+
+const watched = watchCluster(createCluster({ workers: 2, seed: 1 }));
+
+async function switchesFor(touch: readonly string[]): Promise<Box[]> {
+  const focus = { guided: { touch, hasNote: false, isSilent: false } };
+  const { boxes } = await sceneOf(watched, { view: 'machines', focus });
+  return boxes.filter(({ id }) => id.startsWith('switch/'));
+}
+
+it('has only the switches that a lesson names', async () => {
+  expect(await switchesFor(['*'])).toEqual([]);
+  expect(await switchesFor(['*', 'switch/etcd'])).toMatchObject([{ id: 'switch/etcd' }]);
+});
+
+it.each(['scheduler', 'kubelet@kind-worker', 'containerd@kind-worker', 'kube-proxy@kind-worker'])(
+  'the switch of %s keeps it down until it is pressed again',
+  async (id) => {
+    const { cluster, state } = watched;
+    const [component = '', host = 'kind-control-plane'] = id.split('@');
+    for (const runs of [false, true]) {
+      const action = (await switchesFor([`switch/${id}`]))[0]?.action;
+      if (action?.do === 'acts') for (const act of action.acts) perform(cluster, act);
+      cluster.advanceTo(cluster.now + 20_000);
+      cluster.publish();
+      expect(state.machine(host)?.running.includes(component)).toBe(runs);
+    }
+  },
+);
