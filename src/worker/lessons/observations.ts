@@ -28,7 +28,7 @@ function* ofObjects(cluster: SimulatedCluster): Generator<Entry> {
   // How many pods an autoscaler wants depends on how long the reader has taken.
   const autoscaled = cluster.list('HorizontalPodAutoscaler').map((one) => {
     const [kind, name] = ['kind', 'name'].map((field) => String(fieldAt(one, `spec.scaleTargetRef.${field}`)));
-    return keyOf(kind ?? '', one.metadata.namespace, name);
+    return keyOf(kind ?? '', one.metadata.namespace, name ?? '');
   });
   for (const [key, object] of ownObjectsOf(cluster)) {
     const { kind, metadata } = object;

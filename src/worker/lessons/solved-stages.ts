@@ -23,7 +23,7 @@ const solved = new WeakMap<SimulatedCluster, Solved | undefined>();
 
 /** The objects before each task of the solution, and after the last. One task may undo what another has done. */
 export const stagesOf = (start: SimulatedCluster, tasks: readonly Task[]): Stages | undefined =>
-  solvedFrom(start, tasks)?.stages.map(ownObjectsOf);
+  solvedFrom(start, tasks)?.stages.map((stage) => ownObjectsOf(stage));
 
 /** Undefined if the solution does not work from there. */
 export function solvedFrom(start: SimulatedCluster, tasks: readonly Task[]): Solved | undefined {
