@@ -61,8 +61,6 @@ export class ClusterClock extends ClusterQueries {
   protected readonly loop: EventLoop;
   /** @internal */
   protected recovery: CrashRecovery | undefined;
-  /** It may only read the cluster, and a copy does not inherit it. */
-  afterMessage: (() => void) | undefined;
   /** True during a replay after a crash, whose messages the observers have seen already. */
   private isReplaying = false;
   private readonly observers = new Set<Observer>();
@@ -242,7 +240,6 @@ export class ClusterClock extends ClusterQueries {
     if (this.isReplaying) return;
     if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);
-    this.afterMessage?.();
     if (this.commands.size > 0 && hostOf(message.to) === LAPTOP) this.endCommands(message);
   }
 

@@ -32,6 +32,10 @@ interface Findings {
 
 const followed = new WeakMap<SimulatedCluster, Findings>();
 
+type Tap = SimulatedCluster['kernel']['tap'];
+/** How each cluster heard of its messages before it was followed. */
+const ownTaps = new WeakMap<SimulatedCluster, Tap>();
+
 /** What is not in etcd, such as requests and processes, is looked at this often. */
 const LOOK_EVERY_MS = 200;
 
@@ -96,14 +100,17 @@ export function withFindingsOf(from: SimulatedCluster, to: SimulatedCluster = fr
 
 export function forgetInvariants(cluster: SimulatedCluster): void {
   followed.delete(cluster);
-  cluster.afterMessage = undefined;
+  if (ownTaps.has(cluster)) cluster.kernel.tap = ownTaps.get(cluster);
 }
 
 function listen(findings: Findings): Findings {
   const { cluster } = findings.watch;
   let last = { at: cluster.now, revision: cluster.store()?.revision };
   followed.set(cluster, findings);
-  cluster.afterMessage = () => {
+  const tap = ownTaps.get(cluster) ?? cluster.kernel.tap;
+  ownTaps.set(cluster, tap);
+  cluster.kernel.tap = (message) => {
+    tap?.(message);
     const revision = cluster.store()?.revision;
     if (revision === last.revision && cluster.now < last.at + LOOK_EVERY_MS) return;
     last = { at: cluster.now, revision };

@@ -32,6 +32,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const [failure, setFailure] = useState<FailedAttempt>();
   useEffect(() => {
     if (since === undefined) return;
+    setFailure(undefined);
     const { speed } = session.playback.getState();
     session.source.speed(1);
     session.source.play();
