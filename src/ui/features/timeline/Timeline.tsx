@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
@@ -22,10 +22,10 @@ export function Timeline({ start, children }: { readonly start?: ReactNode; read
   const lanesOpen = usePreferences((state) => state.lanesOpen) && hasHappened && !isComparing;
   return (
     <>
-      <Suspense>{lanesOpen && <Lanes />}</Suspense>
+      <Boundary isFloating>{lanesOpen && <Lanes />}</Boundary>
       <section aria-label={TEXT.timeline} className={styles.line}>
         {start}
-        <Suspense>{hasHappened && <PastNotice />}</Suspense>
+        <Boundary isFloating>{hasHappened && <PastNotice />}</Boundary>
         {hasHappened && !isComparing ? (
           <button
             type="button"
