@@ -10,7 +10,7 @@ import type { Run } from '../runs/run.ts';
 import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { SecondTally, UsersSpec } from '../views/users.ts';
 import type { Comparison, ComparisonQuestion } from './comparison.ts';
-import type { ExamMarks } from './exam.ts';
+import type { ExamResult } from './exam.ts';
 import type { HandIn } from './homework.ts';
 import type { Condition, Files, Lesson, Names, Range, Step, Stop } from './lesson.ts';
 import type { OutageRun } from './outage.ts';
@@ -368,7 +368,7 @@ export interface LessonCalls extends TeachingCalls, ImportCalls {
   /** Pulls the trigger of its outage, or with a `run` says how that has gone on. */
   outage(what: { readonly stopData: StopData; readonly run?: OutageRun }): OutageRun;
   /** Marks its exam. */
-  markExam(what: { readonly stopData: StopData; readonly since: number }): ExamMarks;
+  markExam(what: { readonly stopData: StopData; readonly since: number }): ExamResult;
 }
 
 export type LessonCall = {

@@ -1,20 +1,26 @@
 /** A timed exam: tasks that are done in any order in one cluster, and marked together at the end. */
 import type { Domain } from './curriculum.ts';
 import type { Exam, ExamTask } from './lesson.ts';
+import type { FailedAttempt } from './tasks.ts';
 
 export type { Exam, ExamTask };
 
 /** For each task, which of its checks hold. */
 export type ExamMarks = readonly (readonly boolean[])[];
 
+export interface ExamResult {
+  readonly marks: ExamMarks;
+  /** For each task, what has cost it points apart from the state at the end. */
+  readonly failures: readonly (FailedAttempt | null)[];
+}
+
 /** One attempt at an exam. Its times are real ones, in ms since 1970. */
-export interface ExamAttempt {
+export interface ExamAttempt extends Partial<ExamResult> {
   readonly startedAt: number;
   /** The index of the task that is shown; without one, the instructions or the result are. */
   readonly shown?: number;
   readonly flagged: readonly number[];
   readonly endedAt?: number;
-  readonly marks?: ExamMarks;
 }
 
 export interface Score {

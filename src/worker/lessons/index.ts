@@ -8,7 +8,7 @@ import { filled, type Stop } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import type { Player } from '../player.ts';
 import { compare } from './comparison.ts';
-import { markExam } from './exams.ts';
+import { judgeExam } from './exams.ts';
 import { outputOfSymptom, outputsOfCause } from './goals.ts';
 import { applyFix, follow, outageOf, trigger } from './outages.ts';
 import { lessonHostOf } from './performer.ts';
@@ -101,6 +101,6 @@ function callsOf(history: History, player: Player): PlayingCalls {
       run === undefined
         ? trigger(history, stopData)
         : follow(new Watch(history.cluster, startAt(history, run.since)), outageOf(stopData), run),
-    markExam: ({ stopData, since }) => markExam(history.cluster, stopData, startOfAttempt(history, stopData, since)),
+    markExam: ({ stopData, since }) => judgeExam(history.cluster, stopData, startOfAttempt(history, stopData, since)),
   };
 }

@@ -28,6 +28,8 @@ interface Findings {
   readonly rules: Map<string, Rule>;
   /** A rule that has not held yet is absent. The reader is not blamed for the state in which a stop begins. */
   readonly states: Map<string, 'kept' | 'broken'>;
+  /** What is said in place of the sentence of a rule that breaks from now on. */
+  cause?: FailedAttempt;
 }
 
 const followed = new WeakMap<SimulatedCluster, Findings>();
@@ -131,8 +133,13 @@ function look({ watch, rules, states }: Findings): void {
 export function breachOf(watch: Watch, exercise: Exercise): FailedAttempt | undefined {
   followInvariants(watch, [exercise]);
   const findings = followed.get(watch.cluster);
-  return (
-    findings &&
-    rulesOf(exercise, findings.watch.start).find(({ key }) => findings.states.get(key) === 'broken')?.failure
-  );
+  if (findings === undefined) return undefined;
+  const broken = rulesOf(exercise, findings.watch.start).find(({ key }) => findings.states.get(key) === 'broken');
+  return broken && (findings.cause ?? broken.failure);
+}
+
+/** The lesson itself has deleted pods, so the reader is not told that they have broken an invariant. */
+export function blameOn({ cluster }: Watch, cause: FailedAttempt): void {
+  const findings = followed.get(cluster);
+  if (findings) findings.cause = cause;
 }

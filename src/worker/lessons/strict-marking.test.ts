@@ -10,6 +10,7 @@ import { History } from '../history.ts';
 import { gradeOf } from '../teaching/grade.ts';
 import { Student } from '../teaching/test-student.ts';
 import { playAttempt } from './attempts.ts';
+import { judgeExam } from './exams.ts';
 import { lessonHostOf } from './performer.ts';
 import { clusterFor } from './proof.ts';
 import { enter } from './stops.ts';
@@ -87,6 +88,19 @@ describe('a fix must last', () => {
       expect(outcomeOf(entered(lessonWith({ prepare, tasks: [{ ...task, ...other }] })), BY_HAND)).toBe('passes');
   });
 
+  it('and the reader is not blamed for the pods that were deleted to show that', () => {
+    const always = [{ holds: { pods: 'app=api', are: 'old' }, broken: 'You have deleted the pod.' }];
+    const tasks = [{ ...task, always, lasts: true }];
+    const [start, stopData] = entered(lessonWith({ prepare: [...prepare, 'sleep 5'], tasks }));
+    const history = new History(start.fork(), () => 0);
+    for (const line of [BY_HAND, 'kubectl get pods']) {
+      typeIn(history, line);
+      const { marks } = reportOn(history, { stopData, since: start.now, marks: [] });
+      expect(marks[0]?.failure).toMatchObject({ why: 'relapse', isShown: true });
+    }
+    expect(new Watch(history.cluster).holds({ pods: 'app=api', are: 'ready' })).toBe(false);
+  });
+
   it('in an exam', () => {
     const checks = [
       { text: 'It runs.', until },
@@ -94,7 +108,10 @@ describe('a fix must last', () => {
     ];
     const tasks = [{ title: 'api', text: task.text, domain: 'cka/workloads', points: 2, prepare, checks, solution }];
     const exam = entered(lessonWith({ exam: { minutes: 5, pass: 50, tasks } }));
-    expect(playAttempt(...exam, [BY_HAND]).examMarks).toEqual([[false, true]]);
+    expect(judgeExam(playAttempt(...exam, [BY_HAND]).cluster, exam[1], exam[0])).toMatchObject({
+      marks: [[false, true]],
+      failures: [{ why: 'relapse' }],
+    });
     expect(outcomeOf(exam, ...solution)).toBe('passes');
   });
 });

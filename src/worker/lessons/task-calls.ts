@@ -9,6 +9,8 @@ import type { History } from '../history.ts';
 import { damageIn } from './damage.ts';
 import { streakOf } from './goals.ts';
 import {
+  blameOn,
+  breachOf,
   type Exercise,
   exercisesOf,
   followInvariants,
@@ -48,8 +50,8 @@ export function startOfAttempt(history: History, stopData: StopData, since: numb
 }
 
 /**
- * Lets the reader watch the fault come back. They are only told where that would break an invariant, and in homework,
- * which has no solutions, and whose hand-in holds nothing but the student's own input.
+ * Lets the reader watch the fault come back. They are only told in homework, which has no solutions, and
+ * whose hand-in holds nothing but the student's own input.
  */
 function shownRelapse(
   history: History,
@@ -59,9 +61,10 @@ function shownRelapse(
 ): FailedAttempt | undefined {
   const watch = new Watch(history.cluster, start);
   const exercise = all[index] as Exercise;
-  if (!history.isPast && exercise.solution.length > 0 && !hasInvariants(all.slice(index), start))
-    showRelapse(history, watch, exercise);
-  return relapseOf(watch, exercise);
+  if (!history.isPast && exercise.solution.length > 0) showRelapse(history, watch, exercise);
+  const relapse = relapseOf(watch, exercise);
+  if (relapse?.why === 'relapse' && relapse.isShown) blameOn(watch, relapse);
+  return relapse ?? breachOf(watch, exercise);
 }
 
 export function reportOnGoal(history: History, stopData: StopData, since: number): Streak {

@@ -73,7 +73,7 @@ export function ExamPage({ exam, catalogue, onAgain }: ExamProps) {
       {attempt && marks && (
         <div key={shown} className={`${styles.words} ${styles.marks}`}>
           {shown !== undefined && task ? (
-            <Review task={task} marks={marks[shown] ?? []} catalogue={catalogue} />
+            <Review task={task} marks={marks[shown] ?? []} failure={attempt.failures?.[shown]} catalogue={catalogue} />
           ) : (
             <Result exam={exam} attempt={attempt} marks={marks} catalogue={catalogue} />
           )}

@@ -1,3 +1,4 @@
+import { textOfFailure } from '../../../lessons/attempt-text.ts';
 import { DOMAINS, type Domain } from '../../../model/lessons/curriculum.ts';
 import {
   type Exam,
@@ -8,6 +9,7 @@ import {
   percentOf,
 } from '../../../model/lessons/exam.ts';
 import type { Step } from '../../../model/lessons/lesson.ts';
+import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { addressOf, type Catalogue } from './catalogue.ts';
@@ -60,11 +62,12 @@ export function Result({ exam, attempt, marks, catalogue }: ResultProps) {
 interface ReviewProps {
   readonly task: ExamTask;
   readonly marks: readonly boolean[];
+  readonly failure?: FailedAttempt | null;
   readonly catalogue: Catalogue;
 }
 
 /** What a task has earned, check by check, and a way to earn the rest. */
-export function Review({ task, marks, catalogue }: ReviewProps) {
+export function Review({ task, marks, failure, catalogue }: ReviewProps) {
   const isMissed = outcomeOf(marks) !== 'all';
   return (
     <>
@@ -82,6 +85,11 @@ export function Review({ task, marks, catalogue }: ReviewProps) {
           </li>
         ))}
       </ul>
+      {failure && (
+        <p>
+          <Prose text={textOfFailure(failure)} />
+        </p>
+      )}
       {isMissed && <Lessons ids={task.lessons ?? []} catalogue={catalogue} />}
       <details className={styles.solution} open={isMissed}>
         <summary>{TEXT.solution}</summary>

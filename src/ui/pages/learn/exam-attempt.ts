@@ -44,9 +44,9 @@ export function useAttempt(exam: Exam): ExamAttempt | undefined {
 
 async function mark(session: Session, exam: Exam, since: number): Promise<void> {
   const asked = lessonStore(session).getState();
-  const marks = await call(session, 'markExam', { stopData: stopDataNow(session), since });
+  const { marks, failures } = await call(session, 'markExam', { stopData: stopDataNow(session), since });
   if (lessonStore(session).getState().attempt?.startedAt !== asked.attempt?.startedAt) return;
-  changeAttempt(session, { marks });
+  changeAttempt(session, { marks, failures });
   const id = progressIdOf(asked);
   const score = Math.max(percentOf(examScoreOf(exam, marks)), progress.getState().lessons[id]?.score ?? 0);
   note(id, { score, isDone: score >= exam.pass });
