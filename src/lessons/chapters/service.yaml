@@ -84,7 +84,7 @@ stops:
 
   - name: A failing probe
     view: map
-    choices: { layers: 'traffic' }
+    choices: { layers: 'traffic,rules' }
     prepare:
       - kubectl delete pod stray --ignore-not-found
       - sleep 5
@@ -114,7 +114,7 @@ stops:
     say: The label and readiness decide together. The pod is left alone, and gets requests again as soon as its probe passes.
 
   - name: A broken home page
-    choices: { layers: 'traffic' }
+    choices: { layers: 'traffic,rules' }
     prepare:
       - heal: all
       - wait: { rules: shop, count: 3 }
@@ -140,7 +140,7 @@ stops:
     say: Kubernetes does not read the responses. All that it knows about your app’s health is what your probe tells it.
 
   - name: Back to the real shop
-    choices: { layers: 'traffic' }
+    choices: { layers: 'traffic,rules' }
     speed: 2
     intro: Nobody else is going to fix this.
     tasks:
