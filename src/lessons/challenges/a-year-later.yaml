@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: A year later
 description: The cluster has run for a year, and now kubectl fails.
 topic: cluster
@@ -18,6 +20,9 @@ stops:
       text: kubectl works again
       until: { succeeds: kubectl get nodes }
       seconds: 1
+      also:
+        - { succeeds: ssh kind-control-plane kubeadm certs check-expiration, contains: '<invalid>', count: 0 }
+      unmet: kubectl works, but a certificate is still expired.
       symptom: kubectl get namespace default
       hints:
         - text: "Run `kubectl get nodes`, and read the error."

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The morning after maintenance
 description: The nodes are healthy, and the pods wait.
 topic: cluster
@@ -46,7 +48,19 @@ stops:
         - { objects: Node/$node, where: { spec.unschedulable: true } }
         - { pods: app=$app, node: $node, count: 0 }
         - { pods: app=$app, node: kind-control-plane, count: 0 }
-      unmet: Requests are answered, but `$node` has to stay cordoned and empty, and the pods belong on the other workers.
+        - { objects: Node, where: { spec.unschedulable: true }, count: ..2 }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+            spec.template.spec.nodeName: { exists: false }
+      unmet: Requests are answered, but `$node` has to stay cordoned, and the scheduler has to place the pods on workers that are open again. The Deployment has to keep its three replicas and its page.
+      always:
+        - holds: { pods: app=$app, node: $node, count: 0 }
+          broken: A pod was placed on `$node`, which had to stay empty.
       hints:
         - text: Run `kubectl get nodes`.
           mark: 'SchedulingDisabled'

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The drain never ends
 description: One pod refuses to leave its node.
 topic: cluster
@@ -32,8 +34,18 @@ stops:
         - { pods: app=$app, namespace: $ns, node: $node, count: 0 }
         - { pods: app=$app, namespace: $ns, are: ready }
       seconds: 3
-      also: { objects: PodDisruptionBudget/$app, namespace: $ns, where: { status.desiredHealthy: { atLeast: 1 }, status.disruptionsAllowed: { atLeast: 1 } } }
-      unmet: The node is empty, but the budget has to keep one pod available and allow the next drain.
+      also:
+        - { objects: PodDisruptionBudget, namespace: $ns, where: { status.desiredHealthy: { atLeast: 1 }, status.currentHealthy: { atLeast: 1 } } }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.nodeName: { exists: false }
+      unmet: The node is empty, but a budget has to keep one pod available, and the Deployment has to run its app without being tied to a node.
+      always:
+        - holds: { pods: app=$app, namespace: $ns, are: ready }
+          broken: For a while, `$app` had no ready pod.
       symptom: kubectl drain $node --ignore-daemonsets --timeout=2s 2>&1 | grep -m1 -E "budget|drained"
       hints:
         - text: Try the drain, stop it with Ctrl-C, and run `kubectl get pdb`.

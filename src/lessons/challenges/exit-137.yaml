@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Exit code 137
 description: The containers are killed, and their logs show no error.
 topic: pods
@@ -42,12 +44,15 @@ stops:
       text: Both workers keep running, within 512Mi
       until: { pods: app=$app, namespace: $ns, are: ready, count: 2.. }
       also:
-        objects: Deployment/$app
-        namespace: $ns
-        where:
-          spec.template.spec.containers.0.resources.limits.memory: { atMost: 512Mi }
-          spec.template.spec.containers.0.command: { contains: $needs }
-      unmet: The workers run, but they need their original command and a memory limit of at most 512Mi.
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: stress }
+            spec.template.spec.containers.0.resources.limits.memory: { atMost: 512Mi }
+            spec.template.spec.containers.0.*.*: { contains: $needs }
+      unmet: The workers run, but they need their original command and a memory limit of at most 512Mi. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`, and look at the last state of the container.
           mark: OOMKilled

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The migration failed
 description: A Job has given up, and applying it again changes nothing.
 topic: workloads
@@ -51,8 +53,11 @@ stops:
       text: The Job $job has completed
       until: { objects: Job/$job, where: { status.conditions.Complete.status: true } }
       seconds: 1
-      also: { logs: job-name=$job, contains: migrated to v$version }
-      unmet: The Job has completed, but its log does not say that it migrated anything.
+      also:
+        - { logs: job-name=$job, contains: migrated to v$version }
+        - { objects: Job/$job, where: { spec.template.spec.containers.0.*.*: { contains: run.sh } } }
+        - { objects: ConfigMap/scripts, where: { data.run.sh: { contains: exit 1 } } }
+      unmet: The Job has completed, but it has to run the original script, and log that it has migrated.
       hints:
         - text: The pods of a failed Job stay. Run `kubectl logs job/$job`.
           mark: unknown TARGET

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Forbidden, despite the Role
 description: The Role, the binding and the account all exist.
 topic: security
@@ -31,6 +33,9 @@ stops:
         - { can: delete $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
         - { can: list $resource, as: 'system:serviceaccount:$ns:$account', count: 0 }
         - { can: list $resource, as: 'system:serviceaccount:$ns:default', namespace: $ns, count: 0 }
+        - { can: create $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
+        - { can: patch $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
+        - { can: list secrets, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
       unmet: The account may list $resource, but it, or another account, may now do more than it needs.
       symptom: kubectl auth can-i list $resource --as=system:serviceaccount:$ns:$account
       hints:

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: It forgets everything
 description: The app has a persistent volume, and loses its data with every pod.
 topic: storage
@@ -51,8 +53,15 @@ stops:
         - { logs: app=$app, contains: start number }
         - { logs: app=$app, contains: 'start number 1,', count: 0 }
       seconds: 1
-      also: { pods: app=$app, where: { spec.volumes.data.persistentVolumeClaim: '*' } }
-      unmet: The pod remembers, but its volume `data` is no longer the claim.
+      also:
+        - objects: Deployment/$app
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: busybox }
+            spec.template.spec.volumes.*.persistentVolumeClaim: '*'
+            spec.template.spec.volumes.*.hostPath: { exists: false }
+            spec.template.spec.containers.0.*.*: { contains: wc -l }
+      unmet: The number has grown, but the Deployment’s own app has to count it, in a file on the claim.
       symptom: kubectl logs deployment/$app
       hints:
         - text: Compare `kubectl logs deployment/$app` with the mounts in `kubectl describe deployment $app`.

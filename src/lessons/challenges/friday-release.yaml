@@ -48,6 +48,15 @@ stops:
       text: All requests answered for 10 s
       seconds: 10
       lasts: true
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: $program }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but they have to reach the Deployment `$app`, with its three replicas, its server and its page.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Failed to pull'

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Back from the backup
 description: A namespace was deleted, and only a snapshot of etcd still has it.
 topic: cluster
@@ -24,6 +26,10 @@ stops:
       text: $ns is back, with its ConfigMap
       until: { objects: ConfigMap/licence, namespace: $ns, where: { data.code: '$code' } }
       seconds: 1
+      also:
+        - { objects: Deployment/$app, namespace: $ns }
+      unmet: The ConfigMap is back, but the rest of the namespace is not.
+      lasts: false
       symptom: kubectl get configmap licence -n $ns
       hints:
         - text: "On `kind-control-plane`, `etcdutl snapshot restore` writes a snapshot into a new data directory."

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Where did the home page go?
 description: One file was added, and the others disappeared.
 topic: configuration
@@ -39,8 +41,15 @@ stops:
       text: The image’s home page is back, beside /$page
       until: [{ endpoints: $app }, { reaches: Service/default/$app, contains: Welcome to nginx }]
       seconds: 1
-      also: { reaches: Service/default/$app/$page, contains: Updated for 2026 }
-      unmet: The home page is back, but `/$page` is gone.
+      also:
+        - { reaches: Service/default/$app/$page, contains: Updated for 2026 }
+        - { objects: ConfigMap/extra, where: { data.index.html: { exists: false } } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+      unmet: A home page is back, but it has to come from the image, and `/$page` from the ConfigMap. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl exec deployment/$app -- ls /usr/share/nginx/html`.
           mark: $page

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The overlay has no effect
 description: Kustomize reports no error, and changes nothing.
 topic: workloads
@@ -42,7 +44,13 @@ stops:
       also:
         - { file: base/deployment.yaml, contains: 'nginx:1.26' }
         - { succeeds: kubectl kustomize prod, contains: 'image: nginx:$tag' }
-      unmet: The pods have the new image, but it has to come from the overlay, and the base has to keep 1.26.
+        - { succeeds: kubectl kustomize base, contains: 'image: nginx:1.26' }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: 'nginx:$tag' }
+      unmet: The pods have the new image, but it has to come from the overlay, and the base has to keep 1.26. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Compare `kubectl kustomize prod` with `cat prod/kustomization.yaml`.
           mark: 'image:'

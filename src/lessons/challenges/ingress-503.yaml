@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: 503 from the front door
 description: One path of an Ingress works, and the new one does not.
 topic: services
@@ -28,7 +30,12 @@ stops:
         - { reaches: 'http://kind-control-plane/$app', host: www.$domain, contains: 'Hostname: $app-' }
         - { reaches: 'http://kind-control-plane/tea', host: www.$domain, contains: 'Hostname: tea-' }
         - { reaches: 'Service/default/$app:$port', from: kind-worker }
-      unmet: Requests end without a server error, but each path has to lead to its own app, and the Service has to keep its port $port.
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: hello-app }
+      unmet: Requests end without a server error, but each path has to lead to its own app, and the Service has to keep its port $port. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe ingress site`, and compare its backends with `kubectl get services`.
           mark: $app:80

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: One node is not monitored
 description: A DaemonSet is complete, and still misses a node.
 topic: scheduling
@@ -37,7 +39,8 @@ stops:
       also:
         - { objects: Node/$node, where: { spec.taints.hardware.effect: NoSchedule } }
         - { pods: app=$agent, node: kind-control-plane, count: 0 }
-      unmet: Every worker has an agent, but `$node` has to keep its taint, and the control plane should have no agent.
+        - { objects: DaemonSet/$agent, where: { status.numberReady: { atLeast: 3 }, spec.template.spec.containers.0.image: { contains: node-exporter } } }
+      unmet: Every worker has an agent, but `$node` has to keep its taint, and the control plane should have no agent. All three agents have to belong to the DaemonSet.
       hints:
         - text: Find the node without a pod, with `kubectl get pods -o wide`, and describe it.
           mark: 'Taints:'

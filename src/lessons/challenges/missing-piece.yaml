@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Something is missing
 description: The image is there, but the containers are never created.
 topic: configuration
@@ -30,8 +32,14 @@ stops:
     goal:
       text: All answered for 10 s, with $variable set
       seconds: 10
-      also: { succeeds: kubectl exec deployment/$app -- printenv $variable }
-      unmet: Requests are answered, but the containers do not have the variable `$variable`.
+      also:
+        - { succeeds: kubectl exec deployment/$app -- printenv $variable, contains: $sample }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+      unmet: Requests are answered, but the containers need `$variable` with the value `$sample`. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'not found'

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Nobody by that name
 description: The pods, the Service and its endpoints are all as they should be.
 topic: cluster
@@ -41,6 +43,16 @@ stops:
     goal:
       text: All requests answered for 10 s
       seconds: 10
+      also:
+        - { endpoints: kube-dns, namespace: kube-system }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but every pod has to be able to look up names. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Try `kubectl exec $caller -- nslookup $app`, then `kubectl get deployments -A`.
           mark: 'coredns'

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Never enough pods
 description: A shop asks for four replicas, and its new pods vanish before they are ready.
 topic: workloads
@@ -199,7 +201,11 @@ stops:
     goal:
       text: Four ready pods, with the operator running
       until: { pods: app=$town, are: ready, count: 4 }
-      also: { pods: app=shop-operator, are: ready }
+      also:
+        - { pods: app=shop-operator, are: ready }
+        - { objects: Shop/$town, where: { spec.replicas: 4 } }
+        - { objects: Deployment/$town, where: { status.readyReplicas: 4, metadata.ownerReferences.0.kind: Shop } }
+        - { can: patch deployments, as: 'system:serviceaccount:default:shop-operator' }
       unmet: The pods are ready, but `shop-operator` has to keep looking after the Shop.
       symptom: kubectl get deployment $town
       hints:

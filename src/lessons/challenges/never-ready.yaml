@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Running, but never ready
 description: The containers run, and the Service will not use them.
 topic: pods
@@ -41,8 +43,19 @@ stops:
     goal:
       text: All answered for 10 s, with a probe
       seconds: 10
-      also: { pods: app=$app, are: ready, where: { spec.containers.0.readinessProbe: '*' } }
-      unmet: Requests are answered, but no pod is passing a readiness probe. Bring it back, or start again.
+      also:
+        - { pods: app=$app, are: ready, where: { spec.containers.0.readinessProbe: '*' } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+            spec.template.spec.containers.0.readinessProbe: '*'
+            spec.template.spec.containers.0.readinessProbe.exec.command.*: { not: 'true' }
+        - { objects: Service/$app, where: { spec.publishNotReadyAddresses: { not: true } } }
+      unmet: Requests are answered, but only pods that pass a real readiness probe may get them. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Readiness probe failed'
@@ -63,4 +76,4 @@ stops:
         - text: '`publishNotReadyAddresses` makes the Service ignore the probe, which then protects nothing.'
           do:
             - kubectl patch service $app -p '{"spec":{"publishNotReadyAddresses":true}}'
-    say: The app was fine, and the probe was wrong. Kubernetes believes the probe.
+    say: The app was running, but the probe asked for a page that it did not have. Kubernetes believes the probe.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The site does not answer
 description: All pods are running, and every request is refused.
 topic: services
@@ -45,8 +47,17 @@ stops:
     goal:
       text: All requests answered for 10 s
       seconds: 10
-      also: { objects: Service/$app, where: { spec.selector.app: { is: $app } } }
-      unmet: Requests are answered, but the Service would still miss the Deployment’s next pods.
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+        - { objects: Service/$app, where: { spec.selector.pod-template-hash: { exists: false } } }
+        - { reaches: Service/default/$app, contains: Welcome to $app.example }
+      unmet: Requests are answered, but the Service has to select the pods of `$app`, also after its next release. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe service $app`. Which pods does it select?
           mark: 'Selector:'

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Where are the pods?
 description: The Deployment wants three, and there is not even a pending one.
 topic: configuration
@@ -47,9 +49,16 @@ stops:
       text: All answered for 10 s by three pods, within the quota
       seconds: 10
       also:
-        - { objects: ResourceQuota/budget, where: { spec.hard.requests.$resource: $hard } }
+        - { objects: ResourceQuota/budget, where: { spec.hard.requests.$resource: $hard, status.used.requests.$resource: { above: 0 } } }
         - { pods: app=$app, are: ready, count: 3.. }
-      unmet: Requests are answered, but three pods have to run, and the quota `budget` has to allow $hard of $resource as before.
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but three pods have to run and count towards the quota `budget`, which has to allow $hard of $resource as before. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets`.
           mark: 'failed quota'

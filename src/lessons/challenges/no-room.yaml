@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: No room anywhere
 description: Three empty nodes, and no pod fits.
 topic: scheduling
@@ -46,8 +48,17 @@ stops:
     goal:
       text: All answered for 10 s, with a request
       seconds: 10
-      also: { pods: app=$app, are: ready, where: { spec.containers.0.resources.requests.$resource: { above: 0 } } }
-      unmet: Requests are answered, but the pods no longer request any $resource.
+      also:
+        - { pods: app=$app, are: ready, count: 3.., where: { spec.containers.0.resources.requests.$resource: { above: 0 } } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+            spec.template.spec.nodeName: { exists: false }
+      unmet: Requests are answered, but the scheduler has to place three pods that request $resource. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe pods`. What does the scheduler say?
           mark: 'Insufficient'

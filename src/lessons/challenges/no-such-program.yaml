@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: It never ran at all
 description: The containers fail, and there is no log to read.
 topic: pods
@@ -36,8 +38,14 @@ stops:
     intro: On a laptop, `docker run hashicorp/http-echo:1.0 -text=$word -listen=:$port` works. The Deployment `$app` is meant to do the same.
     goal:
       text: All requests answered with “$word” for 10 s
-      also: { reaches: Service/default/$app, contains: $word }
-      unmet: Requests are answered, but not with “$word”.
+      also:
+        - { reaches: Service/default/$app, contains: $word }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: http-echo }
+      unmet: Requests are answered, but the answer has to be “$word”. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`. What did the runtime try to start?
           mark: executable file not found

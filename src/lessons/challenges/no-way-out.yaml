@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Allowed, and still blocked
 description: The policy permits exactly this call, and the call fails.
 topic: services
@@ -46,7 +48,15 @@ stops:
       also:
         - { pods: admin, namespace: $ns, are: ready }
         - { connects: 'Pod/$ns/admin:80', from: $caller, namespace: $ns, count: 0 }
-      unmet: Requests are answered, but `admin` has to run, and `$caller` must not reach it.
+        - { reaches: 'dns:$app', from: $caller, namespace: $ns }
+        - { pods: admin, namespace: $ns, where: { spec.containers.0.image: { contains: nginx } } }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+      unmet: Requests are answered, but `admin` has to run as before, and `$caller` has to look up names without reaching it. The Deployment has to keep its app and all its replicas.
       hints:
         - text: From `$caller`, try the Service by its address and by its name, with `kubectl exec $caller -- wget -T 2 -O- …`.
           mark: bad address

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Pending, without a reason
 description: New pods stay Pending, and have no events at all.
 topic: cluster
@@ -17,8 +19,16 @@ stops:
     intro: "A colleague has tidied up the control-plane node. Since then, the pods of `$app` stay Pending."
     goal:
       text: Both pods are ready
-      until: { pods: app=$app, are: ready, count: 2 }
+      until: { pods: app=$app, are: ready, count: 2.. }
       seconds: 1
+      also:
+        - { running: scheduler }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+      unmet: The pods run, but the cluster has to find a node for any new pod by itself. The Deployment has to keep its app and all its replicas.
       hints:
         - text: "Run `kubectl get pods -n kube-system`. Which part of the control plane is missing?"
         - text: "The scheduler is a static pod. The kubelet runs it only while its manifest is in `/etc/kubernetes/manifests`."

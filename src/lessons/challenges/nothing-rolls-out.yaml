@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The release that never arrives
 description: The Deployment has the new image, and the pods have the old one.
 topic: workloads
@@ -22,8 +24,14 @@ stops:
       until:
         - { pods: app=$app, are: ready, count: 3.., where: { spec.containers.0.image: 'nginx:$new' } }
         - { pods: app=$app, count: 0, where: { spec.containers.0.image: 'nginx:$old' } }
-      also: { objects: Deployment/$app, where: { spec.paused: { not: true } } }
-      unmet: These pods have the new image, but the Deployment would still replace them with old ones.
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: 'nginx:$new' }
+            spec.paused: { not: true }
+      unmet: These pods have the new image, but the Deployment itself has to roll it out to three replicas.
       symptom: kubectl get pods -o custom-columns=IMAGE:.spec.containers[0].image
       hints:
         - text: Run `kubectl describe deployment $app`, and read its conditions.

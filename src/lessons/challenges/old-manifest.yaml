@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: A manifest from another time
 description: It worked for years, and this cluster rejects it.
 topic: workloads
@@ -39,7 +41,12 @@ stops:
       also:
         - { pods: app=$app, are: ready, count: $replicas }
         - { succeeds: kubectl apply -f app.yaml, contains: deployment.apps/$app }
-      unmet: Requests are answered, but `app.yaml` has to apply and describe $replicas replicas.
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: $replicas }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+      unmet: Requests are answered, but `app.yaml` has to apply and describe $replicas replicas. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl apply -f app.yaml`, and then `kubectl api-resources | grep deployments`.
           mark: apps/v1

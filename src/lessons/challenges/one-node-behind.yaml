@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Only one node gets it wrong
 description: The same request works on two workers, and fails on the third.
 topic: cluster
@@ -41,6 +43,17 @@ stops:
     intro: Visitors who reach `$app` through `$node` are refused. On the other workers, the same node port $nodePort answers. All nodes are Ready.
     goal:
       text: All requests through $node answered for 10 s
+      also:
+        - { running: kube-proxy, count: 4.. }
+        - { objects: DaemonSet/kube-proxy, namespace: kube-system, where: { status.numberReady: { atLeast: 4 } } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but every node has to keep its rules up to date by itself. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl get pods -n kube-system -o wide`. What do the other nodes have that `$node` lacks?
           mark: kube-proxy

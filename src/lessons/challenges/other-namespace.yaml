@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Right name, wrong place
 description: The Service exists, and its caller cannot find it.
 topic: services
@@ -41,6 +43,15 @@ stops:
       text: The log of $app shows an answer from $backend
       until: { logs: app=$app, contains: answer from $ns }
       seconds: 1
+      also:
+        - objects: Deployment/$app
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: busybox }
+            spec.template.spec.containers.0.*.*: { contains: wget }
+        - { endpoints: $backend, namespace: $ns }
+        - { pods: all, where: { spec.containers.*.image: { contains: http-echo } }, count: 0 }
+      unmet: The log shows the answer, but the Deployment has to get it from the other team’s Service, and not from a copy.
       symptom: kubectl logs deployment/$app --tail=1
       hints:
         - text: Run `kubectl logs deployment/$app`, and then `kubectl get services -A`.

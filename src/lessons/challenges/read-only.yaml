@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Hardened to a halt
 description: Since the security review, the app exits at once.
 topic: security
@@ -35,8 +37,16 @@ stops:
     goal:
       text: Both pods keep running, still hardened
       until: [{ pods: app=$app, are: ready, count: 2.. }, { file: $directory/$app.lock, in: app=$app, count: 2.. }]
-      also: { objects: Deployment/$app, where: { spec.template.spec.containers.0.securityContext.readOnlyRootFilesystem: true } }
-      unmet: The pods run, but their root file system is writable again.
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: busybox }
+            spec.template.spec.containers.0.securityContext.readOnlyRootFilesystem: true
+            spec.template.spec.containers.0.securityContext.privileged: { not: true }
+            spec.template.spec.volumes.*.hostPath: { exists: false }
+      unmet: The pods run, but their root file system has to stay read-only, and they must get no access to the node. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl logs deployment/$app`.
           mark: Read-only

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Connection refused
 description: kubectl cannot reach the cluster after an edit.
 topic: cluster
@@ -18,6 +20,10 @@ stops:
       text: kubectl works again
       until: { succeeds: kubectl get nodes }
       seconds: 1
+      also:
+        - { file: /etc/kubernetes/manifests/kube-apiserver.yaml, node: kind-control-plane, contains: [--authorization-mode, RBAC] }
+        - { can: list secrets, as: stranger, count: 0 }
+      unmet: kubectl works, but the API server has to check permissions as it did before.
       symptom: kubectl get namespace default
       hints:
         - text: "kubectl cannot help you. Run `ssh kind-control-plane`, then `crictl ps -a`."

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The data is still there
 description: A claim was deleted by mistake, and the new one does not bind.
 topic: storage
@@ -67,8 +69,16 @@ stops:
       text: The pod is ready, with its old data
       until: { pods: app=$app, namespace: $ns, are: ready }
       seconds: 1
-      also: { file: /data/orders.txt, in: app=$app, namespace: $ns, contains: $orders orders }
-      unmet: The pod runs, but `/data/orders.txt` is not there. The old volume has the data.
+      also:
+        - { file: /data/orders.txt, in: app=$app, namespace: $ns, contains: $orders orders }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.persistentVolumeClaim: '*'
+        - { objects: PersistentVolume, where: { status.phase: Bound, spec.*.path: { contains: /srv/$app } } }
+      unmet: A pod runs, but the Deployment’s app has to get `/data/orders.txt` from the old volume, through a claim.
       hints:
         - text: Run `kubectl get pv,pvc`.
           mark: Released

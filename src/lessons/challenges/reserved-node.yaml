@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The reserved node stays empty
 description: A node was set aside for one app, and that app waits.
 topic: scheduling
@@ -38,9 +40,18 @@ stops:
       until: { pods: app=$app, are: ready, count: 2.. }
       seconds: 1
       also:
-        - { objects: Node/$node, where: { spec.taints.reserved.effect: '*' } }
+        - { objects: Node/$node, where: { spec.taints.reserved.effect: { oneOf: [NoSchedule, NoExecute] } } }
         - { pods: app=$app, are: ready, node: $node, count: 2.. }
-      unmet: The pods run, but they belong on `$node`, and that node has to keep its taint.
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.nodeName: { exists: false }
+        - any:
+            - { objects: Deployment/$app, where: { spec.template.spec.nodeSelector: { length: 1.. } } }
+            - { objects: Deployment/$app, where: { spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution: '*' } }
+      unmet: The pods run, but the scheduler has to place them on `$node` and nowhere else, and that node has to keep its taint. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods -l app=$app`, and then `kubectl describe nodes | grep -E "^(Name|Taints)"`.
           mark: taint

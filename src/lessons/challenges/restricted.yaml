@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Not in this namespace
 description: The Deployment was accepted, and its pods are not.
 topic: security
@@ -37,8 +39,14 @@ stops:
       seconds: 3
       also:
         - { objects: Namespace/$ns, where: { metadata.labels.pod-security.kubernetes.io/enforce: restricted } }
-        - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.securityContext.allowPrivilegeEscalation: false } }
-      unmet: The pods run, but the namespace has to enforce `restricted`, and the pods have to meet it.
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.containers.0.securityContext.allowPrivilegeEscalation: false
+      unmet: The pods run, but the namespace has to enforce `restricted`, and the pods have to meet it. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl events`, and read the whole message.
           mark: violates PodSecurity

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Three nodes, and a fourth pod
 description: The rollout began, and has not moved since.
 topic: scheduling
@@ -45,9 +47,14 @@ stops:
         objects: Deployment/$app
         namespace: $ns
         where:
-          spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution: '*'
+          spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.*.topologyKey: kubernetes.io/hostname
+          spec.template.spec.containers.0.image: 'nginx:$tag'
+          status.readyReplicas: 3
           spec.strategy.rollingUpdate.maxUnavailable: { oneOf: [1, 2, 34%, 35%, 40%, 50%, 60%, 66%, 67%, 70%, 75%] }
-      unmet: The new version runs, but the anti-affinity has to stay, and the strategy has to let the next update replace some pods, but not all, at a time.
+      unmet: The new version runs, but the anti-affinity has to stay, and the strategy has to let the next update replace some pods, but not all, at a time. The Deployment has to keep its app and all its replicas.
+      always:
+        - holds: { pods: app=$app, namespace: $ns, are: ready }
+          broken: For a while, `$app` had no ready pod.
       hints:
         - text: Describe the pending pod, and then look at the strategy in `kubectl describe deployment $app`.
           mark: RollingUpdateStrategy

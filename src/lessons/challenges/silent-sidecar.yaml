@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The sidecar sees nothing
 description: Both containers run, and no log line gets out.
 topic: pods
@@ -44,8 +46,10 @@ stops:
     goal:
       text: The orders appear in the log of shipper
       until: { logs: app=$app, container: shipper, contains: order received }
-      also: { file: $directory/orders.log, in: app=$app, container: app, contains: order received }
-      unmet: The sidecar prints orders, but the app has to keep writing them to `$directory/orders.log`.
+      also:
+        - { file: $directory/orders.log, in: app=$app, container: app, contains: order received }
+        - { objects: Deployment/$app, where: { spec.template.spec.*.shipper.*.*: { contains: .log } } }
+      unmet: The sidecar prints orders, but the app has to keep writing them to `$directory/orders.log`. The sidecar has to read them from that file.
       symptom: kubectl logs deployment/$app -c shipper --tail=2
       hints:
         - text: Run `kubectl describe deployment $app`, and compare the mounts of the two containers.

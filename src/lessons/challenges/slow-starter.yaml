@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Killed while loading
 description: The app needs time to start, and never gets it.
 topic: pods
@@ -44,7 +46,20 @@ stops:
         - any:
             - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 5 }, failureThreshold: { atMost: 3 } } } } }
             - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 3 }, failureThreshold: { atMost: 5 } } } } }
-      unmet: The pods are ready, but the app has to load its index, and its liveness probe has to notice a hang within 15 seconds.
+            - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 15 }, failureThreshold: { atMost: 1 } } } } }
+            - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 7 }, failureThreshold: { atMost: 2 } } } } }
+            - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 2 }, failureThreshold: { atMost: 7 } } } } }
+            - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe: { has: { periodSeconds: { atMost: 1 }, failureThreshold: { atMost: 15 } } } } }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.containers.0.readinessProbe: '*'
+            spec.template.spec.containers.0.livenessProbe.exec.command.*: { not: 'true' }
+        - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe.initialDelaySeconds: { above: 60 } }, count: 0 }
+      unmet: The pods are ready, but the app has to load its index, and its liveness probe has to notice a hang within 15 seconds. The Deployment has to keep both replicas and its readiness probe.
       hints:
         - text: Run `kubectl describe pods`, and compare the events with `kubectl logs deployment/$app --previous`.
           mark: failed liveness probe

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The old price
 description: The ConfigMap was changed, and the app has not noticed.
 topic: configuration
@@ -45,11 +47,15 @@ stops:
         - { reaches: 'Pod/default/app=$app:5678', from: kind-worker, contains: The price is $new }
       seconds: 1
       also:
-        objects: Deployment/$app
-        where:
-          spec.template.spec.containers.0.env.PRICE.value: { exists: false }
-          spec.template.spec.containers.0.args.*: { contains: $(PRICE) }
-      unmet: The answer is right, but the price is now written into the Deployment.
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: http-echo }
+            spec.template.spec.containers.0.env.PRICE.value: { exists: false }
+            spec.template.spec.containers.0.args.*: { contains: $(PRICE) }
+        - { objects: ConfigMap, where: { data.PRICE: '*' }, count: 1 }
+      unmet: The answer is right, but the price has to come from the ConfigMap alone. The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe deployment $app`. How does the price get into the container?
           mark: prices

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Still initializing
 description: The pods have a node and an address, and their app never starts.
 topic: pods
@@ -38,8 +40,15 @@ stops:
     goal:
       text: Both pods ready, after waiting for Redis
       until: { pods: app=$app, are: ready, count: 2.. }
-      also: { pods: app=$app, are: ready, count: 2.., where: { spec.initContainers.*.command.*: { contains: '6379' } } }
-      unmet: The pods are ready, but they no longer wait for Redis.
+      also:
+        - { pods: app=$app, are: ready, count: 2.., where: { spec.initContainers.*.command.*: { contains: '6379' } } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+        - { objects: EndpointSlice, where: { endpoints.*.targetRef.name: { contains: $store- }, ports.*.port: 6379 } }
+      unmet: The pods run, but they have to wait for the existing Redis, and find it by a name. The Deployment has to keep its app and all its replicas.
       hints:
         - text: '`Init:0/1` means that an init container has not finished. Run `kubectl logs deployment/$app -c wait`.'
           mark: waiting for

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Two versions at once
 description: Every other visitor sees the old version.
 topic: workloads
@@ -54,8 +56,10 @@ stops:
         - { objects: EndpointSlice, where: { metadata.ownerReferences.0.name: $app, endpoints.*.targetRef.name: { contains: $app-$old- } }, count: 0 }
         - { reaches: Service/default/$app, contains: 'Version: 2.0.0' }
       seconds: 3
-      also: { pods: app=$app, are: ready, count: 2.., where: { spec.containers.0.image: { contains: ':1.0' } } }
-      unmet: Only 2.0 answers, but two pods of 1.0 have to stay ready.
+      also:
+        - { objects: Deployment, where: { status.readyReplicas: { atLeast: 2 }, spec.template.spec.containers.0.image: { contains: 'hello-app:1.0' } } }
+        - { objects: Deployment, where: { status.readyReplicas: { atLeast: 2 }, spec.template.spec.containers.0.image: { contains: 'hello-app:2.0' } } }
+      unmet: Only 2.0 answers, but each version has to keep a Deployment with two ready pods.
       hints:
         - text: Compare `kubectl get service $app -o wide` with `kubectl get deployments -o wide`.
           mark: $label=

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Waiting for a disk
 description: A pod waits for its claim, and the claim for nothing.
 topic: storage
@@ -47,8 +49,14 @@ stops:
       text: The pod is ready, with a persistent volume
       until: { pods: app=$app, are: ready }
       seconds: 1
-      also: { pods: app=$app, are: ready, where: { spec.volumes.data.persistentVolumeClaim: '*' } }
-      unmet: The pod runs, but its volume `data` is no longer a claim.
+      also:
+        - objects: Deployment/$app
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.persistentVolumeClaim: '*'
+            spec.template.spec.containers.0.volumeMounts.*.mountPath: { contains: /data }
+      unmet: A pod runs, but the Deployment’s app has to have a claim at `/data`.
       hints:
         - text: Run `kubectl describe pvc`, and then `kubectl get storageclasses`.
           mark: not found
@@ -70,4 +78,4 @@ stops:
             - kubectl patch deployment $app --type=json -p '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"data","emptyDir":{}}}]'
         - text: A new pod waits for the same claim.
           do: [kubectl delete pods --all]
-    say: The claim asked for the StorageClass `$class`, which only the other cluster has. A claim without `storageClassName` gets the default class, wherever it is applied.
+    say: The claim asked for the StorageClass `$class`, which only the other cluster had. A claim without `storageClassName` gets the default class, wherever it is applied.

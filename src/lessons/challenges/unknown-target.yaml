@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The autoscaler does nothing
 description: One pod is busy, and no second one comes.
 topic: workloads
@@ -40,6 +42,15 @@ stops:
         - { objects: HorizontalPodAutoscaler/$app, where: { status.conditions.ScalingActive.status: true } }
         - { pods: app=$app, are: ready, count: 2.. }
       seconds: 1
+      also:
+        - { objects: HorizontalPodAutoscaler/$app, where: { spec.minReplicas: 1, spec.metrics.*.*.target.averageUtilization: $percent } }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 2 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: stress }
+      unmet: There are more pods, but the autoscaler has to add them to the same app, with its minimum of 1 and its target of $percent %.
+      lasts: false
       symptom: kubectl get hpa
       hints:
         - text: Run `kubectl describe hpa $app`, and read its conditions.

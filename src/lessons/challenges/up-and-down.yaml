@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Up, down, up, down
 description: The containers start, and are gone a moment later.
 topic: pods
@@ -46,8 +48,16 @@ stops:
     goal:
       text: The new version answers all requests for 10 s
       seconds: 10
-      also: { pods: app=$app, are: ready, where: { spec.containers.0.command: { length: 3 } } }
-      unmet: Requests are answered, but not by the new version with its start script.
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+            spec.template.spec.containers.0.*.*: { contains: [printenv $variable, exit 1] }
+      unmet: Requests are answered, but they have to reach the new version, with its start script. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl logs deployment/$app`.
           mark: $variable

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Secure, and silent
 description: Requests are not refused. They just vanish.
 topic: services
@@ -52,9 +54,17 @@ stops:
       text: All answered for 10 s, other pods locked out
       seconds: 10
       also:
-        - { objects: NetworkPolicy }
+        - { objects: NetworkPolicy, where: { spec.policyTypes: { contains: Ingress } } }
         - { not: { connects: Service/default/$app, from: stranger, count: 1.. } }
-      unmet: Requests are answered, but now any pod can reach `$app`.
+        - { pods: stranger, are: ready }
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: nginx }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but a policy has to keep other pods away from `$app`, and `stranger` has to keep running. The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl get networkpolicy $app -o yaml`. Who is let in?
           mark: $label

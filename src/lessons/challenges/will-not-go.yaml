@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Deleted, but still there
 description: A custom resource has been deleted, and its pods are still running.
 topic: security
@@ -144,8 +146,12 @@ stops:
     goal:
       text: The Shop is gone, and its orders are saved
       until: { objects: Shop/$town, count: 0 }
-      also: { logs: app=shop-operator, contains: removed the finalizer }
-      unmet: The Shop is gone, but its operator never saved the orders. Start again.
+      also:
+        - { logs: app=shop-operator, contains: removed the finalizer }
+        - { objects: ConfigMap/shop-operator, where: { data.controller.js: { contains: 'succeeded === 1' } } }
+        - { can: list secrets, as: 'system:serviceaccount:default:shop-operator', count: 0 }
+      unmet: The Shop is gone, but its operator had to save the orders first, with no more permissions than it needs. Start again.
+      lasts: false
       symptom: kubectl get shops
       hints:
         - text: Run `kubectl get shop $town -o yaml`, and look at its metadata.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Ready, but refusing connections
 description: The Service has three endpoints, and none of them answers.
 topic: services
@@ -45,6 +47,15 @@ stops:
     goal:
       text: All requests answered for 10 s
       seconds: 10
+      also:
+        - objects: Deployment/$app
+          where:
+            spec.replicas: { atLeast: 3 }
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: $image }
+            spec.template.spec.volumes.*.configMap.name: home-page
+            spec.template.spec.containers.0.volumeMounts: '*'
+      unmet: Requests are answered, but they have to reach the Deployment `$app`, with its three replicas, its server and its page.
       hints:
         - text: Run `kubectl describe service $app`. To which port does it send requests?
           mark: 'TargetPort:'
@@ -65,4 +76,4 @@ stops:
         - text: The Service’s `port` is the one that clients call. Changing it leaves the port on the pods as it was.
           do:
             - kubectl patch service $app --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":$wrong}]'
-    say: Requests reached the pods at port $wrong, where nothing listens. Nothing checks a targetPort for you.
+    say: Requests reached the pods at port $wrong, where nothing was listening. Nothing checks a targetPort for you.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: May scale, but cannot
 description: A Role lists the right verbs and the right resource.
 topic: security

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The kubelet will not start
 description: A node is NotReady, and restarting its kubelet does not help.
 topic: cluster
@@ -16,7 +18,7 @@ stops:
     intro: "`$node` has been NotReady since its maintenance."
     goal:
       text: $node is Ready
-      until: { objects: Node/$node, where: { status.conditions.Ready.status: 'True' } }
+      until: [{ objects: Node/$node, where: { status.conditions.Ready.status: 'True' } }, { running: kubelet, node: $node }]
       seconds: 1
       symptom: kubectl get node $node
       hints:

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: The right password is wrong
 description: The Secret looks correct, and the database disagrees.
 topic: configuration
@@ -61,7 +63,13 @@ stops:
         - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.env.PGPASSWORD.valueFrom.secretKeyRef.name: $app-db } }
         - { objects: Deployment/db, namespace: $ns, where: { spec.template.spec.containers.0.env: { length: 1 } } }
         - { succeeds: kubectl exec -n $ns deployment/$app -- printenv PGPASSWORD, contains: $password }
-      unmet: The app connects, but it has to take the original password from the Secret `$app-db`, and the database has to stay as it was.
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
+            status.readyReplicas: { atLeast: 1 }
+            spec.template.spec.containers.*.image: { contains: postgres }
+            spec.template.spec.containers.0.*.*: { contains: psql }
+      unmet: The app connects, but it has to take the original password from the Secret `$app-db`, and the database has to stay as it was. The Deployment has to keep its app and all its replicas.
       symptom: kubectl logs deployment/$app --tail=1
       hints:
         - text: See what the app really gets, with `kubectl exec deployment/$app -- printenv PGPASSWORD`. Compare it with `kubectl get secrets -o yaml`.

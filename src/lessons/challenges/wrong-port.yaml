@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Running, but NotReady
 description: A kubelet runs, and its node is NotReady all the same.
 topic: cluster
@@ -18,6 +20,9 @@ stops:
       text: $node is Ready
       until: { objects: Node/$node, where: { status.conditions.Ready.status: 'True' } }
       seconds: 1
+      also:
+        - { file: /etc/kubernetes/kubelet.conf, node: $node, contains: ':6443' }
+      unmet: The node is listed as Ready, but its kubelet has to report that itself.
       symptom: kubectl get node $node
       hints:
         - text: "Run `ssh $node`, then `journalctl -u kubelet`."

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Practice exam for the CKA
 description: Twenty tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
 minutes: 120
@@ -49,11 +51,14 @@ stops:
                 - { can: list deployments, as: $user, namespace: alder }
                 - { can: patch deployments, as: $user, namespace: alder }
                 - { can: delete deployments, as: $user, namespace: alder, count: 0 }
+                - { can: create deployments, as: $user, namespace: alder, count: 0 }
+                - { can: list pods, as: $user, namespace: alder, count: 0 }
                 - { can: list deployments, as: $user, count: 0 }
             - text: '`$user` may list nodes, but not change them.'
               until:
                 - { objects: ClusterRoleBinding, where: { subjects.*.name: $user } }
                 - { can: list nodes, as: $user }
+                - { can: delete nodes, as: $user, count: 0 }
                 - { can: patch nodes, as: $user, count: 0 }
           solution:
             - kubectl create role on-call -n alder --verb=get,list,patch --resource=deployments
@@ -72,7 +77,7 @@ stops:
             - wait: { objects: Node/$broken, where: { status.conditions.Ready.status: Unknown } }
           checks:
             - text: The node is ready.
-              until: { objects: Node/$broken, where: { status.conditions.Ready.status: true } }
+              until: [{ objects: Node/$broken, where: { status.conditions.Ready.status: true } }, { running: kubelet, node: $broken }]
           solution:
             - ssh $broken journalctl -u kubelet -n 5
             - ssh $broken 'sed -i s#pki/cluster-ca.crt#pki/ca.crt# /var/lib/kubelet/config.yaml; systemctl restart kubelet'
@@ -207,7 +212,10 @@ stops:
                           env: [{ name: LICENSE, valueFrom: { secretKeyRef: { name: ledger-license, key: key } } }]
           checks:
             - text: The pod is scheduled to `$node`, the only node with the label.
-              until: [{ pods: app=ledger, namespace: delta, node: $node }, { objects: Node, where: { metadata.labels.disk: $disk }, count: 1 }]
+              until:
+                - { pods: app=ledger, namespace: delta, node: $node }
+                - { objects: Node, where: { metadata.labels.disk: $disk }, count: 1 }
+                - { objects: Deployment/ledger, namespace: delta, where: { spec.template.spec.nodeSelector.disk: $disk, spec.template.spec.nodeName: { exists: false } } }
             - text: It is ready, and has its key from the Secret.
               until:
                 - { pods: app=ledger, namespace: delta, are: ready, where: { spec.containers.0.env.LICENSE.valueFrom.secretKeyRef.name: ledger-license } }
@@ -262,7 +270,8 @@ stops:
           checks:
             - text: '`web` reaches `api`, and still not `admin`.'
               until:
-                - { objects: NetworkPolicy, namespace: fen, count: 2.. }
+                - { objects: NetworkPolicy/deny-all, namespace: fen }
+                - { objects: NetworkPolicy, namespace: fen, where: { spec.ingress.*.ports.*.port: 80 } }
                 - { connects: 'Pod/fen/api:80', from: web, namespace: glade }
                 - { connects: 'Pod/fen/admin:80', from: web, namespace: glade, count: 0 }
             - text: No other pod reaches `api`, neither from `glade` nor with that label from elsewhere.
@@ -382,7 +391,10 @@ stops:
             - text: The claim is bound to it.
               until: { objects: PersistentVolumeClaim/reports, namespace: jetty, where: { status.phase: Bound, spec.volumeName: reports } }
             - text: The pod sees the files.
-              until: { file: /reports/total, in: reader, namespace: jetty, contains: $code }
+              until:
+                - { file: /reports/total, in: reader, namespace: jetty, contains: $code }
+                - { pods: reader, namespace: jetty, where: { spec.volumes.*.persistentVolumeClaim.claimName: reports } }
+                - { objects: PersistentVolume, where: { status.phase: Bound, spec.*.path: { oneOf: [/srv/reports, /srv/reports/] } } }
           solution:
             - write:
                 reports.yaml: |
@@ -559,7 +571,7 @@ stops:
             - text: The request has the signer for clients, and a lifetime of one day.
               until: { objects: CertificateSigningRequest/auditor, where: { spec.signerName: kubernetes.io/kube-apiserver-client, spec.expirationSeconds: 86400 } }
             - text: The certificate has been issued, and is in `auditor.crt`.
-              until: { file: auditor.crt, contains: BEGIN CERTIFICATE----- }
+              until: [{ objects: CertificateSigningRequest/auditor, where: { status.certificate: '*' } }, { file: auditor.crt, contains: BEGIN CERTIFICATE----- }]
           solution:
             - |
               kubectl apply -f - <<EOF
@@ -587,10 +599,10 @@ stops:
           prepare: [kubectl create namespace outpost]
           checks:
             - text: The DaemonSet has the image and the request.
-              until: { objects: DaemonSet/monitor, namespace: outpost, where: { spec.template.spec.containers.0.image: { contains: node-exporter }, spec.template.spec.containers.0.resources.requests.memory: $memory } }
+              until: { objects: DaemonSet/monitor, namespace: outpost, where: { spec.template.spec.containers.0.image: 'quay.io/prometheus/node-exporter:v1.8.2', spec.template.spec.containers.0.resources.requests.memory: $memory } }
             - text: Its only pod is ready on the control-plane node, which keeps its taint.
               until:
-                - { objects: DaemonSet/monitor, namespace: outpost, where: { status.desiredNumberScheduled: 1 } }
+                - { objects: DaemonSet/monitor, namespace: outpost, where: { status.desiredNumberScheduled: 1, status.numberReady: 1, spec.template.spec.nodeName: { exists: false }, spec.template.spec.nodeSelector.kubernetes.io/hostname: { exists: false } } }
                 - { pods: all, namespace: outpost, are: ready, node: kind-control-plane }
                 - { objects: Node/kind-control-plane, where: { spec.taints.node-role.kubernetes.io/control-plane.effect: NoSchedule } }
           solution:
@@ -624,7 +636,7 @@ stops:
             Have the kubelet of `$node` run a static pod named `status` in the namespace `default`, with the image `nginx:1.27`.
           checks:
             - text: Its mirror pod is ready, and belongs to the node.
-              until: { pods: status-$node, are: ready, node: $node, where: { metadata.ownerReferences.*.kind: Node, spec.containers.0.image: { contains: nginx } } }
+              until: { pods: status-$node, are: ready, node: $node, where: { metadata.ownerReferences.*.kind: Node, spec.containers.0.image: 'nginx:1.27' } }
           solution:
             - |
               ssh $node 'cat > /etc/kubernetes/manifests/status.yaml <<EOF

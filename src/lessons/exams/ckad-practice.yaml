@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Practice exam for the CKAD
 description: Seventeen tasks on building, deploying and configuring apps. It is unofficial, and its tasks are our own.
 minutes: 120
@@ -147,7 +149,7 @@ stops:
             - kubectl expose deployment catalog -n dune --port=80 --target-port=80 --selector=app=catalogue
           checks:
             - text: The Service selects the Deployment’s pod.
-              until: { endpoints: catalog, namespace: dune }
+              until: [{ endpoints: catalog, namespace: dune }, { objects: Service/catalog, namespace: dune, where: { spec.selector.app: catalog } }]
             - text: It answers on port 80 inside the cluster.
               until: [{ endpoints: catalog, namespace: dune }, { reaches: 'Service/dune/catalog:80', from: kind-worker, contains: catalog }]
             - text: It answers on the node port $nodePort.
@@ -205,7 +207,9 @@ stops:
             - text: A ready pod has the container `shipper`.
               until: { pods: app=orders, namespace: fjord, are: ready, where: { spec.*.shipper.image: 'busybox:1.36' } }
             - text: The log of `shipper` shows the orders.
-              until: { logs: app=orders, namespace: fjord, container: shipper, contains: order $code shipped }
+              until:
+                - { logs: app=orders, namespace: fjord, container: shipper, contains: order $code shipped }
+                - { objects: Deployment/orders, namespace: fjord, where: { spec.template.spec.*.shipper.volumeMounts: '*' } }
           solution:
             - write:
                 sidecar.yaml: |
@@ -239,7 +243,7 @@ stops:
           prepare: [kubectl create namespace grove]
           checks:
             - text: The process runs as $uid:$gid.
-              until: [{ pods: worker, namespace: grove, are: ready }, { succeeds: kubectl exec worker -n grove -- id, contains: [uid=$uid, gid=$gid] }]
+              until: [{ pods: worker, namespace: grove, are: ready, where: { spec.containers.0.image: 'busybox:1.36' } }, { succeeds: kubectl exec worker -n grove -- id, contains: [uid=$uid, gid=$gid] }]
             - text: Privilege escalation is off, and all capabilities are dropped.
               until: { pods: worker, namespace: grove, are: ready, where: { spec.containers.0.securityContext: { has: { allowPrivilegeEscalation: false, capabilities.drop.*: ALL, capabilities.add: { exists: false } } } } }
             - text: The root file system is read-only.
@@ -330,12 +334,12 @@ stops:
           checks:
             - text: '`api` reaches `db`, and a pod with the same label in another namespace does not.'
               until:
-                - { objects: NetworkPolicy, namespace: inlet }
+                - { objects: NetworkPolicy, namespace: inlet, where: { spec.ingress.*.ports.*.port: 6379 } }
                 - { connects: 'Pod/inlet/db:6379', from: api, count: 0 }
                 - { connects: 'Pod/inlet/db:6379', from: api, namespace: inlet }
             - text: '`batch` reaches neither of the others, and can still look up names.'
               until:
-                - { objects: NetworkPolicy, namespace: inlet }
+                - { objects: NetworkPolicy, namespace: inlet, where: { spec.policyTypes: { contains: Egress } } }
                 - { connects: 'Pod/inlet/api:80', from: batch, namespace: inlet, count: 0 }
                 - { connects: 'Pod/inlet/db:6379', from: batch, namespace: inlet, count: 0 }
                 - { reaches: 'dns:kubernetes.default', from: batch, namespace: inlet }
@@ -427,6 +431,7 @@ stops:
                 - { can: list pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll }
                 - { can: get pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll }
                 - { can: delete pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
+                - { can: create pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
                 - { can: list services, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
                 - { can: list pods, as: 'system:serviceaccount:knoll:$account', count: 0 }
             - text: It may read the logs of pods.

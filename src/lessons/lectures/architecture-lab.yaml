@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: 'Lab: who does what in a cluster'
 tagline: Find out whose turn it is
 description: The lab for the lecture on the architecture of Kubernetes. Students deploy an app, predict what components do, take over the scheduler’s job, and repair a cluster twice. Each student gets other names.
@@ -145,7 +147,7 @@ stops:
     tasks:
       - text: Get the pod `$job` from the file to run on `$node`, without a scheduler.
         points: 3
-        until: { pods: $job, are: ready, node: $node }
+        until: { pods: $job, are: ready, node: $node, where: { spec.containers.0.image: 'nginx:1.27' } }
         hints:
           - text: Compare the file with a running pod in `kubectl get pods -o yaml`. Which field says where it runs?
         solution:

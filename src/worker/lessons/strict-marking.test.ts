@@ -64,7 +64,9 @@ describe('a fix must last', () => {
   const BY_HAND = 'kubectl set image pods -l app=api nginx=nginx:1.27';
 
   it('in a goal', () => {
-    const friday = entered(builtIn('challenges/friday-release'));
+    const lesson = builtIn('challenges/friday-release');
+    const stops = lesson.stops.map((stop) => ({ ...stop, goal: stop.goal && { ...stop.goal, also: undefined } }));
+    const friday = entered({ ...lesson, stops });
     expect(outcomeOf(friday, 'kubectl run spare --image=nginx -l app=$app')).toBe('relapse');
     expect(outcomeOf(friday, 'kubectl delete deployment $app', 'kubectl create deployment $app --image=nginx')).toBe(
       'passes',
