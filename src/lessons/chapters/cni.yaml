@@ -28,7 +28,7 @@ stops:
 
   - name: No two alike
     choices: { layers: 'components,rules' }
-    touch: [scale-up/Deployment/default/shop]
+    touch: [scale-up/Deployment/default/shop, scale-down/Deployment/default/shop]
     speed: 2
     prepare:
       - kubectl expose deployment shop --port=80 --target-port=8080
@@ -36,7 +36,7 @@ stops:
     intro: Each node lists the addresses of the shop’s pods. The plugins of the two nodes never ask each other, yet no address is given twice.
     tasks:
       - text: Press + until there are four pods, and compare the third number of their addresses.
-        until: { rules: shop, count: 4.. }
+        until: [{ rules: shop, count: 4 }, { objects: Deployment/shop, where: { spec.replicas: 4 } }]
         solution: [kubectl scale deployment shop --replicas=4]
     say: Each node gives out addresses from a range of its own. So an address also tells every other node where to send the packet.
 

@@ -163,7 +163,7 @@ stops:
           - break: { kind: runtime-stop, target: kind-worker }
       - text: Press + to ask for another pod, and see how far it gets.
         afterPrevious: true
-        until: [{ faults: runtime-stop }, { pods: app=shop, where: { status.phase: Pending } }]
+        until: [{ faults: runtime-stop }, { pods: app=shop, where: { status.phase: Pending } }, { objects: Deployment/shop, where: { spec.replicas: { atLeast: 2 } } }]
         hints:
           - when: { faults: runtime-stop, count: 0 }
             text: It is running again. Switch it off for this task.

@@ -49,7 +49,7 @@ stops:
     intro: The Deployment has the number that you want, the desired state. The pods are what exists, the actual state.
     tasks:
       - text: A sale begins. Press + until you want five pods.
-        until: { pods: app=shop, are: ready, count: 5.. }
+        until: { objects: Deployment/shop, where: { spec.replicas: 5, status.readyReplicas: 5 } }
         solution: [kubectl scale deployment shop --replicas=5]
       - text: The sale is over. Go back to three.
         afterPrevious: true

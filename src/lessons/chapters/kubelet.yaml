@@ -50,7 +50,7 @@ stops:
           - break: { kind: kubelet-stop, target: kind-worker }
       - text: Press + to ask for another pod, and see how far it gets.
         afterPrevious: true
-        until: [{ running: kubelet, count: ..2 }, { pods: app=shop, where: { status.phase: Pending } }]
+        until: [{ running: kubelet, count: ..2 }, { pods: app=shop, where: { status.phase: Pending } }, { objects: Deployment/shop, where: { spec.replicas: { atLeast: 2 } } }]
         hints:
           - when: { running: kubelet, count: 3 }
             text: It is running again. Switch it off for this task.

@@ -71,7 +71,7 @@ stops:
           - break: { kind: component-crash, target: scheduler, stay: true }
       - text: Press + to ask for another pod, and see how far it gets.
         afterPrevious: true
-        until: [{ running: scheduler, count: 0 }, { pods: app=shop, are: unplaced }]
+        until: [{ running: scheduler, count: 0 }, { pods: app=shop, are: unplaced }, { objects: Deployment/shop, where: { spec.replicas: { atLeast: 2 } } }]
         hints:
           - when: { running: scheduler }
             text: It is running again. Switch it off for this task.
@@ -128,7 +128,7 @@ stops:
       evidence: { text: The red part is what each node lacks. }
     tasks:
       - text: Drag the handle to 2 CPUs.
-        until: { pods: app=shop, where: { spec.containers.0.resources.requests.cpu: { atLeast: 2 } } }
+        until: { pods: app=shop, where: { spec.containers.0.resources.requests.cpu: 2 } }
         solution: [kubectl set resources deployment shop --requests=cpu=2]
     say: A pod has to fit on one node, and what counts is the other pods’ requests, not what they use. It stays Pending until there is room.
 
@@ -159,7 +159,9 @@ stops:
       evidence: { text: 'Both nodes are allowed now, and the emptier one has more points.' }
     tasks:
       - text: Switch the toleration on.
-        until: { pods: app=shop, are: placed, where: { spec.tolerations: { has: { key: gpu } } } }
+        until:
+          - { pods: app=shop, are: placed, where: { spec.tolerations: { has: { key: gpu } } } }
+          - { objects: Deployment/shop, where: { spec.template.spec.tolerations: { has: { key: gpu } } } }
         solution:
           - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"gpu","operator":"Exists"}]}}}}'
     say: A toleration allows a node, but does not prefer it. To ask for a node, use a node selector.
