@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: API versions and custom kinds
 tagline: What does "no matches for kind" mean?
 description: You rescue a manifest whose API version has been removed, and teach the cluster a new kind of object.
@@ -27,7 +29,11 @@ files:
         metadata: { labels: { app: shop } }
         spec:
           containers:
-            - { name: shop, image: 'orrery/shop:1.1' }
+            - name: shop
+              image: orrery/shop:1.1
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
   definition.yaml: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition
@@ -59,11 +65,12 @@ files:
 stops:
   - name: A file from the attic
     view: idea/cluster
-    show: [kubectl, apiserver, workers]
-    shop: true
+    show: [workers, users, objects]
     edit: shop.yaml
     mark: apiVersion
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
@@ -83,7 +90,11 @@ stops:
                     metadata: { labels: { app: shop } }
                     spec:
                       containers:
-                        - { name: shop, image: 'orrery/shop:1.1' }
+                        - name: shop
+                          image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
           - kubectl apply -f shop.yaml || true
       - text: 'Ask which version this cluster has: `kubectl api-resources | grep Deployment`.'
         mark: apps/v1
@@ -100,7 +111,11 @@ stops:
         selector: { matchLabels: { app: shop } }
     tasks:
       - text: Bring the file up to date, and open the shop.
-        until: { pods: app=shop, are: ready, count: 2 }
+        until:
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 2 } } }
+          - { endpoints: shop }
+          - { file: shop.yaml, contains: [apps/v1, selector] }
+          - { load: failing, count: 0 }
         hints:
           - when: { output: spec.selector, latest: true }
             text: The version is right. Now add the selector, aligned with `replicas`.
@@ -118,7 +133,11 @@ stops:
                     metadata: { labels: { app: shop } }
                     spec:
                       containers:
-                        - { name: shop, image: 'orrery/shop:1.1' }
+                        - name: shop
+                          image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
           - kubectl apply -f shop.yaml
     say: The shop is open. Take deprecation warnings seriously before you upgrade a cluster.
 
@@ -145,7 +164,10 @@ stops:
         until: { objects: CustomResourceDefinition/sales.shop.example, where: { status.conditions.Established.status: true } }
         solution: [kubectl apply -f definition.yaml]
       - text: Apply `sale.yaml`, and run `kubectl get sales`.
-        until: { ran: kubectl get, strict: true, contains: summer }
+        target: false
+        until:
+          - { ran: kubectl get, strict: true, contains: summer }
+          - { objects: Sale/summer }
         solution: [kubectl apply -f sale.yaml, kubectl get sales]
     say: A controller that acts on a custom kind is called an operator. You install it separately, usually as a Deployment.
 
@@ -161,6 +183,7 @@ stops:
             spec:
               percent: 90
               replicas: 4
+    prepareReason: A colleague works on the same file.
     intro: 'A colleague wants to give 90% off. The definition of `percent` has `maximum: 50`, but no operator is there to check it.'
     question:
       ask: A CRD allows a field to be at most 50, and no operator runs. You apply the value 90. What is stored?
@@ -197,7 +220,9 @@ stops:
     example: kubectl explain sale.spec
     tasks:
       - text: Store a second Sale named `winter`, with the largest discount that is allowed.
-        until: { succeeds: kubectl get sale winter -o yaml, contains: 'percent: 50' }
+        until:
+          - { objects: Sale/winter, where: { spec.percent: 50 } }
+          - { objects: Sale/summer }
         hints:
           - text: Change the name, and set `percent` to 50.
         solution:

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: Break an operator, then build your own
 tagline: What goes wrong with operators?
 description: You meet a missing permission, two controllers that fight and a deletion that hangs. Then you build an operator of your own choice.
@@ -147,7 +148,8 @@ files:
           volumes: [{ name: code, configMap: { name: cost-saver } }]
 stops:
   - name: A missing permission
-    view: idea/replicas/Shop/default/berlin
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1
@@ -213,6 +215,8 @@ stops:
           spec:
             replicas: 2
       - wait: { pods: app=berlin, are: ready, count: 2 }
+      - users: { to: Service/default/berlin, from: kind-control-plane, perSecond: 1 }
+      - wait: { requests: ended, count: 3.. }
     edit: role.yaml
     speed: 5
     intro: Berlin has pods but no Service. An operator calls the API as its ServiceAccount, and may do only what its role allows.
@@ -224,9 +228,17 @@ stops:
         solution: [kubectl logs deployment/shop-operator --tail=2]
       - text: In `role.yaml`, give it the same verbs for Services as for Deployments.
         mark: services
-        until: [{ objects: Service/berlin }, { can: delete services, as: 'system:serviceaccount:default:shop-operator' }]
+        until:
+          - { objects: Service/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
+          - { can: create services, as: 'system:serviceaccount:default:shop-operator' }
+          - { can: patch services, as: 'system:serviceaccount:default:shop-operator' }
+          - { can: delete services, as: 'system:serviceaccount:default:shop-operator' }
+          - not: &secrets { can: delete secrets, as: 'system:serviceaccount:default:shop-operator' }
+          - { load: failing, count: 0 }
         hints:
-          - when: { objects: Service/berlin }
+          - when: *secrets
+            text: Now the operator may even delete Secrets. Allow it only what it needs.
+          - when: [{ objects: Service/berlin }, { can: delete services, as: 'system:serviceaccount:default:shop-operator', count: 0 }]
             text: The Service is there. The operator also needs `delete`, for a child that is no longer wanted.
           - text: The last line needs `create`, `patch` and `delete` too.
         solution:
@@ -246,7 +258,7 @@ stops:
                     resources: [services]
                     verbs: [list, watch, create, patch, delete]
           - kubectl apply -f role.yaml
-    say: The operator kept trying, with longer and longer pauses, so it needed no restart.
+    say: An operator keeps trying, with longer and longer pauses, so it needs no restart.
 
   - name: While it is away
     prepare:
@@ -275,12 +287,17 @@ stops:
           - kubectl patch shop berlin --type=merge -p '{"spec":{"replicas":3}}'
       - text: Start the operator again.
         afterPrevious: true
+        target: false
         example: kubectl scale deployment shop-operator --replicas=1
-        until: { pods: app=berlin, are: ready, count: 3 }
+        until:
+          - { pods: app=berlin, are: ready, count: 3 }
+          - { pods: app=shop-operator, are: ready }
         solution: [kubectl scale deployment shop-operator --replicas=1]
     say: A controller compares states, so it catches up however much it has missed.
 
   - name: A second opinion
+    view: idea/replicas/Shop/default/berlin
+    shop: true
     edit: cost-saver.yaml
     mark: 'replicas:'
     intro: To save money, a colleague has written a second operator. It gives every Shop one replica.
@@ -313,6 +330,7 @@ stops:
           - { pods: app=cost-saver, count: 0 }
           - { pods: app=shop-operator, are: ready }
           - any: [{ objects: Deployment/cost-saver, count: 0 }, { objects: Deployment/cost-saver, where: { spec.replicas: 0 } }]
+          - { objects: Shop/berlin, where: { spec.replicas: 3 } }
         hints:
           - when: { ran: kubectl scale berlin, strict: true }
             text: Now there are three of you. One of the operators has to go.
@@ -422,7 +440,30 @@ stops:
   - name: A deletion without the operator
     prepare:
       - kubectl scale deployment shop-operator --replicas=0
-    intro: The operator is down again, and Berlin is closing.
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop, count: 2 }
+      - sleep 3
+      - users: { to: Service/default/shop, perSecond: 1 }
+      - wait: { requests: answered, count: 4.. }
+    intro: The operator is down again, and Berlin is closing. Its customers have moved to your main shop.
     question:
       ask: You delete an object that has a finalizer, while its operator is down. What happens?
       answers:
@@ -449,6 +490,13 @@ stops:
     tasks:
       - text: Let the deletion finish properly.
         until: [{ objects: Shop/berlin, count: 0 }, { pods: app=shop-operator, are: ready }]
+        always:
+          - holds:
+              any:
+                - { objects: Shop/berlin }
+                - { objects: Job, where: { status.succeeded: 1 } }
+                - { objects: Event, where: { reason: Completed, involvedObject.kind: Job } }
+            broken: The Shop was gone before a backup had finished, so its orders are lost.
         hints:
           - text: Scale the Deployment `shop-operator` to one replica. If the terminal is still waiting, press Ctrl-C first.
         solution: [kubectl scale deployment shop-operator --replicas=1]
@@ -456,7 +504,6 @@ stops:
 
   - name: An operator of your own
     view: idea/replicas
-    objects: [all]
     prepare:
       - kubectl delete deployment shop-operator
       - write:
@@ -585,6 +632,7 @@ stops:
       - wait: { objects: ConfigMap/hello }
     edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
     speed: 2
+    prepareReason: The last Shop is gone, so its operator makes way for yours.
     intro: These files make `my-operator` turn a Note into a ConfigMap. Turn the first four into your own idea, such as a Database or a nightly Report.
     tasks:
       - text: In `crd.yaml`, name your kind and its fields, and apply. Common types are `string`, `integer` and `boolean`.
@@ -707,6 +755,7 @@ stops:
       - kubectl delete crd notes.example.com --ignore-not-found
     edit: [crd.yaml, object.yaml, role.yaml, code.yaml, pod.yaml]
     speed: 2
+    prepareReason: The kind Note was only an example.
     intro: A template could fill in fields too. An operator can also decide which children should exist.
     tasks:
       - text: Give your kind a `boolean` field named `paused`. Set it to `true` in your object, and apply both files.

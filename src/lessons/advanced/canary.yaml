@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Canary and blue-green releases
 tagline: How do I try a new version on a few customers?
 description: You catch a bad version while most customers never see it, and then release a good one.
@@ -47,11 +49,13 @@ files:
             - { name: canary, port: 80, weight: 10 }
 stops:
   - name: One pod goes first
-    view: idea/labels/Service/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: canary.yaml
     mark: 'labels:'
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
@@ -62,7 +66,12 @@ stops:
             template:
               metadata: { labels: { app: shop, track: stable } }
               spec:
-                containers: [{ name: shop, image: 'orrery/shop:1.0' }]
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.0
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop, count: 3 }
       - sleep 3
@@ -71,9 +80,12 @@ stops:
     intro: The last release broke the shop for everyone. This time, a single pod of the new version joins the three old ones. Such a pod is called a canary.
     tasks:
       - text: Apply the file, and watch the page that the customers get.
-        until: { endpoints: shop, count: 4.. }
+        until:
+          - { endpoints: shop, count: 4.. }
+          - { objects: Deployment/canary, where: { status.readyReplicas: { atLeast: 1 } } }
         solution: [kubectl apply -f canary.yaml]
     say: 'The canary also has the label `app: shop`, so it gets about one request in four.'
+    sayIf: [{ pods: track=new, count: 1 }, { endpoints: shop, count: 4 }]
 
   - name: The canary falls ill
     speed: 5
@@ -100,15 +112,22 @@ stops:
     say: Somebody has to watch a canary. But three requests in four still get a good answer.
 
   - name: Flip a switch
+    view: idea/labels/Service/default/shop
+    shop: true
+    speed: 2
     intro: The labels `track=stable` and `track=new` tell the two versions apart. A selector can choose just one of them.
     tasks:
       - text: 'Rescue the customers: `kubectl set selector service shop app=shop,track=stable`.'
-        until: [{ objects: Service/shop, where: { spec.selector.track: stable } }, { rules: shop, count: 3 }]
+        until:
+          - { objects: Service/shop, where: { spec.selector.track: stable } }
+          - { rules: shop, count: 3 }
+          - { load: failing, count: 0 }
         hints:
           - when: { endpoints: shop, count: 0 }
             text: Now no pod has all the labels of the selector. Check their spelling.
         solution: ['kubectl set selector service shop app=shop,track=stable']
     say: No pod had to start or stop. Running two full versions, and switching everyone like this, is called a blue-green release.
+    sayIf: [{ pods: app=shop, are: new, count: 0 }, { pods: track=new }]
 
   - name: One in ten
     view: idea/routes
@@ -130,6 +149,7 @@ stops:
       - sleep 30
       - users: { to: Gateway/default/web, host: shop.test, perSecond: 4 }
       - wait: { requests: answered, count: 20.. }
+    prepareReason: The canary now runs a version without the bug.
     intro: The bug is fixed, and you try again. The canary has its own Service now, and a Gateway's route sends it a tenth of the requests.
     question:
       ask: A route gives a canary the weight 10 of 100. You scale it up to as many pods as the old version. What share does it get?
@@ -147,19 +167,24 @@ stops:
         text: The canary has three pods, and the same share.
     tasks:
       - text: Run `kubectl scale deployment canary --replicas=3`.
-        until: { endpoints: canary, count: 3 }
+        until:
+          - { endpoints: canary, count: 3 }
+          - { objects: Deployment/canary, where: { spec.replicas: 3 } }
         solution: [kubectl scale deployment canary --replicas=3]
     say: With weights, you can get the pods ready first, and send the customers later.
 
   - name: Release it
+    view: idea/cluster
     edit: route.yaml
     intro: The new version has served its tenth without a single error.
     tasks:
       - text: Send every customer to the new version. Keep the old pods running, in case you have to go back.
         until:
-          - { pods: track=stable, are: ready }
-          - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.canary.weight: { above: 0 } } }
-          - not: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.shop.weight: { above: 0 } } }
+          - { pods: track=stable, are: ready, where: { spec.containers.0.image: 'orrery/shop:1.0' } }
+          - any:
+              - not: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.shop.weight: { above: 0 } } }
+              - { objects: Service/shop, where: { spec.selector.track: new } }
+          - { reaches: Gateway/default/web, host: shop.test, contains: version 1.1 }
         hints:
           - when: { pods: track=stable, count: 0 }
             text: A route follows its weights even to a Service without pods, and you have no way back. Bring the old pods back first.

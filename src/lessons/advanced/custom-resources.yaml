@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Custom resources and operators
 tagline: Can Kubernetes learn a kind of my own?
 description: You teach the cluster the kind Shop, and install the operator that brings it to life.
@@ -133,13 +135,34 @@ files:
     subjects: [{ kind: ServiceAccount, name: shop-operator, namespace: default }]
 stops:
   - name: One file for each town
-    view: apps
-    objects: [Deployment/paris, Service/paris, Shop]
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
-      - kubectl create deployment paris --image=orrery/shop:1.1 --replicas=2
-      - kubectl expose deployment paris --port=8080
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
+      - kubectl create service nodeport shop --tcp=80:8080
+      - wait: { endpoints: shop, count: 2 }
+      - sleep 3
+      - users: { to: Service/default/shop, perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
     edit: shop.yaml
-    intro: The shop in Paris took a Deployment and a Service. Twenty more towns are waiting, and you would rather write six lines for each.
+    intro: Your shop took a Deployment and a Service. Twenty more towns want one, and you would rather write six lines for each.
     tasks:
       - text: Apply the file, and see what the cluster makes of it.
         until: { output: no matches for kind }
@@ -179,13 +202,12 @@ stops:
       evidence: { text: 'The Shop exists, and it has no pods.' }
     tasks:
       - text: Apply the Shop again.
+        target: false
         until: { objects: Shop/berlin }
         solution: [kubectl apply -f shop.yaml]
     say: An object of a custom kind is called a custom resource. By itself it is only data.
 
   - name: Checked, but not acted on
-    view: idea/replicas/Shop/default/berlin
-    objects: [all]
     edit: shop.yaml
     mark: replicas
     intro: Nobody reads the Shop yet. The API server does check it, though, and the schema allows at most five replicas.
@@ -205,6 +227,7 @@ stops:
     say: A CRD gives you storage, validation and kubectl. It gives you no behaviour.
 
   - name: Install the operator
+    view: idea/replicas/Shop/default/berlin
     prepare:
       - write:
           shop.yaml: |
@@ -217,10 +240,13 @@ stops:
       - kubectl apply -f shop.yaml
     edit: operator.yaml
     speed: 2
+    prepareReason: The Shop asks for two replicas again, which the schema allows.
     intro: An operator is a controller for a custom kind. It is an ordinary pod, with code that watches Shops and permission to create their parts.
     tasks:
       - text: Scroll through the operator's parts, and apply them.
-        until: { pods: app=berlin, are: ready, count: 2 }
+        until:
+          - { pods: app=berlin, are: ready, count: 2 }
+          - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
         hints:
           - when: { objects: Deployment/shop-operator }
             text: The operator's pod is starting. Watch the picture.
@@ -235,6 +261,8 @@ stops:
 
   - name: Take a child away
     touch: [remove/Service/default/berlin]
+    prepare:
+      - sleep 15
     intro: A colleague is tidying up, and does not know who made the Service `berlin`.
     question:
       ask: An operator has created a Service for a custom resource. Somebody deletes that Service. What happens?
@@ -251,19 +279,21 @@ stops:
       evidence: { text: 'The operator found one child too few, and created it.' }
     tasks:
       - text: In the picture, click the bin on the Service to delete it.
-        until: [{ writes: Service/berlin, count: 2.. }, { objects: Service/berlin }]
+        until: { objects: Service/berlin, are: new, where: { metadata.ownerReferences.0.kind: Shop } }
         solution: [kubectl delete service berlin]
     say: It is the same loop that replaces the pods of a Deployment.
 
   - name: The next town
-    view: apps
-    objects: [Shop]
+    view: idea/cluster
     edit: shop.yaml
     speed: 2
     intro: Berlin is closing, and Lisbon is opening.
     tasks:
       - text: Open a Shop named `lisbon`, with three replicas.
-        until: { pods: app=lisbon, are: ready, count: 3 }
+        until:
+          - { pods: app=lisbon, are: ready, count: 3 }
+          - { objects: Shop/lisbon, where: { spec.replicas: 3 } }
+          - { objects: Deployment/lisbon, where: { metadata.ownerReferences.0.kind: Shop } }
         hints:
           - text: Change the name and the number in the file, and apply it.
         solution:
@@ -277,7 +307,15 @@ stops:
                   replicas: 3
           - kubectl apply -f shop.yaml
       - text: Remove everything that belongs to Berlin, with one command.
-        until: [{ objects: Shop/berlin, count: 0 }, { pods: app=berlin, count: 0 }]
+        until:
+          - { objects: Shop/berlin, count: 0 }
+          - { pods: app=berlin, count: 0 }
+          - { objects: Deployment/berlin, count: 0 }
+          - { objects: Service/berlin, count: 0 }
+          - { pods: app=berlin, are: leaving, count: 0 }
+        always:
+          - holds: { objects: CustomResourceDefinition/shops.example.com }
+            broken: Deleting the CRD deletes the Shops of all towns.
         hints:
           - when: [{ objects: Shop/berlin }, { writes: Deployment/berlin }]
             text: The operator brings a child back as long as its Shop exists.

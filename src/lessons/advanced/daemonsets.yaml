@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: DaemonSets
 tagline: How do I run one pod on every node?
 description: You put a log collector on every node, including those that do not exist yet.
@@ -33,12 +35,29 @@ files:
 stops:
   - name: Half of the logs are missing
     view: idea/cluster
-    show: [workers, users]
+    show: [workers, users, objects]
     edit: agent.yaml
     mark: 'kind:'
     speed: 2
     prepare:
-      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop, count: 2 }
       - kubectl cordon kind-worker2
@@ -79,19 +98,22 @@ stops:
 
   - name: The shop grows
     view: idea/owners/DaemonSet/default/log-agent
+    shop: true
     touch: [add-node]
     speed: 5
     prepare:
       - kubectl delete deployment log-agent --ignore-not-found
+    prepareReason: The DaemonSet does its job now.
     intro: Business is good, and you rent a third machine. Nobody remembers the log agent.
     tasks:
       - text: Press "Add a node".
-        until: { pods: app=log-agent, are: ready, count: 3.. }
+        until: { objects: DaemonSet/log-agent, where: { status.numberReady: { atLeast: 3 } } }
         solution:
           - act: { act: machine, command: { do: add } }
     say: The new node got its agent without being asked. Kubernetes runs its own kube-proxy in the same way.
 
   - name: A closed node
+    view: idea/cluster
     speed: 2
     intro: Before repairs, you close a node to new pods with `kubectl cordon`. The shop's pods can no longer start there.
     question:
@@ -108,16 +130,19 @@ stops:
           happens: { pods: app=log-agent, are: unplaced }
       evidence:
         text: The new pod stands where the old one stood.
-    touch: ['Pod/*']
+    touch: ['Pod/default/log-agent-*']
     let:
       pod: { pods: app=log-agent, node: kind-worker, take: metadata.name }
     tasks:
       - text: Run `kubectl cordon kind-worker`.
-        until: { objects: Node/kind-worker, where: { spec.unschedulable: true } }
+        until: &closed { objects: Node/kind-worker, where: { spec.unschedulable: true } }
         solution: [kubectl cordon kind-worker]
-      - text: Click the pod on the node `kind-worker` to delete it.
+      - text: Click the agent's pod on the node `kind-worker` to delete it.
         afterPrevious: true
-        until: [{ pods: $pod, count: 0 }, { pods: app=log-agent, node: kind-worker, are: ready }]
+        until:
+          - { pods: $pod, count: 0 }
+          - { pods: app=log-agent, node: kind-worker, are: ready }
+          - *closed
         solution: [kubectl delete pod $pod]
     say: A cordon is a taint, and the pods of a DaemonSet get a toleration for it automatically.
 
@@ -125,6 +150,7 @@ stops:
     speed: 2
     prepare:
       - kubectl uncordon kind-worker
+    prepareReason: The repairs are done.
     intro: The payment team takes over a node, and marks it with a taint of its own.
     question:
       ask: A node gets your own taint with the effect `NoExecute`. What happens to a DaemonSet's pod on it?
@@ -139,16 +165,22 @@ stops:
           right: true
           happens: [{ pods: app=log-agent, node: kind-worker2, count: 0 }, { pods: app=log-agent, are: unplaced, count: 0 }]
       evidence:
-        text: The node's place is empty.
+        text: The node `kind-worker2` has no agent, and none is waiting.
     tasks:
       - text: Run `kubectl taint node kind-worker2 payments:NoExecute`.
-        until: [{ objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments } } } }, { pods: app=log-agent, node: kind-worker2, count: 0 }]
+        until:
+          - { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } }
+          - { pods: app=log-agent, node: kind-worker2, count: 0 }
+          - { objects: DaemonSet/log-agent }
+          - { pods: app=log-agent, are: leaving, count: 0 }
         solution: ['kubectl taint node kind-worker2 payments:NoExecute']
     say: The DaemonSet reports no error. It simply wants one pod fewer.
 
   - name: Every node means every node
     edit: agent.yaml
     speed: 2
+    prepare:
+      - sleep 5
     intro: The payment logs are the ones that you need most. Another app gets onto nodes with the taint `gpu` like this.
     example: |
       spec:
@@ -157,9 +189,13 @@ stops:
         containers:
     tasks:
       - text: Get an agent onto the payment node. The taint has to stay.
-        until: [{ objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments } } } }, { pods: app=log-agent, node: kind-worker2, are: ready }]
+        until:
+          - { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } }
+          - { pods: app=log-agent, node: kind-worker2, are: ready }
+          - { objects: DaemonSet/log-agent, where: { status.numberReady: { atLeast: 3 } } }
+          - { objects: DaemonSet/log-agent, where: { status.updatedNumberScheduled: { atLeast: 3 } } }
         hints:
-          - when: { not: { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments } } } } }
+          - when: { not: { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } } }
             text: 'Now every pod may run there. Put the taint back: `kubectl taint node kind-worker2 payments:NoExecute`.'
           - when: { objects: DaemonSet/log-agent, where: { spec.template.spec.tolerations: { has: { key: gpu } } } }
             text: The key of this node's taint is `payments`, not `gpu`.

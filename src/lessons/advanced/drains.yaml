@@ -31,11 +31,12 @@ files:
         matchLabels: { app: shop }
 stops:
   - name: A node needs repairs
-    view: idea/drain/Node/kind-worker
-    shop: true
-    touch: [drain]
+    view: idea/cluster
+    show: [workers, users, objects]
     speed: 2
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl cordon kind-worker2
       - apply: |
           apiVersion: apps/v1
@@ -50,6 +51,9 @@ stops:
                 containers:
                   - name: shop
                     image: orrery/shop:2.0
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     readinessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 1 }
                     lifecycle: { preStop: { sleep: { seconds: 2 } } }
       - kubectl create service nodeport shop --tcp=80:8080
@@ -58,11 +62,17 @@ stops:
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
       - wait: { requests: answered, count: 20.. }
     intro: The node with all three shop pods needs a new kernel. A drain closes a node to new pods, and evicts those that it has. This shop takes 15 seconds to start.
+    introIf: { pods: app=shop, node: kind-worker, count: 3 }
     tasks:
-      - text: Press "Drain this node", and keep an eye on the customers.
-        until: { pods: app=shop, node: kind-worker2, are: ready, count: 3 }
+      - text: Run `kubectl drain kind-worker --ignore-daemonsets`, and keep an eye on the customers.
+        until:
+          - { pods: app=shop, node: kind-worker2, are: ready, count: 3 }
+          - { pods: app=shop, node: kind-worker, count: 0 }
+          - { objects: Node/kind-worker, where: { spec.unschedulable: true } }
+          - { load: failing, count: 0 }
         solution: [kubectl drain kind-worker --ignore-daemonsets]
     say: Pods do not move. All three were deleted at once, and the shop was closed until their replacements were ready.
+    sayIf: { requests: unanswered }
 
   - name: The node is back
     intro: The repair is done. `kubectl uncordon` opens the node to pods again.
@@ -85,9 +95,11 @@ stops:
         until: { objects: Node/kind-worker, where: { spec.unschedulable: { exists: false } } }
         solution: [kubectl uncordon kind-worker]
     say: Now the whole shop is on the second node, which needs the same repair.
+    sayIf: [{ pods: app=shop, node: kind-worker, count: 0 }, { pods: app=shop, node: kind-worker2 }]
 
   - name: One at a time
     view: idea/drain/Node/kind-worker2
+    shop: true
     edit: budget.yaml
     mark: minAvailable
     touch: [drain]
@@ -95,11 +107,15 @@ stops:
     intro: A PodDisruptionBudget says how many pods have to stay ready. A drain must ask it before each eviction.
     tasks:
       - text: Apply the budget.
-        until: { objects: PodDisruptionBudget/shop }
+        until: &budget { objects: PodDisruptionBudget/shop, where: { status.desiredHealthy: { atLeast: 2 }, status.expectedPods: { atLeast: 1 } } }
         solution: [kubectl apply -f budget.yaml]
       - text: Drain the second node. Errors in the terminal only mean "not yet".
         afterPrevious: true
-        until: [{ pods: app=shop, node: kind-worker, are: ready, count: 3.. }, { pods: app=shop, node: kind-worker2, count: 0 }]
+        until:
+          - { pods: app=shop, node: kind-worker, are: ready, count: 3.. }
+          - { pods: app=shop, node: kind-worker2, count: 0 }
+          - { objects: Node/kind-worker2, where: { spec.unschedulable: true } }
+          - *budget
         always:
           - holds: { pods: app=shop, are: ready, count: 2.. }
             broken: Fewer than two pods were ready for a while. A budget protects the shop only from a drain, and only if it is there first.
@@ -126,23 +142,28 @@ stops:
         text: The number of ready pods fell through the line.
     tasks:
       - text: Run `kubectl delete pods -l app=shop`.
-        until: { pods: app=shop, are: old, count: 0 }
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: new }
         solution: [kubectl delete pods -l app=shop]
     say: A budget holds back only evictions. It does not help against a deletion, a crash or a dead node.
 
   - name: Too careful
-    touch: [drain, reopen]
+    view: idea/cluster
     speed: 5
     prepare:
       - wait: { pods: app=shop, are: ready, count: 3 }
       - kubectl uncordon kind-worker2
       - sed 's/ 2$/ 3/' budget.yaml | kubectl apply -f -
       - sleep 5
+    prepareReason: The second node is repaired, and the owner has raised the budget to three.
     intro: After that scare, the owner insists on three ready pods at all times. And the first node needs another repair.
+    example: kubectl drain kind-worker --ignore-daemonsets
     tasks:
       - text: Drain `kind-worker` without lowering the budget. Ctrl-C stops a drain that waits.
+        target: false
         until:
-          - { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } }
+          - &three { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: { atLeast: 3 }, status.expectedPods: { atLeast: 1 } } }
           - { pods: app=shop, node: kind-worker, count: 0 }
           - { objects: Node/kind-worker, where: { spec.unschedulable: true } }
           - { pods: app=shop, are: ready, count: 3.. }
@@ -150,11 +171,11 @@ stops:
         always:
           - holds: { pods: app=shop, are: ready, count: 3.. }
             broken: Fewer than three pods were ready for a while, and the owner wants three at all times.
+          - holds: *three
+            broken: The budget was lowered or removed, so it no longer protected three pods.
         hints:
-          - when: { not: { objects: PodDisruptionBudget/shop, where: { spec.minAvailable: 3 } } }
-            text: 'The owner wants `minAvailable: 3`. Put it back, or start this step again.'
-          - when: [{ output: Cannot evict }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
-            text: Three of three have to stay, so none may ever go. Stop the drain. What would give the budget a pod to spare?
+          - when: [{ output: Cannot evict, latest: true }, { pods: app=shop, node: kind-worker }, { objects: Deployment/shop, where: { spec.replicas: 3 } }]
+            text: Three of three have to stay, so none may ever go. What would give the budget a pod to spare?
           - text: Scale the shop to four replicas, and then drain the node.
         solution:
           - kubectl scale deployment shop --replicas=4

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Graceful shutdown
 tagline: How do I stop a pod without losing a request?
 description: You find out why every release loses a few orders, and stop it with a short wait.
@@ -28,6 +30,9 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               readinessProbe:
                 tcpSocket: { port: 8080 }
                 periodSeconds: 1
@@ -69,10 +74,11 @@ files:
                 periodSeconds: 1
 stops:
   - name: Every release loses orders
-    view: idea/shutdown/Deployment/default/shop
-    shop: true
-    touch: [replace]
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl apply -f shop.yaml
       - kubectl create service clusterip shop --tcp=80:8080
       - sleep 40
@@ -80,8 +86,28 @@ stops:
       - wait: { requests: answered, count: 40.. }
     intro: The shop has a readiness probe, and its new pod always starts before the old one stops. Yet some customers see an error at every release.
     tasks:
+      - text: Run `kubectl rollout restart deployment shop`, and watch the customers.
+        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
+        always:
+          - holds: { pods: app=shop, are: ready }
+            broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
+        solution: [kubectl rollout restart deployment shop]
+    say: A pod was ready the whole time, and still some requests were lost.
+    sayIf: { requests: unanswered }
+
+  - name: The last seconds of a pod
+    view: idea/shutdown/Deployment/default/shop
+    shop: true
+    touch: [replace]
+    prepare:
+      - sleep 5
+    intro: The requests get lost while the old pod stops. Take a closer look at that moment.
+    tasks:
       - text: Press "Replace the pod", and watch the old pod's last seconds.
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
+        always:
+          - holds: { pods: app=shop, are: ready }
+            broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
         solution: [kubectl rollout restart deployment shop]
     say: The app is told to stop at once, but the nodes need a moment to stop sending it requests. Whatever arrives in that gap is lost.
 
@@ -102,12 +128,15 @@ stops:
                   containers:
                     - name: shop
                       image: orrery/shop:1.1
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       readinessProbe:
                         tcpSocket: { port: 8080 }
                         periodSeconds: 1
                       lifecycle:
                         preStop: { sleep: { seconds: 3 } }
-    intro: A `preStop` hook runs before the app is told to stop. The one in this file just waits for three seconds.
+    intro: The picture still shows the last release. A `preStop` hook runs before the app is told to stop, and the one in this file just waits for three seconds.
     question:
       ask: You add a `preStop` wait to a Deployment. Does the rollout that this starts lose requests?
       answers:
@@ -130,10 +159,15 @@ stops:
 
   - name: The next release
     touch: [replace]
+    prepare:
+      - sleep 5
     intro: During the wait, the app knows nothing of its end, and keeps answering.
     tasks:
       - text: Press "Replace the pod" again.
         until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: leaving, count: 0 }, { pods: app=shop, are: ready }]
+        always:
+          - holds: { pods: app=shop, are: ready }
+            broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
         solution: [kubectl rollout restart deployment shop]
     say: The requests moved to the new pod first, and only then did the app stop.
 
@@ -171,17 +205,17 @@ stops:
     say: A killed app cannot finish its work. The grace period has to cover both the `preStop` wait and the app's own clean-up.
 
   - name: Save the checkout
-    view: idea/shutdown/Deployment/default/checkout
-    shop: true
+    view: idea/cluster
     edit: checkout.yaml
-    touch: [replace]
     prepare:
       - users: stop
+      - kubectl delete deployment,service photos --ignore-not-found
       - kubectl apply -f checkout.yaml
       - kubectl create service clusterip checkout --tcp=80:8080
       - sleep 40
       - users: { to: Service/default/checkout, from: kind-control-plane, perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
+    prepareReason: The photo server has made room for the checkout.
     intro: The checkout loses requests too, and each one is an order. Read its whole file before you copy the shop's hook.
     example: |
       image: orrery/shop:1.1
@@ -189,7 +223,14 @@ stops:
         preStop: { sleep: { seconds: 3 } }
     tasks:
       - text: Make the checkout wait at least two seconds before it stops.
-        until: [{ pods: app=checkout, are: old, count: 0 }, { pods: app=checkout, are: leaving, count: 0 }, { pods: app=checkout, are: ready, where: &waits { spec.containers.0.lifecycle.preStop.sleep.seconds: { atLeast: 2 } } }]
+        until:
+          - { pods: app=checkout, are: old, count: 0 }
+          - { pods: app=checkout, are: leaving, count: 0 }
+          - { pods: app=checkout, are: ready, where: { spec.containers.0.readinessProbe: { exists: true } } }
+          - any:
+              - { pods: app=checkout, are: ready, where: { spec.containers.0.lifecycle.preStop.sleep.seconds: { atLeast: 2 } } }
+              - - { pods: app=checkout, are: ready, where: { spec.containers.0.lifecycle.preStop.exec.command.*: { contains: sleep }, spec.terminationGracePeriodSeconds: { atLeast: 2 } } }
+                - { pods: app=checkout, count: 0, where: { spec.containers.0.lifecycle.preStop.exec.command.*: { oneOf: ['0', '1', sleep 0, sleep 1] } } }
         hints:
           - when: { output: terminationGracePeriodSeconds, latest: true }
             text: The wait does not fit into a grace period of one second. Raise `terminationGracePeriodSeconds`.
@@ -218,8 +259,13 @@ stops:
                           lifecycle:
                             preStop: { sleep: { seconds: 3 } }
           - kubectl apply -f checkout.yaml
-      - text: The old pod had no hook yet. Replace the pod once more, to see yours work.
+      - text: The old pod had no hook yet. Try yours with `kubectl rollout restart deployment checkout`.
         afterPrevious: true
-        until: { pods: app=checkout, are: leaving, where: *waits }
+        until:
+          - { pods: app=checkout, are: leaving, where: { spec.containers.0.lifecycle.preStop: { exists: true } } }
+          - { pods: app=checkout, are: ready }
+        always:
+          - holds: { pods: app=checkout, are: ready }
+            broken: For a while, no pod was ready. A rollout starts the new pod before it stops the old one, and a deletion does not.
         solution: [kubectl rollout restart deployment checkout]
     say: A readiness probe protects the start of a pod, and a short wait protects its end.

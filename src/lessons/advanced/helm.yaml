@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Helm
 tagline: How do I install an app as one package?
 description: You install the shop from a chart, upgrade it, roll it back, and add an app that somebody else has packaged.
@@ -57,11 +59,11 @@ files:
 stops:
   - name: A shop in a box
     view: idea/cluster
-    show: [workers, users]
+    show: [workers, users, objects]
     speed: 2
     prepare:
       - mkdir -p chart/templates && mv Chart.yaml values.yaml chart && mv shop.yaml chart/templates
-      - users: { to: Service/default/shop, perSecond: 3 }
+      - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 4.. }
     intro: 'You open a branch abroad. Its customers are waiting, and its cluster is empty. Luckily the shop comes as a chart: manifests with blanks, which Helm fills with values.'
     example: |
@@ -71,7 +73,10 @@ stops:
         until: { ran: helm show values, strict: true }
         solution: [helm show values ./chart]
       - text: Run `helm install shop ./chart --set replicas=3,greeting=Bonjour`.
-        until: [{ pods: app=shop, are: ready, count: 3 }, { reaches: Service/default/shop, contains: Bonjour }]
+        until:
+          - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.env.0.value: Bonjour } }
+          - { load: failing, count: 0 }
+          - { succeeds: helm get manifest shop, contains: ['replicas: 3', Bonjour] }
         hints:
           - when: { any: [{ objects: Deployment/shop, where: { spec.replicas: { not: 3 } } }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.0.value: { not: Bonjour } } }] }
             text: A value is missing or misspelt, which Helm does not notice. Run `helm uninstall shop`, and try again.
@@ -79,8 +84,6 @@ stops:
     say: One command created the Deployment and its Service. An installed chart is called a release.
 
   - name: A new version
-    view: idea/rollout/Deployment/default/shop
-    shop: true
     speed: 2
     intro: Version 1.1 is out. `helm upgrade` fills the blanks again, and applies the result.
     question:
@@ -99,9 +102,14 @@ stops:
         text: One pod is left, and it no longer speaks French.
     tasks:
       - text: Run `helm upgrade shop ./chart --set tag=1.1`.
-        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: ready }
+          - { succeeds: helm get manifest shop, contains: 'shop:1.1' }
+          - { pods: app=shop, are: leaving, count: 0 }
         solution: [helm upgrade shop ./chart --set tag=1.1]
     say: Your two values are gone. Luckily, Helm keeps the earlier revisions of a release.
+    sayIf: { objects: Deployment/shop, where: { spec.replicas: 1, spec.template.spec.containers.0.env.0.value: { not: Bonjour } } }
 
   - name: Go back
     speed: 2
@@ -122,7 +130,10 @@ stops:
         text: The last line says `Rollback to 1`.
     tasks:
       - text: Run `helm rollback shop 1`.
-        until: [{ ran: helm rollback, strict: true }, { pods: app=shop, are: ready, count: 3 }]
+        until:
+          - { ran: helm rollback, strict: true }
+          - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.env.0.value: Bonjour } }
+          - { pods: app=shop, are: leaving, count: 0 }
         solution: [helm rollback shop 1]
       - text: Run `helm history shop`.
         mark: Rollback to
@@ -135,8 +146,14 @@ stops:
     intro: With `--reuse-values`, an upgrade starts from the values that the release has now. Teams usually keep theirs in a file, and pass it with `-f`.
     tasks:
       - text: Upgrade to version 1.1, and keep the three pods and the greeting.
-        until: [{ ran: helm upgrade, strict: true }, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.0.value: Bonjour } }]
+        until:
+          - { ran: helm upgrade, strict: true }
+          - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.0.value: Bonjour } }
+          - { succeeds: helm get manifest shop, contains: ['shop:1.1', 'replicas: 3', Bonjour] }
+          - { pods: app=shop, are: leaving, count: 0 }
         hints:
+          - when: { any: [{ ran: kubectl set, strict: true, latest: true }, { ran: kubectl scale, strict: true, latest: true }] }
+            text: Helm does not record a change that you make with kubectl. Use `helm upgrade`.
           - when: { objects: Deployment/shop, where: { spec.replicas: 1 } }
             text: The values are gone again. Run `helm rollback shop 1`, and then add `--reuse-values` to the upgrade.
           - text: Repeat `helm upgrade shop ./chart --set tag=1.1`, with one more flag.
@@ -144,9 +161,6 @@ stops:
     say: The branch has the new version, and its own settings.
 
   - name: Somebody else's chart
-    view: idea/cluster
-    show: [workers, users]
-    shop: false
     speed: 5
     prepare:
       - helm repo add orrery https://charts.orrery.example
@@ -155,7 +169,10 @@ stops:
     example: helm search repo orrery
     tasks:
       - text: Find the chart for Redis, and install it under a name of your choice.
-        until: { objects: StatefulSet, where: { status.readyReplicas: 1 } }
+        until:
+          - { objects: StatefulSet, namespace: '*', where: { status.readyReplicas: { atLeast: 1 }, spec.template.spec.containers.0.image: { contains: redis } } }
+          - { succeeds: helm list -A, contains: cache- }
+          - { endpoints: shop }
         hints:
           - when: { output: cannot reuse a name, latest: true }
             text: A release with that name exists. Choose another, such as `baskets`.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Kustomize
 tagline: How do test and production share their files?
 description: You keep one description of the shop, and write down only what differs in production.
@@ -28,7 +30,9 @@ files:
           containers:
             - name: web
               image: orrery/shop:1.0
-              envFrom: [{ configMapRef: { name: look } }]
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 }
               lifecycle: { preStop: { sleep: { seconds: 2 } } }
     ---
@@ -42,7 +46,7 @@ files:
   base.yaml: |
     resources: [shop.yaml]
     configMapGenerator:
-      - name: look
+      - name: shop-config
         literals: [GREETING=Test shop. Do not order!]
   kustomization.yaml: |
     resources: [base]
@@ -50,15 +54,17 @@ files:
       - { name: shop, count: 3 }
 stops:
   - name: The wrong copy
-    view: idea/rollout/Deployment/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
+    wrongPage: Do not order
     edit: kustomization.yaml
     prepare:
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - mkdir base && mv shop.yaml base && mv base.yaml base/kustomization.yaml
       - kubectl apply -k base
       - wait: { endpoints: shop }
       - sleep 3
-      - users: { to: Service/default/shop, perSecond: 3 }
+      - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 8.. }
     intro: 'Somebody applied the test files to the real shop. With Kustomize there are no copies to mix up: one base, and an overlay that lists only what differs.'
     example: |
@@ -70,8 +76,13 @@ stops:
     tasks:
       - text: The overlay for the real shop asks for three replicas. Apply it.
         mark: count
-        until: { pods: app=shop, are: ready, count: 3 }
+        until:
+          - { pods: app=shop, are: ready, count: 3 }
+          - &applied { succeeds: kubectl diff -k . }
+          - { objects: Deployment/shop, where: { metadata.annotations.kubectl.kubernetes.io/last-applied-configuration: { contains: '"replicas":3' } } }
         hints:
+          - when: { ran: kubectl scale, strict: true, latest: true }
+            text: 'Let the overlay set the number: `kubectl apply -k .`'
           - when: { ran: kubectl apply -f, strict: true, contains: error, latest: true }
             text: An overlay is not a manifest. `kubectl apply -k .` names its folder instead.
         solution:
@@ -86,8 +97,10 @@ stops:
         until: { ran: kubectl kustomize, strict: true }
         solution: [kubectl kustomize]
     say: kubectl merged the two on your computer, and sent ordinary manifests. The base still says one replica.
+    sayIf: { file: base/shop.yaml, contains: 'replicas: 1' }
 
   - name: The right greeting
+    wrongPage: Do not order
     edit: kustomization.yaml
     mark: GREETING
     speed: 2
@@ -98,7 +111,7 @@ stops:
             replicas:
               - { name: shop, count: 3 }
             configMapGenerator:
-              - name: look
+              - name: shop-config
                 behavior: merge
                 literals: [GREETING=Welcome to the real shop]
     intro: Customers still read "Do not order!" That greeting comes from a ConfigMap which Kustomize generates, and the overlay now replaces it.
@@ -118,7 +131,12 @@ stops:
         text: All three pods were replaced.
     tasks:
       - text: Apply the overlay.
-        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready, count: 3 }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: ready, count: 3 }
+          - { objects: ConfigMap, are: new }
+          - *applied
+          - { pods: app=shop, are: leaving, count: 0 }
         solution:
           - write:
               kustomization.yaml: |
@@ -126,7 +144,7 @@ stops:
                 replicas:
                   - { name: shop, count: 3 }
                 configMapGenerator:
-                  - name: look
+                  - name: shop-config
                     behavior: merge
                     literals: [GREETING=Welcome to the real shop]
           - kubectl apply -k .
@@ -135,6 +153,7 @@ stops:
   - name: A release with a slip
     edit: kustomization.yaml
     mark: web
+    prepareReason: A colleague works on the same file.
     example: &container |
       # base/shop.yaml
       containers:
@@ -148,7 +167,7 @@ stops:
             replicas:
               - { name: shop, count: 3 }
             configMapGenerator:
-              - name: look
+              - name: shop-config
                 behavior: merge
                 literals: [GREETING=Welcome to the real shop]
             images:
@@ -178,7 +197,7 @@ stops:
                 replicas:
                   - { name: shop, count: 3 }
                 configMapGenerator:
-                  - name: look
+                  - name: shop-config
                     behavior: merge
                     literals: [GREETING=Welcome to the real shop]
                 images:
@@ -187,6 +206,7 @@ stops:
     say: Kustomize does not warn you, so read the result with `kubectl kustomize` before you rely on it.
 
   - name: Release it properly
+    wrongPage: Do not order
     edit: kustomization.yaml
     speed: 2
     example: *container
@@ -195,13 +215,16 @@ stops:
       - text: Run four pods of version 1.1, and change only the overlay.
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
-          - &base { file: base/shop.yaml, contains: 'shop:1.0' }
-          - { file: kustomization.yaml, contains: orrery/shop }
+          - &base { file: base/shop.yaml, contains: ['shop:1.0', 'replicas: 1'] }
+          - *applied
+          - { reaches: Service/default/shop, contains: Do not order, count: 0 }
+          - { pods: app=shop, count: 4 }
+          - { pods: app=shop, are: leaving, count: 0 }
         hints:
           - when: { any: [{ ran: kubectl set image, strict: true, latest: true }, { ran: kubectl scale, strict: true, latest: true }] }
             text: That lasts only until the next `kubectl apply -k`. Put the change into the overlay.
           - when: { not: *base }
-            text: The base has changed. Put `orrery/shop:1.0` back.
+            text: The base has changed. Put `orrery/shop:1.0` and its one replica back.
           - text: "The image's name is what stands before the colon in the base: `orrery/shop`."
         solution:
           - write:
@@ -210,7 +233,7 @@ stops:
                 replicas:
                   - { name: shop, count: 4 }
                 configMapGenerator:
-                  - name: look
+                  - name: shop-config
                     behavior: merge
                     literals: [GREETING=Welcome to the real shop]
                 images:

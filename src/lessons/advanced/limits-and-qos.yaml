@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Limits and QoS classes
 tagline: Who suffers when CPU or memory runs out?
 description: You see a limit slow the shop down and kill it, and protect it on a node that runs out of memory.
@@ -36,7 +38,10 @@ files:
     spec:
       containers:
         - name: shop
-          image: shop:1
+          image: orrery/shop:1.1
+          envFrom:
+            - configMapRef: { name: shop-config }
+            - secretRef: { name: payment }
           resources:
             requests: { cpu: 100m, memory: 32Mi }
             limits: { cpu: 200m, memory: 448Mi }
@@ -49,21 +54,25 @@ files:
     spec:
       containers:
         - name: shop
-          image: shop:1
+          image: orrery/shop:1.1
+          envFrom:
+            - configMapRef: { name: shop-config }
+            - secretRef: { name: payment }
 stops:
   - name: The shop is slow
-    view: idea/limits/Pod/default/shop
-    shop: true
-    touch: [cpu]
-    speed: 5
+    view: idea/cluster
+    show: [workers, users, objects]
+    mark: cpu
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
           apiVersion: v1
           kind: ConfigMap
           metadata: { name: orrery-images }
           data:
             shop: |
-              { image: 'shop:1', ports: [8080], cpuMillis: 600, memoryMiB: 350, routes: [{ body: Welcome to the shop }] }
+              { image: 'orrery/shop:1.1', ports: [8080], cpuMillis: 600, memoryMiB: 350, routes: [{ body: Welcome to the shop }] }
             report: |
               { image: 'report:1', memoryMiB: 1210 }
       - kubectl apply -f first.yaml
@@ -74,7 +83,19 @@ stops:
       - sleep 65
       - users: { to: Service/default/shop, perSecond: 1 }
       - wait: { requests: ended, count: 4.. }
-    intro: Customers say that the shop crawls, but nothing has crashed and no log shows an error. It wants more CPU than its limit allows.
+    intro: Today the shop runs as a single pod. It serves everyone, but at half speed. Nothing has crashed, and no log shows an error.
+    tasks:
+      - text: Find its CPU limit with `kubectl describe pod shop`.
+        until: { ran: kubectl, strict: true, contains: 300m }
+        solution: [kubectl describe pod shop]
+    say: A limit is the most that a container may use, even on an idle node.
+
+  - name: More CPU
+    view: idea/limits/Pod/default/shop
+    shop: true
+    touch: [cpu]
+    speed: 5
+    intro: Look inside the pod. The shop wants more CPU than its limit allows.
     docker: Limits are `docker run --cpus` and `--memory`.
     tasks:
       - text: Drag the CPU limit above what the shop wants.
@@ -119,17 +140,18 @@ stops:
       - kubectl apply -f shop.yaml
       - wait: { endpoints: shop }
       - sleep 15
+    prepareReason: The limits of a running pod cannot be removed, so the shop has a new pod.
     intro: Annoyed, you have removed all requests and limits from the shop. Then the monthly report arrives, and it needs a lot of memory.
     tasks:
       - text: Apply the file. At the red line, the node has to throw a pod out, or evict it.
-        until: { pods: shop, where: { status.reason: Evicted } }
+        until:
+          - { pods: shop, where: { status.reason: Evicted } }
+          - { load: failing, count: 50.. }
         solution: [kubectl apply -f report.yaml]
     say: The node threw out the shop, although the report is far larger. Pods that use more than they have reserved go first.
 
   - name: Three classes
     view: idea/cluster
-    show: [workers, users]
-    shop: false
     mark: QoS
     intro: Each pod has a quality of service (QoS) class. BestEffort has no requests or limits. Guaranteed has requests equal to its limits. Burstable is all the rest.
     question:
@@ -145,7 +167,6 @@ stops:
           reply: That is the class of the evicted shop, which sets nothing at all.
           happens: { pods: report, where: { status.qosClass: BestEffort } }
       evidence:
-        view: idea/limits/Node/kind-worker
         text: The report's limits were copied into its requests.
     tasks:
       - text: The report is such a pod. Run `kubectl describe pod report`.
@@ -154,13 +175,29 @@ stops:
     say: A Guaranteed pod can never use more than it has reserved, so it is among the last to be evicted.
 
   - name: Protect the shop
-    view: idea/limits/Node/kind-worker
-    shop: true
     edit: shop.yaml
     speed: 2
     prepare:
       - kubectl delete pod shop report --now --ignore-not-found
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: shop }
+            spec:
+              replicas: 1
+              selector: { matchLabels: { app: shop } }
+              template:
+                metadata: { labels: { app: shop } }
+                spec:
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
       - sleep 10
+    prepareReason: The report has finished, and the shop gets its Deployment back.
     intro: The report is done, and the shop is still closed. It uses 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
     example: |
       image: stock:1
@@ -168,27 +205,38 @@ stops:
         requests: { cpu: 100m, memory: 32Mi }
         limits: { cpu: 200m, memory: 64Mi }
     tasks:
-      - text: Open the shop again as a Guaranteed pod that is neither throttled nor killed.
-        until: { pods: shop, are: ready, where: { status.qosClass: Guaranteed, spec.containers.0.resources.limits.cpu: { atLeast: 600m }, spec.containers.0.resources.limits.memory: { above: 350Mi } } }
+      - text: Open the shop again, with a Guaranteed pod that is neither throttled nor killed.
+        until:
+          - { pods: app=shop, are: ready, where: { status.qosClass: Guaranteed, spec.containers.0.resources.limits.cpu: { atLeast: 600m }, spec.containers.0.resources.limits.memory: { above: 350Mi } } }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 } } }
+          - { endpoints: shop }
+          - { load: failing, count: 0 }
         hints:
-          - when: { pods: shop, where: { status.qosClass: { not: Guaranteed } } }
-            text: Requests and limits must be equal. A pod keeps its class, so run `kubectl delete pod shop` before you apply again.
-          - when: { any: [{ pods: shop, where: { spec.containers.0.resources.limits.cpu: { below: 600m } } }, { pods: shop, where: { spec.containers.0.resources.limits.memory: { atMost: 350Mi } } }] }
-            text: The shop needs more than that. Run `kubectl delete pod shop`, and try `800m` and `448Mi`.
+          - when: [{ pods: app=shop }, { pods: app=shop, where: { status.qosClass: Guaranteed }, count: 0 }]
+            text: Requests and limits must be equal, for both CPU and memory.
+          - when: { any: [{ objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.limits.cpu: { below: 600m } } }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.limits.memory: { atMost: 350Mi } } }] }
+            text: The shop needs more than that. Try `800m` and `448Mi`.
           - text: Use the same numbers twice, a little above what the shop uses.
         solution:
           - write:
               shop.yaml: |
-                apiVersion: v1
-                kind: Pod
-                metadata: { name: shop, labels: { app: shop } }
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: shop }
                 spec:
-                  containers:
-                    - name: shop
-                      image: shop:1
-                      resources:
-                        requests: { cpu: 800m, memory: 448Mi }
-                        limits: { cpu: 800m, memory: 448Mi }
-          - kubectl delete pod shop --ignore-not-found
+                  replicas: 1
+                  selector: { matchLabels: { app: shop } }
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
+                          resources:
+                            requests: { cpu: 800m, memory: 448Mi }
+                            limits: { cpu: 800m, memory: 448Mi }
           - kubectl apply -f shop.yaml
     say: The shop's memory is now reserved, and the scheduler will not promise it to any report.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Choosing nodes
 tagline: How do I decide where my pods run?
 description: You steer the shop with node labels, taints and tolerations, and spread its pods across the nodes.
@@ -23,7 +25,7 @@ cluster:
     - { name: kind-worker2, role: worker, cpu: '4', labels: { disk: hdd } }
     - { name: kind-worker3, role: worker, cpu: '2', labels: { disk: ssd } }
 files:
-  first.yaml: |
+  shop.yaml: |
     apiVersion: apps/v1
     kind: Deployment
     metadata: { name: shop }
@@ -37,53 +39,71 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               resources: { requests: { cpu: 500m } }
-  shop.yaml: |
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: { name: shop }
-    spec:
-      replicas: 2
-      strategy: { type: Recreate }
-      selector: { matchLabels: { app: shop } }
-      template:
-        metadata: { labels: { app: shop } }
-        spec:
-          containers:
-            - name: shop
-              image: orrery/shop:1.1
-              resources: { requests: { cpu: 500m } }
-          affinity:
-            podAntiAffinity:
-              requiredDuringSchedulingIgnoredDuringExecution:
-                - topologyKey: kubernetes.io/hostname
-                  labelSelector: { matchLabels: { app: shop } }
 stops:
   - name: A slow disk
-    view: idea/placement/Deployment/default/shop
-    shop: true
-    touch: [selector/ssd]
+    view: idea/cluster
+    show: [workers, users, objects]
+    edit: shop.yaml
     speed: 2
     prepare:
-      - kubectl apply -f first.yaml
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
+      - kubectl apply -f shop.yaml
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop }
       - sleep 3
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
     intro: The shop needs a fast disk, but the scheduler does not know that, and chose the roomiest node. Nodes have labels too, and a pod can ask for one.
-    example: |
-      nodeSelector:
-        disk: ssd
     tasks:
-      - text: Ask for `disk=ssd` at the top of the picture.
-        until: { pods: app=shop, are: ready, node: kind-worker3 }
+      - text: Find the fast node with `kubectl get nodes -L disk`.
+        mark: ssd
+        until: { ran: kubectl nodes, strict: true, contains: ssd }
+        solution: [kubectl get nodes -L disk]
+      - text: 'Make the shop ask for `disk: ssd`, and apply the file.'
+        example: |
+          nodeSelector: { disk: ssd }
+          containers:
+        until:
+          - { pods: app=shop, are: ready, node: kind-worker3 }
+          - &asks
+            any:
+              - { objects: Deployment/shop, where: { spec.template.spec.nodeSelector.disk: ssd } }
+              - { objects: Deployment/shop, where: { spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.*.matchExpressions.*.key: disk } }
+          - { load: failing, count: 0 }
+        hints:
+          - text: Put `nodeSelector` above `containers`, with the same indentation.
         solution:
-          - |-
-            kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
+          - write:
+              shop.yaml: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: shop }
+                spec:
+                  replicas: 1
+                  strategy: { type: Recreate }
+                  selector: { matchLabels: { app: shop } }
+                  template:
+                    metadata: { labels: { app: shop } }
+                    spec:
+                      nodeSelector: { disk: ssd }
+                      containers:
+                        - name: shop
+                          image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
+                          resources: { requests: { cpu: 500m } }
+          - kubectl apply -f shop.yaml
     say: A new pod started on the only node that fits. Node affinity is the longer form of this rule, which can also say "one of these" or "preferably".
 
   - name: Keep out
+    view: idea/placement/Deployment/default/shop
+    shop: true
     speed: 2
     intro: The database team wants the fast node for itself. A taint is a "keep out" sign on a node.
     question:
@@ -102,7 +122,7 @@ stops:
         text: The sign is up, and the shop still serves its customers.
     tasks:
       - text: Run `kubectl taint node kind-worker3 reserved:NoSchedule`.
-        until: { objects: Node/kind-worker3, where: { spec.taints: { has: { key: reserved, effect: NoSchedule } } } }
+        until: &reserved { objects: Node/kind-worker3, where: { spec.taints: { has: { key: reserved, effect: NoSchedule } } } }
         hints:
           - when: { output: not found, latest: true }
             text: The picture shortens names. The node's full name is `kind-worker3`.
@@ -118,27 +138,63 @@ stops:
         - { key: reserved, operator: Exists }
     tasks:
       - text: 'First see the trouble: `kubectl delete pod -l app=shop`.'
-        until: { pods: app=shop, are: old, count: 0 }
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { objects: Deployment/shop }
         solution: [kubectl delete pod -l app=shop]
       - text: No node is left for the shop. Give it the pass, with the switch in the picture.
         afterPrevious: true
-        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: ready, node: kind-worker3 }
+          - { objects: Deployment/shop, where: { spec.template.spec.tolerations: { exists: true } } }
+          - *asks
+          - { load: failing, count: 0 }
+        always:
+          - holds: *reserved
+            broken: The taint was removed, so any pod could get onto the reserved node.
         solution:
           - |-
             kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","operator":"Exists"}]}}}}'
     say: The toleration only lets the pod in. It is still the label that sends it there.
 
   - name: Not all in one basket
-    touch: [add]
+    view: idea/cluster
+    touch: ['scale-up/*', 'scale-down/*']
     speed: 2
     prepare:
       - kubectl taint node kind-worker3 reserved- || true
       - kubectl label nodes --all disk-
       - kubectl delete deployment shop
+      - write:
+          shop.yaml: |
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: shop }
+            spec:
+              replicas: 2
+              strategy: { type: Recreate }
+              selector: { matchLabels: { app: shop } }
+              template:
+                metadata: { labels: { app: shop } }
+                spec:
+                  containers:
+                    - name: shop
+                      image: orrery/shop:1.1
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
+                      resources: { requests: { cpu: 500m } }
+                  affinity:
+                    podAntiAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - topologyKey: kubernetes.io/hostname
+                          labelSelector: { matchLabels: { app: shop } }
       - kubectl apply -f shop.yaml
       - sleep 15
       - wait: { pods: app=shop, are: ready, count: 2 }
       - sleep 10
+    prepareReason: With fast disks everywhere, the shop needs neither its selector nor its toleration.
     intro: 'All nodes have fast disks now. So that one failure cannot close the shop, it has a new rule: never two shop pods on one node. This is anti-affinity.'
     question:
       ask: Required anti-affinity keeps an app's pods on different nodes. You want four pods on three nodes. What happens?
@@ -155,8 +211,12 @@ stops:
       evidence:
         text: Every node already has one, so the pod stays Pending.
     tasks:
-      - text: Press "Add a pod" twice.
-        until: [{ pods: app=shop, count: 4.. }, { pods: app=shop, are: ready, count: 3 }]
+      - text: Press + in the picture until the shop wants four pods.
+        target: false
+        until:
+          - { pods: app=shop, count: 4.. }
+          - { pods: app=shop, are: ready, count: 3 }
+          - { objects: Deployment/shop, where: { spec.replicas: 4, spec.template.spec.affinity.podAntiAffinity: { exists: true } } }
         solution: [kubectl scale deployment shop --replicas=4]
     say: The shop survives a failed node, but it can never have more pods than nodes.
 
@@ -178,7 +238,13 @@ stops:
           - { pods: app=shop, are: ready, count: 6, where: { spec.topologySpreadConstraints: { exists: true } } }
           - { pods: app=shop, node: kind-worker, count: 2 }
           - { pods: app=shop, node: kind-worker3, count: 2 }
+          - { objects: Deployment/shop, where: { spec.replicas: 6, spec.template.spec.topologySpreadConstraints.*.maxSkew: 1 } }
+          - { pods: app=shop, are: leaving, count: 0 }
+          - { rules: shop, count: 6 }
+          - { load: failing, count: 0 }
         hints:
+          - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints.0.maxSkew: { above: 1 } } }
+            text: 'Only `maxSkew: 1` makes sure that the nodes get equal shares.'
           - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints: { exists: true }, spec.template.spec.affinity: { exists: true } } }
             text: The old rule still applies. Remove the whole `affinity` block.
           - when: { objects: Deployment/shop, where: { spec.template.spec.topologySpreadConstraints: { exists: true }, spec.replicas: { not: 6 } } }
@@ -202,6 +268,9 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           resources: { requests: { cpu: 500m } }
                       topologySpreadConstraints:
                         - maxSkew: 1

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Quotas and default limits
 tagline: How do I stop one team from taking the whole cluster?
 description: You give a greedy team a budget, so that the shop has room again.
@@ -36,31 +38,50 @@ files:
           defaultRequest: { cpu: '1' }
 stops:
   - name: No room for the shop
-    view: idea/capacity/Deployment/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: quota.yaml
     mark: requests.cpu
     speed: 2
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create namespace lab
       - kubectl create deployment trial -n lab --image=orrery/stock:1.0 --replicas=0
       - kubectl set resources deployment trial -n lab --requests=cpu=500m
       - kubectl scale deployment trial -n lab --replicas=7
       - wait: { pods: app=trial, namespace: lab, are: ready, count: 7 }
-      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=0
-      - kubectl set resources deployment shop --requests=cpu=1
-      - kubectl scale deployment shop --replicas=1
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 1
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
+                    resources: { requests: { cpu: '1' } }
       - kubectl create service nodeport shop --tcp=80:8080
       - users: { to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
     intro: The lab's experiments have reserved 3.5 of the node's 4 CPUs, and the shop does not fit. A ResourceQuota caps the total of a namespace.
     tasks:
       - text: Apply the file, which allows the lab 2 CPUs.
-        until: { objects: ResourceQuota/budget, namespace: lab }
+        until: &quota { objects: ResourceQuota/budget, namespace: lab, where: { spec.hard.requests.cpu: '2' } }
         solution: [kubectl apply -f quota.yaml]
     say: Nothing has changed yet. A quota does not remove pods that already exist.
+    sayIf: { pods: app=trial, namespace: lab, count: 7 }
 
   - name: The lab starts again
+    view: idea/capacity/Deployment/default/shop
+    shop: true
     speed: 2
     intro: You delete the lab's pods. Its Deployment still wants seven, with half a CPU each.
     question:
@@ -79,8 +100,17 @@ stops:
         text: The lab has only four pods, and the shop fits.
     tasks:
       - text: Run `kubectl delete pods --all -n lab`.
-        until: [{ pods: app=shop, are: ready }, { pods: app=trial, namespace: lab, count: 4 }]
+        until:
+          - { pods: app=shop, are: ready }
+          - { pods: app=trial, namespace: lab, count: 4 }
+          - &seven { objects: Deployment/trial, namespace: lab, where: { spec.replicas: 7 } }
+          - { load: failing, count: 0 }
+        always:
+          - holds: *quota
+            broken: The lab's quota of 2 CPUs was changed or removed. It is what keeps room for the shop.
         hints:
+          - when: { not: *seven }
+            text: Let the quota do the work. The Deployment `trial` should still want seven pods.
           - when: { pods: app=shop, are: new }
             text: That was the shop's namespace. Add `-n lab`.
         solution: [kubectl delete pods --all -n lab]
@@ -114,6 +144,7 @@ stops:
     say: That is fair, but now no quick `kubectl run` works in the lab.
 
   - name: Sensible defaults
+    view: idea/cluster
     edit: defaults.yaml
     mark: defaultRequest
     speed: 2
@@ -121,8 +152,18 @@ stops:
     example: kubectl create deployment ideas -n lab --image=nginx --replicas=4
     tasks:
       - text: Apply the largest default with which the four pods of this command fit, and run it.
-        until: [{ objects: LimitRange, namespace: lab }, { pods: app=ideas, namespace: lab, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: { atLeast: 250m } } }]
+        until:
+          - { objects: LimitRange, namespace: lab, where: { spec.limits.*.defaultRequest.cpu: 250m } }
+          - { pods: app=ideas, namespace: lab, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: { atLeast: 250m } } }
+          - &trial { pods: app=trial, namespace: lab, count: 2 }
+          - { endpoints: shop }
+          - { objects: Deployment/ideas, namespace: lab, where: { spec.replicas: 4 } }
+        always:
+          - holds: *quota
+            broken: The lab's quota of 2 CPUs was changed or removed. It is what keeps room for the shop.
         hints:
+          - when: { not: *trial }
+            text: The lab still needs its two `trial` pods.
           - when: { pods: app=ideas, namespace: lab, where: { spec.containers.0.resources.requests.cpu: { above: 250m } } }
             text: These pods are too large, and keep their requests. Apply a smaller default, and run `kubectl delete pods -n lab -l app=ideas`.
           - when: { pods: app=ideas, namespace: lab, where: { spec.containers.0.resources.requests.cpu: { below: 250m } } }

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Security contexts
 tagline: What can an intruder do in my container?
 description: You play the intruder in your own shop, and then take away what made it easy.
@@ -28,11 +30,16 @@ files:
           containers:
             - name: shop
               image: orrery/shop:1.1
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
 stops:
   - name: An intruder
-    view: idea/storage/Deployment/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl apply -f shop.yaml
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop }
@@ -52,6 +59,7 @@ stops:
 
   - name: No more root
     view: idea/pod/Deployment/default/shop
+    shop: true
     edit: shop.yaml
     mark: runAsNonRoot
     speed: 2
@@ -70,6 +78,9 @@ stops:
                   containers:
                     - name: shop
                       image: orrery/shop:1.1
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       securityContext:
                         runAsNonRoot: true
     intro: A `securityContext` says what a container may be and do. This file has one now.
@@ -89,7 +100,9 @@ stops:
         text: The node refuses to start the container.
     tasks:
       - text: Apply the file.
-        until: *refused
+        until:
+          - *refused
+          - { load: failing, count: 50.. }
         solution: [kubectl apply -f shop.yaml]
     say: The shop is very safe now, and closed. It needs a user to run as.
 
@@ -106,7 +119,11 @@ stops:
         readOnlyRootFilesystem: true
     tasks:
       - text: Add the two lines, and apply the file.
-        until: { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.runAsUser: { above: 0 }, spec.containers.0.securityContext.readOnlyRootFilesystem: true } }
+        until:
+          - { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.readOnlyRootFilesystem: true } }
+          - any:
+              - { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.runAsUser: { above: 0 } } }
+              - { pods: app=shop, are: ready, where: { spec.securityContext.runAsUser: { above: 0 }, spec.containers.0.securityContext.runAsUser: { exists: false } } }
         hints:
           - when: { pods: app=shop, are: ready, where: { spec.containers.0.securityContext.readOnlyRootFilesystem: { exists: false } } }
             text: 'The shop is open. Now add `readOnlyRootFilesystem: true` too.'
@@ -125,6 +142,9 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           securityContext:
                             runAsNonRoot: true
                             runAsUser: 1000
@@ -138,8 +158,10 @@ stops:
     say: The intruder can no longer change the shop's files. An app that has to write something gets a volume for just that folder.
 
   - name: A rule for everyone
-    view: idea/replicas/Deployment/default/shop
+    view: idea/cluster
     mark: Warning
+    prepare:
+      - sleep 5
     intro: A label on a namespace makes the API server check pods against a Pod Security Standard. The shop does not yet meet the strictest one, `restricted`.
     question:
       ask: A namespace begins to enforce a standard that your app does not meet. You then scale from one pod to three. How many run?
@@ -161,7 +183,9 @@ stops:
         solution: [kubectl label namespace default pod-security.kubernetes.io/enforce=restricted]
       - text: Run `kubectl scale deployment shop --replicas=3`.
         afterPrevious: true
-        until: { objects: Deployment/shop, where: { status.conditions.ReplicaFailure.status: true } }
+        until:
+          - { objects: Deployment/shop, where: { status.conditions.ReplicaFailure.status: true } }
+          - { objects: Deployment/shop, where: { spec.replicas: 3 } }
         hints:
           - when: { pods: app=shop, count: 3 }
             text: These pods were created before the rule. Delete one, and watch what happens.
@@ -175,10 +199,16 @@ stops:
     intro: The rule refuses your new pods, and says why in `kubectl events`. Three settings are missing.
     tasks:
       - text: Get three shop pods running, and keep the rule.
-        until: [*enforced, { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.securityContext.allowPrivilegeEscalation: false } }]
+        until:
+          - *enforced
+          - { pods: app=shop, are: ready, count: 3, where: { spec.containers.0.securityContext.allowPrivilegeEscalation: false } }
+          - { objects: Deployment/shop, where: { status.readyReplicas: 3 } }
+          - { rules: shop, count: 3 }
+          - { load: failing, count: 0 }
+        always:
+          - holds: *enforced
+            broken: The rule was lifted, so an intruder's pod could have got in too.
         hints:
-          - when: { not: *enforced }
-            text: Without the rule, an intruder's pod would get in too. Start this step again.
           - when: { output: would violate, latest: true }
             text: The warning in the terminal lists what is still missing.
           - text: All three lines belong in `securityContext`, aligned with `runAsUser`.
@@ -198,6 +228,9 @@ stops:
                       containers:
                         - name: shop
                           image: orrery/shop:1.1
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           securityContext:
                             runAsNonRoot: true
                             runAsUser: 1000

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Service types
 tagline: Who can reach my Service, and from where?
 description: You open the shop to the internet one door at a time, and keep the stock private.
@@ -41,24 +43,42 @@ files:
           targetPort: 8080
 stops:
   - name: Locked out
-    view: idea/entrances/Service/default/shop
-    touch: [type/NodePort]
+    view: idea/cluster
+    show: [workers, users, objects]
+    edit: service.yaml
     speed: 2
     mark: NodePort
     prepare:
-      - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=2
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
+      - apply: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
       - sed s/NodePort/ClusterIP/ service.yaml | kubectl apply -f -
-      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: { pods: all, are: ready, count: 3 }
-      - users: &inside { name: inside, to: Service/default/shop, from: Pod/default/client, perSecond: 0.5 }
-      - users: &node { name: kind-worker, to: Service/default/shop, via: kind-worker, perSecond: 0.5, patienceMs: 1000 }
-      - users: &internet { name: internet, to: Service/default/shop, via: cloud, perSecond: 0.5 }
+      - wait: { endpoints: shop, count: 2 }
+      - users: { name: internet, to: Service/default/shop, perSecond: 2 }
       - wait: { requests: ended, count: 6.. }
     intro: The shop has moved to a cloud, and no customer gets in. Its Service has the default type, ClusterIP, which works only inside the cluster.
     docker: A NodePort is like `docker run -p 30080:8080`.
     tasks:
-      - text: Choose NodePort in the picture.
-        until: { objects: Service/shop, where: { spec.type: NodePort } }
+      - text: Apply the file, which changes the type to NodePort.
+        until:
+          - { objects: Service/shop, where: { spec.type: NodePort } }
+          - { endpoints: shop }
+          - { load: failing, count: 0 }
         solution: [kubectl apply -f service.yaml]
       - text: Find the port that has opened, with `kubectl get services`.
         until: { ran: kubectl get services, strict: true, contains: NodePort }
@@ -66,13 +86,14 @@ stops:
     say: Kubernetes picked a port between 30000 and 32767. Whoever can reach the node can now reach the shop.
 
   - name: A quiet night
+    view: idea/entrances/Service/default/shop
     choices: { arrangement: nodes }
     speed: 2
     prepare:
       - users: stop
       - kubectl scale deployment shop --replicas=1
       - sleep 10
-      - users: *node
+      - users: &node { name: kind-worker, to: Service/default/shop, via: kind-worker, perSecond: 0.5, patienceMs: 1000 }
       - users: { name: kind-worker2, to: Service/default/shop, via: kind-worker2, perSecond: 0.5, patienceMs: 1000 }
       - users: { name: kind-worker3, to: Service/default/shop, via: kind-worker3, perSecond: 0.5, patienceMs: 1000 }
       - wait: { requests: answered, count: 6.. }
@@ -94,7 +115,10 @@ stops:
         text: Two of the three nodes drop their requests.
     tasks:
       - text: Choose `Local` in the picture.
-        until: [{ objects: Service/shop, where: { spec.externalTrafficPolicy: Local } }, { requests: unanswered, count: 2.. }]
+        until:
+          - { objects: Service/shop, where: { spec.externalTrafficPolicy: Local } }
+          - { requests: unanswered, count: 2.. }
+          - { endpoints: shop }
         solution:
           - |-
             kubectl patch service shop -p '{"spec":{"externalTrafficPolicy":"Local"}}'
@@ -109,12 +133,15 @@ stops:
       - users: stop
       - |-
         kubectl patch service shop -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'
+      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
+      - wait: { pods: client, are: ready }
       - sleep 3
-      - users: *inside
+      - users: &internet { name: internet, to: Service/default/shop, via: cloud, perSecond: 1 }
+      - users: { name: inside, to: Service/default/shop, from: Pod/default/client, perSecond: 0.5 }
       - users: *node
-      - users: *internet
       - wait: { requests: ended, count: 6.. }
-    intro: The type LoadBalancer asks the cloud for a public address that stays the same.
+    prepareReason: The traffic policy is `Cluster` again, so that every node answers.
+    intro: Most people on the internet cannot reach your nodes. The type LoadBalancer asks the cloud for a public address that stays the same.
     question:
       ask: You change a Service from NodePort to LoadBalancer. Which of its old ways in still work?
       answers:
@@ -131,7 +158,10 @@ stops:
         text: All three callers get in.
     tasks:
       - text: Change `type` to `LoadBalancer`, apply the file, and watch the cloud build it.
-        until: { objects: Service/shop, where: { status.loadBalancer.ingress: { exists: true } } }
+        until:
+          - { objects: Service/shop, where: { status.loadBalancer.ingress: { exists: true } } }
+          - { endpoints: shop }
+          - { load: failing, count: 0 }
         hints:
           - when: { output: Unsupported value, latest: true }
             text: Write `LoadBalancer` as one word, with a capital L and B.
@@ -153,44 +183,48 @@ stops:
     say: The shop is online. Clouds charge for each load balancer, and in a cluster without a provider the address stays `<pending>`.
 
   - name: No address at all
-    view: idea/entrances/Service/default/shop-pods
+    view: idea/cluster
     mark: 'Address: 10.244'
     prepare:
       - users: stop
       - kubectl expose deployment shop --name=shop-pods --port=8080 --cluster-ip=None
       - wait: { endpoints: shop-pods }
       - sleep 3
-      - users: { name: inside, to: 'http://shop-pods.default:8080', from: Pod/default/client, perSecond: 0.5 }
+      - users: *internet
       - wait: { requests: ended, count: 2.. }
     intro: 'Your monitoring has to call every pod, not a random one. So `shop-pods` has `clusterIP: None`, which makes it a headless Service.'
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=2`.
-        until: { endpoints: shop-pods, count: 2.. }
+        until:
+          - { endpoints: shop-pods, count: 2.. }
+          - { objects: Deployment/shop, where: { spec.replicas: 2 } }
         solution: [kubectl scale deployment shop --replicas=2]
       - text: Look up the name with `kubectl exec client -- nslookup shop-pods.default.svc.cluster.local`.
-        until: { ran: kubectl exec client nslookup, strict: true, contains: 'shop-pods.default' }
+        afterPrevious: true
+        until: { ran: kubectl exec client nslookup, strict: true, contains: [shop-pods.default, 'Address: 10.244'] }
         solution: [kubectl exec client -- nslookup shop-pods.default.svc.cluster.local]
     say: DNS lists the addresses of the ready pods, and the caller chooses. Databases find their members this way.
 
   - name: Too many doors
-    view: idea/entrances/Service/default/stock
     edit: stock.yaml
     speed: 5
     prepare:
-      - users: stop
       - kubectl create deployment stock --image=orrery/stock:1.0
       - kubectl apply -f stock.yaml
       - wait: [{ endpoints: stock }, { objects: Service/stock, where: { status.loadBalancer.ingress: { exists: true } } }]
       - sleep 15
-      - users: { name: inside, to: Service/default/stock, from: Pod/default/client, perSecond: 0.5 }
-      - users: { name: kind-worker, to: Service/default/stock, via: kind-worker, perSecond: 0.5, patienceMs: 1000 }
-      - users: { name: internet, to: Service/default/stock, via: cloud, perSecond: 0.5 }
-      - wait: { requests: ended, count: 6.. }
     intro: A colleague copied your file for the stock app. Now your competitors can count your teapots.
     tasks:
-      - text: Lock everyone outside the cluster out. Pods must still reach `stock`.
-        until: [{ objects: Service/stock, where: { spec.type: ClusterIP } }, { reaches: 'http://stock', from: client }]
+      - text: Close `stock` to everyone outside the cluster. Pods must still reach it.
+        until:
+          - { objects: Service/stock, where: { spec.type: ClusterIP } }
+          - { objects: Service, count: 0, where: { spec.selector.app: stock, spec.type: { not: ClusterIP } } }
+          - { reaches: 'http://stock', from: client, contains: in stock }
+          - &public { objects: Service/shop, where: { spec.type: LoadBalancer } }
+          - { endpoints: shop }
         hints:
+          - when: { not: *public }
+            text: The shop has to stay public. Give its Service the type LoadBalancer again.
           - when: { objects: Service/stock, where: { spec.type: NodePort } }
             text: The public address is gone, but a port is still open on every node.
           - when: { objects: Service/stock, count: 0 }

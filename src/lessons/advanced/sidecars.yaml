@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Init containers and sidecars
 tagline: How do I give my app a helper?
 description: One helper fills the shop's page before it opens, and then keeps it up to date.
@@ -31,6 +33,9 @@ files:
           containers:
             - name: shop
               image: nginx:1.27
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               volumeMounts:
                 - name: page
                   mountPath: /usr/share/nginx/html
@@ -39,12 +44,14 @@ files:
                 periodSeconds: 1
 stops:
   - name: An empty shop window
-    view: idea/pod/Deployment/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: shop.yaml
     mark: initContainers
     speed: 2
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl apply -f shop.yaml
       - kubectl create service nodeport shop --tcp=80:80
       - write:
@@ -63,6 +70,9 @@ stops:
                   containers:
                     - name: shop
                       image: nginx:1.27
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       volumeMounts:
                         - name: page
                           mountPath: /usr/share/nginx/html
@@ -85,12 +95,16 @@ stops:
     intro: 'This shop serves its page from a folder, and the folder is empty. The file adds an init container: a helper that runs to its end before the app starts.'
     docker: Like `depends_on` with `service_completed_successfully`.
     tasks:
-      - text: Apply the file, and watch the two containers take turns.
-        until: { reaches: Service/default/shop, contains: Teapots }
+      - text: Apply the file, and watch the pod's status until the shop opens.
+        until:
+          - { reaches: Service/default/shop, contains: Teapots }
+          - { pods: app=shop, are: ready, where: { spec.initContainers: { exists: true } } }
         solution: [kubectl apply -f shop.yaml]
     say: The helper has finished, and its file stays. Both containers mount the same volume, each at its own path.
 
   - name: The helper fails
+    view: idea/pod/Deployment/default/shop
+    shop: true
     edit: shop.yaml
     mark: 'cat /supplier'
     speed: 2
@@ -111,6 +125,9 @@ stops:
                   containers:
                     - name: shop
                       image: nginx:1.27
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       volumeMounts:
                         - name: page
                           mountPath: /usr/share/nginx/html
@@ -126,6 +143,7 @@ stops:
                       command: [sh, -c]
                       args:
                         - cat /supplier/prices.txt > /page/index.html
+    prepareReason: A colleague works on the same file.
     intro: A colleague has changed the helper to copy the supplier's price list. That file does not exist.
     question:
       ask: An init container exits with an error. What happens to the app in that pod?
@@ -175,6 +193,9 @@ stops:
                   containers:
                     - name: shop
                       image: nginx:1.27
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       volumeMounts:
                         - name: page
                           mountPath: /usr/share/nginx/html
@@ -195,6 +216,7 @@ stops:
                           done
       - kubectl apply -f shop.yaml
       - wait: { pods: app=shop, are: new, where: { status.initContainerStatuses.0.state.running: { exists: true } } }
+    prepareReason: A colleague works on the same file.
     intro: Now the helper writes fresh prices every two seconds, so the shop waits for ever. One line turns it into a sidecar, which runs beside the app.
     example: |
       - name: prices
@@ -223,6 +245,9 @@ stops:
                       containers:
                         - name: shop
                           image: nginx:1.27
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           volumeMounts:
                             - name: page
                               mountPath: /usr/share/nginx/html
@@ -271,8 +296,10 @@ stops:
         solution:
           - break: { kind: container-crash, target: default/$pod/prices }
     say: The shop kept running. Still, the pod is not ready while its sidecar is down.
+    sayIf: { pods: $pod, where: { status.containerStatuses.0.restartCount: 0 } }
 
   - name: Both run, and nothing arrives
+    view: idea/cluster
     edit: shop.yaml
     speed: 2
     prepare:
@@ -292,6 +319,9 @@ stops:
                   containers:
                     - name: shop
                       image: nginx:1.27
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       volumeMounts:
                         - name: page
                           mountPath: /usr/share/nginx/html
@@ -311,14 +341,19 @@ stops:
                           done
       - kubectl apply -f shop.yaml
       - sleep 20
+    prepareReason: A colleague works on the same file.
     intro: Somebody has tidied up the file. The sidecar still writes its page, but the shop window is empty again.
     tasks:
-      - text: Bring the prices back.
-        until: { reaches: Service/default/shop, contains: Prices }
+      - text: Bring the prices back. The helper has to keep them up to date.
+        until:
+          - { reaches: Service/default/shop, contains: Prices }
+          - any:
+              - { objects: Deployment/shop, where: { spec.template.spec.initContainers: { has: { restartPolicy: Always, volumeMounts: { exists: true } } } } }
+              - { objects: Deployment/shop, where: { spec.template.spec.containers.1.volumeMounts: { exists: true } } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.initContainers.0.volumeMounts.0.mountPath: { contains: nginx }, spec.template.spec.initContainers.0.args.0: { contains: /page/ } } }
             text: Both have the folder now, but it stays empty. At which path does the sidecar write?
-          - text: Look at the picture. Which container is connected to the folder?
+          - text: Compare the two containers in the file. Which of them mounts the volume `page`?
           - text: "Give `prices` its own `volumeMounts`, like the shop's, with `mountPath: /page`."
         solution:
           - write:
@@ -337,6 +372,9 @@ stops:
                       containers:
                         - name: shop
                           image: nginx:1.27
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           volumeMounts:
                             - name: page
                               mountPath: /usr/share/nginx/html

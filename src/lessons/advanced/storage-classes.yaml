@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: StorageClasses
 tagline: Where do disks come from, and where do they go?
 description: You have disks made on demand, lose the shop's orders once, and make sure that it cannot happen again.
@@ -25,12 +27,13 @@ files:
     volumeBindingMode: WaitForFirstConsumer
 stops:
   - name: No disk, no shop
-    view: idea/storage/StatefulSet/default/shop
-    shop: true
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: class.yaml
     speed: 5
     prepare:
-      - kubectl cordon kind-worker2
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
           apiVersion: apps/v1
           kind: StatefulSet
@@ -42,7 +45,12 @@ stops:
               metadata: { labels: { app: shop } }
               spec:
                 containers:
-                  - { name: shop, image: 'orrery/shop:1.1', volumeMounts: [{ name: data, mountPath: /data }] }
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
+                    volumeMounts: [{ name: data, mountPath: /data }]
             volumeClaimTemplates:
               - metadata: { name: data }
                 spec: { storageClassName: fast, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
@@ -56,16 +64,19 @@ stops:
         until: { ran: kubectl get, strict: true, contains: PROVISIONER }
         solution: [kubectl get storageclasses]
       - text: There is no class `fast`. Apply the file.
-        until: { pods: app=shop, are: ready }
+        until:
+          - { pods: app=shop, are: ready }
+          - { objects: StorageClass/fast }
+          - { objects: PersistentVolumeClaim/data-shop-0, where: { status.phase: Bound } }
+          - { load: failing, count: 0 }
         solution: [kubectl apply -f class.yaml]
     say: The provisioner made a disk, a PersistentVolume, and the shop opened. A claim that names no class gets the default one.
 
   - name: Where is the disk?
     speed: 2
     prepare:
-      - kubectl uncordon kind-worker2
       - kubectl exec shop-0 -- touch /data/orders.txt
-      - kubectl cordon kind-worker
+      - kubectl cordon $(kubectl get pod shop-0 -o jsonpath='{.spec.nodeName}')
       - sleep 12
     intro: The first orders are on the disk, which this class makes as a folder on one node. That node is now closed for repairs, and another is free.
     question:
@@ -73,7 +84,7 @@ stops:
       answers:
         - text: It starts elsewhere, and the disk follows
           reply: A network disk could follow. A folder on a node cannot.
-          happens: { pods: app=shop, node: kind-worker2 }
+          happens: { pods: app=shop, are: new, where: { spec.nodeName: { exists: true } } }
         - text: It waits for that node
           right: true
           happens: { pods: app=shop, are: unplaced }
@@ -84,14 +95,18 @@ stops:
         text: The pod must run where its disk is.
     tasks:
       - text: Run `kubectl delete pod shop-0`.
-        until: { pods: app=shop, are: unplaced }
+        until:
+          - { pods: shop-0, are: unplaced }
+          - { load: failing, count: 50.. }
         solution: [kubectl delete pod shop-0]
     say: A cloud's disks can follow a pod within their zone. With the access mode `ReadWriteOnce`, only one node uses a disk at a time.
 
   - name: Spring cleaning
+    view: idea/storage/StatefulSet/default/shop
+    shop: true
     speed: 5
     prepare:
-      - kubectl uncordon kind-worker
+      - kubectl uncordon kind-worker kind-worker2
       - wait: { pods: app=shop, are: ready }
       - kubectl exec shop-0 -- touch /data/more-orders.txt
       - sleep 12
@@ -114,7 +129,10 @@ stops:
         text: The new disk starts empty.
     tasks:
       - text: Run `kubectl delete pvc/data-shop-0 pod/shop-0`.
-        until: [{ objects: PersistentVolume/$disk, count: 0 }, { pods: app=shop, are: ready }]
+        until:
+          - { objects: PersistentVolume/$disk, count: 0 }
+          - { pods: app=shop, are: ready }
+          - { load: failing, count: 0 }
         hints:
           - when: [{ objects: PersistentVolumeClaim, where: { metadata.deletionTimestamp: { exists: true } } }, { pods: app=shop, are: leaving, count: 0 }]
             text: A claim stays as long as a pod uses it. Delete the pod too.
@@ -133,25 +151,26 @@ stops:
     intro: New orders have come in, and the claim has been deleted again! It lasts only as long as its pod. With the reclaim policy `Retain`, a disk outlives its claim.
     tasks:
       - text: Switch on "Keep the disk".
-        until: { objects: PersistentVolume, where: { spec.persistentVolumeReclaimPolicy: Retain } }
-        hints:
-          - when: { objects: PersistentVolume/$second, count: 0 }
-            text: 'Too late: the disk went with its claim. Start this step again.'
+        until: { objects: PersistentVolume/$second, where: { spec.persistentVolumeReclaimPolicy: Retain } }
+        always:
+          - holds: { objects: PersistentVolume/$second }
+            broken: The disk went with its claim, and the orders are lost. It needs `Retain` before the pod is deleted.
         solution:
           - |-
             kubectl patch pv $second -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - text: 'Now let the claim go: `kubectl delete pod shop-0`.'
-        until: [{ objects: PersistentVolume, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain } }, { pods: app=shop, are: ready }]
+        until:
+          - { objects: PersistentVolume/$second, where: { status.phase: Released, spec.persistentVolumeReclaimPolicy: Retain } }
+          - { pods: app=shop, are: ready }
+          - { load: failing, count: 0 }
         solution: [kubectl delete pod shop-0]
     say: The shop has an empty disk again, but the old one still holds the orders, and an administrator can bring it back.
 
   - name: Safe from the start
-    view: idea/storage/Pod/default/invoices
-    shop: false
+    view: idea/cluster
     edit: class.yaml
     speed: 5
     prepare:
-      - users: stop
       - apply: |
           apiVersion: v1
           kind: PersistentVolumeClaim
@@ -170,8 +189,11 @@ stops:
       provisioner: rancher.io/local-path
       reclaimPolicy: Delete
     tasks:
-      - text: Give the invoices a disk that outlives its claim.
-        until: [{ objects: PersistentVolume, where: { spec.storageClassName: safe, spec.persistentVolumeReclaimPolicy: Retain } }, { pods: invoices, are: ready }]
+      - text: Create that class, so that the invoices get a disk that outlives its claim.
+        until:
+          - { objects: PersistentVolume, where: { spec.storageClassName: safe, spec.persistentVolumeReclaimPolicy: Retain } }
+          - { pods: invoices, are: ready }
+          - { objects: StorageClass/safe, where: { reclaimPolicy: Retain } }
         hints:
           - when: { objects: StorageClass/safe, where: { reclaimPolicy: Delete } }
             text: This class deletes its disks, and its policy cannot be changed. Start this step again, and use `Retain`.

@@ -1,4 +1,6 @@
 lesson: 1
+revision: 2
+marking: strict
 title: Write an operator
 tagline: How do I write a controller of my own?
 description: You write the controller for the kind Shop, as one function in JavaScript.
@@ -29,7 +31,8 @@ files:
         }
 stops:
   - name: One function
-    view: idea/replicas/Shop/default/berlin
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
       - apply: |
           apiVersion: apiextensions.k8s.io/v1
@@ -108,8 +111,10 @@ stops:
           spec:
             replicas: 2
       - wait: { logs: app=shop-operator, contains: watching }
+      - users: { to: Service/default/berlin, from: kind-control-plane, perSecond: 1 }
+      - wait: { requests: ended, count: 3.. }
     edit: code.yaml
-    intro: The operator's pod runs the code in this ConfigMap. Whenever a Shop or one of its children changes, it calls `sync` with that Shop as `parent`.
+    intro: Berlin's customers are waiting for their shop. The operator runs the code in this ConfigMap. Whenever a Shop or one of its children changes, it calls `sync` with that Shop as `parent`.
     tasks:
       - text: Add this line above `return`, and apply the file.
         example: console.log(parent.spec);
@@ -197,10 +202,13 @@ stops:
     edit: code.yaml
     mark: 'return {'
     speed: 2
+    prepareReason: Your deliberate mistake has made way for the next piece of code.
     intro: You never call the API. You return the children that should exist, as manifests, and the operator creates, changes or deletes whatever differs.
     tasks:
       - text: The code now describes a Deployment. Put `deployment` into the list that it returns, and apply.
-        until: { pods: app=berlin, are: ready }
+        until:
+          - { pods: app=berlin, are: ready }
+          - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
         hints:
           - when: { objects: Deployment/berlin }
             text: The Deployment exists, and its pod is starting.
@@ -240,10 +248,13 @@ stops:
                       return { children: [deployment] };
                     }
           - kubectl apply -f code.yaml
-    say: The operator put the child into the Shop's namespace, and made the Shop its owner.
+    say: The operator put the child into the Shop's namespace, and made the Shop its owner. The customers still need a Service.
 
   - name: Who sets the number?
+    view: idea/replicas/Shop/default/berlin
+    shop: true
     intro: The Shop asks for two replicas, but the code says 1. Customers are queueing, so you scale the Deployment by hand.
+    introIf: { objects: Deployment/berlin, where: { spec.replicas: 1 } }
     question:
       ask: An operator's code gives a Deployment one replica. You scale that Deployment to four. How many does it end up with?
       answers:
@@ -273,8 +284,9 @@ stops:
       - text: Give the Deployment as many replicas as its Shop asks for.
         until:
           - { pods: app=berlin, are: ready, count: 2 }
-          - { objects: ConfigMap/shop-operator, where: { data.controller.js: { contains: spec } } }
-          - not: { objects: ConfigMap/shop-operator, where: { data.controller.js: { contains: 'replicas: 2' } } }
+          - succeeds: >-
+              kubectl patch shop berlin --type=merge -p '{"spec":{"replicas":3}}'
+              && sleep 2 && kubectl get deployment berlin -o jsonpath='{.spec.replicas}' | grep -x 3
         hints:
           - when: { objects: ConfigMap/shop-operator, where: { data.controller.js: { contains: 'replicas: 2' } } }
             text: That is right only for Berlin. Take the number from `parent`.
@@ -319,6 +331,7 @@ stops:
   - name: A second kind of child
     edit: code.yaml
     mark: const watches
+    speed: 2
     intro: Customers need a Service to reach the pods. `watches` names the parent's kind, and every kind of child.
     tasks:
       - text: Add this to `sync`, and return it too. Add `'Service'` to `watches`.
@@ -329,7 +342,10 @@ stops:
             spec: { selector: labels,
               ports: [{ port: 8080 }] },
           };
-        until: [{ endpoints: berlin }, { objects: Service/berlin, where: { metadata.ownerReferences.0.kind: Shop } }]
+        until:
+          - { endpoints: berlin }
+          - { objects: Service/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
+          - { load: failing, count: 0 }
         hints:
           - text: "Two lines change: `children: ['Deployment', 'Service']` in `watches`, and `children: [deployment, service]` in the result."
         solution:
@@ -387,8 +403,13 @@ stops:
         example: |
           const found = children.Deployment[name];
           const ready = found?.status?.readyReplicas ?? 0;
-        until: { objects: Shop/berlin, where: { status.ready: 2 } }
+        until:
+          - { objects: Shop/berlin, where: { status.ready: 2 } }
+          - succeeds: >-
+              kubectl cordon kind-worker kind-worker2 && kubectl delete pods -l app=berlin --wait=false
+              && sleep 3 && kubectl get shop berlin -o jsonpath='{.status.ready}' | grep -x 0
         hints:
+          - text: The number has to fall to 0 when no pod is ready, so read it from the Deployment.
           - text: 'The result becomes `{ children: [deployment, service], status: { ready } }`.'
         solution:
           - write:
@@ -461,8 +482,11 @@ stops:
       - text: Return the Service only while the Shop is open.
         until:
           - { objects: Service/berlin, count: 0 }
-          - { objects: Deployment/berlin }
-          - { objects: ConfigMap/shop-operator, where: { data.controller.js: { contains: open } } }
+          - { pods: app=berlin, are: ready, count: 2 }
+          - succeeds: >-
+              sleep 1 && ! kubectl get service berlin
+              && kubectl patch shop berlin --type=merge -p '{"spec":{"open":true}}'
+              && sleep 2 && kubectl get service berlin
         hints:
           - when: { objects: Service/berlin, count: 0 }
             text: The Service is gone. It has to depend on `parent.spec.open`, and the Deployment has to stay.
@@ -514,4 +538,22 @@ stops:
                       return { children: wanted, status: { ready } };
                     }
           - kubectl apply -f code.yaml
+    say: Berlin is closed for the night, and its pods are ready for the morning.
+
+  - name: The next morning
+    view: idea/cluster
+    speed: 2
+    prepare:
+      - sleep 10
+    intro: The customers are at the door. From now on, you change only the Shop, and your code does the rest.
+    tasks:
+      - text: Open Berlin again.
+        example: |
+          kubectl patch shop berlin --type=merge -p '{"spec":{"open":true}}'
+        until:
+          - { objects: Shop/berlin, where: { spec.open: true } }
+          - { rules: berlin }
+          - { load: failing, count: 0 }
+        solution:
+          - kubectl patch shop berlin --type=merge -p '{"spec":{"open":true}}'
     say: You have written a whole operator.

@@ -83,7 +83,7 @@ stops:
           when: { objects: Event, where: { reason: SystemOOM } }
         - text: It kills the shop, because pods without requests go first.
           when: { restarts: app=shop }
-        - text: Each restart fills the node again, and the customers get no answer.
+        - text: Each restart fills the node again, and dozens of requests have failed.
           when: { requests: unanswered, count: 40.. }
       also: { restarts: app=shop, count: 0 }
       unmet: The kernel has still killed a pod of the shop.

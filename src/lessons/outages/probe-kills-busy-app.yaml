@@ -68,7 +68,7 @@ stops:
           when: { objects: Event, where: { reason: Killing, message: { contains: liveness } } }
         - text: The others are just as busy, and are killed too.
           when: { restarts: app=shop, count: 2.. }
-        - text: Customers who would have waited a few seconds get no answer at all.
+        - text: The restarts have cost at least 150 customers their answer.
           when: { requests: unanswered, count: 150.. }
       also: { restarts: app=shop, count: 0 }
       unmet: The kubelet has still killed a pod that was only busy.
@@ -85,7 +85,7 @@ stops:
             - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"httpGet":null,"tcpSocket":{"port":8080}}}]}}}}'
             - kubectl rollout status deployment shop
           works: true
-          text: The kernel accepts the connection however busy the app is. Customers wait for a few seconds, and all of them get their answer.
+          text: The kernel accepts the connection however busy the app is. Customers wait for a few seconds, and no pod is killed.
         - label: Take slow pods out with a readiness probe
           do:
             - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"tcpSocket":null,"httpGet":{"port":8080}}}]}}}}'
