@@ -362,7 +362,7 @@ stops:
             - text: The Service leads to the port on which the pod listens.
               until: { reaches: 'Service/isle/stock:80', from: kind-worker, contains: in-stock }
             - text: The client uses the cluster’s DNS server.
-              until: [{ pods: app=client, namespace: isle, where: { spec.dnsPolicy: { not: Default } } }, { reaches: 'dns:stock', from: app=client, namespace: isle }]
+              until: [{ pods: app=client, namespace: isle, where: { metadata.ownerReferences: '*', spec.dnsPolicy: { not: Default } } }, { reaches: 'dns:stock', from: app=client, namespace: isle }]
           solution:
             - kubectl patch service stock -n isle -p '{"spec":{"ports":[{"port":80,"targetPort":$port}]}}'
             - kubectl patch deployment client -n isle -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'

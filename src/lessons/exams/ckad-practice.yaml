@@ -49,8 +49,8 @@ stops:
             - Test it now with a Job named `$cron-test` that is made from the CronJob.
           prepare: [kubectl create namespace atlas]
           checks:
-            - text: The CronJob has the schedule and the image.
-              until: { objects: CronJob/$cron, namespace: atlas, where: { spec.schedule: { oneOf: ['*/$every * * * *', '0-59/$every * * * *', '0/$every * * * *'] }, spec.jobTemplate.spec.template.spec.containers.0.image: 'busybox:1.36' } }
+            - text: The CronJob has the schedule, the image and the command.
+              until: { objects: CronJob/$cron, namespace: atlas, where: { spec.schedule: { oneOf: ['*/$every * * * *', '0-59/$every * * * *', '0/$every * * * *'] }, spec.jobTemplate.spec.template.spec.containers.0.image: 'busybox:1.36', spec.jobTemplate.spec.template.spec.containers.0.*.*: { contains: done } } }
             - text: Runs never overlap, and $keep successful Jobs are kept.
               until: { objects: CronJob/$cron, namespace: atlas, where: { spec.concurrencyPolicy: Forbid, spec.successfulJobsHistoryLimit: $keep } }
             - text: Each Job has a deadline of $deadline seconds.
@@ -203,7 +203,7 @@ stops:
             - kubectl create deployment orders -n fjord --image=busybox:1.36 -- sh -c 'mkdir -p /var/log/app; while true; do echo "order $code shipped" >> /var/log/app/orders.log; sleep 15; done'
           checks:
             - text: The app’s log directory is an emptyDir.
-              until: { pods: app=orders, namespace: fjord, where: { spec.volumes.*.emptyDir: '*', spec.containers.busybox.volumeMounts.*.mountPath: { oneOf: [/var/log/app, /var/log/app/, /var/log] } } }
+              until: { pods: app=orders, namespace: fjord, where: { metadata.ownerReferences: '*', spec.volumes.*.emptyDir: '*', spec.containers.busybox.volumeMounts.*.mountPath: { oneOf: [/var/log/app, /var/log/app/, /var/log] } } }
             - text: A ready pod has the container `shipper`.
               until: { pods: app=orders, namespace: fjord, are: ready, where: { spec.*.shipper.image: 'busybox:1.36' } }
             - text: The log of `shipper` shows the orders.
@@ -460,7 +460,7 @@ stops:
                 - { file: site/base/deployment.yaml, contains: ['nginx:1.26', 'replicas: 1'] }
                 - { succeeds: kubectl kustomize site/prod, contains: ['namespace: lagoon', 'replicas: $replicas', 'nginx:$tag'] }
             - text: The app runs in `lagoon`.
-              until: { pods: app=site, namespace: lagoon, are: ready, count: $replicas, where: { spec.containers.0.image: 'nginx:$tag' } }
+              until: { pods: app=site, namespace: lagoon, are: ready, count: $replicas, where: { metadata.ownerReferences: '*', spec.containers.0.image: 'nginx:$tag' } }
           solution:
             - |
               mkdir ~/site/prod && cat > ~/site/prod/kustomization.yaml <<EOF

@@ -38,6 +38,7 @@ export function changedValuesIn(
   for (const { object, old, which } of versions)
     for (const field of object === old ? [] : changesIn(object, old)) {
       const [right, wrong] = [String(field.value), otherThan(field)];
+      if (/\.(volumes|volumeMounts)\.\*\.name$/.test(field.path)) continue;
       if (ways.has(right) || right === wrong || !isAsked(right) || (isOpen && /^\d/.test(right))) continue;
       const changed = solution.map((step) => withTexts(step, (line) => line.replace(asWord(right), () => wrong)));
       // One number often sets both of a Service's ports, and only a Service with the right target port answers.

@@ -27,7 +27,10 @@ function kindsIn(cluster: SimulatedCluster): string[] {
 }
 
 export const versionsIn = (before: SimulatedCluster, solved: SimulatedCluster, kinds = kindsIn(solved)): Versions[] =>
-  ownObjects(solved, kinds).map((one) => ({ ...one, old: objectsOf(before, one.which.objects ?? '', one.which)[0] }));
+  ownObjects(solved, kinds)
+    // Helm's record of a release contains the time.
+    .filter(({ object }) => object.metadata.labels?.owner !== 'helm')
+    .map((one) => ({ ...one, old: objectsOf(before, one.which.objects ?? '', one.which)[0] }));
 
 export function podsIn(cluster: SimulatedCluster, workload: KubernetesObject, are?: Condition['are']): Pod[] {
   const { pods, namespace } = podsOfWorkload(workload);

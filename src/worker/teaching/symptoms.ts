@@ -77,7 +77,13 @@ function copiedPods({ object, old }: Versions, _: SimulatedCluster, solved: Simu
 
 function pinnedPods({ object, which }: Versions, before: SimulatedCluster, solved: SimulatedCluster): Treatment[] {
   const nodeName = podsIn(solved, object, 'ready').at(-1)?.spec?.nodeName;
-  if (!nodeName || specOf(object).nodeName || podsIn(before, object, 'unplaced').length === 0) return [];
+  if (
+    !nodeName ||
+    object.metadata.ownerReferences ||
+    specOf(object).nodeName ||
+    podsIn(before, object, 'unplaced').length === 0
+  )
+    return [];
   return [
     {
       what: 'pinned',

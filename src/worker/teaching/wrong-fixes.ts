@@ -5,7 +5,7 @@ import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
 import { Watch } from '../lessons/watch.ts';
 import { copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
 import { changedValuesIn } from './changed-values.ts';
-import { workloadsConcerned } from './differences.ts';
+import { versionsIn, workloadsConcerned } from './differences.ts';
 import { evidenceDeletedIn } from './evidence.ts';
 import { disposalsIn, removalsFor } from './lazy-work.ts';
 import { grantsFor } from './missed-purpose.ts';
@@ -82,6 +82,9 @@ function waysOf(task: Task, before: SimulatedCluster, solved: SimulatedCluster):
   const removals = removalsFor(task, apps, before, solved)
     .filter(({ work }) => concerned.some(({ which }) => which.objects === work.right))
     .map((way) => ({ ...way, attempts: way.attempts.slice(0, 1) }));
+  // A text that names an object does not ask for its name as a value.
+  const names = versionsIn(before, solved).map(({ object }) => object.metadata.name);
+  const slips = slipsIn(task, before, {}).filter(({ work }) => work.what !== 'value' || !names.includes(work.right));
   return [
     [
       'symptom',
@@ -97,6 +100,6 @@ function waysOf(task: Task, before: SimulatedCluster, solved: SimulatedCluster):
       ],
     ],
     ['order', otherOrdersOf(task, before)],
-    ['value', [...slipsIn(task, before, {}), ...changedValuesIn(task, before, solved)]],
+    ['value', [...slips, ...changedValuesIn(task, before, solved)]],
   ];
 }
