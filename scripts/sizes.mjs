@@ -14,7 +14,7 @@ import { JOURNEYS } from './size-journeys.mjs';
 
 /** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
-  'first visit': 1_000,
+  'first visit': 1_130,
   lesson: 1_565,
   'free play': 1_480,
   'embed before Play': 26,

@@ -95,7 +95,7 @@ const STOP = fields(
       properties: { layers: LAYERS },
     },
     touch: either(
-      "Whether the reader can use the picture's controls for the tasks or the goal. A list such as `[targetPort, 'Pod/*']` allows only those. A control types its command in the terminal.",
+      "Whether the reader can use the picture's controls for the tasks or the goal. A list such as `[targetPort, 'Pod/*']` allows only those. On the map it adds controls too, such as `switch/scheduler` or `scale-up/*`. A control types its command in the terminal.",
       { type: 'boolean' },
       list('Only those with these ids, which may end in *.', { type: 'string' }),
     ),

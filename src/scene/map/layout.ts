@@ -91,6 +91,8 @@ const LEAST_WITH_PLANE = 880;
 const LEAST_WITH_GUTTER = 840;
 const LEAST_FOR_THREE = 440;
 const LEAST_ROWS_HEIGHT = 360;
+/** Beside a task the room is tall, and the nodes fill it. */
+const ROWS_BESIDE_TASK = 600;
 const STREET_HEIGHT = 174;
 const LOW_SHEET = 720;
 
@@ -156,7 +158,8 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   });
 
   // The nodes keep their height while rows come and go.
-  const rowsEnd = Math.max(rowsTop + Math.min(free, LEAST_ROWS_HEIGHT), ...rows.map(({ area }) => bottom(area) + 6));
+  const leastRows = sheet.focus.guided?.isBesideTask ? ROWS_BESIDE_TASK : LEAST_ROWS_HEIGHT;
+  const rowsEnd = Math.max(rowsTop + Math.min(free, leastRows), ...rows.map(({ area }) => bottom(area) + 6));
   const capacity = rect(left + gutter, rowsEnd, across, feet.capacity);
   const rules = { ...capacity, y: bottom(capacity), height: feet.rules };
   const agents = { ...rules, y: bottom(rules), height: feet.agents };

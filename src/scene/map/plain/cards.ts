@@ -82,13 +82,7 @@ export function trailOf(sheet: Sheet, cast: Cast, contents: Contents): Trail {
   const reporters = fewOf(sheet.by(contents.nodes.toReversed(), contents.nodes), slots, (node) => isOff(state, node));
   if (cards.length === 0 && hasReports && cast.has('kubelet') && !cast.isGrowing)
     cards.push(...reporters.flatMap((node) => reportOf(sheet, node) ?? []));
-  const areSmall = sheet.choice('cards') === 'small';
-  return {
-    cards: areSmall ? cards.map((card) => ({ ...card, number: undefined, words: '', detail: undefined })) : cards,
-    slots,
-    isOfOutage,
-    waiting,
-  };
+  return { cards, slots, isOfOutage, waiting };
 }
 
 const CLOUD = 'cloud-controller-manager';
@@ -98,9 +92,7 @@ const startOf = (sheet: Sheet): number | undefined =>
   sheet.choice('cards') === 'own' ? sheet.focus.commandsFrom : undefined;
 
 function entriesOf(sheet: Sheet, waiting: readonly Pod[]): TrailEntry[] {
-  const since = sheet.choice('since');
-  const written =
-    sheet.ask('trail', since === undefined ? { notBefore: startOf(sheet) } : { outageAt: Number(since) }) ?? [];
+  const written = sheet.ask('trail', { notBefore: startOf(sheet) }) ?? [];
   const entries = written.filter(({ what }) => what !== 'placed' || justMade(sheet).length === 0);
   if (waiting[0] !== undefined && !entries.some(makesPods))
     entries.push({ what: 'created', at: sheet.state.now, count: waiting.length, key: keyIn(waiting[0]), nodes: [] });
@@ -175,8 +167,6 @@ function wordsOn(sheet: Sheet, { what, count, key, nodes }: TrailEntry, isFirst:
   if (wanted !== undefined && count <= wanted) return cards.stillWanted(wanted, count);
   if (what === 'applied' || what === 'deleted') return cards[what](count, kind === 'Pod' ? 'pod' : kind, name);
   if (isFirst && what === 'running' && hasRestarted(sheet.state.object<Pod>(key))) return cards.restarted;
-  // The card stays while an outage is retold to its end, when its number of pods is no longer true.
-  if (sheet.choice('since') !== undefined && what === 'endpoints') return cards.rerouted;
   const node = nodeName(sheet, nodes[0] ?? '');
   if (what === 'placed') return cards.placed(nodes.length, node === nodes[0] ? node : PLAIN.quote(node));
   return what === 'silent' || what === 'back' ? cards[what](count, node) : cards[what](count);

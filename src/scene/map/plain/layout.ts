@@ -53,8 +53,6 @@ export function sheetFor(room: Size, sheet: Sheet): Size {
 
 const isBesideOn = ({ width }: Size): boolean => width >= WIDE.width;
 
-export const hasPipes = (sheet: Sheet, { hasUsers }: Contents): boolean => hasUsers && sheet.choice('pipes') !== 'none';
-
 /** Makes the sheet taller if even one row does not fit. */
 export function plainLayoutOf(sheet: Sheet, cast: Cast, contents: Contents, trail: Trail): Layout {
   const hasPlane = cast.has('apiserver');

@@ -15,7 +15,7 @@ import { plainContentsOf } from './contents.ts';
 import { addEnvelope } from './envelope.ts';
 import { EXAMPLES } from './examples.ts';
 import { addHints } from './hints.ts';
-import { hasPipes, plainLayoutOf, sheetFor } from './layout.ts';
+import { plainLayoutOf, sheetFor } from './layout.ts';
 import { addPipes } from './pipes.ts';
 import { CUSTOMERS_SPEED, describe } from './sentence.ts';
 import { addStaticPods, controlPlaneNode } from './static-pods.ts';
@@ -35,7 +35,7 @@ function draw(sheet: Sheet): void {
   const layout = plainLayoutOf(sheet, cast, contents, trail);
   const map = { sheet, contents, layout };
   const pods = drawMap(map);
-  if (hasPipes(sheet, contents)) addPipes(map, pods);
+  if (contents.hasUsers) addPipes(map, pods);
   if (layout.plane) addEnvelope(map, addArrows(map, layout.plane, cast, trail), cast);
   else addWaiting(map, trail);
   if (controlPlaneNode(sheet, cast)) addStaticPods(map);

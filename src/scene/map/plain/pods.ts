@@ -5,8 +5,7 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import { destinationsOf, mainUsers } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { virtualTime } from '../../kit/api-time.ts';
-import { BAD, GOOD, SOFT } from '../../kit/colours.ts';
+import { BAD, SOFT } from '../../kit/colours.ts';
 import { Evictions } from '../../kit/evictions.ts';
 import { shortPodName, type TileState, tileOf } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -59,16 +58,13 @@ function namesOf(sheet: Sheet, pod: Pod): PodName[] {
   return [[`Pod ${longest}`], [`Pod ${short}`], [short], [first, second], [first]];
 }
 
-/** With the choice `newSince`, a time, the pods that were created after it say so. */
 function remarkOn(sheet: Sheet, pod: Pod): Note | undefined {
   if (sheet.choice('names') === undefined) {
     const words = troubleOf(sheet, pod);
     return words === undefined ? undefined : { words, colour: BAD };
   }
   const left = new Evictions(sheet.state).countdown([{ name: pod.spec.nodeName ?? '' }]);
-  if (left) return { words: PLAIN.waitsFor(left), colour: BAD };
-  const isNew = (virtualTime(pod.metadata.creationTimestamp) ?? 0) > Number(sheet.choice('newSince'));
-  return isNew ? { words: PLAIN.isNew, colour: GOOD } : undefined;
+  return left ? { words: PLAIN.waitsFor(left), colour: BAD } : undefined;
 }
 
 /** Whether a pod counts as ready, but turns customers away because its program is still starting. */
