@@ -1,3 +1,4 @@
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { Roles } from '../../kit/focus.ts';
@@ -17,6 +18,8 @@ import { controlPlaneNode } from './static-pods.ts';
 const AGENTS = ['kube-proxy', 'containerd', 'kubelet'];
 const MOST_BARS = 3;
 
+const isStaying = ({ metadata }: Pod): boolean => metadata.deletionTimestamp === undefined;
+
 export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
   const { state, focus } = sheet;
   const hasPlane = cast.has('apiserver');
@@ -31,7 +34,8 @@ export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
   const hasHeading = !hasPlane && (namesAll || cast.isAskedFor('workloads'));
   const hasBar = (key: string): boolean =>
     !hasPlane && (namesAll || (cast.isAskedFor('services') && (!hasUsers || key === users?.service)));
-  const isCalled = (row: Row): boolean => hasService(row, users?.service ?? '');
+  // Above another app, a Service that selects nothing would seem to belong to it.
+  const isCalled = (row: Row): boolean => hasService(row, users?.service ?? '') && (hasPods(row) || !hasObjects);
   const shownRows = [...rows.filter(isCalled), ...rows.filter((row) => !isCalled(row))].map((row): ShownRow => {
     const services = row.services.filter((service) => hasBar(keyIn(service))).slice(-MOST_BARS);
     return withPods(
@@ -39,7 +43,7 @@ export function plainContentsOf(sheet: Sheet, cast: Cast): Contents {
       cast,
       { ...row, services },
       rows,
-      hasHeading && hasPods(row) && rows.some(({ type }) => type === 'owner'),
+      hasHeading && (row.type === 'owner' || row.pods.some(isStaying)) && rows.some(({ type }) => type === 'owner'),
     );
   });
   const nodes = own ? [own] : nodesOf(sheet, rows, undefined);

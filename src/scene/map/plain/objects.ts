@@ -2,6 +2,7 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import { isAddOn } from '../../../model/apps/add-ons.ts';
+import { isGateway } from '../../../model/network/gateways.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -12,12 +13,12 @@ import type { Row } from '../contents/rows.ts';
 
 /** Add-ons are left out, and a pod that comes for a visit does not push the apps down. */
 export function ownRows(rows: readonly Row[]): Row[] {
-  const own = rows.filter(({ object }) => !isAddOn(object));
+  const own = rows.filter(({ object }) => !isAddOn(object) && !isGateway(object));
   return [...own.filter(({ type }) => type === 'owner'), ...own.filter(({ type }) => type !== 'owner')];
 }
 
 /** Add-ons bring these along, so they are drawn only on a row that they affect. */
-const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\//;
+const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
 
 export function withObjects({ state, apps }: Sheet, contents: Contents): Contents {
   const entrances = entrancesOf(state)
