@@ -47,8 +47,10 @@ test('a lesson with tasks is finished by keyboard alone, and adds to the cheat s
   const answered = like('ideas/request.leadAnswer', { status: 200 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('learn/services.html#1');
+  await run(page, 'kubectl delete service shop');
+  await waitUntil(page, () => openTask(page, 2).isVisible());
   await press(page, SEND);
-  await expect(picture(page)).toContainText(answered);
+  await expect(page.getByRole('log')).toContainText('Welcome to the shop');
   await goOn(page);
 
   // The picture's sentence is not even spoken while a question is open.

@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { openTab } from './keys.ts';
 import { builtIn, hintText, stopAt, taskText } from './lesson-text.ts';
-import { picture } from './steps.ts';
+import { openTask, picture } from './steps.ts';
 import { pattern, say } from './words.ts';
 
 const part = (page: Page, id: string): Locator => picture(page).locator(`[data-part="${id}"]`).last();
@@ -21,14 +22,15 @@ async function dragLeftTo(page: Page, handle: Locator, value: RegExp): Promise<v
 }
 
 test('a task is done by dragging in the picture, after a try that falls short', async ({ page }) => {
-  await page.goto('learn/resources.html#1');
+  await page.goto('learn/resources.html#2');
   const handle = picture(page).getByRole('slider');
   await expect(picture(page).locator('[data-ringed]')).toHaveCount(1);
   await dragLeftTo(page, handle, /^1(?![.\d])/);
-  await expect(page.getByRole('main')).toContainText(hintText(stopAt(builtIn('resources'), 1), 1, 1));
+  await expect(page.getByRole('main')).toContainText(hintText(stopAt(builtIn('resources'), 2), 1, 1));
   await expect(onward(page)).toBeDisabled();
   await dragLeftTo(page, handle, /^(0\.|\d+m)/);
-  await expect(onward(page)).toBeEnabled();
+  await expect(openTask(page, 2)).toBeVisible();
+  await openTab(page, say('tasks.terminal'));
   await expect(page.getByRole('log')).toContainText('kubectl set resources');
 });
 
@@ -39,7 +41,7 @@ test.describe('on a phone', { tag: '@long' }, () => {
     const stop = stopAt(builtIn('deployments'), 2);
     await page.goto('learn/deployments.html#2');
     await expect(page.getByRole('heading', { name: taskText(stop, 1) })).toBeInViewport();
-    const more = part(page, 'more-pods');
+    const more = part(page, 'scale-up/Deployment/default/shop');
     await expect(more).toBeInViewport({ ratio: 1 });
     await expect.poll(() => smallestType(page)).toBeGreaterThanOrEqual(14);
     for (const replicas of [2, 3, 4, 5]) {

@@ -16,6 +16,6 @@ it('finds the presses that a task takes, and none if the step allows the wrong c
   const [first, second] = lesson.stops as [Stop, Stop];
   const movesWith = async (touch: string[]) =>
     (await movesOf({ ...lesson, stops: [first, { ...second, touch }] }))[0]?.tasks;
-  const more = { id: 'more-pods', nth: 0 };
-  expect(await movesWith(['more-pods'])).toEqual([[more, more, more, more], 'unsolved']);
+  const more = { id: 'scale-up/Deployment/default/shop', nth: 0 };
+  expect(await movesWith(['scale-up/*'])).toEqual([[more, more, more, more], 'unsolved']);
 });

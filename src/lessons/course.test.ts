@@ -13,6 +13,13 @@ it('has every lesson of its folders', () => {
   expect(paths.toSorted()).toEqual(lessonPaths().filter((path) => (path.split('/')[2] ?? '') in COURSE));
 });
 
+it.each(['basics', 'advanced'] as const)('opens every lesson of %s on the map, and marks it strictly', (group) => {
+  for (const { title, marking, stops } of lessons.filter((_, i) => paths[i]?.includes(`/${group}/`))) {
+    expect(stops[0], title).toMatchObject({ view: 'idea/cluster', show: expect.arrayContaining(['users']) });
+    expect(marking, title).toBe('strict');
+  }
+});
+
 it('meets at least forty of the fifty misconceptions', () => {
   const named = stops.flatMap(({ question }) => question?.answers.map(({ misconception }) => misconception));
   expect(Object.keys(MISCONCEPTIONS)).toHaveLength(50);

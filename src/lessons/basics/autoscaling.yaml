@@ -38,13 +38,14 @@ files:
               averageUtilization: 50
 stops:
   - name: A rush
-    view: idea/load/Deployment/default/shop
-    shop: true
-    choices: { ratePerUser: '2' }
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: autoscaler.yaml
     mark: Replicas
     speed: 5
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: metrics-server.yaml
       - apply: |
           apiVersion: v1
@@ -74,6 +75,9 @@ stops:
               spec:
                 containers:
                   - name: shop
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     image: orrery/shop:1.2
                     resources:
                       requests:
@@ -93,6 +97,9 @@ stops:
                 targetPort: 8080
       - kubectl scale deployment shop --replicas=2
       - wait: { rules: shop, count: 2 }
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 12 }
       - sleep 60
     intro: A half-price sale has drawn a crowd, and two pods cannot keep up.
@@ -103,7 +110,11 @@ stops:
         mark: shop-
         solution: [kubectl top pods]
       - text: This autoscaler adds pods when they are busy. Apply it, and watch your customers.
-        until: [{ objects: HorizontalPodAutoscaler/shop }, { pods: app=shop, are: ready, count: 5.. }, { load: failing, count: 0 }]
+        until:
+          - { objects: HorizontalPodAutoscaler/shop }
+          - { pods: app=shop, are: ready, count: 5.. }
+          - { load: failing, count: 0 }
+          - { objects: HorizontalPodAutoscaler/shop, where: { status.desiredReplicas: { atLeast: 5 } } }
         hints:
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { below: 5 } } }
             text: This rush needs more pods than that. Set `maxReplicas` back to 6.
@@ -180,7 +191,7 @@ stops:
       evidence: { text: The autoscaler has raised the number again. }
     tasks:
       - text: Run `kubectl scale deployment shop --replicas=3`, and watch the pods.
-        until: [{ ran: kubectl scale, strict: true }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
+        until: [{ ran: kubectl scale 3, strict: true }, { pods: app=shop, are: new, count: 2.. }, { objects: Deployment/shop, where: { spec.replicas: { above: 3 } } }]
         solution: [kubectl scale deployment shop --replicas=3]
     say: Leave `replicas` out of an autoscaled Deployment's file, or every apply will do the same.
 
@@ -211,7 +222,8 @@ stops:
     say: If you wait, you will see the shop shrink to `minReplicas`.
 
   - name: 'Puzzle: asleep on the job'
-    choices: { ratePerUser: '2' }
+    view: idea/cluster
+    shop: false
     edit: autoscaler.yaml
     speed: 10
     prepare:
@@ -243,12 +255,14 @@ stops:
                   stabilizationWindowSeconds: 30
       - kubectl apply -f autoscaler.yaml
       - sleep 60
+    prepareReason: That was the cook, while you were not looking.
     intro: Customers are giving up, yet no pods arrive. The cook has been at your file.
     cook:
       taunt: Hush! Your autoscaler is asleep.
       defeat: Now look what you have done. You woke it up.
     tasks:
       - text: Serve this crowd with at most four pods. Keep the autoscaler's range of 2 to 10.
+        target: false
         until:
           - { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: { atMost: 2 }, spec.maxReplicas: { atLeast: 10 } } }
           # With a lower target, the shop only passes through four pods on its way up.
@@ -273,7 +287,7 @@ stops:
             text: Now you are the autoscaler. Will you be awake for the next rush too?
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { above: 10 } } }
             text: It may have more pods now, but it does not want any. How busy does it think a pod should be?
-          - text: These pods cannot work harder than 100%. Compare that with the target in the picture.
+          - text: These pods cannot work harder than 100%. Compare that with the target in `kubectl get hpa`.
         solution:
           - write:
               autoscaler.yaml: |

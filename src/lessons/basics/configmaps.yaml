@@ -1,5 +1,6 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: ConfigMaps
 tagline: Where do my settings go?
 description: You give the shop a new greeting with a ConfigMap, and find out when a change reaches your customers.
@@ -50,9 +51,8 @@ files:
                     name: old-config
 stops:
   - name: Settings of their own
-    view: idea/config/Deployment/default/shop
-    shop: true
-    choices: { rules: later }
+    view: idea/cluster
+    show: [workers, users, objects]
     edit: [config.yaml, shop.yaml]
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
@@ -73,6 +73,7 @@ stops:
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.envFrom.*.configMapRef.name: shop-config } }
           - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: leaving, count: 0 }
         hints:
           - when: { output: unknown field, latest: true }
             text: '`envFrom` lines up with `image`. Below it comes `- configMapRef:`, and `name` is indented two spaces further than `configMapRef`.'
@@ -107,8 +108,11 @@ stops:
                                 name: shop-config
           - kubectl apply -f shop.yaml
     say: The sale is on. `envFrom` turns each key of the ConfigMap into a variable in the container.
+    sayIf: { objects: ConfigMap/shop-config, where: { data.GREETING: { exists: true } } }
 
   - name: The sale is over
+    view: idea/config/Deployment/default/shop
+    shop: true
     choices: { rules: later }
     edit: config.yaml
     mark: GREETING
@@ -126,6 +130,7 @@ stops:
       # The reader's own pod stays, unless it has another greeting.
       - kubectl exec deployment/shop -- printenv GREETING | grep -qx 'Summer sale' || kubectl rollout restart deployment shop
       - kubectl rollout status deployment shop
+    prepareReason: This step begins with the summer sale on your page.
     intro: Summer has ended, but your page still offers the sale.
     question:
       ask: You change a value in a ConfigMap that a pod uses as a variable, and do nothing else. What does the app see?
@@ -142,7 +147,7 @@ stops:
           happens: { ran: kubectl exec, strict: true, contains: Summer sale }
       evidence: { text: The container kept "Summer sale" until you replaced its pod., mark: Summer }
     tasks:
-      - text: Change the greeting to `Autumn is here`, and apply the file.
+      - text: Write a greeting for the autumn, and apply the file.
         until: { objects: ConfigMap/shop-config, where: { data.GREETING: { exists: true, not: Summer sale } } }
         solution:
           - write:
@@ -163,7 +168,11 @@ stops:
       - text: Only a new container gets the new value. Replace the pod, and watch your page.
         afterPrevious: true
         example: kubectl rollout restart deployment shop
-        until: [{ pods: app=shop, are: old, count: 0 }, { endpoints: shop }, { reaches: Service/default/shop, contains: Summer sale (, count: 0 }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { endpoints: shop }
+          - { reaches: Service/default/shop, contains: Summer sale (, count: 0 }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.envFrom.*.configMapRef.name: shop-config, spec.template.spec.containers.0.env.GREETING.value: { exists: false } } }
         solution: [kubectl rollout restart deployment shop]
     say: Change the ConfigMap, then restart the Deployment. It is easy to forget the second step.
 
@@ -200,7 +209,6 @@ stops:
 
   - name: 'Puzzle: soup of the day'
     view: idea/cluster
-    show: [workers, users]
     shop: false
     edit: [config.yaml, shop.yaml]
     prepare:
@@ -255,6 +263,7 @@ stops:
       - kubectl patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":9090}]}}'
       - kubectl apply -f config.yaml -f shop.yaml; kubectl rollout status deployment shop
       - sleep 8
+    prepareReason: That was the cook, while you were not looking.
     intro: Your ConfigMap is back, it says tea, and the shop reads it. So why does your page say soup?
     wrongPage: Pay the cook
     cook:

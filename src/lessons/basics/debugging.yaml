@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: How to debug
 tagline: It does not work. Where do I look?
 description: 'You rescue the shop four times, with a routine that finds most faults: get, describe, logs, and then the Service.'
@@ -34,6 +35,9 @@ files:
         spec:
           containers:
             - name: shop
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               image: orrery/shop:1.1
               resources:
                 requests:
@@ -41,9 +45,11 @@ files:
 stops:
   - name: It does not start
     view: idea/cluster
-    show: [workers, users]
+    show: [workers, users, objects]
     edit: shop.yaml
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
           apiVersion: v1
           kind: Service
@@ -58,6 +64,9 @@ stops:
                 targetPort: 8080
       - apply: shop.yaml
       - sleep 20
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: It is the busiest day of the year, the shop is down, and there is a smell of soup. Stay calm. Begin with the pod, and work outwards to the Service.
@@ -73,8 +82,13 @@ stops:
           - text: Run `kubectl describe pods -l app=shop`.
         solution: [kubectl describe pods -l app=shop]
       - text: Fix what the events complain about, and apply the file.
-        until: { endpoints: shop }
+        until:
+          - { endpoints: shop }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 }, spec.template.spec.containers.0.resources.requests.memory: { atLeast: 1Mi, below: 256Gi } } }
+          - { requests: answered, count: 8.. }
         hints:
+          - when: [{ endpoints: shop }, { not: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.memory: { atLeast: 1Mi } } } }]
+            text: The pod starts, but it has next to no memory reserved. Keep the request, and write it in `Mi`.
           - text: No node has as much memory as the pod requests. Look at the unit.
         solution:
           - write:
@@ -95,6 +109,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           image: orrery/shop:1.1
                           resources:
                             requests:
@@ -125,9 +142,13 @@ stops:
                 spec:
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       image: orrery/shop:3.0
       - kubectl apply -f shop.yaml
       - wait: { restarts: app=shop, count: 3.. }
+    prepareReason: Somebody keeps tampering with your shop today.
     intro: An hour later, somebody has released an unfinished version, which crashes after every start. The node waits longer each time, which kubectl calls `CrashLoopBackOff`.
     question:
       ask: A program exits with an error message right after each start. Where do you find that message?
@@ -144,7 +165,7 @@ stops:
       evidence: { text: 'The log has the program’s own message.', mark: 'cannot start' }
     tasks:
       - text: Find the program's last words.
-        until: { output: baskets }
+        until: { ran: kubectl, strict: true, contains: baskets }
         hints:
           - when: { any: [{ ran: kubectl describe, strict: true, latest: true }, { ran: kubectl events, strict: true, latest: true }, { ran: kubectl get events, strict: true, latest: true }] }
             text: The events say that the container is being restarted, but not what it printed.
@@ -175,6 +196,9 @@ stops:
                 spec:
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       image: orrery/shop:1.1
                       readinessProbe:
                         httpGet:
@@ -183,11 +207,17 @@ stops:
                         periodSeconds: 5
       - kubectl apply -f shop.yaml
       - sleep 30
+    prepareReason: Somebody keeps tampering with your shop today.
     intro: Version 1.1 is back, and its STATUS is Running. But READY says 0/1, and the shop is still closed.
     tasks:
       - text: Find out why, with `describe` and `logs`, and fix it. Keep the probe.
-        until: [{ pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe: { exists: true } } }, { pods: app=shop, are: old, count: 0 }]
+        until:
+          - { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe: { exists: true } } }
+          - { pods: app=shop, are: old, count: 0 }
+          - { reaches: Service/default/shop }
         hints:
+          - when: [{ endpoints: shop }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.PORT.value: '80' } }, { load: failing }]
+            text: The probe passes now, but the Service still sends customers to port 8080.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: false } } }
             text: Removing the probe hides the fault. Put it back, and correct it.
           - text: The events say which port the probe tries, and the logs say on which port the shop listens.
@@ -210,6 +240,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           image: orrery/shop:1.1
                           readinessProbe:
                             httpGet:
@@ -240,6 +273,7 @@ stops:
                   targetPort: 80
       - kubectl apply -f service.yaml
       - sleep 10
+    prepareReason: Somebody keeps tampering with your shop today.
     intro: The pod is running and ready, and yet nobody gets in. `kubectl port-forward` opens a tunnel from your computer straight to the pod, so you can test it without its Service.
     question:
       ask: A pod is ready, but no request reaches it through its Service. Which command is most likely to show why?
@@ -259,7 +293,7 @@ stops:
         example: |
           kubectl port-forward deployment/shop 8080:8080 &
           curl localhost:8080
-        until: { output: Welcome to the shop }
+        until: [{ output: Forwarding from }, { output: Welcome to the shop (version }]
         hints:
           - when: { ran: curl, strict: true, contains: Failed to connect, latest: true }
             text: Nothing listens on that port of your computer. Start the tunnel first, with `&` at the end so that it keeps running.
@@ -274,6 +308,7 @@ stops:
     say: Endpoints are the ready pods that a Service has found. If there are none, check the selector. If there are some and nobody answers, check the port and the NetworkPolicies.
 
   - name: 'Puzzle: the cook''s last stand'
+    objects: [Deployment/shop, Deployment/stock, Service, ConfigMap, Secret]
     edit: service.yaml
     prepare:
       - write: *ready
@@ -308,6 +343,7 @@ stops:
                           fi
                         done
       - wait: { pods: app=cleaner, namespace: kitchen, are: ready }
+    prepareReason: That was the cook, while you were not looking.
     intro: '"It was me all day!" shouts the cook. "Repair what you like. I can keep this up for ever." One fault often hides another, so check again after each fix.'
     cook:
       taunt: Go on, fix it. I will wait.
@@ -360,10 +396,19 @@ stops:
     say: The shop stays open, and the cook has run out of tricks. When a fix does not last, look for the program that undoes it.
 
   - name: Tea and soup
+    objects: [all]
     edit: shop.yaml
     mark: GREETING
     prepare:
-      - kubectl delete rolebinding cleaning --ignore-not-found; kubectl delete deployment cleaner -n kitchen --ignore-not-found --cascade=foreground
+      - users: stop
+      - apply: metrics-server.yaml
+      - kubectl apply -f examples/install/ingress-nginx.yaml
+      - apply: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: orders }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+      - kubectl delete rolebinding/cleaning role/cleaning namespace/kitchen --ignore-not-found
       - write: *repaired
       - write:
           shop.yaml: |
@@ -372,7 +417,6 @@ stops:
             metadata:
               name: shop
             spec:
-              replicas: 1
               selector:
                 matchLabels:
                   app: shop
@@ -383,6 +427,9 @@ stops:
                 spec:
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       lifecycle: # for smooth updates
                         preStop:
                           sleep:
@@ -396,8 +443,51 @@ stops:
                           path: /healthz
                           port: 8080
                         periodSeconds: 5
+                      resources:
+                        requests: { cpu: 200m, memory: 256Mi }
+                      volumeMounts:
+                        - { name: data, mountPath: /data }
+                  volumes:
+                    - name: data
+                      persistentVolumeClaim: { claimName: orders }
       - kubectl apply -f shop.yaml -f service.yaml; kubectl rollout status deployment shop
+      - wait: { pods: all, namespace: ingress-nginx, are: ready }
+      - sleep 5
+      - apply: |
+          apiVersion: networking.k8s.io/v1
+          kind: Ingress
+          metadata:
+            name: shop
+          spec:
+            ingressClassName: nginx
+            rules:
+              - host: shop.test
+                http:
+                  paths:
+                    - path: /
+                      pathType: Prefix
+                      backend:
+                        service: { name: shop, port: { number: 80 } }
+          ---
+          apiVersion: networking.k8s.io/v1
+          kind: NetworkPolicy
+          metadata: { name: protect-stock }
+          spec:
+            podSelector: { matchLabels: { app: stock } }
+            ingress: [{ from: [{ podSelector: { matchLabels: { app: shop } } }] }]
+          ---
+          apiVersion: autoscaling/v2
+          kind: HorizontalPodAutoscaler
+          metadata: { name: shop }
+          spec:
+            scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
+            minReplicas: 2
+            maxReplicas: 6
+      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-control-plane -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
+      - sleep 60
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 2 }
       - sleep 6
+    prepareReason: Your shop now has its disk, its Ingress, its wall and its autoscaler back.
     intro: The cook sits on your doorstep with his pot. "I only wanted somebody to taste it," he says. You try a spoonful, and it is excellent.
     cook:
       taunt: You really like it? It is my grandmother's recipe.
@@ -407,6 +497,7 @@ stops:
           - { pods: app=shop, are: old, count: 0 }
           - { reaches: Service/default/shop }
           - { pods: app=shop, are: ready, where: { spec.containers.0.env.GREETING.value: { exists: true, not: Welcome to the shop } } }
+          - { pods: app=shop, are: leaving, count: 0 }
         hints:
           - text: Change the value of `GREETING`, and apply the file.
         solution:
@@ -417,7 +508,6 @@ stops:
                 metadata:
                   name: shop
                 spec:
-                  replicas: 1
                   selector:
                     matchLabels:
                       app: shop
@@ -428,6 +518,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -441,5 +534,12 @@ stops:
                               path: /healthz
                               port: 8080
                             periodSeconds: 5
+                          resources:
+                            requests: { cpu: 200m, memory: 256Mi }
+                          volumeMounts:
+                            - { name: data, mountPath: /data }
+                      volumes:
+                        - name: data
+                          persistentVolumeClaim: { claimName: orders }
           - kubectl apply -f shop.yaml
     say: The queue goes round the block, and the cook has no time left for mischief. You came here knowing Docker, and now you can run and repair a shop on Kubernetes. The challenges under "Practise" have more clusters that need you.

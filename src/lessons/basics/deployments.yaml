@@ -1,5 +1,6 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: Deployments
 tagline: How do I keep several pods running?
 description: You hand the shop to a Deployment, try hard to break it, and watch it heal.
@@ -55,14 +56,15 @@ stops:
     intro: Your only pod was lost at 3 a.m., and nobody replaced it. You need something that stays awake. It is called a Deployment.
     tasks:
       - text: '`template` describes a pod, and `replicas` says how many of them you want. Press Apply.'
-        until: [{ pods: app=shop, are: ready }, { requests: answered, count: 14.. }]
+        until:
+          - { pods: app=shop, are: ready }
+          - { requests: answered, count: 14.. }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 } } }
         solution: [kubectl apply -f shop.yaml]
     say: The shop is open. This time you did not create the pod. You asked for one, and the cluster made it from the template. The `selector` tells the Deployment which pods are its own.
 
   - name: Say how many
-    view: idea/replicas/Deployment/default/shop
-    shop: true
-    touch: [more-pods, fewer]
+    touch: ['scale-up/*', 'scale-down/*']
     prepare:
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
       - kubectl scale deployment shop --replicas=1
@@ -70,16 +72,20 @@ stops:
     intro: A program in the cluster, a controller, keeps comparing two numbers. One is how many pods you want, and the other is how many there are.
     docker: '`docker compose up --scale` counts once. A controller never stops.'
     tasks:
-      - text: One pod is one accident away from a closed shop. Press + in the picture until you have five.
-        until: { pods: app=shop, count: 5.. }
+      - text: One pod is one accident away from a closed shop. Press + in the picture until you have at least five.
+        until:
+          - { pods: app=shop, count: 5.. }
+          - { objects: Deployment/shop, where: { spec.replicas: { atLeast: 5 } } }
         solution: [kubectl scale deployment shop --replicas=5]
-      - text: Five cost more than you need. Go down to three.
+      - text: So many pods cost more than you need. Go down to three.
         afterPrevious: true
         until: [{ objects: Deployment/shop, where: { spec.replicas: 3 } }, { pods: app=shop, are: ready, count: 3 }]
         solution: [kubectl scale deployment shop --replicas=3]
     say: You changed only a number, and the controller created and deleted the pods. It keeps that number in a helper object, the ReplicaSet.
 
   - name: Try to break it
+    view: idea/replicas/Deployment/default/shop
+    shop: true
     touch: ['Pod/*']
     prepare:
       - kubectl scale deployment shop --replicas=3
@@ -89,11 +95,18 @@ stops:
     intro: In the first lesson, deleting one pod closed your shop. See if you can close it now.
     tasks:
       - text: Click a pod to delete it, and watch the controller.
-        until: [{ pods: app=shop, are: new }, { pods: app=shop, are: ready, count: 3 }]
+        until:
+          - { pods: app=shop, are: new }
+          - { pods: app=shop, are: ready, count: 3 }
+          - { pods: app=shop, are: old, count: ..2 }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 } } }
         solution: [kubectl delete pod $pod]
       - text: That was quick. Delete another one, and watch your customers this time.
         afterPrevious: true
-        until: [{ any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, strict: true, count: 2.. }] }, { pods: app=shop, are: ready, count: 3 }]
+        until:
+          - { any: [{ pods: app=shop, are: new, count: 2.. }, { output: deleted, strict: true, count: 2.. }] }
+          - { pods: app=shop, are: ready, count: 3 }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 } } }
         solution: ["kubectl delete $(kubectl get pods -l app=shop --sort-by=.metadata.creationTimestamp -o name | head -1)"]
     say: Each time, the controller counted too few pods, and created what was missing. As long as one pod is left, it serves your customers.
 
@@ -121,11 +134,17 @@ stops:
     tasks:
       - text: This command only lists them. Change it to wipe them all out.
         example: kubectl get pods -l app=shop
-        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready, count: 3 }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: ready, count: 3 }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 } } }
+          - { ran: kubectl delete, strict: true }
         solution: [kubectl delete pods -l app=shop]
     say: The controller does not care why pods are missing. It does the same at 3 a.m., when a node has failed.
 
   - name: Change them all
+    view: idea/cluster
+    shop: false
     edit: shop.yaml
     mark: 'value:'
     prepare:
@@ -156,10 +175,21 @@ stops:
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"tcpSocket":{"port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":2}}}}]}}}}'
       - kubectl rollout status deployment shop
       - sleep 30
-    intro: A colleague has put your teapot sign back up, but the teapots have sold out. Last time, you had to close the shop to change its sign.
+    prepareReason: Your colleague has added the sign to the template.
+    intro: A colleague has put up a sign for teapots, but they have sold out. Last time, you had to close the shop to change its sign.
     tasks:
       - text: Put a new sign on all three pods, without deleting any yourself.
-        until: [{ pods: app=shop, are: old, count: 0 }, { pods: app=shop, are: ready }, { pods: app=shop, where: { spec.containers.0.env.GREETING.value: Teapots on sale }, count: 0 }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: ready }
+          - { pods: app=shop, where: { spec.containers.0.env.GREETING.value: Teapots on sale }, count: 0 }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 }, spec.template.spec.containers.0.env.GREETING: { exists: true } } }
+          - { pods: app=shop, are: leaving, count: 0 }
+        always:
+          - holds: { ran: kubectl delete pod, strict: true, count: 0 }
+            broken: You deleted a pod yourself. Change the template, and leave the pods to the Deployment.
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
         hints:
           - text: Write a new greeting in the last line, and press Apply.
         solution:
@@ -189,8 +219,6 @@ stops:
     say: The template changed, so the Deployment replaced the pods one by one. The shop stayed open.
 
   - name: Write your own
-    view: idea/cluster
-    shop: false
     edit: [baker.yaml, shop.yaml]
     mark: '# How many'
     prepare:
@@ -199,7 +227,7 @@ stops:
     tasks:
       - text: 'Finish `baker.yaml`, so that it runs two pods of the image `nginx:1.27`, with the label `app: baker`.'
         until:
-          - { objects: Deployment/baker, where: { spec.replicas: 2, spec.template.spec.containers.0.image: { contains: nginx } } }
+          - { objects: Deployment/baker, where: { spec.replicas: 2, spec.template.spec.containers.0.image: { contains: 'nginx:1.27' } } }
           - { pods: app=baker, are: ready, count: 2 }
           - { objects: Deployment/shop }
         hints:
@@ -213,6 +241,8 @@ stops:
             text: 'Her pods need the label `app: baker`, in both the selector and the template. A selector cannot be changed, so first run `kubectl delete deployment baker`.'
           - when: { objects: Deployment/baker, where: { spec.template.spec.containers.0.image: { contains: shop } } }
             text: That is your shop under her name. She needs the image `nginx:1.27`.
+          - when: { objects: Deployment/baker, where: { spec.template.spec.containers.0.image: { not: 'nginx:1.27' } } }
+            text: She asked for exactly the image `nginx:1.27`.
           - when: { objects: Deployment/baker, where: { spec.replicas: { not: 2 } } }
             text: It works, but she asked for two pods.
           - text: '`spec` has three parts. `replicas` says how many pods, `selector` says which label they have, and `template` describes one pod with that label.'
@@ -259,7 +289,11 @@ stops:
       evidence: { text: The pods of `experiment` are gone too. }
     tasks:
       - text: Get rid of `experiment` for good.
-        until: [{ objects: Deployment/experiment, count: 0 }, { pods: app=experiment, count: 0 }]
+        until:
+          - { objects: Deployment/experiment, count: 0 }
+          - { pods: app=experiment, count: 0 }
+          - { objects: Deployment/shop }
+          - { pods: app=experiment, are: leaving, count: 0 }
         hints:
           - when: { pods: app=experiment, are: new }
             text: They keep coming back, because the Deployment still wants four.
@@ -269,9 +303,8 @@ stops:
 
   - name: 'Puzzle: who sells the soup?'
     prepare:
-      - kubectl delete deployment baker --ignore-not-found
+      - kubectl get deployment baker || kubectl create deployment baker --image=nginx:1.27 --replicas=2
       - kubectl get deployment shop || kubectl create deployment shop --image=orrery/shop:1.1
-      - kubectl create deployment stock --image=orrery/stock:1.0
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
@@ -285,31 +318,34 @@ stops:
                 containers:
                   - name: helper
                     image: orrery/shop:1.0
+                    lifecycle: { preStop: { sleep: { seconds: 2 } } }
                     env: [{ name: GREETING, value: 'Soup! Pay the cook' }]
       - wait: { pods: by=cook, are: ready, count: 2 }
       - kubectl scale deployment shop --replicas=0
       - sleep 12
+    prepareReason: That was the cook, while you were not looking.
     intro: Look at your sign! The cook is back, and he has learned about Deployments too. Every coin now goes to him.
     wrongPage: Pay the cook
     cook:
       taunt: Soup for everybody, and every coin for me!
       defeat: My beautiful Deployment!
     tasks:
-      - text: Take your shop back. You want three pods of your own, and none of his.
+      - text: Take your shop back. You want at least three pods of your own, and none of his.
         until:
           - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 3 } } }
           - { not: { objects: Deployment/helper, where: { spec.replicas: { above: 0 } } } }
           - { pods: by=cook, count: 0 }
           - { pods: by=cook, are: leaving, count: 0 }
-          - { pods: app=stock }
+          - { pods: app=baker }
           - { load: failing, count: 0 }
+          - { rules: shop, count: 3.. }
         hints:
-          - when: { objects: Deployment/stock, count: 0 }
-            text: Poor `stock` only counted your teapots. Turn back time, and follow the pipes to see who gets your customers.
+          - when: { objects: Deployment/baker, count: 0 }
+            text: The poor baker had nothing to do with it. Turn back time, and follow the pipes to see who gets your customers.
           - when: { objects: Deployment/shop, count: 0 }
             text: That was your own Deployment, and the cook is delighted. Turn back time.
-          - when: { objects: Deployment/stock, where: { spec.replicas: 0 } }
-            text: '`stock` only counts your teapots. Give it its pod back.'
+          - when: { objects: Deployment/baker, where: { spec.replicas: 0 } }
+            text: The baker only sells bread. Give her back her pods.
           - when: [{ pods: by=cook, count: 0 }, { objects: Deployment/shop, where: { spec.replicas: 0 } }]
             text: The cook is out, but now nobody serves at all! How many pods does your own Deployment want?
           - when: [{ pods: by=cook, count: 0 }, { objects: Deployment/shop, where: { spec.replicas: { below: 3 } } }]
@@ -319,5 +355,5 @@ stops:
           - when: [{ pods: by=cook }, { objects: Deployment/shop, where: { spec.replicas: { above: 0 } } }]
             text: Your pods are back, but watch the sign. Some customers still get soup.
           - text: '`kubectl get deployments` shows who wants how many pods. Two of its lines should worry you.'
-        solution: [kubectl scale deployment shop --replicas=3, kubectl rollout status deployment shop, kubectl delete deployment helper --ignore-not-found]
+        solution: [kubectl scale deployment shop --replicas=3, kubectl rollout status deployment shop, sleep 2, kubectl delete deployment helper --ignore-not-found]
     say: 'The shop is yours again. But how did he get your customers? His pods wore your label, `app: shop`. The next lesson shows why that works.'

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Reading and writing YAML
 tagline: How do I describe a pod in a file?
 description: You open the shop from a file, change it, break it and fix it, and then undo the work of a saboteur.
@@ -60,6 +61,7 @@ stops:
                   image: orrery/shop:1.0
       - kubectl apply -f shop.yaml || kubectl replace --force -f shop.yaml && kubectl apply -f shop.yaml
       - wait: { pods: shop, are: ready }
+    prepareReason: Your colleague has the original file, so this step begins with that one.
     intro: A colleague has not heard that the shop is back, and is about to apply the file too.
     question:
       ask: A pod is running, and you apply its unchanged file again. What happens?
@@ -98,7 +100,9 @@ stops:
             - name: CURRENCY
               value: Euro
         mark: 'image:'
-        until: { pods: shop, are: ready, where: { spec.containers.0.env.GREETING.value: '*' } }
+        until:
+          - { pods: shop, are: ready, where: { spec.containers.0.env.GREETING.value: '*' } }
+          - { reaches: Service/default/shop }
         hints:
           - when: { output: 'unknown field "spec.env"', latest: true }
             text: '`env` belongs to the container, so it has to begin in the same column as `image`.'
@@ -132,7 +136,10 @@ stops:
     edit: shop.yaml
     mark: 'image:'
     prepare:
+      # The reader's file and sign stay, unless the file no longer works.
+      - sed 's/shop:1.1/shop:1.0/' shop.yaml > /tmp/own.yaml || true
       - write: *sale
+      - grep -q orrery/shop:1.0 /tmp/own.yaml && kubectl apply -f /tmp/own.yaml && cp /tmp/own.yaml shop.yaml || true
       - kubectl apply -f shop.yaml || kubectl replace --force -f shop.yaml && kubectl apply -f shop.yaml
       - wait: { pods: shop, are: ready }
       - sleep 5
@@ -155,21 +162,7 @@ stops:
       - text: Make the mistake. Change `1.0` to `11`, and press Apply.
         until: { pods: shop, are: unready, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff] } } }
         solution:
-          - write:
-              shop.yaml: |
-                apiVersion: v1
-                kind: Pod
-                metadata:
-                  name: shop
-                  labels:
-                    app: shop
-                spec:
-                  containers:
-                    - name: shop
-                      image: orrery/shop:11
-                      env:
-                        - name: GREETING
-                          value: Teapots on sale
+          - 'sed -i "s|image:.*|image: orrery/shop:11|" shop.yaml'
           - kubectl apply -f shop.yaml
     say: Accepted does not mean running. After an apply, check with `kubectl get pods`.
 
@@ -193,23 +186,9 @@ stops:
             text: The image is right now. The node will try again in a moment.
           - text: Correct the image in the file, and press Apply.
         solution:
-          - write:
-              shop.yaml: |
-                apiVersion: v1
-                kind: Pod
-                metadata:
-                  name: shop
-                  labels:
-                    app: shop
-                spec:
-                  containers:
-                    - name: shop
-                      image: orrery/shop:1.1
-                      env:
-                        - name: GREETING
-                          value: Teapots on sale
+          - 'sed -i "s|image:.*|image: orrery/shop:1.1|" shop.yaml'
           - kubectl apply -f shop.yaml
-    say: You only corrected the file, and the node did the rest.
+    say: You only named the right image, and the node did the rest.
 
   - name: 'Puzzle: the cook''s revenge'
     view: idea/cluster
@@ -234,14 +213,20 @@ stops:
                     - name: PORT
                       value: '8008'
       - wait: { requests: unanswered, count: 8.. }
+    prepareReason: That was the cook, while you were not looking.
     intro: 'Your pod is gone, and there is a greasy note on the door: "I have changed three things in your recipe. The cook."'
     cook:
       taunt: Three little changes. You will never find them all.
       defeat: All three? I should have made four.
     tasks:
-      - text: Get your customers served again. Trying costs nothing.
-        until: [{ pods: app=shop, are: ready, where: { spec.containers.0.image: { contains: orrery/shop } } }, { requests: answered, count: 14.. }]
+      - text: Repair the file, and get your customers served again. Trying costs nothing.
+        until:
+          - { pods: app=shop, are: ready, where: { spec.containers.0.image: { contains: orrery/shop } } }
+          - { requests: answered, count: 14.. }
+          - &repaired { file: shop.yaml, contains: [Pod, orrery/shop] }
         hints:
+          - when: [{ endpoints: shop }, { not: *repaired }]
+            text: A pod is running, but the cook's changes are still in your file. The next apply would fail again.
           - when: { output: 'no matches for kind "Pot"', latest: true }
             text: Only a cook would run a shop in a Pot. The cluster has never heard of one.
           - when: { output: pod updates may not change fields, latest: true }

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 2
+revision: 3
+marking: strict
 title: From docker run to a Pod
 tagline: How do I run a container?
 description: You open a small web shop in a cluster, and find the kubectl commands for what you do with docker run, ps, logs, exec and rm.
@@ -134,13 +135,16 @@ stops:
   - name: The grand reopening
     prepare:
       - kubectl delete pods --all
+    prepareReason: The nodes have been cleared for the reopening.
     intro: Your customers are waiting, so give them a proper welcome. The shop's page shows whatever is in the variable `GREETING`.
     docker: '`--env` does what `-e` does.'
     tasks:
       - text: Run `shop` again, with your own words in place of the dots.
         example: kubectl run shop --image=orrery/shop:1.0 --env="GREETING=…"
-        until: [{ pods: shop, are: ready, where: { spec.containers.0.env.GREETING.value: '*' } }, { requests: answered, count: 14.. }]
+        until: [{ pods: shop, are: ready, where: { spec.containers.0.env.GREETING.value: { exists: true, not: … } } }, { requests: answered, count: 14.. }]
         hints:
+          - when: { pods: shop, where: { spec.containers.0.env.GREETING.value: … } }
+            text: Your sign shows only the dots. Delete the pod, and run it again with your own words.
           - when: { pods: shop, where: { spec.containers.0.image: { not: 'orrery/shop:1.0' } } }
             text: This pod's image is not `orrery/shop:1.0`. Remove it with `kubectl delete pod shop`, and run it again.
           - when: { pods: shop, where: { spec.containers.0.args: { exists: true } } }
@@ -166,18 +170,29 @@ stops:
     cook:
       defeat: I will be back!
     tasks:
-      - text: Find the thief, and remove only that pod. You know all the commands that you need.
-        until: [{ pods: cook, count: 0 }, { pods: baker }, { pods: waiter }, { pods: shop }]
+      - text: Find the coins before you accuse anybody. You know all the commands that you need.
+        until: { any: [{ ran: kubectl, strict: true, contains: stolen-coins }, { ran: ls, strict: true, contains: stolen-coins }] }
         hints:
-          - when: { pods: baker, count: 0 }
+          - when: { pods: cook, are: old, count: 0 }
+            text: A guess is no proof, and whatever was in his pocket has gone with him. Turn back time, and search first.
+          - &baker
+            when: { pods: baker, are: old, count: 0 }
             text: The baker had nothing but flour in her pocket, and now there is no bread. A deleted pod stays gone, so turn back time and look for proof.
-          - when: { pods: waiter, count: 0 }
+          - &waiter
+            when: { pods: waiter, are: old, count: 0 }
             text: You have thrown out your only witness! The waiter was innocent. Turn back time, and hear what he has to say.
-          - when: { pods: shop, count: 0 }
+          - &shop
+            when: { pods: shop, count: 0 }
             text: Nobody can rob a shop that is gone, but nobody can buy there either. Turn back time.
-          - when: { output: stolen-coins, latest: true }
-            text: Those are your coins! Show the thief the door.
           - text: Question each suspect with `kubectl logs`, and compare their stories.
           - text: Search their pockets with `kubectl exec NAME -- ls /pocket`.
-        solution: [kubectl logs waiter, kubectl exec cook -- ls /pocket, kubectl delete pod cook]
+        solution: [kubectl logs waiter, kubectl exec cook -- ls /pocket]
+      - text: Those are your coins! Remove the thief's pod, and no other.
+        afterPrevious: true
+        until: [{ pods: cook, count: 0 }, { pods: baker, are: old }, { pods: waiter, are: old }, { pods: shop }]
+        hints:
+          - *baker
+          - *waiter
+          - *shop
+        solution: [kubectl delete pod cook]
     say: It was the cook, with the coins in his pocket. Real faults are found in the same way. You list the pods, read their logs, and look inside.

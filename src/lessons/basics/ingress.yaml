@@ -1,9 +1,10 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Ingress and Gateway
 tagline: How do users get in?
 description: Customers on the internet cannot reach your shop. You open one front door, and send each URL to the right app.
-minutes: 9
+minutes: 10
 parts: [services, cloud]
 explainedIn: [request, cloud-controller]
 cluster: { workers: 2 }
@@ -44,98 +45,64 @@ files:
         - name: public
       hostnames: [shop.test]
       rules:
-        - matches:
-            - path:
-                value: /
-          backendRefs:
-            - name: door-1
+        - backendRefs:
+            - name: shop
               port: 80
         - matches:
             - path:
                 value: /api
           backendRefs:
-            - name: door-2
-              port: 80
-        - matches:
-            - path:
-                value: /attic
-          backendRefs:
-            - name: door-3
+            - name: stock
               port: 80
 stops:
   - name: Nobody is at the door
-    view: idea/routes
-    shop: true
-    touch: [install]
+    view: idea/cluster
+    show: [workers, users, objects]
     speed: 5
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: orders }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          ---
           apiVersion: apps/v1
           kind: Deployment
-          metadata:
-            name: shop
+          metadata: { name: shop }
           spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
+            selector: { matchLabels: { app: shop } }
             template:
-              metadata:
-                labels:
-                  app: shop
+              metadata: { labels: { app: shop } }
               spec:
                 containers:
                   - name: shop
                     image: orrery/shop:1.1
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
+                    envFrom: [{ configMapRef: { name: shop-config } }, { secretRef: { name: payment } }]
+                    readinessProbe: { httpGet: { path: /healthz, port: 8080 } }
+                    resources: { requests: { cpu: 200m, memory: 64Mi } }
+                    volumeMounts: [{ name: data, mountPath: /data }]
+                volumes: [{ name: data, persistentVolumeClaim: { claimName: orders } }]
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: { rules: shop }
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - apply: ingress.yaml
-      - wait: [{ rules: shop, count: 2 }, { rules: stock }]
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 1.5 }
+      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-control-plane -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
       - wait: { requests: unanswered, count: 4.. }
     intro: Customers type `shop.test`, and get nothing. You have a rule that sends them to the shop, called an Ingress. But a rule needs a proxy that follows it.
     docker: It is like nginx or Traefik in front of your Compose services.
     tasks:
-      - text: Add the missing proxy, an Ingress controller. Press "Install a controller" in the picture.
-        until: { requests: answered, count: 2.. }
+      - text: Install the missing proxy, an Ingress controller.
+        example: kubectl apply -f examples/install/ingress-nginx.yaml
+        until:
+          - { requests: answered, count: 2.. }
+          - { objects: IngressClass }
+          - { load: failing, count: 0 }
+        lasts: false
         hints:
           - when: { objects: IngressClass }
             text: The controller is on its way. It is a pod too, so it has to start first.
@@ -146,9 +113,10 @@ stops:
     edit: ingress.yaml
     mark: 'path: /'
     prepare:
-      - users: { to: 'http://kind-control-plane/api', host: shop.test, perSecond: 1.5 }
+      - users: { to: 'http://kind-control-plane/api', host: shop.test, perSecond: 3 }
       - sleep 3
     intro: Your phone app asks `shop.test/api` for the stock, but gets the shop's front page.
+    wrongPage: Welcome
     tasks:
       - text: Send `/api` to the Service `stock`, and keep the front page for the shop. The rule in the file is your model.
         until:
@@ -190,15 +158,17 @@ stops:
                                 port:
                                   number: 80
           - kubectl apply -f ingress.yaml
+      - text: Try it yourself. Your computer knows the name `shop.test`.
+        example: curl shop.test/api
+        until: { ran: curl api, strict: true, contains: teapots }
+        solution: [sleep 3; curl shop.test/api]
     say: Both rules match `/api`. The longest path wins, whatever their order in the file.
 
   - name: A page for beekeepers
-    shop: false
-    request: |-
-      curl -sS -H 'Host: shop.test' kind-control-plane/apiary
+    request: curl -sS shop.test/apiary
     prepare:
-      - sleep 3
-      - users: stop
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - sleep 8
     intro: The shop now sells honey too, on the page `/apiary`.
     question:
       ask: An Ingress sends the prefix `/api` to the stock app, and `/` to the shop. Who gets `/apiary`?
@@ -212,21 +182,18 @@ stops:
         - text: Nobody, so the answer is 404
           reply: The prefix `/` matches every path, so the shop gets whatever is left.
           happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, status: 404 }
-      evidence: { text: Only the rule for `/` matches. }
+      evidence: { text: Only the rule for `/` matches., view: idea/routes/Ingress/default/shop }
     tasks:
-      - text: Press "Send a request" to ask for `/apiary`, and see which way it takes.
-        until: { ran: curl kind-control-plane/apiary, strict: true, contains: version }
-        solution:
-          - |-
-            curl -sS -H 'Host: shop.test' kind-control-plane/apiary
+      - text: Press "Send a request" to ask for `/apiary`, and see who answers.
+        until: { ran: curl apiary, strict: true, contains: version }
+        solution: [curl -sS shop.test/apiary]
     say: '`/api` matches `/api` and `/api/items`, but not `/apiary`.'
 
   - name: Three more letters
-    request: |-
-      curl -sS -H 'Host: www.shop.test' kind-control-plane
     prepare:
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 1.5 }
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
       - sleep 3
+    request: curl -sS www.shop.test
     intro: Some customers put `www.` in front of every address. That name leads to the same proxy.
     question:
       ask: An Ingress has rules only for the host `shop.test`. What does a request for `www.shop.test` get?
@@ -240,28 +207,117 @@ stops:
         - text: A refused connection
           reply: The proxy accepts the connection first, and only then reads which host is wanted.
           happens: { connects: 'kind-control-plane:80', count: 0 }
-      evidence: { text: 'No rule matches, so no app sees the request.' }
+      evidence: { text: 'No rule matches, so no app sees the request.', view: idea/routes/Ingress/default/shop }
     tasks:
       - text: Press "Send a request" to ask for `www.shop.test`.
         mark: '<h1>404'
-        until: { output: 404 Not Found }
-        solution:
-          - |-
-            curl -sS -H 'Host: www.shop.test' kind-control-plane
+        until:
+          - { output: 404 Not Found }
+          - { objects: Ingress/shop }
+        solution: [curl -sS www.shop.test]
     say: Each host needs a rule of its own. That is how many sites share one address.
 
   - name: 'Puzzle: three doors'
-    view: idea/routes/HTTPRoute/default/shop
+    view: idea/routes/Ingress/default/shop
     shop: true
-    edit: route.yaml
+    edit: ingress.yaml
     touch: [url]
     prepare:
-      - kubectl delete ingress shop --ignore-not-found
       - kubectl delete service shop stock --ignore-not-found
       - kubectl run soup --image=orrery/shop:1.1 --env='GREETING=Soup! Pay the cook'
       - kubectl expose pod soup --name=door-1 --port=80 --target-port=8080
       - kubectl expose deployment shop --name=door-2 --port=80 --target-port=8080
       - kubectl expose deployment stock --name=door-3 --port=80 --target-port=8080
+      - write:
+          ingress.yaml: |
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata:
+              name: shop
+            spec:
+              ingressClassName: nginx
+              rules:
+                - host: shop.test
+                  http:
+                    paths:
+                      - path: /
+                        pathType: Prefix
+                        backend:
+                          service: { name: door-1, port: { number: 80 } }
+                      - path: /api
+                        pathType: Prefix
+                        backend:
+                          service: { name: door-2, port: { number: 80 } }
+                      - path: /attic
+                        pathType: Prefix
+                        backend:
+                          service: { name: door-3, port: { number: 80 } }
+      - kubectl apply -f ingress.yaml
+      - wait: { rules: door-1 }
+      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - sleep 8
+    prepareReason: That was the cook, while you were not looking.
+    intro: The cook has renamed your Services, and mixed up the rules of your Ingress.
+    wrongPage: Pay the cook
+    cook:
+      taunt: Three doors, and no names on them. Pick one!
+      defeat: And I carried all those boxes for nothing.
+    tasks:
+      - text: Find out who is behind each door. Then give `/` back to the shop, and `/api` to the stock app.
+        example: curl shop.test/api
+        until:
+          - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots in stock }
+          - { reaches: 'http://kind-control-plane/', host: shop.test, contains: pod shop- }
+        hints:
+          - when: [{ objects: Service/shop, count: 0 }, { objects: Ingress/shop, where: { spec.rules.*.http.paths.*.backend.service.name: { oneOf: [shop, stock] } } }]
+            text: No Service has that name any more. There are only the three doors.
+          - when: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /, backend.service.name: door-3 } } } }
+            text: Your customers have walked into the stockroom. At least you know where that is now.
+          - when: { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, backend.service.name: door-1 } } } }
+            text: Now your phone app is ordering soup.
+          - when:
+              - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /, backend.service.name: door-2 } } } }
+              - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, backend.service.name: door-2 } } } }
+            text: The front page is yours again, but the phone app still gets no stock.
+          - text: Type each path into the address bar of the picture, and see who answers.
+        solution:
+          - write:
+              ingress.yaml: |
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata:
+                  name: shop
+                spec:
+                  ingressClassName: nginx
+                  rules:
+                    - host: shop.test
+                      http:
+                        paths:
+                          - path: /
+                            pathType: Prefix
+                            backend:
+                              service: { name: door-2, port: { number: 80 } }
+                          - path: /api
+                            pathType: Prefix
+                            backend:
+                              service: { name: door-3, port: { number: 80 } }
+          - kubectl apply -f ingress.yaml
+    say: The soup is going cold. An Ingress knows only the name of a Service, so check who really answers behind it.
+
+  - name: A newer front door
+    view: idea/cluster
+    objects: [Deployment/shop, Deployment/stock, Service/shop, Service/stock, HTTPRoute, ConfigMap/shop-config, Secret/payment, PersistentVolumeClaim]
+    shop: false
+    edit: route.yaml
+    mark: Refs
+    speed: 2
+    prepare:
+      - users: stop
+      - kubectl delete ingress/shop pod/soup --ignore-not-found
+      - kubectl delete -f examples/install/ingress-nginx.yaml --ignore-not-found
+      - kubectl delete service door-1 door-2 door-3 shop stock --ignore-not-found
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - kubectl expose deployment stock --port=80 --target-port=8080
       - kubectl apply -f examples/install/gateway-api.yaml
       - sleep 20
       - apply: |
@@ -275,74 +331,34 @@ stops:
               - name: http
                 protocol: HTTP
                 port: 80
-      - apply: route.yaml
       - sleep 20
-      - users: { to: Gateway/default/public, host: shop.test, perSecond: 1.5 }
+      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get gateway public -o jsonpath='{.status.addresses[0].value}') > /etc/hosts
+      - users: { to: Gateway/default/public, host: shop.test, perSecond: 3 }
       - sleep 6
-    intro: A Gateway and its HTTPRoute have replaced your Ingress. During the move, the cook renamed your Services.
-    wrongPage: Pay the cook
-    cook:
-      taunt: Three doors, and no names on them. Pick one!
-      defeat: And I carried all those boxes for nothing.
+    prepareReason: A Gateway takes over from the Ingress, and your Services have their names back.
+    intro: The Gateway API is the successor of Ingress, and splits it in two. A Gateway is the door, and an HTTPRoute holds the rules.
     tasks:
-      - text: Find out who is behind each door. Then give `/` back to the shop, and `/api` to the stock app.
+      - text: The Gateway `public` has no rules yet. In this route, `parentRefs` names the Gateway, and `backendRefs` names a Service. Apply it.
         until:
-          - { reaches: Gateway/default/public/api, host: shop.test, contains: teapots }
-          - { reaches: Gateway/default/public, host: shop.test, contains: Welcome }
-        hints:
-          - when: { objects: HTTPRoute/shop, where: { spec.rules.*.backendRefs.*.port: 8080 } }
-            text: A backend's `port` is that of the Service, which is 80.
-          - when: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs: { length: 2 } } }
-            text: Two backends in one rule share its requests. `/api` needs a rule of its own.
-          - when: { objects: HTTPRoute/shop, where: { spec.rules.*.backendRefs.*.name: { oneOf: [shop, stock] } } }
-            text: No Service has that name any more. There are only the three doors.
-          - when: { objects: HTTPRoute/shop, where: { spec.rules: { has: { matches.0.path.value: /, backendRefs.0.name: door-3 } } } }
-            text: Your customers have walked into the stockroom. At least you know where that is now.
-          - when: { objects: HTTPRoute/shop, where: { spec.rules: { has: { matches.0.path.value: /api, backendRefs.0.name: door-1 } } } }
-            text: Now your phone app is ordering soup.
-          - when:
-              - { objects: HTTPRoute/shop, where: { spec.rules: { has: { matches.0.path.value: /, backendRefs.0.name: door-2 } } } }
-              - { objects: HTTPRoute/shop, where: { spec.rules: { has: { matches.0.path.value: /api, backendRefs.0.name: door-2 } } } }
-            text: The front page is yours again, but the phone app still gets no stock.
-          - text: Type each path into the address bar of the picture, and see who answers.
-        solution:
-          - write:
-              route.yaml: |
-                apiVersion: gateway.networking.k8s.io/v1
-                kind: HTTPRoute
-                metadata:
-                  name: shop
-                spec:
-                  parentRefs:
-                    - name: public
-                  hostnames: [shop.test]
-                  rules:
-                    - matches:
-                        - path:
-                            value: /
-                      backendRefs:
-                        - name: door-2
-                          port: 80
-                    - matches:
-                        - path:
-                            value: /api
-                      backendRefs:
-                        - name: door-3
-                          port: 80
-          - kubectl apply -f route.yaml
-    say: The soup is going cold. You will meet Ingress in many clusters, but prefer the Gateway API for a new project.
+          - { objects: HTTPRoute/shop }
+          - { reaches: Gateway/default/public, host: shop.test, contains: pod shop- }
+          - { load: failing, count: 0 }
+        solution: [kubectl apply -f route.yaml]
+      - text: Check that your phone app still gets its stock.
+        example: curl shop.test/api
+        until: { ran: curl api, strict: true, contains: teapots }
+        solution: [curl shop.test/api]
+    say: The same rules work at the new door. You will meet Ingress in many clusters, but prefer the Gateway API for a new project.
 
   - name: A share for the cook
+    objects: [Deployment/shop, Pod/soup, Service/shop, Service/soup, HTTPRoute, ConfigMap/shop-config, Secret/payment, PersistentVolumeClaim]
     edit: route.yaml
     mark: weight
-    touch: ['weights/*']
     speed: 2
     prepare:
-      - kubectl delete service shop soup --ignore-not-found
       - kubectl get pod soup || kubectl run soup --image=orrery/shop:1.1 --env='GREETING=Soup! Pay the cook'
-      - kubectl expose pod soup --port=80 --target-port=8080
-      - kubectl expose deployment shop --port=80 --target-port=8080
-      - wait: [{ rules: shop }, { rules: soup }]
+      - kubectl get service soup || kubectl expose pod soup --port=80 --target-port=8080
+      - wait: { rules: soup }
       - write:
           route.yaml: |
             apiVersion: gateway.networking.k8s.io/v1
@@ -361,16 +377,46 @@ stops:
                     - name: soup
                       port: 80
                       weight: 10
+                - matches:
+                    - path:
+                        value: /api
+                  backendRefs:
+                    - name: stock
+                      port: 80
       - kubectl apply -f route.yaml
       - sleep 6
+    prepareReason: Your route now has a second backend, for the cook's soup.
     intro: The cook begs for one customer in ten. An HTTPRoute can grant that, because it divides requests by weight.
     wrongPage: Pay the cook
     tasks:
-      - text: Be generous. Give him half of your customers with the switch in the picture.
-        until: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 50 } }
+      - text: Be generous, and give him half of your customers. Set both weights to 50, and apply the file.
+        until: { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 50, spec.rules.0.backendRefs.shop.weight: 50 } }
         solution:
-          - |-
-            kubectl patch httproute shop --type=json -p '[{"op":"add","path":"/spec/rules/0/backendRefs/0/weight","value":50},{"op":"add","path":"/spec/rules/0/backendRefs/1/weight","value":50}]'
+          - write:
+              route.yaml: |
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: HTTPRoute
+                metadata:
+                  name: shop
+                spec:
+                  parentRefs:
+                    - name: public
+                  hostnames: [shop.test]
+                  rules:
+                    - backendRefs:
+                        - name: shop
+                          port: 80
+                          weight: 50
+                        - name: soup
+                          port: 80
+                          weight: 50
+                    - matches:
+                        - path:
+                            value: /api
+                      backendRefs:
+                        - name: stock
+                          port: 80
+          - kubectl apply -f route.yaml
       - text: Nobody wants soup. Delete his pod, and see whether his half comes back to you.
         example: kubectl delete pod soup
         afterPrevious: true
@@ -383,6 +429,7 @@ stops:
               - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.soup.weight: 0 } }
               - { objects: HTTPRoute/shop, where: { spec.rules.0.backendRefs.*.name: soup }, count: 0 }
           - { reaches: Gateway/default/public, host: shop.test, contains: Welcome }
+          - { load: failing, count: 0 }
         hints:
           - text: A backend gets requests as long as its `weight` is above 0.
         solution:
@@ -404,5 +451,11 @@ stops:
                         - name: soup
                           port: 80
                           weight: 0
+                    - matches:
+                        - path:
+                            value: /api
+                      backendRefs:
+                        - name: stock
+                          port: 80
           - kubectl apply -f route.yaml
     say: A Gateway follows the weights even to a Service without pods. Move the customers first, and remove the app afterwards.

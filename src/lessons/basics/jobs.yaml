@@ -1,9 +1,10 @@
 lesson: 1
-revision: 5
+revision: 6
+marking: strict
 title: Jobs and CronJobs
 tagline: How do I run something once, or every night?
 description: Your customers are waiting for their invoices. You send them with a Job, crash it, speed it up and put it on a schedule.
-minutes: 8
+minutes: 9
 parts: [controller-manager]
 explainedIn: [controller-manager]
 cluster: { workers: 2 }
@@ -18,7 +19,7 @@ commands:
   - { run: kubectl delete job invoices, text: Deletes a Job and its pods. }
   - { run: kubectl get cronjobs, text: Shows each schedule and its last run. }
 files:
-  job.yaml: |
+  job.yaml: &job |
     apiVersion: batch/v1
     kind: Job
     metadata:
@@ -51,33 +52,49 @@ files:
                   command: [sh, -c, 'sleep 30; echo Invoice sent']
 stops:
   - name: Work that has an end
-    view: idea/jobs
-    touch: [start]
+    view: idea/cluster
+    show: [workers, users, objects]
+    edit: job.yaml
+    mark: completions
     speed: 5
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
-          apiVersion: batch/v1
-          kind: Job
-          metadata:
-            name: invoices
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: orders }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
           spec:
-            completions: 4
-            suspend: true
+            selector: { matchLabels: { app: shop } }
             template:
+              metadata: { labels: { app: shop } }
               spec:
-                restartPolicy: Never
                 containers:
-                  - name: send
-                    image: busybox:1.37
-                    command: [sh, -c, 'sleep 10; echo Invoice sent']
+                  - name: shop
+                    image: orrery/shop:1.1
+                    envFrom: [{ configMapRef: { name: shop-config } }, { secretRef: { name: payment } }]
+                    readinessProbe: { httpGet: { path: /healthz, port: 8080 } }
+                    resources: { requests: { cpu: 200m, memory: 64Mi } }
+                    volumeMounts: [{ name: data, mountPath: /data }]
+                volumes: [{ name: data, persistentVolumeClaim: { claimName: orders } }]
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: { rules: shop }
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 1 }
+      - wait: { requests: answered, count: 4.. }
     intro: A program sends one invoice and exits, so a Deployment would restart it for ever. A Job runs pods only until enough have succeeded. This one has four parts, one for each invoice.
     docker: Each pod is like one `docker run` that ends with exit code 0.
     tasks:
-      - text: Press "Start the Job" in the picture, and watch it count to four.
+      - text: Apply the file, and watch the Job count to four beside your shop.
         until: { objects: Job/invoices, where: { status.succeeded: 4 } }
-        solution:
-          - |-
-            kubectl patch job invoices -p '{"spec":{"suspend":false}}'
+        solution: [kubectl apply -f job.yaml]
       - text: Finished pods stay, with their logs. Run `kubectl logs job/invoices`.
         mark: Invoice sent
         until: { ran: kubectl logs, strict: true, contains: Invoice sent }
@@ -85,6 +102,7 @@ stops:
     say: Four pods have succeeded, so the Job is complete and starts no more.
 
   - name: A crash halfway
+    view: idea/jobs/Job/default/invoices
     touch: [crash, again]
     speed: 5
     prepare:
@@ -105,6 +123,7 @@ stops:
                     image: busybox:1.37
                     command: [sh, -c, 'sleep 90; echo Invoice sent']
       - wait: { pods: job-name=invoices, are: ready }
+    prepareReason: Each batch of invoices needs a new Job.
     let:
       pod: { pods: job-name=invoices, are: ready, take: metadata.name }
     intro: The next batch of invoices is on its way, and the mail server is slow today.
@@ -134,18 +153,20 @@ stops:
           - when: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
             text: The Job has won, and all four invoices are out. Run it again for a rematch.
         solution:
-          - kubectl delete pods --field-selector=status.phase=Running --now
+          - kubectl delete pods -l job-name=invoices --field-selector=status.phase=Running --now
           - sleep 30
-          - kubectl delete pods --field-selector=status.phase=Running --now
+          - kubectl delete pods -l job-name=invoices --field-selector=status.phase=Running --now
     say: You win, and the invoices stay unsent. The pause doubles with each failure in a row. This Job has a `backoffLimit` of two retries, and the default is six.
 
   - name: The next morning
     edit: job.yaml
     mark: completions
     prepare:
+      - write: { job.yaml: *job }
       - kubectl delete job invoices --ignore-not-found
       - kubectl apply -f job.yaml
       - wait: { objects: Job/invoices, where: { status.conditions.Complete.status: 'True' } }
+    prepareReason: Each batch of invoices needs a new Job.
     intro: This is the Job's file. Yesterday's run is complete, and there are four new orders.
     question:
       ask: You apply the unchanged file of a Job that is complete. What happens?
@@ -162,7 +183,7 @@ stops:
       evidence: { text: 'kubectl says "unchanged", and no pod is added.', mark: unchanged }
     tasks:
       - text: Apply the file as it is.
-        until: { ran: kubectl apply, strict: true }
+        until: { ran: kubectl apply, strict: true, contains: unchanged }
         solution: [kubectl apply -f job.yaml]
     say: A Job runs only once. To run it again, you delete it and create it anew.
 
@@ -207,12 +228,14 @@ stops:
     say: The same work took about a quarter of the time.
 
   - name: On a schedule
+    view: idea/jobs/CronJob/default/invoices
     edit: cron.yaml
     mark: schedule
     speed: 10
     prepare:
       - kubectl delete job invoices --ignore-not-found
       - kubectl apply -f cron.yaml
+    prepareReason: From now on, a CronJob creates the Jobs.
     intro: You do not want to do this by hand every day. A CronJob creates a new Job on a schedule. This one would run at 3:00 every night.
     tasks:
       - text: Your customers will not wait that long. Send invoices every minute, and watch two runs finish.
@@ -220,7 +243,9 @@ stops:
           # minute hour day month weekday
           # A star means "every".
           schedule: '30 * * * *'  # at half past
-        until: { objects: Job, count: 2.., where: { metadata.ownerReferences.0.kind: CronJob, status.succeeded: 1 } }
+        until:
+          - { objects: Job, count: 2.., where: { metadata.ownerReferences.0.kind: CronJob, status.succeeded: 1 } }
+          - { objects: CronJob, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *', '0-59 * * * *', '0/1 * * * *', '@every 1m', '@every 60s'] } } }
         hints:
           - when: { output: error converting YAML, latest: true }
             text: Put the schedule in quotes, because a star has a meaning of its own in YAML.
@@ -251,7 +276,6 @@ stops:
     say: The invoices now go out without you. A CronJob makes Jobs, and each Job makes pods.
 
   - name: 'Puzzle: billed twice'
-    view: idea/jobs/CronJob/default/invoices
     edit: cron.yaml
     speed: 10
     prepare:
@@ -278,6 +302,7 @@ stops:
                           command: [sh, -c, 'sleep 20; echo Invoice sent']
       - kubectl apply -f cron.yaml
       - wait: { objects: CronJob/invoices, where: { status.active: { length: 3 } } }
+    prepareReason: Business has grown, and each run now has six invoices.
     intro: Each row is one run of six invoices. Where two runs overlap, customers are billed twice.
     cook:
       taunt: This time it was not even me!
@@ -327,6 +352,7 @@ stops:
           - &minutely { objects: CronJob/invoices, where: { spec.schedule: { oneOf: ['* * * * *', '*/1 * * * *'] }, spec.concurrencyPolicy: Forbid } }
           - &work { objects: CronJob/invoices, where: { spec.jobTemplate.spec.completions: 6, spec.jobTemplate.spec.template.spec.containers.0.command.2: { contains: 'sleep 20;' } } }
           - { objects: Job, where: { spec.parallelism: 3, status.succeeded: 6 } }
+          - { objects: CronJob/invoices, where: { spec.jobTemplate.spec.parallelism: 3 } }
         hints:
           - when: { not: *minutely }
             text: You still need a run every minute, and `Forbid` for slow days.
@@ -364,3 +390,20 @@ stops:
                               command: [sh, -c, 'sleep 20; echo Invoice sent']
           - kubectl apply -f cron.yaml
     say: Two rounds of three fit into a minute. `Forbid` keeps the runs apart, and `parallelism` keeps them on time.
+
+  - name: A day off
+    view: idea/cluster
+    edit: cron.yaml
+    mark: schedule
+    speed: 2
+    prepare: [kubectl delete jobs --all]
+    intro: The mail server is being repaired today. The shop stays open, but the invoices have to wait.
+    tasks:
+      - text: 'Pause the CronJob without deleting it. Add `suspend: true` below `schedule`, and apply the file.'
+        until: { objects: CronJob/invoices, where: { spec.suspend: true, status.active: { length: 0 } } }
+        hints:
+          - when: { objects: CronJob/invoices, where: { spec.suspend: true } }
+            text: No new run starts, but one that has begun may finish.
+        solution:
+          - kubectl patch cronjob invoices -p '{"spec":{"suspend":true}}'
+    say: A suspended CronJob keeps its schedule, but creates no Jobs. A Job's pods end with their work, while those of a Deployment go on serving.

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Names and namespaces
 tagline: How do several teams share a cluster?
 description: The stock app has moved to another team's namespace, and the shop has to find it there.
@@ -56,10 +57,10 @@ files:
       STOCK_HOST: stock
 stops:
   - name: Where has the stock gone?
-    view: idea/namespaces
-    shop: true
-    touch: [name/shop]
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create namespace depot
       - apply: config.yaml
       - apply: |
@@ -79,10 +80,10 @@ stops:
               spec:
                 containers:
                   - name: shop
-                    image: orrery/shop:1.1
                     envFrom:
-                      - configMapRef:
-                          name: shop-config
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
+                    image: orrery/shop:1.1
           ---
           apiVersion: v1
           kind: Service
@@ -125,11 +126,9 @@ stops:
             ports:
               - port: 80
                 targetPort: 8080
-      - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
-      - wait: [{ pods: all, are: ready, count: 3 }, { rules: shop, count: 2 }, { rules: stock, namespace: depot }]
+      - wait: [{ pods: all, are: ready, count: 2 }, { rules: shop, count: 2 }, { rules: stock, namespace: depot }]
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 1 }
-      - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
-      - wait: { requests: unanswered, count: 8.. }
+      - wait: { requests: unanswered, count: 5.. }
     intro: Your stock page is broken. The Service `stock` has moved from `default` to the depot team's namespace, a kind of folder.
     docker: Compose projects keep their names apart in a similar way.
     tasks:
@@ -140,15 +139,23 @@ stops:
           - when: { ran: kubectl get services, strict: true, latest: true }
             text: There is no `stock` in this list. Run `kubectl get services -n depot`.
         solution: [kubectl get services -n depot]
-      - text: The pod `client` cannot find `stock` either. In the picture, make it call `shop` instead.
-        until: { requests: answered, count: 2.. }
-        solution:
-          - users: { name: client, to: 'http://shop', from: Pod/default/client, perSecond: 1.5 }
+      - text: This command calls `stock` from a pod of the shop. Try it, and then call `shop` instead.
+        example: kubectl exec deployment/shop -- curl -sS stock
+        until: { ran: kubectl exec, strict: true, contains: Welcome to the shop (version }
+        hints:
+          - when: { output: Could not resolve host, latest: true }
+            text: That name is unknown here. Now put `shop` at the end of the command.
+        solution: [kubectl exec deployment/shop -- curl -sS shop]
     say: A pod looks up a short name in its own namespace. There is a `shop` in `default`, but no `stock`.
+    sayIf: { objects: Service/stock, count: 0 }
 
   - name: Across the border
+    view: idea/namespaces
+    shop: true
     touch: [name/stock.depot]
     prepare:
+      - kubectl get pod client || kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
+      - wait: { pods: client, are: ready }
       - users: { name: client, to: 'http://stock', from: Pod/default/client, perSecond: 1.5 }
       - sleep 3
     intro: A longer name says where to look. The Service comes first and its namespace second, as in `stock.depot`.
@@ -167,7 +174,7 @@ stops:
           happens: { reaches: 'http://stock.depot', from: client }
       evidence: { text: The requests cross into `depot`. }
     tasks:
-      - text: In the picture, call `stock.depot`.
+      - text: The pod `client` cannot find `stock` either. In the picture, make it call `stock.depot`.
         until: { requests: answered, count: 2.. }
         solution:
           - users: { name: client, to: 'http://stock.depot', from: Pod/default/client, perSecond: 1.5 }
@@ -194,7 +201,10 @@ stops:
       evidence: { text: Both `stock.test` and `stock.depot` exist now. }
     tasks:
       - text: Give the client its answer. Use `kubectl create namespace NAME`, and then apply `stock.yaml` in that namespace.
-        until: { rules: stock, namespace: test }
+        until:
+          - { rules: stock, namespace: test }
+          - { objects: Service/stock, namespace: depot }
+          - { reaches: 'http://stock.test', from: client }
         hints:
           - when: { objects: Service/stock }
             text: That went to `default`. Undo it with `kubectl delete -f stock.yaml`, and apply it with `-n test`.
@@ -206,7 +216,6 @@ stops:
 
   - name: 'Puzzle: the empty shelves'
     view: idea/cluster
-    show: [workers, users]
     shop: false
     edit: config.yaml
     mark: STOCK_HOST
@@ -224,13 +233,16 @@ stops:
       - kubectl delete pod client --now --ignore-not-found
       - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 2 }
       - sleep 6
+    prepareReason: That was the cook, while you were not looking.
     intro: The shop calls the name in `STOCK_HOST`. But the cook has carried off the stock, and the depot is gone.
     cook:
       taunt: Stock? What stock? I see none in here.
       defeat: Nobody is allowed in my kitchen!
     tasks:
       - text: Find the teapots, and show them on the shop's stock page.
-        until: { reaches: 'http://shop/stock', from: app=shop, contains: namespace pantry }
+        until:
+          - { reaches: 'http://shop/stock', from: app=shop, contains: namespace pantry }
+          - { load: failing, count: 0 }
         hints:
           - when: { pods: app=stock, namespace: pantry, count: 0 }
             text: Those were your teapots! Turn back time. You do not have to move them, only to call them.

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: NetworkPolicy
 tagline: Who may talk to whom?
 description: A hacked blog is reading your stock. You build a wall around it, and open gates only for those who need them.
@@ -38,85 +39,65 @@ files:
       policyTypes: [Ingress]
 stops:
   - name: An uninvited guest
-    view: idea/reach/Deployment/default/stock
-    shop: true
-    touch: [wall]
+    view: idea/cluster
+    show: [workers, users, objects]
+    edit: policy.yaml
     speed: 2
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: orders }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          ---
           apiVersion: apps/v1
           kind: Deployment
-          metadata:
-            name: shop
+          metadata: { name: shop }
           spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
+            selector: { matchLabels: { app: shop, track: stable } }
             template:
-              metadata:
-                labels:
-                  app: shop
-                  track: stable
+              metadata: { labels: { app: shop, track: stable } }
               spec:
                 containers:
                   - name: shop
                     image: orrery/shop:1.1
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: shop
-          spec:
-            selector:
-              app: shop
-              track: stable
-            ports:
-              - port: 80
-                targetPort: 8080
-          ---
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: stock
-          spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
-            template:
-              metadata:
-                labels:
-                  app: stock
-              spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
-          ---
-          apiVersion: v1
-          kind: Service
-          metadata:
-            name: stock
-          spec:
-            selector:
-              app: stock
-            ports:
-              - port: 80
-                targetPort: 8080
+                    envFrom: [{ configMapRef: { name: shop-config } }, { secretRef: { name: payment } }]
+                    readinessProbe: { httpGet: { path: /healthz, port: 8080 } }
+                    resources: { requests: { cpu: 200m, memory: 64Mi } }
+                    volumeMounts: [{ name: data, mountPath: /data }]
+                volumes: [{ name: data, persistentVolumeClaim: { claimName: orders } }]
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: { rules: shop }
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - kubectl run blog --image=curlimages/curl:8.17.0 --labels=app=blog -- sleep infinity
-      - wait: [{ pods: all, are: ready, count: 4 }, { rules: shop, count: 2 }, { rules: stock }]
-      - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 1, patienceMs: 2000 }
+      - wait: { pods: blog, are: ready }
+      - users: { to: Service/default/shop/stock, from: kind-worker, perSecond: 2, patienceMs: 2000 }
       - users: { name: blog, to: 'http://stock', from: Pod/default/blog, perSecond: 1, patienceMs: 2000 }
       - wait: { requests: answered, count: 8.. }
     intro: The cook has broken into your blog's pod, and is using it to read your stock. Nothing stops him, because every pod may connect to every other.
     docker: It is as if all containers shared one Docker network.
     tasks:
-      - text: Put a wall around `stock` with the button in the picture. Keep an eye on your customers.
-        until: [{ objects: NetworkPolicy }, { requests: unanswered, count: 4.. }]
+      - text: See what the cook sees. Call `stock` from the pod `blog`.
+        example: kubectl exec blog -- curl -sS -m 3 stock
+        until: { any: [{ ran: kubectl exec blog, strict: true, contains: teapots }, { output: 'curl: (28)' }] }
+        solution: [kubectl exec blog -- curl -sS -m 3 stock]
+      - text: Apply this file to put a wall around `stock`. Keep an eye on your customers.
+        until:
+          - { objects: NetworkPolicy }
+          - { load: failing, of: users, count: 50.. }
+          - { endpoints: stock }
+          - { reaches: 'http://stock', from: blog, count: 0 }
         solution: [kubectl apply -f policy.yaml]
     say: The wall is a NetworkPolicy. It keeps out the blog, but your own shop too.
+    sayIf: { reaches: 'http://stock', from: app=shop, count: 0 }
 
   - name: A gate for the shop
+    view: idea/reach/Deployment/default/stock
+    shop: true
     edit: policy.yaml
     mark: policyTypes
     speed: 2
@@ -188,11 +169,13 @@ stops:
         until: [{ objects: NetworkPolicy/allow-nothing }, { any: [{ ran: kubectl describe, strict: true, contains: allow-nothing }, { ran: kubectl get, strict: true, contains: allow-nothing }] }]
         solution: [kubectl apply -f strict.yaml, kubectl describe networkpolicies]
     say: Policies add up. Many teams begin with one that allows nothing, and add one for each connection.
+    sayIf: { objects: NetworkPolicy, count: 2.. }
 
   - name: A borrowed label
     speed: 2
     prepare:
       - kubectl delete networkpolicy allow-nothing --ignore-not-found
+    prepareReason: The second policy changed nothing, so your colleague has taken it back.
     intro: The cook is still knocking. Think like him for a moment, and try a disguise.
     question:
       ask: 'A policy lets in pods with `app: shop`. You put that label on a running pod that was locked out. Does it get in?'
@@ -210,13 +193,18 @@ stops:
       evidence: { text: The gate opens for the blog. }
     tasks:
       - text: Get the pod `blog` past the gate. `kubectl label pod NAME KEY=VALUE --overwrite` changes a label.
-        until: [{ pods: blog, where: { metadata.labels.app: shop } }, { reaches: 'http://stock', from: blog }]
+        until:
+          - { pods: blog, where: { metadata.labels.app: shop } }
+          - { reaches: 'http://stock', from: blog }
+          - { objects: NetworkPolicy }
         hints:
           - text: The gate opens for the label `app=shop`.
         solution: [kubectl label pod blog app=shop --overwrite]
     say: A policy trusts labels, so it matters who may change them. That is the subject of the next lesson.
 
   - name: 'Puzzle: the cook in disguise'
+    view: idea/cluster
+    shop: false
     edit: policy.yaml
     speed: 2
     prepare:
@@ -240,7 +228,9 @@ stops:
                           by: cook
       - kubectl apply -f policy.yaml
       - sleep 14
-    intro: The cook has rebuilt your gate. His blog gets in, and your shop does not.
+    prepareReason: That was the cook, while you were not looking.
+    request: kubectl exec blog -- curl -sS -m 3 stock
+    intro: The cook has rebuilt your gate. His blog gets in, and your shop does not. "Send a request" tries the gate from his pod.
     cook:
       taunt: I am on the guest list, and you are not.
       defeat: It is cold out here.
@@ -250,7 +240,7 @@ stops:
           - &unchanged { pods: blog, where: { metadata.labels.app: shop, metadata.labels.by: cook } }
           - { reaches: 'http://stock', from: track=stable }
           - { reaches: 'http://stock', from: blog, count: 0 }
-          - { requests: answered, count: 2.. }
+          - { load: failing, of: users, count: 0 }
           - not: *hash
         hints:
           - when: *hash
@@ -267,7 +257,7 @@ stops:
             text: Each entry below `from` is a gate of its own, and the cook needs only one.
           - when: [{ not: *his }, { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.app: shop, spec.ingress.0.from.0.podSelector.matchLabels: { length: 1 } } }]
             text: 'Your customers are back, but the cook walks in with them, because he wears `app: shop` too. What do your pods have that his lacks?'
-          - when: { reaches: 'http://stock', from: blog, count: 0 }
+          - when: [{ reaches: 'http://stock', from: blog, count: 0 }, { reaches: 'http://stock', from: track=stable, count: 0 }]
             text: The cook is out, but so are your customers. A caller needs every label that the gate asks for.
           - text: Compare the pods with `kubectl get pods --show-labels`.
         solution:

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: Probes
 tagline: How does Kubernetes know that my app works?
 description: You keep customers away from pods that are still starting, and have containers restarted when they hang.
@@ -32,6 +33,9 @@ files:
         spec:
           containers:
             - name: shop
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               lifecycle: # for smooth updates
                 preStop:
                   sleep:
@@ -40,18 +44,26 @@ files:
 stops:
   - name: Help that hurts
     view: idea/cluster
-    show: [workers, users]
+    show: [workers, users, objects]
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create service nodeport shop --tcp=80:8080
       - apply: shop.yaml
       - kubectl rollout status deployment shop
       - sleep 20
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
     intro: Version 2.0 of your shop loads its catalogue for 15 seconds before it answers. A rush is coming, so you want more pods.
     tasks:
       - text: Scale the Deployment `shop` to three pods, and watch your customers.
-        until: [{ pods: app=shop, are: new }, { requests: unanswered, count: 8.. }]
+        until:
+          - { pods: app=shop, are: new }
+          - { requests: unanswered, count: 8.. }
+          - { objects: Deployment/shop, where: { spec.replicas: 3 } }
         hints:
           - text: Use `kubectl scale`, with `--replicas=3`.
         solution: [kubectl scale deployment shop --replicas=3]
@@ -65,6 +77,7 @@ stops:
     prepare:
       - kubectl apply -f shop.yaml
       - sleep 40
+    prepareReason: The rush is over, and the checks are easier to follow with one pod.
     intro: A readiness probe keeps asking a container whether it is ready.
     docker: It takes the place of an image's `HEALTHCHECK`, which Kubernetes ignores.
     tasks:
@@ -76,10 +89,14 @@ stops:
               port: 3000
             periodSeconds: 5
         mark: 'image:'
-        until: { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe.httpGet.port: 8080 } }
+        until:
+          - { pods: app=shop, are: ready, where: { spec.containers.0.readinessProbe.httpGet.port: 8080 } }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.path: { oneOf: [/healthz, healthz] } } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.port: { exists: true, not: 8080 } } }
             text: The probe goes straight to the container, so it needs the container's port, which is 8080.
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.path: { exists: true, not: /healthz } } }
+            text: The shop reports its health at `/healthz`. Change the probe's `path`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: true } } }
             text: The new pod is running but not ready, so the old one keeps serving your customers.
           - text: '`readinessProbe` has to begin in the same column as `image`.'
@@ -102,6 +119,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -138,7 +158,11 @@ stops:
       evidence: { text: 'The checks fail and the requests have stopped, but the container is left as it is.' }
     tasks:
       - text: Apply the file with version 2.1, and watch the hearts.
-        until: [{ pods: app=shop, are: old, count: 0 }, { endpoints: shop, count: 0 }, { requests: unanswered, count: 100.. }]
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { endpoints: shop, count: 0 }
+          - { requests: unanswered, count: 100.. }
+          - { pods: app=shop, are: unready, where: { spec.containers.0.image: 'orrery/shop:2.1' } }
         solution:
           - write:
               shop.yaml: |
@@ -158,6 +182,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -193,7 +220,10 @@ stops:
     tasks:
       - text: Make the shop recover by itself the next time it hangs. A `livenessProbe` is written just like the other probe.
         mark: readinessProbe
-        until: [{ restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }, { endpoints: shop }]
+        until:
+          - { restarts: app=shop, where: { spec.containers.0.livenessProbe.httpGet.port: 8080 } }
+          - { endpoints: shop }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe: { exists: true } } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.httpGet.port: { exists: true, not: 8080 } } }
             text: 'The shop listens on port 8080. A liveness probe for another port always fails, and would restart healthy containers for ever.'
@@ -217,6 +247,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -236,6 +269,8 @@ stops:
     say: Readiness decides who gets requests, and liveness decides who is restarted. The bug is still yours to fix.
 
   - name: 'Puzzle: safety first'
+    view: idea/cluster
+    shop: false
     edit: shop.yaml
     speed: 5
     prepare:
@@ -258,6 +293,9 @@ stops:
                 spec:
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       lifecycle: # for smooth updates
                         preStop:
                           sleep:
@@ -275,6 +313,7 @@ stops:
                         periodSeconds: 2
       - kubectl apply -f shop.yaml
       - wait: { restarts: app=shop, count: 2.. }
+    prepareReason: That was the cook, while you were not looking.
     intro: The cook has made your file "safer".
     cook:
       taunt: You can never be too careful!
@@ -286,7 +325,19 @@ stops:
             are: ready
             where: { spec.containers.0.image: 'orrery/shop:2.0', spec.containers.0.livenessProbe.periodSeconds: { atMost: 60 } }
           - { load: failing, count: 0 }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:2.0', spec.template.spec.containers.0.livenessProbe: { exists: true } } }
+          - not: &sleepy
+              any:
+                - { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.failureThreshold: { above: 60 } } }
+                - { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.initialDelaySeconds: { above: 120 } } }
+          - not: &blind { objects: Deployment/shop, where: { spec.template.spec.containers.0.livenessProbe.tcpSocket: { exists: true } } }
         hints:
+          - &late
+            when: *sleepy
+            text: That probe would let the shop hang for minutes. It needs only 15 seconds to load.
+          - &shallow
+            when: *blind
+            text: A shop that hangs still accepts connections. Let the probe ask `/healthz`.
           - &version
             when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Your customers want the catalogue of version 2.0, and there is nothing wrong with that image.
@@ -336,6 +387,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -363,13 +417,19 @@ stops:
             periodSeconds: 2
             failureThreshold: 3  # gives up after 3 tries
         until:
-          pods: app=shop
-          are: ready
-          where:
-            spec.containers.0.image: 'orrery/shop:2.0'
-            spec.containers.0.startupProbe: { exists: true }
-            spec.containers.0.livenessProbe.periodSeconds: { atMost: 2 }
+          - pods: app=shop
+            are: ready
+            where:
+              spec.containers.0.image: 'orrery/shop:2.0'
+              spec.containers.0.startupProbe: { exists: true }
+              spec.containers.0.livenessProbe.periodSeconds: { atMost: 2 }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.startupProbe: { exists: true } } }
+          - { load: failing, count: 0 }
+          - not: *sleepy
+          - not: *blind
         hints:
+          - *late
+          - *shallow
           - *version
           - *unguarded
           - *port
@@ -397,6 +457,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:

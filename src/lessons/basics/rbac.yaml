@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Permissions with RBAC
 tagline: Who may do what in the cluster?
 description: Your support tool cannot help a customer, because it may do nothing. You give it what it needs, and close a leak.
@@ -27,60 +28,75 @@ files:
         verbs: [get, list]
 stops:
   - name: Support is locked out
-    view: idea/access/ServiceAccount/default/support
-    touch: ['bind/*', request/list-pods]
+    view: idea/cluster
+    show: [workers, users, objects]
     request: kubectl get pods --as=system:serviceaccount:default:support
     prepare:
-      - kubectl create namespace depot
-      - kubectl create serviceaccount support
-      - kubectl create secret generic payments --from-literal=key=teapot-4711
-      - apply: role.yaml
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot-4711
       - apply: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: orders }
+          spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+          ---
           apiVersion: apps/v1
           kind: Deployment
-          metadata:
-            name: shop
+          metadata: { name: shop }
           spec:
-            replicas: 2
-            selector:
-              matchLabels:
-                app: shop
+            selector: { matchLabels: { app: shop } }
             template:
-              metadata:
-                labels:
-                  app: shop
+              metadata: { labels: { app: shop } }
               spec:
                 containers:
                   - name: shop
                     image: orrery/shop:1.1
-          ---
+                    envFrom: [{ configMapRef: { name: shop-config } }, { secretRef: { name: payment } }]
+                    readinessProbe: { httpGet: { path: /healthz, port: 8080 } }
+                    resources: { requests: { cpu: 200m, memory: 64Mi } }
+                    volumeMounts: [{ name: data, mountPath: /data }]
+                volumes: [{ name: data, persistentVolumeClaim: { claimName: orders } }]
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: { rules: shop }
+      - kubectl create serviceaccount support
+      - apply: role.yaml
+      - apply: |
           apiVersion: apps/v1
           kind: Deployment
-          metadata:
-            name: stock
-            namespace: depot
+          metadata: { name: support }
           spec:
-            replicas: 1
-            selector:
-              matchLabels:
-                app: stock
+            selector: { matchLabels: { app: support } }
             template:
-              metadata:
-                labels:
-                  app: stock
+              metadata: { labels: { app: support } }
               spec:
-                containers:
-                  - name: stock
-                    image: orrery/stock:1.0
+                serviceAccountName: support
+                containers: [{ name: support, image: 'alpine/kubectl:1.35.0', command: [sleep, infinity] }]
+      - wait: { pods: app=support, are: ready }
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
     intro: Your support tool cannot list the pods. It signs in with a ServiceAccount, and a new one has no permissions.
     docker: Whoever can use Docker's socket may do everything. Kubernetes checks each request.
     tasks:
       - text: Press "Send a request" to list the pods in the tool's name.
-        until: { output: Forbidden }
+        until: { any: [{ output: Forbidden }, { ran: kubectl get pods --as=system:serviceaccount:default:support, strict: true }] }
         mark: Forbidden
         solution: ['kubectl get pods --as=system:serviceaccount:default:support']
-      - text: The Role `helper` is a list of permissions, but nobody has it. Give it to the tool with the switch in the picture, which creates a RoleBinding.
-        until: { can: list pods, as: 'system:serviceaccount:default:support' }
+      - text: The Role `helper` is a list of permissions, but nobody has it. Give it to the tool with a RoleBinding.
+        example: |
+          kubectl create rolebinding support-helper \
+            --role=helper \
+            --serviceaccount=default:support
+        until:
+          - { can: list pods, as: 'system:serviceaccount:default:support' }
+          - { objects: RoleBinding, where: { roleRef.name: helper } }
+          - not: &excess
+              any:
+                - { can: create pods, as: 'system:serviceaccount:default:support' }
+                - { can: list secrets, as: 'system:serviceaccount:default:support' }
+        hints:
+          - &tooMuch
+            when: *excess
+            text: That gives support far more than it needs. Take it back, and allow only what was asked for.
         solution: ['kubectl create rolebinding support-helper --role=helper --serviceaccount=default:support']
       - text: Send the request again.
         afterPrevious: true
@@ -89,6 +105,8 @@ stops:
     say: A Role says what may be done, and a RoleBinding says who may do it. This is role-based access control, or RBAC.
 
   - name: One more verb
+    view: idea/access/ServiceAccount/default/support
+    shop: true
     edit: role.yaml
     mark: verbs
     choices: { cell: delete-pods }
@@ -108,8 +126,12 @@ stops:
       evidence: { text: The same binding now allows more. }
     tasks:
       - text: Allow support to delete pods, and apply the file.
-        until: { can: delete pods, as: 'system:serviceaccount:default:support' }
+        until:
+          - { can: delete pods, as: 'system:serviceaccount:default:support' }
+          - { can: list pods, as: 'system:serviceaccount:default:support' }
+          - not: *excess
         hints:
+          - *tooMuch
           - text: 'The last line becomes `verbs: [get, list, delete]`.'
         solution:
           - write:
@@ -127,6 +149,9 @@ stops:
 
   - name: Next door
     choices: { cell: list-pods, namespace: depot }
+    prepare:
+      - kubectl get namespace depot || kubectl create namespace depot
+      - kubectl create deployment stock --image=orrery/stock:1.0 -n depot
     intro: The stock app runs in the namespace `depot`, and there support is locked out again. A Role and its binding count only in their own namespace.
     tasks:
       - text: Create the same Role there, from `role.yaml`.
@@ -141,7 +166,9 @@ stops:
           kubectl create rolebinding support \
             --role=helper \
             --serviceaccount=default:support
-        until: { can: list pods, as: 'system:serviceaccount:default:support', namespace: depot }
+        until:
+          - { can: list pods, as: 'system:serviceaccount:default:support', namespace: depot }
+          - { objects: RoleBinding, namespace: depot, where: { roleRef.name: helper } }
         hints:
           - when: { objects: RoleBinding, namespace: depot, where: { subjects.0.namespace: depot } }
             text: The account still lives in `default`, so it stays `default:support`. Delete this binding, and create it again.
@@ -154,6 +181,7 @@ stops:
   - name: It only wants a list
     choices: { cell: list-secrets, namespace: default }
     touch: ['bind/audit/*']
+    prepareReason: Support has finished its work in `depot`, and has handed that permission back.
     request: kubectl get secrets -o yaml --as=system:serviceaccount:default:support
     prepare:
       - kubectl delete rolebindings --all -n depot
@@ -179,11 +207,13 @@ stops:
           happens: { output: dGVhcG90LTQ3MTE= }
         - text: Nothing, because it needs both verbs
           reply: Each verb works by itself. `get` is for asking for one object by its name.
-          happens: { output: payments, count: 0 }
+          happens: { output: 'name: payment', count: 0 }
       evidence: { text: 'That is your payment key, in base64.', mark: 'key:' }
     tasks:
       - text: Bind the Role `audit` with its switch.
-        until: { can: list secrets, as: 'system:serviceaccount:default:support' }
+        until:
+          - { can: list secrets, as: 'system:serviceaccount:default:support' }
+          - { objects: RoleBinding, where: { roleRef.name: audit } }
         solution: ['kubectl create rolebinding support-audit --role=audit --serviceaccount=default:support']
       - text: Press "Send a request" to list the Secrets as YAML, in the tool's name.
         afterPrevious: true
@@ -202,7 +232,7 @@ stops:
 
   - name: 'Puzzle: the vanishing pods'
     view: idea/cluster
-    show: [workers, users]
+    shop: false
     edit: role.yaml
     speed: 2
     prepare:
@@ -217,10 +247,9 @@ stops:
                 resources: [pods]
                 verbs: [get, list, delete]
       - kubectl delete rolebindings,roles --all; kubectl apply -f role.yaml
-      - kubectl delete deployment stock -n depot --ignore-not-found
+      - kubectl delete namespace depot --ignore-not-found
       - kubectl create serviceaccount cook
       - kubectl create rolebinding support --role=helper --serviceaccount=default:support --serviceaccount=default:cook
-      - kubectl create service nodeport shop --tcp=80:8080
       # This version loads for longer than the cook waits, so the shop stays closed.
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:2.0","readinessProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":2}}]}}}}'
       - kubectl rollout status deployment shop
@@ -235,21 +264,24 @@ stops:
               - name: cook
                 image: alpine/kubectl:1.35.0
                 command: [sh, -c, 'while true; do kubectl delete pods -l app=shop --wait=false; sleep 10; done']
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
-      - wait: { requests: unanswered, count: 8.. }
+      - wait: { load: failing, count: 100 }
+    prepareReason: That was the cook, while you were not looking.
     intro: Your pods vanish before they can serve anybody. The cook is not even hiding. "I have permission," he says.
     cook:
       taunt: Another pod? Thank you very much!
       defeat: Forbidden? Do they know who I am?
     tasks:
       - text: Take that permission away from him. Support must still be able to list and delete pods.
+        target: false
         until:
           - { can: delete pods, as: 'system:serviceaccount:default:cook', count: 0 }
           - { can: list pods, as: 'system:serviceaccount:default:support' }
           - { can: delete pods, as: 'system:serviceaccount:default:support' }
           - { endpoints: shop }
           - { load: failing, count: 0 }
+          - not: *excess
         hints:
+          - *tooMuch
           - when: { objects: Deployment/shop, count: 0 }
             text: That was your own Deployment, and the cook is delighted. Turn back time.
           - when: { objects: Role/helper, count: 0 }

@@ -1,9 +1,10 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: Resource requests
 tagline: Why is there no room for my pod?
 description: The shop cannot start, although the nodes are almost idle. You find out who has reserved them, and make room.
-minutes: 7
+minutes: 8
 parts: [scheduler, kubelet]
 explainedIn: [scheduler, containerd]
 cluster: { workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
@@ -35,6 +36,9 @@ files:
         spec:
           containers:
             - name: shop
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               image: orrery/shop:1.1
   stock.yaml: |
     apiVersion: apps/v1
@@ -82,22 +86,14 @@ files:
                   cpu: 250m
 stops:
   - name: No room for the shop
-    view: idea/capacity/Deployment/default/shop
-    choices: { resource: cpu }
-    shop: true
-    touch: [request]
+    view: idea/cluster
+    show: [workers, users, objects]
     speed: 2
     prepare:
-      - apply: |
-          apiVersion: v1
-          kind: ConfigMap
-          metadata:
-            name: orrery-images
-          data:
-            photos: |
-              image: photos:1.0
-              cpuMillis: 2000
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: stock.yaml
+      - kubectl expose deployment stock --port=80 --target-port=8080
       - wait: { pods: app=stock, are: ready, count: 2 }
       - apply: |
           apiVersion: apps/v1
@@ -118,6 +114,9 @@ stops:
               spec:
                 containers:
                   - name: shop
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     image: orrery/shop:1.1
                     resources:
                       requests:
@@ -136,29 +135,43 @@ stops:
       - sleep 5
       - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
       - wait: { requests: unanswered, count: 6.. }
-    intro: Your shop is closed, because its pod has no node. The pod wants to reserve 2 CPUs, and neither node has that much left.
+    intro: Your shop is closed, because its pod has no node. Yet both nodes are almost idle.
+    tasks:
+      - text: Ask the cluster why. Describe the shop's pod, and read the events at the end.
+        mark: Insufficient cpu
+        until: { ran: kubectl, strict: true, contains: Insufficient cpu }
+        hints:
+          - text: Run `kubectl describe pods -l app=shop`.
+        solution: [kubectl describe pods -l app=shop]
+    say: A pod reserves CPU in advance, which is called its request. It only gets a node with that much left.
+
+  - name: Write it down
+    view: idea/capacity/Deployment/default/shop
+    shop: true
+    choices: { resource: cpu }
+    edit: shop.yaml
+    mark: 'image:'
+    touch: [request]
+    speed: 2
+    intro: The shop requests 2 CPUs, and neither node has that much left. CPU is counted in thousandths, so `600m` is 0.6 CPUs. `Mi` is about a megabyte.
+    introIf: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 2 } }
     tasks:
       - text: In the picture, drag the edge of the new pod to the left until it fits.
-        until: { pods: app=shop, are: ready }
+        until:
+          - { pods: app=shop, are: ready }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 1 } } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
             text: So close! 3 + 1 would be exactly 4, but the system pods of Kubernetes reserve 0.1 CPUs on each node.
           - text: Each node has 0.9 CPUs left. Let go of the round handle below that.
         solution: [kubectl set resources deployment shop --requests=cpu=750m]
-    say: The shop is open. What a pod reserves is called its request, and it only gets a node with that much left.
-
-  - name: Write it down
-    edit: shop.yaml
-    mark: 'image:'
-    speed: 2
-    intro: Requests belong in your file. CPU is counted in thousandths, so `600m` is 0.6 CPUs. `Mi` is about a megabyte.
-    tasks:
       - text: Request `600m` of CPU and `64Mi` of memory for the shop, and apply the file.
         example: |
           resources:
             requests:
               cpu: 250m
               memory: 32Mi
+        afterPrevious: true
         until: { pods: app=shop, are: ready, where: { spec.containers.0.resources.requests.cpu: 600m, spec.containers.0.resources.requests.memory: 64Mi } }
         hints:
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: 1 } }
@@ -191,6 +204,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           image: orrery/shop:1.1
                           resources:
                             requests:
@@ -206,6 +222,15 @@ stops:
     mark: 'cpu:'
     speed: 2
     prepare:
+      - apply: |
+          apiVersion: v1
+          kind: ConfigMap
+          metadata:
+            name: orrery-images
+          data:
+            photos: |
+              image: photos:1.0
+              cpuMillis: 2000
       - kubectl set resources deployment shop --requests=cpu=600m,memory=64Mi
     intro: A new app resizes the shop's product photos. It works hard, but its request is small.
     question:
@@ -223,7 +248,9 @@ stops:
       evidence: { text: It uses CPU that others have reserved but leave idle. }
     tasks:
       - text: Apply `photos.yaml`, and watch the thin bar of what is really used.
-        until: { pods: app=photos, are: ready }
+        until:
+          - { pods: app=photos, are: ready }
+          - { objects: Deployment/photos }
         solution: [kubectl apply -f photos.yaml]
     say: A request is not a limit. It only guarantees a pod its share when the node gets busy.
 
@@ -233,6 +260,7 @@ stops:
     speed: 2
     prepare:
       - kubectl delete deployment photos --ignore-not-found
+    prepareReason: The photos are done, so their app has given its room back.
     intro: The photos are done, and a sale is coming. You want four shop pods.
     question:
       ask: Two almost idle nodes each have 0.9 CPUs for the shop. You ask for four pods that each request 0.6. How many run?
@@ -250,7 +278,11 @@ stops:
       evidence: { text: One pod fits on each node. }
     tasks:
       - text: Scale the Deployment `shop` to four pods.
-        until: [{ pods: app=shop, count: 4 }, { pods: app=shop, are: ready, count: 2.. }]
+        target: false
+        until:
+          - { pods: app=shop, count: 4 }
+          - { pods: app=shop, are: ready, count: 2.. }
+          - { objects: Deployment/shop, where: { spec.replicas: 4 } }
         hints:
           - text: Run `kubectl scale deployment shop --replicas=4`.
         solution: [kubectl scale deployment shop --replicas=4]
@@ -267,8 +299,13 @@ stops:
       - text: Get all four shop pods running. Keep their requests, and keep both stock pods.
         until:
           - { pods: app=shop, are: ready, count: 4.., where: { spec.containers.0.resources.requests.cpu: { atLeast: 600m } } }
-          - { pods: app=stock, are: ready, count: 2.. }
+          - { pods: app=stock, are: ready, count: 2.., where: { spec.containers.0.resources.requests.cpu: { above: 0 } } }
+          - { pods: all, node: kind-control-plane, count: 0 }
         hints:
+          - when: { pods: all, node: kind-control-plane }
+            text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
+          - when: [{ objects: Deployment/stock }, { not: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 0 } } } }]
+            text: Without a request, the stock pods are guaranteed nothing during the sale. Give them a small one.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 600m } } }
             text: The shop needs its `600m` during the sale. Give it back, and look at what the stock pods really use.
           - when: { objects: Deployment/stock, where: { spec.replicas: { below: 2 } } }
@@ -385,9 +422,13 @@ stops:
               spec:
                 containers:
                   - name: shop
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     image: orrery/shop:1.1
                     resources: { requests: { cpu: 2 } }
       - sleep 5
+    prepareReason: That was the cook, while you were not looking.
     intro: The shop needs 2 CPUs, and neither node has that much left. Click a pod to delete it, and its replacement looks for a seat.
     cook:
       taunt: No seat for your shop? What a pity.
@@ -401,7 +442,11 @@ stops:
           - { pods: app=blog, are: ready, where: { spec.containers.0.resources.requests.cpu: 1 } }
           - { pods: app=search, are: ready, where: { spec.containers.0.resources.requests.cpu: 2500m } }
           - { requests: answered, count: 4.. }
+          - { pods: all, node: kind-control-plane, count: 0 }
+        lasts: false
         hints:
+          - when: { pods: all, node: kind-control-plane }
+            text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
           - when: { objects: Deployment, where: { metadata.generation: { above: 1 } } }
             text: Today every app needs just what it had asked for. Start this step again, and only delete pods.
           - when: [{ pods: app=shop, are: placed }, { pods: app=search, are: unplaced }]
@@ -416,3 +461,25 @@ stops:
           - text: '`search` and `stock` together just fit on one node.'
         solution: [kubectl delete pods -l app=mail, kubectl delete pods -l app=stock]
     say: Everybody has a seat. The scheduler places each pod once, and never rearranges them to close the gaps.
+
+  - name: Ready for the sale
+    view: idea/cluster
+    shop: false
+    speed: 2
+    prepare:
+      - kubectl delete deployment search mail blog --ignore-not-found --cascade=foreground
+      - sleep 5
+    intro: The cook's guests have gone home, but he has left your shop with a request of 2 CPUs.
+    tasks:
+      - text: Get four shop pods running, with `600m` each. This command changes a request without a file.
+        example: kubectl set resources deployment NAME --requests=cpu=250m
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.resources.requests.cpu: 600m } }
+          - { objects: Deployment/shop, where: { spec.replicas: 4 } }
+          - { pods: app=stock, are: ready }
+        hints:
+          - text: Lower the request of `shop` first, and then scale it.
+        solution:
+          - kubectl set resources deployment shop --requests=cpu=600m
+          - kubectl scale deployment shop --replicas=4
+    say: Four pods now reserve little more than one did before. The sale can begin.

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 4
+revision: 5
+marking: strict
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
 description: You release a new version of the shop while it stays open, get stuck with a broken one, and go back.
@@ -34,10 +35,10 @@ files:
         spec:
           containers:
             - name: shop
-              image: orrery/shop:1.0
               envFrom:
-                - configMapRef:
-                    name: shop-config
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
+              image: orrery/shop:1.0
               readinessProbe:
                 httpGet:
                   path: /healthz
@@ -50,28 +51,35 @@ files:
                     seconds: 2
 stops:
   - name: Closed for an update
-    view: idea/rollout/Deployment/default/shop
-    shop: true
-    touch: [version/1.1]
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl create service nodeport shop --tcp=80:8080
       - kubectl create configmap shop-config --from-literal=GREETING=Welcome
       - apply: shop.yaml
       - wait: { endpoints: shop, count: 4 }
       - sleep 3
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
       - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
     intro: Version 1.1 is ready, and the shop is full of customers. Somebody has set this Deployment to stop all old pods before it starts new ones.
     docker: '`docker compose up` also stops a container before it starts the new one.'
     tasks:
-      - text: Choose version 1.1 in the picture, and watch your customers.
-        until: &released [{ pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }]
+      - text: Release version 1.1, and watch your customers.
+        example: kubectl set image deployment/shop shop=orrery/shop:1.1
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
+          - { load: failing, count: 0 }
         solution: ['kubectl set image deployment/shop shop=orrery/shop:1.1']
     say: For a few seconds, nobody was there to answer. Let's do that release again, and do it better.
+    sayIf: { requests: unanswered }
 
   - name: A few at a time
     edit: shop.yaml
-    touch: [version/1.1]
     speed: 2
     intro: A rolling update swaps a few pods, and waits until they are ready. Your file still says 1.0, so try it on the way back.
     tasks:
@@ -80,6 +88,9 @@ stops:
         until:
           - &rolling { objects: Deployment/shop, where: { spec.strategy.type: RollingUpdate } }
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.0' } }
+        always:
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
         hints:
           - when: [*rolling, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:1.0' } } }]
             text: First take all four pods back. Apply the file with version 1.0.
@@ -104,10 +115,10 @@ stops:
                     spec:
                       containers:
                         - name: shop
-                          image: orrery/shop:1.0
                           envFrom:
-                            - configMapRef:
-                                name: shop-config
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
+                          image: orrery/shop:1.0
                           readinessProbe:
                             httpGet:
                               path: /healthz
@@ -119,13 +130,21 @@ stops:
                               sleep:
                                 seconds: 2
           - kubectl apply -f shop.yaml
-      - text: Choose version 1.1 again.
+      - text: Release version 1.1 again.
+        example: kubectl set image deployment/shop shop=orrery/shop:1.1
         afterPrevious: true
-        until: *released
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
+        always:
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
         solution: ['kubectl set image deployment/shop shop=orrery/shop:1.1']
     say: This time, ready pods were there throughout. `RollingUpdate` is the default, and the readiness probe tells it when to go on.
 
   - name: A broken release
+    view: idea/rollout/Deployment/default/shop
+    shop: true
     touch: [version/3.0]
     speed: 2
     prepare:
@@ -149,10 +168,10 @@ stops:
                 spec:
                   containers:
                     - name: shop
-                      image: orrery/shop:1.1
                       envFrom:
-                        - configMapRef:
-                            name: shop-config
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
+                      image: orrery/shop:1.1
                       readinessProbe:
                         httpGet:
                           path: /healthz
@@ -182,7 +201,9 @@ stops:
       evidence: { text: Three old pods still serve your customers. }
     tasks:
       - text: Release version 3.0.
-        until: { restarts: app=shop, count: 3.. }
+        until:
+          - { restarts: app=shop, count: 3.. }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:3.0' } }
         solution: ['kubectl set image deployment/shop shop=orrery/shop:3.0']
     say: The rollout is stuck, which protects your users. It stays stuck until you act.
 
@@ -194,11 +215,12 @@ stops:
         until:
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:3.0' } } }
           - { pods: app=shop, are: ready, count: 4 }
+          - { objects: Deployment/shop, where: { status.updatedReplicas: 4, status.readyReplicas: 4 } }
         hints:
           - when: { ran: kubectl delete, strict: true, latest: true }
             text: The new pods crash too, because the template still asks for 3.0.
         solution: [kubectl rollout undo deployment shop]
-    say: '`kubectl rollout undo` has saved your weekend. If the bad version is in a file, correct that too, or the next apply brings it back.'
+    say: Your weekend is saved. `kubectl rollout undo` goes back one revision. If the bad version is in a file, correct that too, or the next apply brings it back.
 
   - name: What undo covers
     prepare:
@@ -208,6 +230,7 @@ stops:
       - kubectl patch configmap shop-config -p '{"data":{"GREETING":"Everything is free!"}}'
       - kubectl set image deployment/shop shop=orrery/shop:2.0; kubectl rollout status deployment shop
       - sleep 5
+    prepareReason: That is your colleague's release.
     intro: On Monday, a colleague releases 2.0 and changes the greeting in the ConfigMap. Look at what your page says now!
     question:
       ask: A release has changed both the image and a ConfigMap. What does `rollout undo` bring back?
@@ -225,11 +248,15 @@ stops:
       evidence: { text: 'The pods run 1.1 again, and everything is still free.' }
     tasks:
       - text: Undo the release, this time without a button.
-        until: [{ pods: app=shop, are: ready, count: 4 }, { pods: app=shop, are: old, count: 0 }]
+        until:
+          - { pods: app=shop, are: ready, count: 4 }
+          - { pods: app=shop, are: old, count: 0 }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
         hints:
           - text: The command begins with `kubectl rollout undo`. Then come the type and the name.
         solution: [kubectl rollout undo deployment shop]
     say: A revision is only the pod template. ConfigMaps, Secrets and data stay as they are.
+    sayIf: { objects: ConfigMap/shop-config, where: { data.GREETING: { contains: free } } }
 
   - name: 'Puzzle: a full house'
     touch: ['maxSurge/*', 'maxUnavailable/*']
@@ -255,6 +282,9 @@ stops:
               spec:
                 containers:
                   - name: shop
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     image: orrery/shop:1.0
                     resources: { requests: { cpu: 1500m } }
                     env: [{ name: GREETING, value: Opening soon }]
@@ -275,6 +305,7 @@ stops:
       - sleep 5
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:2.0","env":[{"name":"GREETING","value":"Soup! Pay the cook"}]}]}}}}'
       - sleep 12
+    prepareReason: That was the cook, while you were not looking.
     intro: The greeting is now part of the pod template, and the cook has kindly released a new one. But your nodes are full.
     wrongPage: Pay the cook
     cook:
@@ -283,12 +314,17 @@ stops:
     tasks:
       - text: Get his rollout moving, without ever closing the shop.
         until:
-          - { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:2.0' } }
-          - { requests: unanswered, count: ..8 }
+          - { pods: app=shop, are: ready, where: { spec.containers.0.image: 'orrery/shop:2.0', spec.containers.0.env.GREETING.value: { contains: Soup } } }
+          - { objects: Deployment/shop, where: { spec.replicas: { atLeast: 4 }, spec.template.spec.containers.0.resources.requests.cpu: 1500m } }
+          - { pods: all, node: kind-control-plane, count: 0 }
+        always:
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
         hints:
-          - &closed
-            when: { requests: unanswered, count: 9.. }
-            text: All the old pods left before a new one was ready, and customers found the door locked. Start this step again, and keep somebody at the counter.
+          - when: { pods: all, node: kind-control-plane }
+            text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
+          - when: { not: { objects: Deployment/shop, where: { spec.replicas: { atLeast: 4 }, spec.template.spec.containers.0.resources.requests.cpu: 1500m } } }
+            text: The shop needs four pods of the size that they had. Put that back, and change how they are replaced.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Going back keeps the old pods, and they give everything away. Start this step again.
           - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxUnavailable: { above: 0 } } }
@@ -303,9 +339,10 @@ stops:
         afterPrevious: true
         until:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }
-          - { requests: unanswered, count: ..8 }
+        always:
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
         hints:
-          - *closed
           - when: { ran: kubectl rollout history, strict: true, latest: true }
             text: Add `--revision=1` to look inside a revision. `undo` can jump to one with `--to-revision`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.GREETING.value: { contains: free } } }
@@ -316,4 +353,28 @@ stops:
             text: Soup again! A second undo only undoes the first. Try `kubectl rollout history deployment shop`.
           - text: '`kubectl rollout history deployment shop` lists the revisions.'
         solution: [kubectl rollout undo deployment shop --to-revision=2]
-    say: The price is back on your page. On full nodes a rollout needs `maxUnavailable`, and `--to-revision` reaches further back than a plain undo.
+    say: The price is back on your page. On full nodes, an old pod has to make room first, which `maxUnavailable` allows. An undo can reach any stored revision with `--to-revision`.
+
+  - name: A quiet release
+    view: idea/cluster
+    shop: false
+    speed: 2
+    prepare:
+      - kubectl patch deployment shop -p '{"spec":{"replicas":4,"strategy":{"type":"RollingUpdate","rollingUpdate":{"maxUnavailable":1}},"template":{"spec":{"containers":[{"name":"shop","image":"orrery/shop:1.0","env":[{"name":"GREETING","value":"Teapots, 20 coins"}]}]}}}}'
+      - kubectl rollout status deployment shop
+      - sleep 5
+    prepareReason: From now on, only one pod at a time gives way.
+    intro: The release with the price still runs version 1.0. At the start of this lesson, that update closed your shop.
+    tasks:
+      - text: Release version 1.1 with kubectl. Keep the price, and keep the shop open.
+        until:
+          - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1', spec.containers.0.env.GREETING.value: 'Teapots, 20 coins' } }
+          - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
+        always:
+          - holds: { endpoints: shop }
+            broken: For a while, no pod was ready, and customers found the door locked.
+        hints:
+          - text: The command has the form `kubectl set image deployment/shop shop=IMAGE`.
+        solution:
+          - kubectl set image deployment/shop shop=orrery/shop:1.1
+    say: The new version is out, and somebody was at the counter the whole time.

@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Secrets
 tagline: Where do passwords go?
 description: You store the shop's payment key in a Secret, see how little base64 hides, and replace the key when it leaks.
@@ -32,6 +33,8 @@ files:
         spec:
           containers:
             - name: shop
+              envFrom:
+                - configMapRef: { name: shop-config }
               lifecycle: # for smooth updates
                 preStop:
                   sleep:
@@ -45,11 +48,11 @@ files:
                       key: key
 stops:
   - name: A key that is not in Git
-    view: idea/config/Deployment/default/shop
-    shop: true
-    choices: { rules: later }
+    view: idea/cluster
+    show: [workers, users, objects]
     speed: 5
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
       - kubectl create service nodeport shop --tcp=80:8080
       - apply: shop.yaml
       - wait: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
@@ -61,7 +64,10 @@ stops:
         example: |
           kubectl create secret generic payment \
             --from-literal=key=teapot123
-        until: [{ objects: Secret/payment, where: { data.key: '*' } }, { endpoints: shop }]
+        until:
+          - { objects: Secret/payment, where: { data.key: '*' } }
+          - { endpoints: shop }
+          - { requests: answered, count: 8.. }
         hints:
           - when: { objects: Secret/payment, where: { data.key: { exists: false } } }
             text: The Secret has no entry named `key`. Delete it, and create it again.
@@ -77,13 +83,11 @@ stops:
     say: Your key has turned into a jumble of letters, in a format called base64. That looks safe.
 
   - name: Who can read it?
-    view: idea/cluster
-    show: [workers, users]
-    shop: false
     prepare:
       - kubectl delete secret payment --ignore-not-found; kubectl create secret generic payment --from-literal=key=teapot123
       - kubectl exec deployment/shop -- printenv PAYMENT_KEY | grep -qx teapot123 || kubectl rollout restart deployment shop
       - kubectl rollout status deployment shop
+    prepareReason: The next steps use the key from the example.
     intro: 'A colleague pastes that output into a public chat, with the line `key: dGVhcG90MTIz`. The cook is reading along.'
     question:
       ask: A stranger sees the output of `kubectl get secret -o yaml`. Can they get the original value?
@@ -109,7 +113,7 @@ stops:
     say: The cook has your key! Base64 is only another way to write the same text. What protects a Secret is permissions, which a later lesson covers.
 
   - name: The key as a file
-    view: idea/config/Deployment/default/shop
+    view: idea/config/Secret/default/payment
     shop: true
     choices: { rules: later }
     edit: shop.yaml
@@ -136,6 +140,8 @@ stops:
                         secretName: payment
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
                       lifecycle: # for smooth updates
                         preStop:
                           sleep:
@@ -189,6 +195,8 @@ stops:
                             secretName: payment
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
                           lifecycle: # for smooth updates
                             preStop:
                               sleep:
@@ -237,10 +245,10 @@ stops:
         solution:
           - kubectl patch secret payment -p '{"stringData":{"key":"kettle456"}}'
     say: The node updates mounted files after a short delay, and your program has to read them again. A variable keeps its value for as long as its container runs.
+    sayIf: { pods: app=shop, are: old }
 
   - name: 'Puzzle: the stolen key'
     view: idea/cluster
-    show: [workers, users]
     shop: false
     speed: 2
     prepare:
@@ -266,22 +274,26 @@ stops:
       - kubectl create secret generic note --from-literal=text='Your key is gone! Only a container that ran all night could remember it. The cook'
       - kubectl apply -f shop.yaml
       - sleep 5
+    prepareReason: That was the cook, while you were not looking.
     intro: You changed the key once more last night, and wrote it down nowhere. Now the cook has deleted the Secret, and the shop cannot start. He has left a Secret named `note` in its place.
     cook:
       taunt: No key, no payments. Do read my note!
       defeat: That accountant remembers everything.
     tasks:
       - text: Find last night's key, and reopen the shop with it.
+        target: false
         until:
           - &restored { objects: Secret, where: { data.key: { contains: b29sb25nNzg5 } } }
           - { endpoints: shop }
-          - { succeeds: kubectl exec deployment/shop -- printenv PAYMENT_KEY, contains: oolong789 }
+          - &paying { succeeds: kubectl exec deployment/shop -- printenv PAYMENT_KEY, contains: oolong789 }
+          - not: &plain { objects: Deployment/shop, where: { spec.template.spec.containers.0.env.PAYMENT_KEY.value: { exists: true } } }
+          - { load: failing, count: 0 }
         hints:
-          - when: { objects: Deployment/shop, count: 0 }
-            text: That was your shop. Bring it back with `kubectl apply -f shop.yaml`.
+          - when: *plain
+            text: Now everybody who can read the Deployment can read the key. Let the variable come from the Secret again.
           - when: { objects: Secret/payment, where: { data.key: { exists: false } } }
             text: The Secret has no entry named `key`. Delete it, and create it again.
-          - when: [*restored, { objects: Secret/payment }, { endpoints: shop }]
+          - when: [*restored, { objects: Secret/payment }, { endpoints: shop }, { not: *paying }]
             text: The Secret is right now, but the running container still has the wrong key in its variable.
           - when: [*restored, { objects: Secret/payment }]
             text: That is the key! The node tries again in a moment, and then the shop starts.

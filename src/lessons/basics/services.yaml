@@ -1,5 +1,6 @@
 lesson: 1
-revision: 3
+revision: 4
+marking: strict
 title: Services and labels
 tagline: How do other pods find mine?
 description: You give the shop one name and address that stay the same while its pods come and go.
@@ -35,7 +36,8 @@ files:
       name: stock
 stops:
   - name: Every pod has an address
-    view: idea/request
+    view: idea/cluster
+    show: [workers, users, objects]
     prepare:
       - apply: |
           apiVersion: apps/v1
@@ -58,18 +60,30 @@ stops:
                     image: orrery/shop:1.1
       - kubectl run client --image=curlimages/curl:8.17.0 -- sleep infinity
       - wait: { pods: all, are: ready, count: 3 }
-      - kubectl exec client -- curl -sS $(kubectl get pods -l app=shop --field-selector spec.nodeName=kind-worker -o jsonpath='{.items[0].status.podIP}'):8080
+      - kubectl expose deployment shop --port=80 --target-port=8080
+      - wait: { rules: shop, count: 2 }
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
+      - wait: { requests: answered, count: 4.. }
     let:
       ip: { pods: app=shop, where: { spec.nodeName: kind-worker }, take: status.podIP }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
-    intro: Every pod has its own IP address. Here a pod named `client` has just called a pod of the shop at its address.
+    intro: So far, a Service that was set up for you has brought your customers to the pods. It is the bar above them. Do you really need it?
     tasks:
-      - text: Press "Send a request" to call it again, and watch the request travel.
-        until: { output: Welcome to the shop }
+      - text: Delete the Service, and watch your customers.
+        example: kubectl delete service shop
+        until:
+          - { objects: Service/shop, count: 0 }
+          - { requests: unanswered, count: 3.. }
+        solution: [kubectl delete service shop]
+      - text: Every pod still has its own IP address. Press "Send a request" to call one from the pod `client`.
+        until: { ran: kubectl exec, strict: true, contains: Welcome to the shop }
         solution: ['kubectl exec client -- curl -sS -m 3 $ip:8080']
     say: The shop answered. The client had to know the pod's IP address.
 
   - name: The pods are replaced
+    view: idea/request
+    shop: true
+    choices: { requests: own }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
     intro: Pods are replaced all the time, by every update and after every failure.
     question:
@@ -87,7 +101,10 @@ stops:
       evidence: { text: The new pods have new addresses. }
     tasks:
       - text: Delete the shop's pods. They have the label `app=shop`.
-        until: { pods: app=shop, are: old, count: 0 }
+        until:
+          - { pods: app=shop, are: old, count: 0 }
+          - { pods: app=shop, are: new }
+          - { objects: Deployment/shop }
         hints:
           - text: Delete the shop's pods with `kubectl delete pods -l app=shop`.
         solution: [kubectl delete pods -l app=shop]
@@ -106,7 +123,7 @@ stops:
     docker: Compose services also call each other by name.
     tasks:
       - text: Apply the file, and send a request to the name `shop`.
-        until: [{ objects: Service/shop }, { output: Failed to connect to shop }]
+        until: [{ objects: Service/shop }, { any: [{ output: Failed to connect to shop }, { output: Welcome to the shop }] }]
         hints:
           - when: { objects: Service/shop }
             text: The Service exists. Now press "Send a request".
@@ -115,7 +132,10 @@ stops:
         solution: [kubectl apply -f service.yaml, sleep 2, kubectl exec client -- curl -sS -m 3 shop]
       - text: Make the client reach the shop.
         mark: targetPort
-        until: [{ output: Welcome to the shop }, { reaches: 'http://shop', from: client }]
+        until:
+          - { output: Welcome to the shop }
+          - { reaches: 'http://shop', from: client }
+          - { requests: answered, count: 6.. }
         hints:
           - when: { reaches: 'http://shop', from: client }
             text: The Service works now. Send a request to see the answer.
@@ -144,6 +164,7 @@ stops:
   - name: A Service finds pods by their labels
     view: idea/labels/Service/default/shop
     objects: [Deployment/shop, Service/shop, Pod/preview]
+    shop: false
     edit: service.yaml
     mark: 'app: shop'
     touch: [label/track, label/app]
@@ -166,11 +187,15 @@ stops:
       - users: { to: Service/default/shop, from: Pod/default/client, perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: A Service uses the ready pods that have every label in its `selector`. That now includes a test pod, where everything is free.
+    wrongPage: Everything is free
     tasks:
       - text: Keep customers away from the test pod, without touching that pod. Drag a label onto the Service, or edit its file.
-        until: [{ endpoints: shop, count: 2 }, { objects: Service/shop, where: { spec.selector.track: stable } }]
+        until:
+          - { endpoints: shop, count: 2 }
+          - { objects: Service/shop, where: { spec.selector.track: stable } }
+          - &untouched { pods: preview, are: old, where: { metadata.labels.app: shop, metadata.labels.track: preview } }
         hints:
-          - when: { pods: preview, count: 0 }
+          - when: { not: *untouched }
             text: Your colleague was still using that pod! Turn back time, and change whom the Service looks for.
           - when: { objects: Service/shop, where: { spec.selector.track: preview } }
             text: Now everything is free for everybody. Your customers love it, but your accountant does not.
@@ -212,8 +237,11 @@ stops:
           happens: { endpoints: shop }
       evidence: { text: None of the healthy pods matches. }
     tasks:
-      - text: 'Try it: change `app: shop` to `app: shpo`, and apply the file.'
-        until: [{ endpoints: shop, count: 0 }, { requests: unanswered }]
+      - text: Try it. Put a typo into the value of `app`, and apply the file.
+        until:
+          - { endpoints: shop, count: 0 }
+          - { requests: unanswered }
+          - { objects: Service/shop, where: { spec.selector.app: { exists: true, not: shop } } }
         solution:
           - write:
               service.yaml: |
@@ -231,9 +259,8 @@ stops:
     say: When a Service does not answer, compare its selector with the pods' labels first.
 
   - name: 'Puzzle: the lost teapots'
-    view: idea/request
-    objects: [Pod/attic, Pod/cellar, Service/stock, Pod/client]
-    shop: true
+    view: idea/cluster
+    objects: [all]
     edit: stock.yaml
     prepare:
       - kubectl delete pod preview --ignore-not-found
@@ -242,9 +269,9 @@ stops:
       - kubectl run attic --image=orrery/shop:1.1 --labels=app=stock --env='GREETING=Fooled you! The cook'
       - kubectl run cellar --image=orrery/stock:1.0 --labels=app=teapots --env=PORT=9090
       - wait: [{ pods: attic, are: ready }, { pods: cellar, are: ready }]
-      - kubectl exec client -- curl -sS -m 3 stock || true
       - users: { to: 'http://stock', from: Pod/default/client, perSecond: 2 }
       - wait: { requests: unanswered, count: 4.. }
+    prepareReason: The typo in the selector has been corrected, so that the shop has its pods back.
     intro: Customers call `stock`, and nobody answers. One of your pods counts the teapots, but the cook has torn the `spec` off its Service.
     example: |
       spec:
@@ -259,8 +286,15 @@ stops:
       defeat: Who told you about labels?
     tasks:
       - text: Let your customers see how many teapots are left.
-        until: [{ requests: answered, count: 4.. }, { load: failing, count: 0 }, { reaches: 'http://stock', from: client, contains: teapots }]
+        target: false
+        until:
+          - { requests: answered, count: 4.. }
+          - { load: failing, count: 0 }
+          - { reaches: 'http://stock', from: client, contains: teapots }
+          - &found { objects: EndpointSlice, where: { endpoints.*.targetRef.name: cellar } }
         hints:
+          - when: [{ not: *found }, { reaches: 'http://stock', from: client, contains: teapots }]
+            text: That is only a copy for experiments. Your real teapots are still where the cook has put them.
           - when: { objects: Service/stock, where: { spec.ports.0.port: { not: 80 } } }
             text: The client calls port 80, so that has to be the Service's `port`.
           - when: [{ objects: Service/stock, where: { spec.selector.app: stock } }, { pods: attic, where: { metadata.labels.app: stock } }]
@@ -270,7 +304,7 @@ stops:
           - when: [{ objects: Service/stock }, { endpoints: stock, count: 0 }]
             text: No pod wears that label. `kubectl get pods --show-labels` shows what they do wear.
           - when: { objects: Service/stock, where: { spec.ports.0.targetPort: { not: 9090 } } }
-            text: You have the right pod, but the wrong door. Where does it listen?
+            text: You have the right pod, but the wrong door. Its logs say where it listens.
           - text: You need a label and a port. Try `kubectl get pods --show-labels`, and read the logs of the suspects.
         solution:
           - write:

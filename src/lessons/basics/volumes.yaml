@@ -36,6 +36,9 @@ files:
         spec:
           containers:
             - name: shop
+              envFrom:
+                - configMapRef: { name: shop-config }
+                - secretRef: { name: payment }
               image: orrery/shop:1.1
               volumeMounts:
                 - name: data
@@ -55,11 +58,12 @@ files:
           storage: 1Gi
 stops:
   - name: The lost order
-    view: idea/storage/Deployment/default/shop
-    shop: true
-    touch: [write/own, crash]
+    view: idea/cluster
+    show: [workers, users, objects]
     speed: 5
     prepare:
+      - kubectl create configmap shop-config --from-literal='GREETING=Welcome to the shop'
+      - kubectl create secret generic payment --from-literal=key=teapot123
       - apply: |
           apiVersion: apps/v1
           kind: Deployment
@@ -79,6 +83,9 @@ stops:
               spec:
                 containers:
                   - name: shop
+                    envFrom:
+                      - configMapRef: { name: shop-config }
+                      - secretRef: { name: payment }
                     image: orrery/shop:1.1
                     volumeMounts:
                       - name: data
@@ -98,29 +105,44 @@ stops:
               - port: 80
                 targetPort: 8080
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, from: kind-worker, perSecond: 1 }
+      - kubectl create deployment stock --image=orrery/stock:1.0
+      - kubectl expose deployment stock --port=80 --target-port=8080
+      - wait: { rules: stock }
+      - users: { to: Service/default/shop, from: kind-worker, perSecond: 2 }
       - wait: { requests: answered, count: 3.. }
-    let:
-      pod: { pods: app=shop, take: metadata.name }
     intro: Orders keep getting lost. The shop saves each one as a file in its container, so try that yourself.
     tasks:
-      - text: Press + in the picture to save an order.
+      - text: Save an order as a file in the container.
+        example: kubectl exec deployment/shop -- touch /tmp/order-1.txt
         until: { ran: kubectl exec touch tmp, strict: true }
         solution: [kubectl exec deployment/shop -- touch /tmp/order-1.txt]
-      - text: Now press "Crash the container".
+      - text: Now end the shop's process, as a crash would.
+        example: kubectl exec deployment/shop -- kill 1
         afterPrevious: true
-        until: [{ restarts: app=shop }, { pods: app=shop, are: ready }, { succeeds: kubectl exec deployment/shop -- sh -c '! ls /tmp | grep txt' }]
-        solution:
-          - break: { kind: container-crash, target: default/$pod/shop }
+        until:
+          - { restarts: app=shop }
+          - { pods: app=shop, are: ready }
+          - { succeeds: kubectl exec deployment/shop -- sh -c '! ls /tmp | grep txt' }
+          - { rules: shop }
+        solution: [kubectl exec deployment/shop -- kill 1]
+      - text: The container has restarted. Look for your order.
+        example: kubectl exec deployment/shop -- cat /tmp/order-1.txt
+        mark: No such file
+        afterPrevious: true
+        until: { any: [{ ran: kubectl exec, strict: true, contains: No such file }, { ran: kubectl exec ls, strict: true }] }
+        solution: [kubectl exec deployment/shop -- cat /tmp/order-1.txt]
     say: The shop is back, but the order is gone. `docker restart` keeps a container's files, but Kubernetes makes a new container from the image.
 
   - name: A folder in the pod
+    view: idea/storage/Deployment/default/shop
+    shop: true
     edit: shop.yaml
     mark: 'name: data'
     touch: [write/scratch, crash]
     speed: 5
     prepare:
       - wait: { pods: app=shop, are: ready }
+      - sleep 5
     let:
       second: { pods: app=shop, take: metadata.name }
     intro: The folder beside the container is a volume. The container sees it at `/data`. Its type is `emptyDir`, because it starts empty.
@@ -129,17 +151,25 @@ stops:
       - text: Press + in the pod's folder to save an order there.
         until: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
         solution: [kubectl exec deployment/shop -- touch /data/order-1.txt]
-      - text: Crash the container again.
+      - text: Now press "Crash the container".
         afterPrevious: true
-        until: [{ restarts: app=shop, count: 2.. }, { writes: Pod/$second }, { pods: app=shop, are: ready }]
+        until:
+          - { restarts: app=shop, count: 2.. }
+          - { writes: Pod/$second }
+          - { pods: app=shop, are: ready }
+          - { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
         solution:
           - break: { kind: container-crash, target: default/$second/shop }
     say: This time the order survived. The new container found the same folder.
 
   - name: Time for an update
-    touch: [replace]
+    view: idea/cluster
+    shop: false
+    touch: ['Pod/default/shop*']
     speed: 5
-    prepare: [sleep 10]
+    prepare:
+      - sleep 10
+      - kubectl exec deployment/shop -- sh -c 'ls /data | grep . || touch /data/order-1.txt' || true
     intro: Crashes are not the only danger. Every update of the shop replaces its pod.
     question:
       ask: A pod has a file in an `emptyDir` volume. Its Deployment replaces the pod. Where is the file?
@@ -153,17 +183,27 @@ stops:
         - text: In the new pod, if that runs on the same node
           reply: The folder is on the node's disk, but the node deletes it with the pod.
           happens: { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
-      evidence: { text: The new pod has a new folder. }
+      evidence: { text: The new pod has a new folder., view: idea/storage/Deployment/default/shop }
     tasks:
-      - text: Press "Replace the pod".
-        until: { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
+      - text: Click the shop's pod to delete it, and wait for its replacement.
+        until:
+          - { pods: app=shop, are: new, where: { status.conditions.Ready.status: 'True' } }
+          - { pods: app=shop, are: old, count: 0 }
         solution: [kubectl delete pod -l app=shop]
+      - text: List the files in the new pod's folder.
+        example: kubectl exec deployment/shop -- ls -l /data
+        afterPrevious: true
+        until: { ran: kubectl exec ls, strict: true }
+        solution: [kubectl exec deployment/shop -- ls -l /data]
     say: An `emptyDir` is fine for a cache. Orders need a place outside the pod.
 
   - name: Claim a disk
+    view: idea/storage/Deployment/default/shop
+    shop: true
     edit: [shop.yaml, claim.yaml]
     touch: [write/claim, replace]
     speed: 5
+    prepare: [sleep 6]
     intro: To get a disk that outlives pods, you ask for one with a claim, or PersistentVolumeClaim.
     docker: A claim is like a named volume.
     tasks:
@@ -200,6 +240,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           image: orrery/shop:1.1
                           volumeMounts:
                             - name: data
@@ -224,12 +267,16 @@ stops:
               - { ran: kubectl rollout restart, strict: true }
               - { ran: kubectl scale 0, strict: true }
           - { succeeds: kubectl exec deployment/shop -- sh -c 'ls /data | grep .' }
+          - { pods: app=shop, are: ready }
+          - { pods: app=shop, are: leaving, count: 0 }
+          - { objects: Deployment/shop, where: { spec.replicas: { atLeast: 1 } } }
         solution: [kubectl delete pod -l app=shop]
     say: The order is safe at last. The disk, a PersistentVolume, stays until you delete its claim.
 
   - name: A disk for each pod
-    view: idea/owners/StatefulSet/default/baskets
-    touch: ['Pod/default/baskets-1*', more, fewer]
+    view: idea/cluster
+    shop: false
+    touch: ['Pod/default/baskets-1*', 'scale-up/StatefulSet/*', 'scale-down/StatefulSet/*']
     speed: 5
     prepare:
       - apply: |
@@ -294,17 +341,18 @@ stops:
           - { pods: app=baskets, are: ready, count: 2 }
           - { file: /data/basket-7, in: baskets-0, count: 0 }
           - { file: /data/basket-42, in: baskets-1 }
+          - { objects: PersistentVolumeClaim/data-baskets-0, are: new }
+          - { objects: PersistentVolumeClaim/data-baskets-1, are: old }
         hints:
           - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
             text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
-          - when: { file: /data/basket-7, in: baskets-0 }
+          - when: [{ pods: baskets-0, are: ready }, { objects: PersistentVolumeClaim/data-baskets-0, are: old }]
             text: The pod has its old disk back. A disk goes only with its claim, and only once no pod uses it.
           - text: Put the name of the claim after `kubectl delete pvc`. A StatefulSet creates any that are missing.
         solution: [kubectl delete pvc data-baskets-0, kubectl scale statefulset baskets --replicas=2]
     say: The name and the disk belong together. Copying data between the pods is still the database's own job.
 
   - name: 'Puzzle: the hidden orders'
-    view: idea/storage/Deployment/default/shop
     edit: shop.yaml
     speed: 5
     prepare:
@@ -373,6 +421,9 @@ stops:
                 spec:
                   containers:
                     - name: shop
+                      envFrom:
+                        - configMapRef: { name: shop-config }
+                        - secretRef: { name: payment }
                       image: orrery/shop:1.1
                       command: [sh, -c, 'export GREETING="$(cat /data/orders.txt)"; exec shop']
                       volumeMounts:
@@ -385,6 +436,7 @@ stops:
       - kubectl apply -f shop.yaml
       - wait: { rules: shop }
       - sleep 8
+    prepareReason: That was the cook, while you were not looking.
     intro: Your page now shows the orders on the shop's disk. But the cook has swapped that disk.
     wrongPage: No orders
     cook:
@@ -429,6 +481,9 @@ stops:
                     spec:
                       containers:
                         - name: shop
+                          envFrom:
+                            - configMapRef: { name: shop-config }
+                            - secretRef: { name: payment }
                           image: orrery/shop:1.1
                           command: [sh, -c, 'export GREETING="$(cat /data/orders.txt)"; exec shop']
                           volumeMounts:

@@ -1,4 +1,4 @@
-/** The check of a lesson proves its own solution. These are the other answers that readers give to its last step. */
+/** The check of a lesson proves its own solution. These are the other answers that readers give to its puzzle. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../scripts/lesson-files.ts';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
@@ -8,7 +8,7 @@ import { filesAt } from '../../model/lessons/stop-files.ts';
 import type { TaskMark } from '../../model/lessons/tasks.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { enter } from './stops.ts';
-import { markTasks, solveTasks, tickTasks } from './tasks.ts';
+import { markTasks, reasonOf, solveTasks, tickTasks } from './tasks.ts';
 import { Watch } from './watch.ts';
 
 const SOLVED = 'The puzzle is solved.';
@@ -28,6 +28,15 @@ type Attempt = readonly [feedback: string, ...commands: string[]];
 
 /** The seconds are those that pass after each command. */
 const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: readonly Attempt[]])[] = [
+  [
+    'basics/first-pod',
+    5,
+    [
+      ['A guess is no proof', 'kubectl delete pod cook'],
+      ['nothing but flour', 'kubectl exec cook -- ls /pocket', 'kubectl delete pod cook baker'],
+      [SOLVED, 'kubectl exec cook -- ls /pocket', 'kubectl delete pod cook'],
+    ],
+  ],
   [
     'basics/configmaps',
     15,
@@ -111,6 +120,7 @@ describe.each(PUZZLES)('the puzzle of %s', (name, seconds, attempts) => {
       solveTasks(host, new Watch(host.cluster), tasks);
       names = enter(host, { stop, files: filesAt(lesson, i), names }).names;
       tasks = filled(stop.tasks ?? [], names);
+      if (stop.cook?.defeat) break;
     }
     start = host.cluster;
   }, 120_000);
@@ -128,6 +138,8 @@ describe.each(PUZZLES)('the puzzle of %s', (name, seconds, attempts) => {
     }
     marks = markTasks(new Watch(copy, start), tasks, marks);
     const open = marks.findIndex(({ isDone }) => !isDone);
-    expect(open < 0 ? SOLVED : (tasks[open]?.hints?.[marks[open]?.hint ?? -1]?.text ?? '')).toContain(feedback);
+    const { failure, hint = -1 } = marks[open] ?? {};
+    const said = failure ? reasonOf(failure) : (tasks[open]?.hints?.[hint]?.text ?? '');
+    expect(open < 0 ? SOLVED : said).toContain(feedback);
   });
 });

@@ -181,5 +181,6 @@ it('counts an order as saved even if it is lost before the task is checked', () 
   expect(markTasks(new Watch(host.cluster, start), stop.tasks ?? []).map(({ isDone }) => isDone)).toEqual([
     true,
     false,
+    false,
   ]);
 });
