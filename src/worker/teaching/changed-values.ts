@@ -13,6 +13,10 @@ const LEAVES_CHOICE = /at most|up to|such as|for example|höchstens|zum Beispiel
 const asWord = (value: string): RegExp =>
   new RegExp(`(?<![\\w./-])${value.replace(/[^\w]/g, '\\$&')}(?![\\w/-]|[.:]\\w)`, 'g');
 
+/** An ordinary word may be in a sentence by chance, so it counts only as code. */
+export const isSpelledOut = (text: string, value: string): boolean =>
+  asWord(value).test(/^[a-z]+$/.test(value) ? (text.match(/`[^`]+`|=\S+/g)?.join(' ') ?? '') : text);
+
 function otherThan({ path, value }: Field): string {
   const text = String(value);
   if (path.endsWith('.image')) return text.replace(/:[^/]*$/, ':latest');
@@ -25,14 +29,10 @@ export function changedValuesIn(
   solved: SimulatedCluster,
 ): WrongWay[] {
   const written = solution.flatMap(textsOf).join('\n');
-  const code = text.match(/`[^`]+`/g)?.join(' ') ?? '';
   const versions = versionsIn(before, solved);
   const names = new Set(versions.map(({ object }) => object.metadata.name));
   const isAsked = (value: string): boolean =>
-    value !== '' &&
-    !names.has(value) &&
-    asWord(value).test(written) &&
-    asWord(value).test(/\d/.test(value) ? text : code);
+    value !== '' && !names.has(value) && asWord(value).test(written) && isSpelledOut(text, value);
   const isOpen = AT_LEAST.test(text) || LEAVES_CHOICE.test(text);
   const ways = new Map<string, WrongWay>();
   for (const { object, old, which } of versions)

@@ -66,7 +66,7 @@ export const isPutToTest = (first: readonly Step[], second: readonly Step[]): bo
   first.some((step) => /^kubectl exec .* -- .*(\btouch |>)/.test(String(step))) &&
   second.some((step) => /^kubectl (delete pod|rollout restart)/.test(String(step)));
 
-/** All pods of an app are deleted at once, where the solution evicts them from one node. */
+/** All pods of an app are deleted at once, where the solution evicts them from one node. A budget or the text has to ask for the app. */
 export function hurriedDrainsOf(
   { text, until, solution }: Task,
   before: SimulatedCluster,
@@ -74,8 +74,9 @@ export function hurriedDrainsOf(
 ): WrongWay[] {
   const node = solution.map(drainedBy).find(Boolean);
   if (node === undefined) return [];
+  const hasBudget = before.list('PodDisruptionBudget').length > 0;
   return workloadsConcerned(before, solved)
-    .filter(({ object }) => isNamedIn(text, object) || isCountedBy(until, object))
+    .filter(({ object }) => isNamedIn(text, object) || (hasBudget && isCountedBy(until, object)))
     .map(({ object }): WrongWay => {
       const { pods, namespace } = podsOfWorkload(object);
       const deletion = `kubectl delete ${targetOf({ objects: 'pods', namespace })} -l ${pods}`;

@@ -116,7 +116,8 @@ it('a goal that a bare pod meets is found', () => {
   };
   const [{ kind, part = '' } = {}] = doubtsIn(lessonWith({ name: 'Fix', prepare, goal }));
   expect(kind).toBe('imitated');
-  expect(doubtsIn(lessonWith({ name: 'Fix', prepare, goal: { ...goal, also: load(part) } }))).toEqual([]);
+  const left = doubtsIn(lessonWith({ name: 'Fix', prepare, goal: { ...goal, also: load(part) } }));
+  expect(left).toMatchObject([{ kind: 'wrong-fix', passedBy: [{ what: 'pods-edited' }] }]);
 });
 
 it('a reboot starts a kubelet that a fault has stopped', () => {

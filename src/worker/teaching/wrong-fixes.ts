@@ -4,7 +4,7 @@ import type { WrongWork } from '../../model/lessons/calls.ts';
 import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
 import { Watch } from '../lessons/watch.ts';
 import { copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
-import { changedValuesIn } from './changed-values.ts';
+import { changedValuesIn, isSpelledOut } from './changed-values.ts';
 import { versionsIn, workloadsConcerned } from './differences.ts';
 import { evidenceDeletedIn } from './evidence.ts';
 import { disposalsIn, removalsFor } from './lazy-work.ts';
@@ -84,7 +84,9 @@ function waysOf(task: Task, before: SimulatedCluster, solved: SimulatedCluster):
     .map((way) => ({ ...way, attempts: way.attempts.slice(0, 1) }));
   // A text that names an object does not ask for its name as a value.
   const names = versionsIn(before, solved).map(({ object }) => object.metadata.name);
-  const slips = slipsIn(task, before, {}).filter(({ work }) => work.what !== 'value' || !names.includes(work.right));
+  const slips = slipsIn(task, before, {}).filter(
+    ({ work }) => work.what !== 'value' || (isSpelledOut(task.text, work.right) && !names.includes(work.right)),
+  );
   return [
     [
       'symptom',
