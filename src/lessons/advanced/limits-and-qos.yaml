@@ -196,6 +196,7 @@ stops:
                       envFrom:
                         - configMapRef: { name: shop-config }
                         - secretRef: { name: payment }
+      - sleep 30
       - wait: { not: { objects: Node/kind-worker, where: { spec.taints: { has: { key: node.kubernetes.io/memory-pressure } } } } }
     prepareReason: The report has finished, and the shop gets its Deployment back.
     intro: The report is done, and the shop is still closed. It uses 0.6 CPUs and 350 MiB. A smaller app reserves its share like this.
