@@ -90,13 +90,14 @@ stops:
     '{ pods: app=cart, node: kind-worker, count: 0 }',
   ]);
   // The task does not name the target port, so any will do.
-  expect(doubts.map(({ passedBy }) => passedBy?.map(({ wrong }) => wrong))).toEqual([
+  expect(doubts.map(({ passedBy }) => passedBy?.map(({ what, wrong }) => wrong || what))).toEqual([
     ['httpd:2.4', '2'],
     ['81'],
-    ['kubectl delete deployment/cart', 'kubectl delete deployment/web'],
+    ['kubectl delete deployment/cart', 'kubectl delete deployment/web', 'pods-deleted'],
   ]);
   expect(doubts[0]?.tighter).toContain('objects: Deployment/$app');
-  expect(doubtsOf(doubts.map(({ tighter = '' }) => tighter))).toEqual({ doubts: [] });
+  const suggested = doubts.map(({ tighter, additions = [] }) => [tighter, ...additions].join(', '));
+  expect(doubtsOf(suggested)).toEqual({ doubts: [] });
 });
 
 it('a Service that never answers, a cordon and a grant of everything get conditions that catch them', () => {
