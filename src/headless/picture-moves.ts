@@ -3,6 +3,7 @@ import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { loadAllParts } from '../engine/parts.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import { filled, type Lesson, objectsAt, shownAt, type Task, viewAt } from '../model/lessons/lesson.ts';
+import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { filesAt } from '../model/lessons/stop-files.ts';
 import { isForPicture, type TaskMark } from '../model/lessons/tasks.ts';
 import { variablesOf } from '../model/lessons/variation.ts';
@@ -52,8 +53,14 @@ export async function movesOf(lesson: Lesson, seed = 1): Promise<StopMoves[]> {
     names = enter(host, { stop, files, names }).names;
     const tasks = filled(stop.tasks ?? [], names);
     if (stop.touch && stop.tasks) {
-      const view = await loadView(filled(viewAt(lesson, i) ?? '', names));
-      const guided = { touch: stop.touch === true ? ['*'] : stop.touch, hasNote: false, isSilent: false };
+      const address = filled(viewAt(lesson, i) ?? '', names);
+      const view = await loadView(address);
+      const guided = {
+        touch: stop.touch === true ? ['*'] : stop.touch,
+        hasNote: false,
+        isSilent: false,
+        isBesideTask: isLessonMap(address),
+      };
       const draw: Draw = ({ cluster, state }, choices) => {
         cluster.publish();
         const focus = { guided, choices: { ...stop.choices, ...choices }, only: shownAt(lesson, i), isLive: true };

@@ -189,7 +189,7 @@ stops:
         solution: [kubectl logs waiter, kubectl exec cook -- ls /pocket]
       - text: Those are your coins! Remove the thief's pod, and no other.
         afterPrevious: true
-        until: [{ pods: cook, count: 0 }, { pods: baker, are: old }, { pods: waiter, are: old }, { pods: shop }]
+        until: [{ objects: Pod/cook, count: 0 }, { pods: baker, are: old }, { pods: waiter, are: old }, { pods: shop }]
         hints:
           - *baker
           - *waiter

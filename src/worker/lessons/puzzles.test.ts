@@ -101,7 +101,8 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
       ['more than four', target(50)],
       ['less than a tenth', target(95)],
       ['all ten', edit('autoscaler.yaml', 's/maxReplicas: 10/maxReplicas: 4/'), target(1)],
-      [SOLVED, target(90)],
+      // Three pods need minutes to work off the queue.
+      [SOLVED, target(90), 'kubectl get hpa'],
       [SOLVED, target(1), target(70)],
     ],
   ],

@@ -5,7 +5,7 @@ import { LessonError, type StopData } from '../../model/lessons/calls.ts';
 import { type Condition, filled, GOAL_SECONDS, type Goal, type Step, type Task } from '../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../model/lessons/tasks.ts';
 import { markExam } from '../lessons/exams.ts';
-import { hasFields } from '../lessons/fields.ts';
+import { fieldAt, hasFields } from '../lessons/fields.ts';
 import { streakOf } from '../lessons/goals.ts';
 import { exercisesOf, followInvariants } from '../lessons/invariants.ts';
 import { lessonHostOf, PATIENCE_MS, Performer } from '../lessons/performer.ts';
@@ -67,7 +67,7 @@ const isStarting = (pod: KubernetesObject): boolean =>
     'status.conditions.Ready.status': 'False',
     'status.phase': { oneOf: ['Pending', 'Running'] },
     'status.containerStatuses.*.lastState.terminated': { exists: false },
-  }) && !/Err|BackOff/.test(JSON.stringify(pod.status));
+  }) && !/Err|BackOff/.test(JSON.stringify(fieldAt(pod, 'status')));
 
 /** Whether to stop waiting after an attempt's last step: a command is still missing, or no pod has been starting for `calmMs`. */
 function hopelessness(watch: Watch, conditions: readonly Condition[], calmMs = SPREADS_MS): () => boolean {
