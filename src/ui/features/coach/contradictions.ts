@@ -1,8 +1,7 @@
 /** Which differences from a lesson's script matter to its sentences, and what is said about them. */
-import english from '../../../languages/en/coach.json';
 import type { Difference } from '../../../model/lessons/comparison.ts';
 import type { Stop } from '../../../model/lessons/lesson.ts';
-import { TEXT } from './text.ts';
+import { ENGLISH_WORDS_FOR, TEXT } from './text.ts';
 
 export type Passage = 'opening' | 'ending';
 
@@ -27,9 +26,8 @@ export function mentions(text: string, words: readonly string[]): boolean {
   return new RegExp(`(?<![\\p{L}\\d]|\\d\\.)(${forms.join('|') || '(?!)'})(?![\\p{L}\\d]|\\.\\d)`, 'iu').test(text);
 }
 
-/** A teacher's lesson may be in English on a page that is not. */
-const wordsFor = (topic: keyof typeof english.wordsFor, place = 0): string[] =>
-  [english.wordsFor[topic], TEXT.wordsFor[topic]].flatMap((lists) => lists.split('; ')[place]?.split(', ') ?? []);
+const wordsFor = (topic: keyof typeof ENGLISH_WORDS_FOR, place = 0): string[] =>
+  [ENGLISH_WORDS_FOR[topic], TEXT.wordsFor[topic]].flatMap((lists) => lists.split('; ')[place]?.split(', ') ?? []);
 
 /** Whether the stop's picture, conditions, commands or sentences name the object. */
 export const isAbout = (stop: Stop, name: string): boolean =>
