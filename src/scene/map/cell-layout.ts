@@ -83,7 +83,7 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
   const singles = [...groupBy(pods, (one) => (takesRoom(one.pod) ? one.key : lookOf(one))).values()];
   if (singles.length <= MOST_SINGLE) {
     if (hasAddresses && !style.isFolded)
-      yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), group[0].pod.status?.podIP));
+      yield singles.map((group) => withCaptions(group, size, nameOf(group[0]), addressOf(group[0])));
     for (const each of [size, medium, ...(style.isFolded ? [small] : [])])
       yield singles.map((group) => withCaptions(group, each, nameOf(group[0])));
     for (const each of style.keepsTiles && !style.isBeside ? [medium, Math.min(size, 40)] : []) {
@@ -110,6 +110,10 @@ function* arrangements(pods: readonly ShownPod[], style: CellStyle): Generator<I
 /** The end of a generated name, and otherwise the name. */
 const ownNameOf = ({ key }: ShownPod): string =>
   shorten(shortPodName(key).replace('…', ''), { size: SMALL, isBold: true }, 136, true);
+
+/** A deleted pod has left the rules, and the API server's cards speak of it by name. */
+const addressOf = ({ pod }: ShownPod): string | undefined =>
+  pod.metadata.deletionTimestamp ? undefined : pod.status?.podIP;
 
 const nodeOf = ({ pod }: ShownPod): string =>
   TEXT.pod.on(shorten(shortHost(pod.spec.nodeName ?? ''), { size: SMALL, isBold: true }, 110, true));

@@ -86,7 +86,8 @@ function objectOutline(real: Box, key: string, scale: number): Box {
   const area = rect(0, 0, real.width / scale, real.height / scale);
   const { y } = centre(area);
   const title = `${kind} ${name}`;
-  const [label, width] = [PLAIN.target.object(title), area.width - 40];
+  const label = PLAIN.target.object(title);
+  const width = area.width - 40;
   const hasFlag = widestOf([label]) <= width;
   const shown = real.marks.flatMap((mark) => (mark.type === 'text' ? { ...mark, colour: BRAND } : []));
   const frame = box(area, { ...OUTLINE, radius: kind === 'Service' ? 17 : 8 });

@@ -79,7 +79,9 @@ class StopComparison {
 
   private atEnd(cluster: SimulatedCluster): Difference[] {
     const { start } = this.own;
-    const [stop, end, watch] = [stopIn(this.own), this.script.end(), new Watch(cluster, start)];
+    const stop = stopIn(this.own);
+    const end = this.script.end();
+    const watch = new Watch(cluster, start);
     const against = (other: SimulatedCluster): Map<string, Difference> =>
       differencesOf({ cluster, start }, { cluster: other, start: this.script.start });
     const differences = end && against(end);
@@ -93,7 +95,8 @@ class StopComparison {
   }
 
   private readonly doesAnswerLast = once((): boolean => {
-    const [copy, answer] = [this.script.end()?.fork(), answerOf(stopIn(this.script))];
+    const copy = this.script.end()?.fork();
+    const answer = answerOf(stopIn(this.script));
     if (copy === undefined || [answer].flat().some((one) => one?.seconds !== undefined || one?.latest)) return false;
     copy.advance(LASTING_MS);
     return new Watch(copy, this.script.start).holds(answer);
@@ -104,7 +107,8 @@ class StopComparison {
 function latest<Value>(): (history: History, key: unknown, make: () => Value) => Value {
   const kept = new WeakMap<History, { readonly key: string; readonly value: Value }>();
   return (history, parts, make) => {
-    const [known, key] = [kept.get(history), JSON.stringify(parts)];
+    const known = kept.get(history);
+    const key = JSON.stringify(parts);
     const value = known?.key === key ? known.value : make();
     stopIfPartMissed();
     kept.set(history, { key, value });

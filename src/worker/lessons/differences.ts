@@ -10,7 +10,8 @@ export interface Moment {
   readonly start: SimulatedCluster;
 }
 
-const [LOOKS, LOOK_EVERY_MS] = [6, 4_000];
+const LOOKS = 6;
+const LOOK_EVERY_MS = 4_000;
 /** So many requests can be lost by chance when a pod stops. */
 const FEW_REQUESTS = 3;
 /** These change without anybody's act. */
@@ -37,7 +38,8 @@ function agree(expected: Observation | undefined, found: Observation | undefined
 
 /** By the ids of the observations. */
 export function differencesOf(own: Moment, script: Moment): Map<string, Difference> {
-  const [found, expected] = [observe(own.cluster, own.start), observe(script.cluster, script.start)];
+  const found = observe(own.cluster, own.start);
+  const expected = observe(script.cluster, script.start);
   // The script may end just before its users recover, so an outage is compared with what follows.
   const isOutage = ({ what, value }: Observation): boolean => what === 'served' && value !== 'all';
   let open = [...expected].filter(([id, one]) =>

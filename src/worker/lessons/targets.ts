@@ -28,7 +28,8 @@ export function targetsOf(start: SimulatedCluster, { stop, names }: StopData): T
   const stages = solvedFrom(start, tasks)?.stages;
   const given = [stop.intro, stop.example, ...editedIn(stop).map((name) => start.laptopFile(name))].join(' ');
   return tasks.map((task, i) => {
-    const [before, after] = [stages?.[i], stages?.[i + 1]?.fork()];
+    const before = stages?.[i];
+    const after = stages?.[i + 1]?.fork();
     if (task.target === false || before === undefined || after === undefined) return NO_TARGET;
     after.advance(SCHEDULED_WITHIN_MS);
     return targetOf(task, given, before, after);
@@ -49,7 +50,8 @@ function targetOf(task: Task, given: string, before: SimulatedCluster, after: Si
   const workloads = objectsIn(after, KEEP_PODS)
     .filter((one) => drawn.has(keyIn(one)))
     .flatMap((workload): WantedPods[] => {
-      const [had, pods] = [placedPods(before, workload), placedPods(after, workload)];
+      const had = placedPods(before, workload);
+      const pods = placedPods(after, workload);
       // The extra pods of a rollout are not what anybody has asked for.
       const wanted = pods.slice(0, Number(fieldAt(workload, 'spec.replicas') ?? pods.length));
       const isAskedFor = wanted.length > had.length || (needsNodes && nodesOf(wanted) !== nodesOf(had));

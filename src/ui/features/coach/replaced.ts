@@ -25,7 +25,8 @@ export function noteOnReplaced(stop: Stop, visits: readonly Visit[], isHomework 
   const { replacedFile, removed, changed } = visits.at(-1) ?? {};
   if (isHomework)
     return earlier.at(-1)?.marks && !stop.cook && (replacedFile ?? removed) ? TEXT.preparedCluster : undefined;
-  const [gone, other] = [listOf(removed), listOf(changed)];
+  const gone = listOf(removed);
+  const other = listOf(changed);
   const file = !isPuzzle && earlier.some(({ made, isSkipped }) => made && !isSkipped) && replacedFile;
   const overwritten = [file && `\`${file}\``, other].filter(Boolean).join(', ');
   const losses = [gone && TEXT.prepared.removed(gone), overwritten && TEXT.prepared.changed(overwritten)].filter(

@@ -51,7 +51,8 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
   if (question === undefined) return ON_SCRIPT;
   const { opening, ending, inherited, names, made } = await call(session, 'compare', question);
   const state = lessonStore(session).getState();
-  const [visit, written] = [state.visits[state.index], state.lesson?.stops[state.index]];
+  const visit = state.visits[state.index];
+  const written = state.lesson?.stops[state.index];
   if (!visit || !written || state.isBusy || state.lesson !== asked.lesson || placeOf(state) !== placeOf(asked))
     return PENDING;
   // A live variable is true by itself, so the sentences are judged without its value.

@@ -20,7 +20,10 @@ export function Targets({
   onPlug,
   onChoose,
 }: Controls & { readonly boxes: readonly Box[] }): ReactNode {
-  return boxes.map(({ id, label, action, x, y, width, height }) => {
+  return boxes.map((box) => {
+    const { id, label, action } = box;
+    // A node is chosen anywhere in its column.
+    const { x, y, width, height } = boxes.find((one) => one.id === `tray/${id}`) ?? box;
     const option = options.find((one) => one.id === id && one.caption === undefined);
     const isPlug = id.startsWith('plug/') && action !== undefined;
     return (

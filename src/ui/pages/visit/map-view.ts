@@ -25,7 +25,10 @@ export function mapView({ step, trail, cut, detour }: TourState): View {
   const actors = actor === undefined || detour ? [] : [actor === 'kubelet' ? `kubelet@${node}` : actor];
   return (state, { answers }, room) => {
     const focus: Focus = {
-      ...{ answers, only, isLive: true, commandsFrom: cut?.at },
+      answers,
+      only,
+      isLive: true,
+      commandsFrom: cut?.at,
       without: (['system', 'entrances', 'workloads', 'kube-proxy'] as const).filter((part) => !only.includes(part)),
       choices: { layers: layersAt(step).join(), names: 'short', nodes: 'named' },
       guided: { touch: workersOf(state).map((one) => `plug/${one}`), hasNote: false, isSilent: false, isInFrame: true },
@@ -50,8 +53,15 @@ const narrowMap =
   (step: Step): View =>
   (state, focus, size) => {
     const { scene, drawing } = compactMap(state, focus, size, {
-      ...{ layers: layersAt(step), nodes: workersOf(state), agents: ['kube-proxy', 'kubelet'] },
-      ...{ shows: () => true, remarksOn: () => [], footnotes: [], readings: [], nodeLines: 0, versions: {} },
+      layers: layersAt(step),
+      nodes: workersOf(state),
+      agents: ['kube-proxy', 'kubelet'],
+      shows: () => true,
+      remarksOn: () => [],
+      footnotes: [],
+      readings: [],
+      nodeLines: 0,
+      versions: {},
     });
     return { ...scene, table: tableOf(drawing.sheet, drawing.contents, drawing.layout) };
   };

@@ -6,7 +6,9 @@ import { isFast, partsAt, type Step } from './steps.ts';
 
 export function openingView(step: Step): View {
   const choices = {
-    ...{ names: 'plain', nodes: 'named', street: 'endless' },
+    names: 'plain',
+    nodes: 'named',
+    street: 'endless',
     ...(step !== 'start' && { 'tried/plug': 'yes' }),
     ...(isFast(step) && { hurried: 'yes' }),
   };

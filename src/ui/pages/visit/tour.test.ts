@@ -18,7 +18,9 @@ import { type Bookmark, Tour } from './tour.ts';
 import { turnAt } from './turns.ts';
 
 const recording: RecordedVisit = JSON.parse(JSON.stringify(record()));
-const [ONE, TWO, THREE] = ['kind-worker', 'kind-worker2', 'kind-worker3'];
+const ONE = 'kind-worker';
+const TWO = 'kind-worker2';
+const THREE = 'kind-worker3';
 let live: Session;
 
 vi.stubGlobal('document', { addEventListener: () => {}, querySelector: () => null });
@@ -107,7 +109,9 @@ async function expectTrueWords(tour: Tour): Promise<void> {
   );
   const shops = (keys: readonly string[]): number => keys.filter((key) => key.includes('/shop-')).length;
   expect({
-    ...{ ...outage, step, unnoticed: outage.unnoticed.length },
+    ...outage,
+    step,
+    unnoticed: outage.unnoticed.length,
     endpoints: countEndpoints(mirror, 'Service/default/shop').ready,
     rules: trees.map((all) => all?.[0]?.pickers[0]?.endpoints.length),
     pods: shops(mirror.keysOfKind('Pod')),
