@@ -33,9 +33,9 @@ export function shopWindow(
     });
   } else if (shop !== undefined) {
     const { pleased, shown } = shop;
-    sheet.backdrop('street', street(rect(0, 0, 800, 144), pleased, true));
-    addBrowser(sheet, rect(hasFaces ? 254 : 330, 19, 320, 120), shown, 'version');
     const words = verdict(point(hasFaces ? 238 : 310, 68), shop, { width: 216, size: 23, align: 'end' });
+    sheet.backdrop('street', street(rect(0, 0, 800, 144), pleased, true, words));
+    addBrowser(sheet, rect(hasFaces ? 254 : 330, 19, 320, 120), shown, 'version');
     sheet.add('customers', [hasFaces && customers(point(670, 105), pleased), words], { label: verdictText(shop) });
   }
   const size = isSlim ? { width: 442, height: 62 } : { width: 800, height: 146 };

@@ -1,10 +1,9 @@
 /** The words on an arrow, which say how its two cards are related. */
 import { BAD, SOFT } from '../kit/colours.ts';
-import { bottom, inset, pathOf, pointAt, type Rect, right } from '../kit/geometry.ts';
+import { bottom, inset, overlaps, pathOf, pointAt, type Rect, right } from '../kit/geometry.ts';
 import { around, boundsOf, shifted } from '../kit/sheet/marks.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 import { uncut, words } from './card.ts';
-import { overlaps } from './highlight.ts';
 import type { Route } from './routes.ts';
 import { WORDS } from './text.ts';
 

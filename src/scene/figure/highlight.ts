@@ -1,7 +1,7 @@
 /** Finds the parts that an author names, and outlines or hides them. */
 import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
-import { bottom, centre, inset, type Rect, rect, right } from '../kit/geometry.ts';
+import { bottom, centre, inset, overlaps, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';
 import { boundsOf, box, placed } from '../kit/sheet/marks.ts';
 import type { FigureScene } from './index.ts';
@@ -112,9 +112,6 @@ function partSaying(whole: Box, written: string): Box | undefined {
     .sort((one, other) => one.width * one.height - other.width * other.height);
   return { ...whole, marks: card ? [card] : own };
 }
-
-export const overlaps = (one: Rect, other: Rect): boolean =>
-  one.x < right(other) && other.x < right(one) && one.y < bottom(other) && other.y < bottom(one);
 
 /** The colour of an app or a component, where a box has one. What has failed stays red when it is pointed out. */
 export function tintOf(marks: readonly Mark[]): Colour {

@@ -16,6 +16,9 @@ export const centre = ({ x, y, width, height }: Rect): Point => ({ x: x + width 
 export const right = ({ x, width }: Rect): number => x + width;
 export const bottom = ({ y, height }: Rect): number => y + height;
 
+export const overlaps = (one: Rect, other: Rect): boolean =>
+  one.x < right(other) && other.x < right(one) && one.y < bottom(other) && other.y < bottom(one);
+
 /** A line of straight pieces, measured once, so that dots can be put on it every frame. */
 export interface Path {
   readonly points: readonly Point[];

@@ -1,7 +1,7 @@
 /** The scenery behind the shop and its customers. */
 import { mix, OUTLINE, SURFACE } from '../colours.ts';
-import { bottom, centre, type Point, point, type Rect, rect, right } from '../geometry.ts';
-import { around, box, type Drawing, disc, line, ornament, shifted } from './marks.ts';
+import { bottom, centre, overlaps, type Point, point, type Rect, rect, right } from '../geometry.ts';
+import { around, boundsOf, box, type Drawing, disc, line, ornament, shifted } from './marks.ts';
 
 const [SKY, SUN, LEAVES, BARK] = ['#4aa8f0', '#ffd35c', '#4fbf7f', '#a9784f'];
 const STORM = '#66758c';
@@ -14,9 +14,9 @@ const [FURTHER, PLOT] = [10, 88];
 
 /**
  * It rains while no customer is served, and the sun shines while all are. An endless street and its sky reach far beyond
- * the area, and the page cuts them off.
+ * the area, and the page cuts them off. No cloud or tree stands behind `words`.
  */
-export function street(area: Rect, percent: number, isEndless = false): Drawing {
+export function street(area: Rect, percent: number, isEndless = false, words?: Drawing): Drawing {
   const { x, y, width, height } = area;
   const isTall = height > TALL;
   const [ground, unit] = [bottom(area) - 8, Math.min(1.45, height / 160, width / 480)];
@@ -44,9 +44,11 @@ export function street(area: Rect, percent: number, isEndless = false): Drawing 
     hasSun && disc(point(right(area) - 84 * unit, y + 34 * unit), 22 * unit, { fill: SUN }),
     heights.map((one, i) => house(rect(x + 12 + i * pitch, ground - one, pitch - 6, one + 4), i, isTall ? 1 : 0.5)),
     further.toReversed(),
-    cloud(point(x + 60 * unit, y + 28 * unit), unit, isWet),
-    cloud(point(right(area) - 56 * unit, y + 46 * unit), unit, isWet),
-    [x + 26 * unit, right(area) - 26 * unit].map((at) => tree(point(at, ground), unit)),
+    [
+      cloud(point(x + 60 * unit, y + 28 * unit), unit, isWet),
+      cloud(point(right(area) - 56 * unit, y + 46 * unit), unit, isWet),
+      ...[x + 26 * unit, right(area) - 26 * unit].map((at) => tree(point(at, ground), unit)),
+    ].filter((one) => !overlaps(boundsOf(one), boundsOf(words))),
     box(rect(sky.x, ground, sky.width, 10), { fill: OUTLINE }),
   ]);
 }

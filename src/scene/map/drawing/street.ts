@@ -45,11 +45,12 @@ export function addStreet(map: MapDrawing, area: Rect): void {
     ? cornerIn(area)
     : streetIn(area, layout.forksAbove === true);
   const isEndless = sheet.choice('street') === 'endless' || guided?.isBesideTask;
-  if (hasScenery && !figure) sheet.backdrop('street', street(area, front.pleased, isEndless), { area });
+  const said = verdict(words, front, style);
+  if (hasScenery && !figure) sheet.backdrop('street', street(area, front.pleased, isEndless, said), { area });
   if (isCorner) addSmallShop(sheet, shop, front);
   else if (area.height < HEIGHT.window) addPage(sheet, shop, front.shown);
   else addBrowser(sheet, shop, front.shown);
-  sheet.add('users', [customers(people, front.pleased, scale), verdict(words, front, style)], {
+  sheet.add('users', [customers(people, front.pleased, scale), said], {
     area,
     label: verdictText(front),
     selects: guided ? undefined : { type: 'ghost', component: 'users' },
