@@ -248,7 +248,7 @@ stops:
           - { pods: app=berlin, are: ready, count: 2 }
           - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
         hints:
-          - when: { objects: Deployment/shop-operator }
+          - when: [{ objects: Deployment/shop-operator }, { pods: all, are: new }]
             text: The operator's pod is starting. Watch the picture.
         solution: [kubectl apply -f operator.yaml]
       - text: Read what it has done.

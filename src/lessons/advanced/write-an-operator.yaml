@@ -210,7 +210,7 @@ stops:
           - { pods: app=berlin, are: ready }
           - { objects: Deployment/berlin, where: { metadata.ownerReferences.0.kind: Shop } }
         hints:
-          - when: { objects: Deployment/berlin }
+          - when: [{ objects: Deployment/berlin }, { pods: all, are: new }, { pods: all, where: { status.containerStatuses.0.state.waiting.reason: { oneOf: [ErrImagePull, ImagePullBackOff, CrashLoopBackOff] } }, count: 0 }]
             text: The Deployment exists, and its pod is starting.
           - text: 'The last line of `sync` becomes `return { children: [deployment] };`.'
         solution:

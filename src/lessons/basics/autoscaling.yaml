@@ -118,7 +118,7 @@ stops:
         hints:
           - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.maxReplicas: { below: 5 } } }
             text: This rush needs more pods than that. Set `maxReplicas` back to 6.
-          - when: { objects: HorizontalPodAutoscaler/shop }
+          - when: { objects: HorizontalPodAutoscaler/shop, where: { spec.scaleTargetRef.name: shop, spec.metrics.0.resource.target.averageUtilization: { atMost: 90 } } }
             text: The autoscaler is at work. It adds pods in steps, and measures again after each.
         solution: [kubectl apply -f autoscaler.yaml]
     say: The shop has grown by itself. This is a HorizontalPodAutoscaler, or HPA.

@@ -243,7 +243,7 @@ stops:
             text: That is your shop under her name. She needs the image `nginx:1.27`.
           - when: { objects: Deployment/baker, where: { spec.template.spec.containers.0.image: { not: 'nginx:1.27' } } }
             text: She asked for exactly the image `nginx:1.27`.
-          - when: { objects: Deployment/baker, where: { spec.replicas: { not: 2 } } }
+          - when: { objects: Deployment/baker, where: { spec.replicas: { not: 2 }, status.readyReplicas: { atLeast: 1 } } }
             text: It works, but she asked for two pods.
           - text: '`spec` has three parts. `replicas` says how many pods, `selector` says which label they have, and `template` describes one pod with that label.'
         solution:
@@ -295,7 +295,7 @@ stops:
           - { objects: Deployment/shop }
           - { pods: app=experiment, are: leaving, count: 0 }
         hints:
-          - when: { pods: app=experiment, are: new }
+          - when: [{ pods: app=experiment, are: new }, { objects: Deployment/experiment, where: { spec.replicas: 4 } }]
             text: They keep coming back, because the Deployment still wants four.
           - text: The verb is `delete`, the type is `deployment`, and the name is `experiment`.
         solution: [kubectl delete deployment experiment]

@@ -223,9 +223,9 @@ stops:
         until:
           - { pods: app=shop, are: ready, where: { spec.containers.0.image: { contains: orrery/shop } } }
           - { requests: answered, count: 14.. }
-          - &repaired { file: shop.yaml, contains: [Pod, orrery/shop] }
+          - { file: shop.yaml, contains: [Pod, orrery/shop] }
         hints:
-          - when: [{ endpoints: shop }, { not: *repaired }]
+          - when: [{ endpoints: shop }, { any: [{ file: shop.yaml, contains: Pot }, { file: shop.yaml, contains: orrery/soup }] }]
             text: A pod is running, but the cook's changes are still in your file. The next apply would fail again.
           - when: { output: 'no matches for kind "Pot"', latest: true }
             text: Only a cook would run a shop in a Pot. The cluster has never heard of one.
@@ -233,6 +233,8 @@ stops:
             text: A running pod cannot get new variables. How did you put up your sign?
           - when: { pods: shop, where: { spec.containers.0.image: { contains: soup } } }
             text: The file is accepted, but the pod does not start. What is the node trying to download?
+          - when: [{ pods: shop, are: ready }, { pods: shop, where: { spec.containers.0.image: { contains: orrery/shop } }, count: 0 }]
+            text: The pod runs, but it is not your shop. That needs the image `orrery/shop:1.1`.
           - when: { pods: shop, are: ready, where: { spec.containers.0.env.PORT.value: { exists: true, not: '8080' } } }
             text: Two found! The pod runs, but your customers knock at port 8080 and nobody opens. What do its logs say?
           - text: Press Apply, and see what goes wrong first. `describe` and `logs` tell you the rest.

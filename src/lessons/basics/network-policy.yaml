@@ -119,7 +119,7 @@ stops:
             text: A gate for `pod-template-hash` lasts only until your next release, whose pods get another hash. Choose a label that stays.
           - when: { objects: NetworkPolicy/protect-stock, where: { spec.podSelector.matchLabels.app: { not: stock } } }
             text: 'You have moved the wall. Keep `app: stock` in the upper `podSelector`, and name the caller below `from`.'
-          - when: { reaches: 'http://stock', from: blog }
+          - when: [{ reaches: 'http://stock', from: blog }, { objects: NetworkPolicy/protect-stock }]
             text: The blog gets in too. An empty rule or an empty selector matches everybody.
           - when: { objects: NetworkPolicy, where: { spec.ingress.*.ports.*.port: 80 } }
             text: A policy sees the port of the pod, which is 8080, and not that of the Service.

@@ -97,7 +97,12 @@ stops:
             text: The probe goes straight to the container, so it needs the container's port, which is 8080.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe.httpGet.path: { exists: true, not: /healthz } } }
             text: The shop reports its health at `/healthz`. Change the probe's `path`.
-          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: true } } }
+          - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.readinessProbe: { exists: true }, spec.template.spec.containers.0.readinessProbe.httpGet: { exists: false } } }
+            text: This probe does not ask the shop whether it can answer. Use `httpGet`, as in the example.
+          - when:
+              - { pods: app=shop, are: unready, where: { status.phase: Running, spec.containers.0.readinessProbe: { exists: true } } }
+              - { pods: app=shop, are: old }
+              - { load: failing, count: 0 }
             text: The new pod is running but not ready, so the old one keeps serving your customers.
           - text: '`readinessProbe` has to begin in the same column as `image`.'
         solution:

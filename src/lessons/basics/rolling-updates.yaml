@@ -217,7 +217,7 @@ stops:
           - { pods: app=shop, are: ready, count: 4 }
           - { objects: Deployment/shop, where: { status.updatedReplicas: 4, status.readyReplicas: 4 } }
         hints:
-          - when: { ran: kubectl delete, strict: true, latest: true }
+          - when: [{ ran: kubectl delete, strict: true, latest: true }, { pods: app=shop, are: new }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:3.0' } }]
             text: The new pods crash too, because the template still asks for 3.0.
         solution: [kubectl rollout undo deployment shop]
     say: Your weekend is saved. `kubectl rollout undo` goes back one revision. If the bad version is in a file, correct that too, or the next apply brings it back.
@@ -327,7 +327,7 @@ stops:
             text: The shop needs four pods of the size that they had. Put that back, and change how they are replaced.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Going back keeps the old pods, and they give everything away. Start this step again.
-          - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxUnavailable: { above: 0 } } }
+          - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxUnavailable: { above: 0 }, spec.paused: { not: true } } }
             text: It moves! Each old pod that leaves makes room for a new one. Do you dare to go faster?
           - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxSurge: { above: 1 } } }
             text: Now even more new pods are queuing, and there is still no room for any of them.

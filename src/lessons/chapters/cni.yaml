@@ -118,7 +118,7 @@ stops:
           - { reaches: 'http://$address:8080', from: client }
           - { reaches: 'http://$address:8080', from: stranger, namespace: other, count: 0 }
         hints:
-          - when: { reaches: 'http://$address:8080', from: client, count: 0 }
+          - when: [{ reaches: 'http://$address:8080', from: client, count: 0 }, { objects: NetworkPolicy }]
             text: The wall keeps everybody out. Now let the client in.
           - text: Add a policy first.
         solution:
