@@ -1,7 +1,8 @@
 /** Figures that authors compose of parts, as a build draws them. */
 import { expect, it } from 'vitest';
 import { sizeOf } from '../model/figures/size.ts';
-import { outlinesOf, overlaps } from '../scene/figure/highlight.ts';
+import { outlinesOf } from '../scene/figure/highlight.ts';
+import { overlaps } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { checkFigure, type FilmFrame, loadFigures, readFigure, record, stillOf } from './index.ts';
