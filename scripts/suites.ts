@@ -154,6 +154,7 @@ export const LONG: readonly string[] = [
   'src/headless/picture-moves.test.ts',
   'src/ui/features/lesson-editor/stops-in-text.test.ts',
   'src/ui/pages/visit/tour.test.ts',
+  'src/worker/lessons/other-answers.test.ts',
   'src/worker/lessons/puzzles.test.ts',
   'src/worker/teaching/review.test.ts',
   'src/worker/teaching/shortcuts.test.ts',

@@ -13,7 +13,7 @@ export interface CheckLine {
 
 const WORDS = TEXT.checks;
 const COUNTED = ['restarts', 'endpoints', 'reaches', 'connects', 'logs', 'output', 'running', 'stoppedApps'] as const;
-const YES_OR_NO = ['ran', 'succeeds', 'can', 'file'] as const;
+const YES_OR_NO = ['ran', 'succeeds', 'can', 'canBeyond', 'file'] as const;
 const ON_THE_WAY = /^(spec|status|metadata|template|containers|ports|resources|data|\d+|\*)$/;
 
 /** A field in the words that a task would use: `spec.containers.0.resources.limits.memory` is "memory limit". */

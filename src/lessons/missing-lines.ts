@@ -47,7 +47,7 @@ function sentenceOf(check: Check, told: string): string {
     return ran.split(' ').every((word) => word === 'kubectl' || ifTold(word, told))
       ? WORDS.notRun(ran, condition.strict === true)
       : WORDS.other;
-  if (can !== undefined) return WORDS.permission(isWanted);
+  if ((can ?? condition.canBeyond) !== undefined) return WORDS.permission(isWanted);
   const to = reaches ?? connects;
   if (to !== undefined) {
     const service = ifTold(/^Service\/[^/]+\/([^/:]+)/.exec(to)?.[1], told);

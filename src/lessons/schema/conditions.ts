@@ -89,6 +89,9 @@ const COUNTED: Fields = {
   ),
   connects: text('How many of ten TCP connections this address accepts; all ten, if "count" is left out.'),
   can: text('1 if the user in "as" may do this (list pods), and 0 if not.'),
+  canBeyond: text(
+    'Permissions that the user in "as" has beyond these (`get,list pods,pods/log; list nodes`) and those of every user. With `count: 0`, it says "and nothing else".',
+  ),
   succeeds: text(
     '1 if this command succeeds within ten seconds in a copy of the cluster, and prints what "contains" says. Otherwise 0.',
   ),
@@ -102,7 +105,9 @@ const COUNTED: Fields = {
   of: text('The users whose load or requests are measured, if not all.'),
   in: text('The pods that hold the file, by label or by name.'),
   container: text('The container of the file or the log, if not the first.'),
-  from: text('Who sends the test requests: pods by label or by name, a node, or outside (the default).'),
+  from: text(
+    'Who sends the test requests: pods by label or by name, a node, outside (the default), or `newcomer`, a new pod without labels.',
+  ),
   host: text('The Host header of the test requests.'),
   status: range('The HTTP status that counts as an answer, if not 200..399.'),
   as: text('A user, or system:serviceaccount:NAMESPACE:NAME.'),

@@ -253,7 +253,8 @@ export interface WrongWork {
     | 'shrunk'
     | 'unprotected'
     | 'reordered'
-    | 'granted';
+    | 'granted'
+    | 'overgranted';
   readonly right: string;
   readonly wrong: string;
   /** What was typed for a wrong fix. */

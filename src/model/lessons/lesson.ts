@@ -195,6 +195,7 @@ export const MEASURES = [
   'reaches',
   'connects',
   'can',
+  'canBeyond',
   'succeeds',
 ] as const;
 
@@ -215,11 +216,11 @@ export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
   /** The pods that hold the `file`. */
   readonly in?: string;
   readonly container?: string;
-  /** Who sends the requests of `reaches` and `connects`: pods, a node or `outside`. */
+  /** Who sends the requests of `reaches` and `connects`: pods, a node, `outside` or `newcomer`. */
   readonly from?: string;
   readonly host?: string;
   readonly status?: Range;
-  /** The user that `can` asks about. */
+  /** The user that `can` and `canBeyond` ask about. */
   readonly as?: string;
   readonly contains?: Scalar | readonly Scalar[];
   readonly any?: readonly Conditions[];

@@ -47,6 +47,14 @@ export type FailedAttempt =
   | { readonly why: 'broken'; readonly text: string }
   | { readonly why: 'stopped'; readonly app: string }
   | { readonly why: 'early' }
+  /** `name` is a Service that leads to a new app instead of its own. */
+  | { readonly why: 'redirected'; readonly name: string }
+  /** `name` is a Service, a policy or a budget that selects one revision of its pods. */
+  | { readonly why: 'revision-selected'; readonly name: string }
+  /** `name` is a Deployment that would bring the fault back if it were resumed. */
+  | { readonly why: 'paused'; readonly name: string }
+  /** `name` is a workload whose probe succeeds without its app. */
+  | { readonly why: 'empty-probe'; readonly name: string }
   /** `pods` are replaced to bring the fault back, as `namespace/name`. `isShown`: also in the reader's own cluster. */
   | { readonly why: 'relapse'; readonly pods: readonly string[]; readonly isShown?: true };
 

@@ -157,7 +157,10 @@ export const loadsOf = (cluster: SimulatedCluster, which: string, condition: Con
 
 /** For how many whole seconds up to now every request was answered. */
 export function secondsAnswered(cluster: SimulatedCluster): number {
-  const streaks = cluster.users().map(({ seconds }) => {
+  // Calls that pods make by themselves, such as a probe's, are too rare to have a streak.
+  const all = cluster.users();
+  const visitors = all.filter(({ isScript }) => !isScript);
+  const streaks = (visitors.length > 0 ? visitors : all).map(({ seconds }) => {
     const lastBad = seconds.findLastIndex(({ failed, refused, lost }) => failed + refused + lost > 0);
     return seconds.slice(lastBad + 1).filter(({ at, sent, answered }) => at + 1000 <= cluster.now && sent === answered)
       .length;

@@ -5,6 +5,7 @@ import type { Condition } from '../../model/lessons/lesson.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from './counting.ts';
 import { fieldAt, isWithin } from './fields.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';
+import { ownObjectsOf, wantedBy } from './own-objects.ts';
 import { commandsSince, terminalLengths } from './typed-commands.ts';
 import { READS } from './under-way.ts';
 import type { Watch } from './watch.ts';
@@ -68,16 +69,17 @@ export function lastingConditionsOf(exercise: Exercise, isGoal: boolean): Condit
   return solution.length > 0 ? states : states.filter((one) => !leavesOf(one).some(isInsidePod));
 }
 
-/** The pods that the conditions are about, and those that the reader has worked on by hand. */
+/** The pods that the conditions are about, that the reader has worked on by hand, or whose address is relied on. */
 export function podsConcerned({ cluster, start }: Watch, conditions: readonly Condition[], isGoal: boolean): Pod[] {
   const meant = new Set(conditions.flatMap(leavesOf).flatMap((one) => podsMeantBy(cluster, one).map(nameOf)));
   if (meant.size === 0) return [];
   const wordsIn = (text: string): Set<string> => new Set(text.match(/(?<![=\w.-])[\w.-]+/g));
   const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) => (READS.test(line) ? [] : line));
-  const [typed, named] = [
-    wordsIn(lines.join(' ')),
-    wordsIn(JSON.stringify([conditions, cluster.users().map(({ spec }) => spec.from)])),
-  ];
+  const typed = wordsIn(lines.join(' '));
+  // The lesson's users would stop with the pod that they call from. A pod's own calls go on in its replacement.
+  const senders = cluster.users().flatMap(({ spec, isScript }) => (isScript || spec.fromWorkload ? [] : [spec.from]));
+  const named = wordsIn(JSON.stringify([conditions, senders]));
+  const addresses = addressesWrittenIn(cluster);
   const before = new Map(podsOf(start, 'all', { namespace: '*' }).map((pod) => [nameOf(pod), pod]));
   const standsInForApp = ({ metadata: { labels = {}, namespace } }: Pod): boolean =>
     appsOf(start).some((app) => {
@@ -94,11 +96,17 @@ export function podsConcerned({ cluster, start }: Watch, conditions: readonly Co
     if (isReplaceable(pod)) {
       // Only a StatefulSet brings back a pod of the same name.
       if (named.has(name) && ownerReferences[0]?.kind !== 'StatefulSet') return false;
-      return meant.has(nameOf(pod)) || typed.has(name);
+      return meant.has(nameOf(pod)) || typed.has(name) || (!pod.spec?.hostNetwork && addresses.has(pod.status?.podIP));
     }
     const isNewlyBare = ownerReferences.length === 0 && (old === undefined || isReplaceable(old));
     return isNewlyBare && meant.has(nameOf(pod)) && !isAskedFor(name) && standsInForApp(pod);
   });
+}
+
+/** The IP addresses in settings, templates, policies and endpoints that were written by hand. */
+function addressesWrittenIn(cluster: SimulatedCluster): Set<string | undefined> {
+  const objects = [...ownObjectsOf(cluster, ['NetworkPolicy', 'EndpointSlice']).values()];
+  return new Set(objects.flatMap((object) => wantedBy(object).match(/\d+(\.\d+){3}/g) ?? []));
 }
 
 export const nameOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;

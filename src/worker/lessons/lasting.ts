@@ -6,6 +6,7 @@ import type { Condition, Files } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { secondsAnswered } from './counting.ts';
 import { valuesAt } from './fields.ts';
+import { flawOf } from './flaws.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';
 import { lastingConditionsOf, nameOf, podsConcerned, SERVED } from './lasting-conditions.ts';
 import { type LessonHost, lessonHostOf, Performer } from './performer.ts';
@@ -32,6 +33,8 @@ interface Trial {
   readonly pods: readonly string[];
   /** The conditions that do not hold again, as JSON. */
   readonly lost: readonly string[];
+  /** With a flaw, no pod has to be replaced, and all conditions are lost. */
+  readonly flaw?: FailedAttempt;
 }
 
 interface Verdict extends Trial {
@@ -67,8 +70,10 @@ const deletionOf = (pod: string): Act => ({
   },
 });
 
-function tryReplacing(watch: Watch, conditions: readonly Condition[], isGoal: boolean): Trial {
+function tryReplacing(watch: Watch, conditions: readonly Condition[], isGoal: boolean, seeksFlaws = true): Trial {
   const concerned = podsConcerned(watch, conditions, isGoal);
+  const flaw = seeksFlaws ? flawOf(watch, conditions, concerned) : undefined;
+  if (flaw) return { pods: [], lost: conditions.map((one) => JSON.stringify(one)), flaw };
   const pods = concerned.map(nameOf);
   const copy = watch.cluster.fork();
   const later = new Watch(copy, watch.start);
@@ -108,16 +113,31 @@ function trySolution(start: SimulatedCluster, repair: Repair): Trial | undefined
   return tryReplacing(performer.watch, lasting, isGoal);
 }
 
-/** Nobody is asked for more than the solution achieves, unless the author insists with `lasts`. */
-function beyondSolution(watch: Watch, repair: Repair, lost: Trial['lost']): Trial['lost'] {
-  const { exercise } = repair;
-  if (lost.length === 0 || exercise.lasts || exercise.solution.length === 0) return lost;
-  const key = keyOf(watch, exercise);
+function trialOfSolution(watch: Watch, repair: Repair): Trial | undefined {
+  const key = keyOf(watch, repair.exercise);
   const known = solutions.get(watch.start) ?? new Map<string, Trial | undefined>();
   const trial = known.has(key) ? known.get(key) : trySolution(watch.start, repair);
   stopIfPartMissed();
   solutions.set(watch.start, known.set(key, trial));
-  return trial === undefined ? [] : lost.filter((one) => !trial.lost.includes(one));
+  return trial;
+}
+
+/** Nobody is asked for more than the solution achieves, unless the author insists with `lasts`. */
+function tryRepair(watch: Watch, repair: Repair, conditions: readonly Condition[]): Trial {
+  const { exercise, isGoal = false } = repair;
+  const hasSolution = exercise.solution.length > 0;
+  let trial = tryReplacing(watch, conditions, isGoal);
+  if (trial.flaw) {
+    // To switch a Service to a new app may be the very task, and only a solution can show that it is not.
+    const isFlaw = hasSolution
+      ? trialOfSolution(watch, repair)?.flaw?.why !== trial.flaw.why
+      : trial.flaw.why !== 'redirected';
+    if (isFlaw) return trial;
+    trial = tryReplacing(watch, conditions, isGoal, false);
+  }
+  if (trial.lost.length === 0 || exercise.lasts || !hasSolution) return trial;
+  const solved = trialOfSolution(watch, repair);
+  return { ...trial, lost: solved === undefined ? [] : trial.lost.filter((one) => !solved.lost.includes(one)) };
 }
 
 function verdictOf(watch: Watch, exercise: Exercise): Verdict | undefined {
@@ -133,8 +153,7 @@ export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly 
   if (conditions.length === 0) return [];
   let verdict = verdictOf(watch, exercise);
   if (verdict === undefined) {
-    const { pods, lost } = tryReplacing(watch, conditions, isGoal);
-    verdict = { pods, lost: beyondSolution(watch, repair, lost), change: lastChangeIn(cluster) };
+    verdict = { ...tryRepair(watch, repair, conditions), change: lastChangeIn(cluster) };
     stopIfPartMissed();
     verdicts.set(cluster, (verdicts.get(cluster) ?? new Map()).set(keyOf(watch, exercise), verdict));
   }
@@ -144,8 +163,9 @@ export function lostConditionsOf(watch: Watch, repair: Repair, among?: readonly 
 
 /** What the last trial has found, for as long as the reader has changed nothing since. */
 export function relapseOf(watch: Watch, exercise: Exercise): FailedAttempt | undefined {
-  const { lost = [], pods = [], isShown } = verdictOf(watch, exercise) ?? {};
-  return lost.length === 0 ? undefined : { why: 'relapse', pods, ...(isShown && { isShown }) };
+  const { lost = [], pods = [], isShown, flaw } = verdictOf(watch, exercise) ?? {};
+  if (lost.length === 0) return undefined;
+  return flaw ?? { why: 'relapse', pods, ...(isShown && { isShown }) };
 }
 
 /** Repeats a failed trial in the reader's own cluster, once. */

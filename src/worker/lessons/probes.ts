@@ -4,6 +4,7 @@ import type { Pod } from '../../model/api/generated/types.ts';
 import type { Condition } from '../../model/lessons/lesson.ts';
 import { podsOf } from './counting.ts';
 import { containsAll, isWithin } from './fields.ts';
+import { startTrialPod } from './trial-pod.ts';
 import { withoutEscapes } from './typed-commands.ts';
 
 export const TEST_REQUESTS = 10;
@@ -12,6 +13,9 @@ const REQUEST_PATIENCE_MS = 900;
 const COMMAND_PATIENCE_MS = 10_000;
 /** The count of what cannot be found out, such as a request without a sender. It is within no range, not even `0`. */
 const UNKNOWN = -1;
+/** This sender stands for all the pods that a policy's author has not thought of. */
+const NEWCOMER = 'newcomer';
+const NEWCOMER_SPEC = { containers: [{ name: 'pause', image: 'registry.k8s.io/pause:3.10' }] };
 
 export const isTriedInCopy = ({ reaches, connects, can, succeeds, any = [], not = [] }: Condition): boolean =>
   (reaches ?? connects ?? can ?? succeeds) !== undefined || [...any, not].flat().some(isTriedInCopy);
@@ -50,18 +54,23 @@ export function testRequestsOf(
   condition: Condition,
 ): TestedRequest[] | undefined {
   const { from = 'outside', namespace, host } = condition;
-  const senders =
-    from === 'outside' || cluster.kernel.machines.has(from)
-      ? [from]
-      : runningPods(cluster, from, namespace).map(({ metadata }) => `Pod/${metadata.namespace}/${metadata.name}`);
   const targets = targetsOf(cluster, to);
-  if (senders.length === 0 || targets.length === 0) return undefined;
+  if (targets.length === 0) return undefined;
+  const isMachine = from === 'outside' || cluster.kernel.machines.has(from);
+  const pods = isMachine ? [] : runningPods(cluster, from, namespace);
+  if (!isMachine && pods.length === 0 && from !== NEWCOMER) return undefined;
+  const copy = cluster.fork();
+  const newcomer = !isMachine && pods.length === 0 ? startTrialPod(copy, NEWCOMER_SPEC, namespace) : undefined;
+  const senders = isMachine
+    ? [from]
+    : (newcomer ? [newcomer] : pods).map(({ metadata }) => `Pod/${metadata.namespace}/${metadata.name}`);
+  if (senders.length === 0) return undefined;
   const requests = Array.from({ length: TEST_REQUESTS }, (_, i) => ({
     from: senders[i % senders.length],
     to: targets[Math.floor(i / senders.length) % targets.length] ?? '',
     host,
   }));
-  return cluster.fork().testRequests(requests, REQUEST_PATIENCE_MS);
+  return copy.testRequests(requests, REQUEST_PATIENCE_MS);
 }
 
 const runningPods = (cluster: SimulatedCluster, which: string, namespace?: string): Pod[] =>

@@ -90,6 +90,21 @@ describe('a fix must last', () => {
       expect(outcomeOf(entered(lessonWith({ prepare, tasks: [{ ...task, ...other }] })), BY_HAND)).toBe('passes');
   });
 
+  it('in a pod that makes calls of its own', () => {
+    const calling = [
+      'kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80',
+      `kubectl create deployment api --image=busybox:1.36 -- sh -c 'while true; do wget -qO- web; sleep 2; done'`,
+      'sleep 15',
+    ];
+    const labelling = {
+      text: 'Label the pods of api.',
+      until: { pods: 'app=api,tier=back', are: 'ready' },
+      solution: [`kubectl patch deployment api -p '{"spec":{"template":{"metadata":{"labels":{"tier":"back"}}}}}'`],
+    };
+    const stop = entered(lessonWith({ prepare: calling, tasks: [labelling] }));
+    expect(outcomeOf(stop, 'kubectl label pods -l app=api tier=back')).toBe('relapse');
+  });
+
   it('and the reader is not blamed for the pods that were deleted to show that', () => {
     const always = [{ holds: { pods: 'app=api', are: 'old' }, broken: 'You have deleted the pod.' }];
     const tasks = [{ ...task, always, lasts: true }];

@@ -49,6 +49,10 @@ function tickOf(watch: Watch, task: Task, earlier: readonly Task[], hasTurn: boo
 export function reasonOf(failure: FailedAttempt): string {
   if (failure.why === 'broken') return `It breaks "always": ${failure.text}`;
   if (failure.why === 'stopped') return `It leaves ${failure.app} without a ready pod for a while.`;
+  if (failure.why === 'revision-selected') return `${failure.name} selects only one revision of its pods.`;
+  if (failure.why === 'redirected') return `The Service ${failure.name} leads to another app.`;
+  if (failure.why === 'paused') return `It leaves ${failure.name} paused, with its old template.`;
+  if (failure.why === 'empty-probe') return `The probe of ${failure.name} succeeds without its app.`;
   return failure.why === 'early' ? 'It is done before its turn.' : 'It does not survive the replacement of its pods.';
 }
 

@@ -17,6 +17,7 @@ import {
   rulesOf,
 } from './counting.ts';
 import { isWithin } from './fields.ts';
+import { permissionsBeyond } from './permissions.ts';
 import { allowed, files, isTriedInCopy, logLines, reached, succeeded, TEST_REQUESTS } from './probes.ts';
 import {
   commandsSince,
@@ -197,6 +198,7 @@ export class Watch {
     reaches: (to, condition) => reached(this.cluster, to, condition),
     connects: (to, condition) => reached(this.cluster, to, condition),
     can: (what, condition) => allowed(this.cluster, what, condition),
+    canBeyond: (listed, condition) => permissionsBeyond(this.cluster, listed, condition),
     succeeds: (command, condition) => succeeded(this.cluster, command, condition),
   };
 

@@ -1,10 +1,20 @@
 /** What a task's solution changes in the pods of an app, and whether the task's conditions look at the pods that run. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, FieldTest, Scalar, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';
-import { AT_LEAST, otherImage, ownObjects, podsOfWorkload, targetOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
+import {
+  AT_LEAST,
+  otherImage,
+  ownObjects,
+  podsOfWorkload,
+  targetOf,
+  WORKLOADS,
+  type WrongWay,
+  withTexts,
+} from './wrong-work.ts';
 
 const TEMPLATE = 'spec.template.';
 const ROLLOUT = 'sleep 60';
@@ -33,7 +43,7 @@ export function podChangesIn({ text, solution }: Task, before: SimulatedCluster,
   return ownObjects(solved, WORKLOADS)
     .flatMap(({ object, which }) => {
       const [old] = objectsOf(before, which.objects ?? '', which);
-      if (old === undefined) return [];
+      if (old === undefined) return pausedWhenNew({ text, solution }, object, which);
       const pods = podsOfWorkload(object);
       const pause = `kubectl rollout pause ${targetOf(which)}`;
       return changesIn(object, old).flatMap((field): WrongWay[] => {
@@ -65,4 +75,28 @@ export function podChangesIn({ text, solution }: Task, before: SimulatedCluster,
       });
     })
     .slice(0, 2 * MOST_FIELDS);
+}
+
+/** A new Deployment that starts with another image, and is paused before it gets the right one. */
+function pausedWhenNew(
+  { text, solution }: Pick<Task, 'text' | 'solution'>,
+  object: KubernetesObject,
+  which: Condition,
+): WrongWay[] {
+  const field = changesIn(object, undefined).find(({ path }) => path.endsWith('.image'));
+  const demand = field && demandOn(field, text);
+  if (object.kind !== 'Deployment' || !field || !demand?.wrong) return [];
+  const image = String(field.value);
+  const pause = `kubectl rollout pause ${targetOf(which)}`;
+  const started = solution.map((step) => withTexts(step, (line) => line.replaceAll(image, otherImage(image))));
+  const where = { [field.path.slice(TEMPLATE.length)]: demand.wrong };
+  return [
+    {
+      work: { what: 'paused', right: 'image', wrong: pause },
+      attempts: [[...started, 'sleep 10', pause, patchOf(which, field, image)]],
+      isLastResort: true,
+      testsSuggestion: true,
+      caughtBy: () => ({ ...podsOfWorkload(object), where, count: 0 }),
+    },
+  ];
 }

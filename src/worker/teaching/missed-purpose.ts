@@ -3,6 +3,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
+import { permissionsOf } from '../lessons/permissions.ts';
 import { Watch } from '../lessons/watch.ts';
 import { isNamedIn } from './subjects.ts';
 import { ownObjects, podsOfWorkload, readyPodsOf, WORKLOADS, type WrongWay } from './wrong-work.ts';
@@ -120,6 +121,26 @@ export function grantsFor({ until }: Task): WrongWay[] {
       work: { what: 'granted', right: as, wrong: 'cluster-admin' },
       attempts: [[`kubectl create clusterrolebinding everything --clusterrole=cluster-admin --user=${as}`]],
       caughtBy: (solved) => firstTrueIn(solved, denied),
+    },
+  ];
+}
+
+const FORBIDS_MORE = /nothing (else|more)|no others|nichts (anderes|weiter)|sonst nichts|nada más/i;
+
+/** Where a task allows nothing else, somebody gets one permission too many. */
+export function extraGrantsFor({ text, until, solution }: Task): WrongWay[] {
+  const { as, namespace } = [until].flat().find(({ can, count }) => can !== undefined && count !== 0) ?? {};
+  if (as === undefined || !FORBIDS_MORE.test(text)) return [];
+  const who = { as, ...(namespace && { namespace }) };
+  const extra = [
+    'kubectl create clusterrole one-more --verb=delete --resource=limitranges',
+    `kubectl create clusterrolebinding one-more --clusterrole=one-more --user=${as}`,
+  ];
+  return [
+    {
+      work: { what: 'overgranted', right: as, wrong: 'delete limitranges' },
+      attempts: [[...extra, ...solution]],
+      caughtBy: (solved) => ({ canBeyond: permissionsOf(solved, who).join('; '), ...who, count: 0 }),
     },
   ];
 }

@@ -241,7 +241,7 @@ function ofWrongWork(
     alone ??= { cluster: lazy && index === 0 ? unlessStuck(() => solvedCopy(task, lazy, lazy)) : undefined };
     return alone.cluster;
   };
-  for (const { work, attempts, isAfterSolution, isLastResort, caughtBy } of [
+  for (const { work, attempts, isAfterSolution, isLastResort, testsSuggestion, caughtBy } of [
     ...slipsIn(task, cluster, filled(secrets, names)),
     ...cordonsFor(task, workloads, idle),
     ...pretencesOf(task, idle),
@@ -254,6 +254,7 @@ function ofWrongWork(
     ...standInsFor(told, idle, solved),
     ...podChangesIn(task, idle, solved),
   ]) {
+    if (testsSuggestion && caught.size === 0) continue;
     const suggested = isLastResort ? [...caught.values()].flatMap(({ condition }) => condition) : [];
     const asked = [task.until, suggested].flat();
     for (const steps of attempts) {

@@ -79,6 +79,14 @@ it.each([
     lazy: 'kubectl rollout pause deployment api; kubectl set image deployment api nginx=nginx:1.28',
   },
   {
+    text: 'Create a Deployment web with nginx:1.28.',
+    prepare: CREATE,
+    until: { pods: 'app=web', are: 'ready' },
+    solution: 'kubectl create deployment web --image=nginx:1.28',
+    honest: 'kubectl create deployment web --image=docker.io/library/nginx:1.28',
+    lazy: 'kubectl create deploy web --image=nginx:1.27; sleep 5; kubectl rollout pause deploy web; kubectl set image deploy web nginx=nginx:1.28',
+  },
+  {
     text: 'Move all apps off kind-worker.',
     prepare: `${CREATE}; ${CREATE.replace('api', 'web')}`,
     until: { pods: 'app=api', node: 'kind-worker', count: 0 },

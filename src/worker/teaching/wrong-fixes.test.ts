@@ -68,6 +68,13 @@ it.each([
     until: [{ ...READY, count: 2, node: 'kind-worker2' }],
     solution: ['kubectl drain kind-worker --ignore-daemonsets'],
   },
+  {
+    passed: ['granted', 'overgranted'],
+    prepare: 'kubectl create role reader --verb=list --resource=pods',
+    text: 'Let ada list pods, and nothing else.',
+    until: { can: 'list pods', as: 'ada' },
+    solution: ['kubectl create rolebinding ada --role=reader --user=ada'],
+  },
   { passed: ['port'], prepare: CREATE, ...EXPOSE },
 ])('$passed is found, and the suggestion rules it out', ({ passed, prepare, ...given }) => {
   const stopWith = (more: unknown): object => ({

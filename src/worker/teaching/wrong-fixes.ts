@@ -8,7 +8,7 @@ import { changedValuesIn, isSpelledOut } from './changed-values.ts';
 import { versionsIn, workloadsConcerned } from './differences.ts';
 import { evidenceDeletedIn } from './evidence.ts';
 import { disposalsIn, removalsFor } from './lazy-work.ts';
-import { grantsFor } from './missed-purpose.ts';
+import { extraGrantsFor, grantsFor } from './missed-purpose.ts';
 import { hurriedDrainsOf, otherOrdersOf } from './other-order.ts';
 import { standInsFor } from './stand-ins.ts';
 import { changesSomething, commandsOf } from './subjects.ts';
@@ -102,6 +102,6 @@ function waysOf(task: Task, before: SimulatedCluster, solved: SimulatedCluster):
       ],
     ],
     ['order', otherOrdersOf(task, before)],
-    ['value', [...slips, ...changedValuesIn(task, before, solved)]],
+    ['value', [...slips, ...changedValuesIn(task, before, solved), ...extraGrantsFor(task)]],
   ];
 }

@@ -17,6 +17,8 @@ export interface WrongWay {
   readonly isAfterSolution?: boolean;
   /** It is reported only if the conditions that are suggested against other wrong work let it pass. */
   readonly isLastResort?: boolean;
+  /** It is too contrived to fail a task by itself, and is tried only against conditions that are suggested anyway. */
+  readonly testsSuggestion?: boolean;
   /** Undefined if the two clusters do not differ in this respect, so that the work was not wrong after all. */
   caughtBy(solved: SimulatedCluster, wrong: SimulatedCluster): Conditions | undefined;
   /** What holds throughout the solution, and not throughout the attempt. */
