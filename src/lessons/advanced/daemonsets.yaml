@@ -194,7 +194,10 @@ stops:
           - { pods: app=log-agent, node: kind-worker2, are: ready }
           - { objects: DaemonSet/log-agent, where: { status.numberReady: { atLeast: 3 } } }
           - { objects: DaemonSet/log-agent, where: { status.updatedNumberScheduled: { atLeast: 3 } } }
+          - not: &forAWhile { objects: DaemonSet/log-agent, where: { spec.template.spec.tolerations.*.tolerationSeconds: '*' } }
         hints:
+          - when: *forAWhile
+            text: With `tolerationSeconds`, the agent is evicted when that time is up. Leave the field out, so that it may stay.
           - when: { not: { objects: Node/kind-worker2, where: { spec.taints: { has: { key: payments, effect: NoExecute } } } } }
             text: 'Now every pod may run there. Put the taint back: `kubectl taint node kind-worker2 payments:NoExecute`.'
           - when: { objects: DaemonSet/log-agent, where: { spec.template.spec.tolerations: { has: { key: gpu } } } }

@@ -29,13 +29,9 @@ stops:
       until: { can: list $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns }
       seconds: 1
       also:
-        - { can: list endpointslices, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
-        - { can: delete $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
         - { can: list $resource, as: 'system:serviceaccount:$ns:$account', count: 0 }
         - { can: list $resource, as: 'system:serviceaccount:$ns:default', namespace: $ns, count: 0 }
-        - { can: create $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
-        - { can: patch $resource, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
-        - { can: list secrets, as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
+        - { canBeyond: 'get,list,watch $resource', as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
       unmet: The account may list $resource, but it, or another account, may now do more than it needs.
       symptom: kubectl auth can-i list $resource --as=system:serviceaccount:$ns:$account
       hints:

@@ -21,7 +21,7 @@ stops:
       until: { succeeds: kubectl get nodes }
       seconds: 1
       also:
-        - { file: /etc/kubernetes/manifests/kube-apiserver.yaml, node: kind-control-plane, contains: [--authorization-mode, RBAC] }
+        - { file: /etc/kubernetes/manifests/kube-apiserver.yaml, node: kind-control-plane, contains: [--authorization-mode, Node, RBAC] }
         - { can: list secrets, as: stranger, count: 0 }
       unmet: kubectl works, but the API server has to check permissions as it did before.
       symptom: kubectl get namespace default

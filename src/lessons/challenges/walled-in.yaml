@@ -57,6 +57,7 @@ stops:
         - { objects: NetworkPolicy, where: { spec.policyTypes: { contains: Ingress } } }
         - { not: { connects: Service/default/$app, from: stranger, count: 1.. } }
         - { pods: stranger, are: ready }
+        - { connects: Service/default/$app, from: newcomer, count: 0 }
         - objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }

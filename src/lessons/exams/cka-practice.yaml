@@ -54,12 +54,11 @@ stops:
                 - { can: create deployments, as: $user, namespace: alder, count: 0 }
                 - { can: list pods, as: $user, namespace: alder, count: 0 }
                 - { can: list deployments, as: $user, count: 0 }
-            - text: '`$user` may list nodes, but not change them.'
+            - text: '`$user` may list nodes, and has no further permissions.'
               until:
                 - { objects: ClusterRoleBinding, where: { subjects.*.name: $user } }
                 - { can: list nodes, as: $user }
-                - { can: delete nodes, as: $user, count: 0 }
-                - { can: patch nodes, as: $user, count: 0 }
+                - { canBeyond: 'get,list,patch deployments; list nodes', as: $user, namespace: '*', count: 0 }
           solution:
             - kubectl create role on-call -n alder --verb=get,list,patch --resource=deployments
             - kubectl create rolebinding on-call -n alder --role=on-call --user=$user
@@ -316,7 +315,10 @@ stops:
             - text: Both pods are ready, and have the class.
               until: { pods: app=checkout, namespace: harbor, are: ready, count: 2, where: { spec.priorityClassName: business } }
             - text: Both have a required anti-affinity to each other.
-              until: { pods: app=checkout, namespace: harbor, are: ready, count: 2, where: { spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution: { has: { topologyKey: kubernetes.io/hostname, labelSelector: { length: 1.. } } } } }
+              until:
+                - { pods: app=checkout, namespace: harbor, are: ready, count: 2, where: { spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution: { has: { topologyKey: kubernetes.io/hostname, labelSelector: { length: 1.. } } } } }
+                # A rule whose selector misses the pods lets more of them run than there are nodes.
+                - { succeeds: kubectl scale deployment checkout -n harbor --replicas=6 && sleep 4 && kubectl get pods -n harbor -o yaml | grep anti-affinity }
           solution:
             - kubectl get priorityclasses
             - kubectl create priorityclass business --value=$wanted
@@ -600,10 +602,13 @@ stops:
           checks:
             - text: The DaemonSet has the image and the request.
               until: { objects: DaemonSet/monitor, namespace: outpost, where: { spec.template.spec.containers.0.image: 'quay.io/prometheus/node-exporter:v1.8.2', spec.template.spec.containers.0.resources.requests.memory: $memory } }
-            - text: Its only pod is ready on the control-plane node, which keeps its taint.
+            - text: Its only pod is ready on the control-plane node, which is chosen by its role and keeps its taint.
               until:
                 - { objects: DaemonSet/monitor, namespace: outpost, where: { status.desiredNumberScheduled: 1, status.numberReady: 1, spec.template.spec.nodeName: { exists: false }, spec.template.spec.nodeSelector.kubernetes.io/hostname: { exists: false } } }
                 - { pods: all, namespace: outpost, are: ready, node: kind-control-plane }
+                - any:
+                    - { objects: DaemonSet/monitor, namespace: outpost, where: { spec.template.spec.nodeSelector: { contains: node-role.kubernetes.io/control-plane } } }
+                    - { objects: DaemonSet/monitor, namespace: outpost, where: { spec.template.spec.affinity.nodeAffinity.*.*.*.*.*.key: node-role.kubernetes.io/control-plane } }
                 - { objects: Node/kind-control-plane, where: { spec.taints.node-role.kubernetes.io/control-plane.effect: NoSchedule } }
           solution:
             - write:

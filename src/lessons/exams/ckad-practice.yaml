@@ -150,8 +150,11 @@ stops:
           checks:
             - text: The Service selects the Deployment’s pod.
               until: [{ endpoints: catalog, namespace: dune }, { objects: Service/catalog, namespace: dune, where: { spec.selector.app: catalog } }]
-            - text: It answers on port 80 inside the cluster.
-              until: [{ endpoints: catalog, namespace: dune }, { reaches: 'Service/dune/catalog:80', from: kind-worker, contains: catalog }]
+            - text: It answers on port 80 inside the cluster, and the Deployment has kept its own port.
+              until:
+                - { endpoints: catalog, namespace: dune }
+                - { reaches: 'Service/dune/catalog:80', from: kind-worker, contains: catalog }
+                - { objects: Deployment/catalog, namespace: dune, where: { spec.template.spec.containers.0.command: { contains: '-listen=:$port' } } }
             - text: It answers on the node port $nodePort.
               until: [{ endpoints: catalog, namespace: dune }, { reaches: 'http://kind-worker:$nodePort', contains: catalog }]
           solution:
@@ -332,11 +335,12 @@ stops:
             - kubectl run batch -n inlet --image=busybox:1.36 --labels=role=batch -- sleep infinity
             - kubectl run api --image=busybox:1.36 --labels=role=api -- sleep infinity
           checks:
-            - text: '`api` reaches `db`, and a pod with the same label in another namespace does not.'
+            - text: '`api` reaches `db`, and no other pod does, not even one with the same label in another namespace.'
               until:
                 - { objects: NetworkPolicy, namespace: inlet, where: { spec.ingress.*.ports.*.port: 6379 } }
                 - { connects: 'Pod/inlet/db:6379', from: api, count: 0 }
                 - { connects: 'Pod/inlet/db:6379', from: api, namespace: inlet }
+                - { connects: 'Pod/inlet/db:6379', from: newcomer, namespace: inlet, count: 0 }
             - text: '`batch` reaches neither of the others, and can still look up names.'
               until:
                 - { objects: NetworkPolicy, namespace: inlet, where: { spec.policyTypes: { contains: Egress } } }
@@ -430,9 +434,7 @@ stops:
                 - { objects: RoleBinding, namespace: knoll }
                 - { can: list pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll }
                 - { can: get pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll }
-                - { can: delete pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
-                - { can: create pods, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
-                - { can: list services, as: 'system:serviceaccount:knoll:$account', namespace: knoll, count: 0 }
+                - { canBeyond: 'get,list pods,pods/log', as: 'system:serviceaccount:knoll:$account', namespace: '*', count: 0 }
                 - { can: list pods, as: 'system:serviceaccount:knoll:$account', count: 0 }
             - text: It may read the logs of pods.
               until: [{ objects: RoleBinding, namespace: knoll }, { can: get pods --subresource=log, as: 'system:serviceaccount:knoll:$account', namespace: knoll }]
