@@ -180,4 +180,4 @@ stops:
         solution:
           - kubectl scale deployment shop --replicas=4
           - kubectl drain kind-worker --ignore-daemonsets
-    say: A budget needs a pod to spare. Without one, it blocks every repair and every upgrade of the cluster.
+    say: A budget without a pod to spare refuses every eviction. A drain then waits until somebody starts an extra pod.

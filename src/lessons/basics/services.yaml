@@ -280,7 +280,7 @@ stops:
         ports:
           - port: 80
             targetPort: 8080
-    wrongPage: Fooled you
+    wrongPage: version 1.1
     cook:
       taunt: Your teapots are here somewhere. Happy hunting!
       defeat: Who told you about labels?

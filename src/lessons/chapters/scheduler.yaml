@@ -241,6 +241,7 @@ stops:
     tasks:
       - text: Write `kind-worker` or `kind-worker2` into the Binding, and send it with this command.
         example: kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f binding.json
+        target: false
         until: [{ pods: $pod, are: ready, node: kind-worker }, { output: Success }]
         hints:
           - when: { output: no matches for kind, latest: true }

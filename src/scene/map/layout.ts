@@ -9,6 +9,7 @@ import { type Column, columnsOf } from './contents/columns.ts';
 import { type Alert, alertsOf } from './contents/components.ts';
 import type { Bar, Contents, ShownRow } from './contents/index.ts';
 import type { Row } from './contents/rows.ts';
+import { isOnSwitch } from './drawing/switches.ts';
 import { type Heading, type HeadingRoom, hasNamesake, headingOf, stepperOf } from './heading-layout.ts';
 import {
   AGENT_PITCH,
@@ -127,7 +128,9 @@ export function layoutOf(sheet: Sheet, contents: Contents): Layout {
   const street = hasStreet(sheet, contents) ? rect(4, 2, end - 4, STREET_HEIGHT) : undefined;
   const forAlerts = street ? rect(left, bottom(street) + 6, end - left, 0) : rect(MARGIN, 6, end - MARGIN, 0);
   const faultsOfSlides = sheet.focus.guided?.leftBySlides?.faults;
-  const alerts = placeAlerts(alertsOf(sheet.state, shown, isPlaneBeside, faultsOfSlides), forAlerts);
+  const broken = alertsOf(sheet.state, shown, isPlaneBeside, faultsOfSlides);
+  const unseen = broken.filter(({ fault }) => !(isPlaneBeside && isOnSwitch(sheet, fault)));
+  const alerts = placeAlerts(unseen, forAlerts);
   const top = Math.max(street ? bottom(street) : 0, ...alerts.map(({ area }) => bottom(area))) + GAP;
   const users = rect(
     MARGIN,

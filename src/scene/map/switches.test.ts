@@ -5,15 +5,15 @@ import type { Box } from '../kit/scene.ts';
 
 const watched = watchCluster(createCluster({ workers: 2, seed: 1 }));
 
-async function switchesFor(touch: readonly string[]): Promise<Box[]> {
+async function boxesFor(touch: readonly string[], prefix = 'switch/'): Promise<Box[]> {
   const focus = { guided: { touch, hasNote: false, isSilent: false } };
   const { boxes } = await sceneOf(watched, { view: 'machines', focus });
-  return boxes.filter(({ id }) => id.startsWith('switch/'));
+  return boxes.filter(({ id }) => id.startsWith(prefix));
 }
 
 it('has only the switches that a lesson names', async () => {
-  expect(await switchesFor(['*'])).toEqual([]);
-  expect(await switchesFor(['*', 'switch/etcd'])).toMatchObject([{ id: 'switch/etcd' }]);
+  expect(await boxesFor(['*'])).toEqual([]);
+  expect(await boxesFor(['*', 'switch/etcd'])).toMatchObject([{ id: 'switch/etcd' }]);
 });
 
 it.each(['scheduler', 'kubelet@kind-worker', 'containerd@kind-worker', 'kube-proxy@kind-worker'])(
@@ -22,11 +22,13 @@ it.each(['scheduler', 'kubelet@kind-worker', 'containerd@kind-worker', 'kube-pro
     const { cluster, state } = watched;
     const [component = '', host = 'kind-control-plane'] = id.split('@');
     for (const runs of [false, true]) {
-      const action = (await switchesFor([`switch/${id}`]))[0]?.action;
+      const action = (await boxesFor([`switch/${id}`]))[0]?.action;
       if (action?.do === 'acts') for (const act of action.acts) perform(cluster, act);
       cluster.advanceTo(cluster.now + 20_000);
       cluster.publish();
       expect(state.machine(host)?.running.includes(component)).toBe(runs);
+      expect(await boxesFor([], 'fault/')).toHaveLength(runs ? 0 : 1);
+      expect(await boxesFor([`switch/${id}`], 'fault/')).toEqual([]);
     }
   },
 );

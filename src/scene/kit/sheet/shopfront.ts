@@ -52,7 +52,8 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongP
   const shown = failed ?? fresh.findLast(({ sentAt }) => sentAt < loadedAt) ?? fresh[0] ?? current.at(-1);
   const wrong = fresh.filter((one) => isWrongPage(one, wrongPage)).length;
   const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / fresh.length));
-  return { percent, pleased, requests, shown, service: users.service };
+  // Users who call a URL name no Service, but their requests pass through one.
+  return { percent, pleased, requests, shown, service: users.service ?? requests.at(-1)?.service };
 }
 
 /** What the shop above a lesson's picture says, with which the faces in the picture must agree. */

@@ -43,6 +43,14 @@ export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: 
   return { ...plate, width: plate.width - SIZE + 6 };
 }
 
+/** Whether one of the lesson's switches shows this fault, which then needs no alert. */
+export function isOnSwitch(sheet: Sheet, faultId: string | undefined): boolean {
+  const { kind, target = '' } = sheet.state.faults.find(({ id }) => id === faultId)?.fault ?? {};
+  const agents = Object.keys(ON_NODES).filter((agent) => ON_NODES[agent] === kind);
+  const ids = kind === 'component-crash' ? [target, componentOf(target)] : agents.map((agent) => `${agent}@${target}`);
+  return ids.some((id) => sheet.isAskedFor(PREFIX + id));
+}
+
 function faultFor(address: string): Fault {
   const kind = ON_NODES[componentOf(address)];
   return kind ? { kind, target: hostOf(address) } : { kind: 'component-crash', target: address, stay: true };
