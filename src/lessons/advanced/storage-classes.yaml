@@ -197,6 +197,7 @@ stops:
         hints:
           - when: { objects: StorageClass/safe, where: { reclaimPolicy: Delete } }
             text: This class deletes its disks, and its policy cannot be changed. Start this step again, and use `Retain`.
+            rewind: true
           - when: { output: reclaimPolicy, latest: true }
             text: The policy of an existing class cannot be changed. Name the new class `safe`.
           - when: [{ ran: kubectl apply, strict: true }, { objects: StorageClass/safe, count: 0 }]

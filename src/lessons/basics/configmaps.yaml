@@ -288,6 +288,7 @@ stops:
             text: The new pod waits for a ConfigMap that does not exist. Make the Deployment ask for yours.
           - when: { objects: ConfigMap/network, count: 0 }
             text: The running container keeps its soup, and the next one needs something else from `network`. Turn back time.
+            rewind: true
           - when: *copied
             text: That is a copy, so your next change to `shop-config` would not arrive either. Remove it.
           - when: [{ logs: app=shop, contains: port 8080 }, { load: failing }]

@@ -364,6 +364,7 @@ stops:
         hints:
           - when: { objects: Deployment/shop, count: 0 }
             text: That was your own Deployment, and the cook is delighted. Turn back time.
+            rewind: true
           - when: [{ endpoints: shop }, { objects: Service/shop, where: { spec.ports.0.targetPort: { not: 8080 } } }]
             text: The Service has endpoints now. If they do not answer, what else can be wrong?
           - when: [*stopped, { endpoints: shop, count: 0 }]

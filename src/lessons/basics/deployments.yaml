@@ -342,8 +342,10 @@ stops:
         hints:
           - when: { objects: Deployment/baker, count: 0 }
             text: The poor baker had nothing to do with it. Turn back time, and follow the pipes to see who gets your customers.
+            rewind: true
           - when: { objects: Deployment/shop, count: 0 }
             text: That was your own Deployment, and the cook is delighted. Turn back time.
+            rewind: true
           - when: { objects: Deployment/baker, where: { spec.replicas: 0 } }
             text: The baker only sells bread. Give her back her pods.
           - when: [{ pods: by=cook, count: 0 }, { objects: Deployment/shop, where: { spec.replicas: 0 } }]

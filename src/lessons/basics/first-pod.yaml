@@ -175,15 +175,18 @@ stops:
         hints:
           - when: { pods: cook, are: old, count: 0 }
             text: A guess is no proof, and whatever was in his pocket has gone with him. Turn back time, and search first.
+            rewind: true
           - &baker
             when: { pods: baker, are: old, count: 0 }
             text: The baker had nothing but flour in her pocket, and now there is no bread. A deleted pod stays gone, so turn back time and look for proof.
           - &waiter
             when: { pods: waiter, are: old, count: 0 }
             text: You have thrown out your only witness! The waiter was innocent. Turn back time, and hear what he has to say.
+            rewind: true
           - &shop
             when: { pods: shop, count: 0 }
             text: Nobody can rob a shop that is gone, but nobody can buy there either. Turn back time.
+            rewind: true
           - text: Question each suspect with `kubectl logs`, and compare their stories.
           - text: Search their pockets with `kubectl exec NAME -- ls /pocket`.
         solution: [kubectl logs waiter, kubectl exec cook -- ls /pocket]

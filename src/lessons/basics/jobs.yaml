@@ -313,6 +313,7 @@ stops:
         hints:
           - when: { objects: CronJob/invoices, count: 0 }
             text: No invoices, no complaints, and no money. Turn back time.
+            rewind: true
           - when: { objects: CronJob/invoices, where: { spec.concurrencyPolicy: Replace } }
             text: Watch the bars. Each run is now stopped after a minute, so none ever finishes, and nobody pays at all.
           - when: { objects: CronJob/invoices, where: { spec.concurrencyPolicy: Forbid } }

@@ -246,6 +246,7 @@ stops:
         hints:
           - when: { pods: app=stock, namespace: pantry, count: 0 }
             text: Those were your teapots! Turn back time. You do not have to move them, only to call them.
+            rewind: true
           - when: { objects: ConfigMap/shop-config, namespace: pantry }
             text: A pod can use only the ConfigMaps of its own namespace, and the shop runs in `default`.
           - when: { objects: ConfigMap/shop-config, where: { data.STOCK_HOST: { contains: kitchen.pantry } } }

@@ -247,8 +247,10 @@ stops:
             text: A gate for `pod-template-hash` lasts only until your next release, whose pods get another hash. Choose a label that stays.
           - when: { pods: blog, count: 0 }
             text: Your readers miss the blog, and the cook's gate is still open for his next pod. Turn back time.
+            rewind: true
           - when: { not: *unchanged }
             text: Leave his labels alone, and turn back time. Can you build a gate that sees through this disguise?
+            rewind: true
           - when: { objects: NetworkPolicy, where: { spec.podSelector.matchLabels.app: stock }, count: 0 }
             text: Now there is no wall around the stock, so everybody gets in. The cook thanks you.
           - when: [&his { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.by: cook } }, { objects: NetworkPolicy, count: 2.. }]

@@ -284,6 +284,7 @@ stops:
           - *tooMuch
           - when: { objects: Deployment/shop, count: 0 }
             text: That was your own Deployment, and the cook is delighted. Turn back time.
+            rewind: true
           - when: { objects: Role/helper, count: 0 }
             text: That stops the cook, but support needs this Role too. Apply `role.yaml` again, and look at who has it.
           - when: [{ can: list pods, as: 'system:serviceaccount:default:cook' }, { can: delete pods, as: 'system:serviceaccount:default:support', count: 0 }]

@@ -304,6 +304,7 @@ stops:
         hints:
           - when: { pods: all, node: kind-control-plane }
             text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
+            rewind: true
           - when: [{ objects: Deployment/stock }, { not: { objects: Deployment/stock, where: { spec.template.spec.containers.0.resources.requests.cpu: { above: 0 } } } }]
             text: Without a request, the stock pods are guaranteed nothing during the sale. Give them a small one.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.resources.requests.cpu: { below: 600m } } }
@@ -447,12 +448,15 @@ stops:
         hints:
           - when: { pods: all, node: kind-control-plane }
             text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
+            rewind: true
           - when: { objects: Deployment, where: { metadata.generation: { above: 1 } } }
             text: Today every app needs just what it had asked for. Start this step again, and only delete pods.
+            rewind: true
           - when: [{ pods: app=shop, are: placed }, { pods: app=search, are: unplaced }]
             text: The shop has grabbed the seat, and now `search` is left standing. Delete the shop's pod to take that move back.
           - when: [&standing { pods: app=shop, are: unplaced }, { pods: app=blog, node: kind-worker }]
             text: So close! That gap is 1.9 CPUs. Start this step again, and find a better neighbour for `search`.
+            rewind: true
           - when: [*standing, { pods: app=mail, node: kind-worker2 }, { pods: app=stock, node: kind-worker2 }]
             text: '`mail` has moved over. Who makes the best use of the gap that it has left?'
           - when: [*standing, { pods: app=mail, node: kind-worker }, { pods: all, are: new, node: kind-worker2 }]

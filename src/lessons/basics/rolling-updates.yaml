@@ -323,10 +323,12 @@ stops:
         hints:
           - when: { pods: all, node: kind-control-plane }
             text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
+            rewind: true
           - when: { not: { objects: Deployment/shop, where: { spec.replicas: { atLeast: 4 }, spec.template.spec.containers.0.resources.requests.cpu: 1500m } } }
             text: The shop needs four pods of the size that they had. Put that back, and change how they are replaced.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { not: 'orrery/shop:2.0' } } }
             text: Going back keeps the old pods, and they give everything away. Start this step again.
+            rewind: true
           - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxUnavailable: { above: 0 }, spec.paused: { not: true } } }
             text: It moves! Each old pod that leaves makes room for a new one. Do you dare to go faster?
           - when: { objects: Deployment/shop, where: { spec.strategy.rollingUpdate.maxSurge: { above: 1 } } }

@@ -301,6 +301,7 @@ stops:
             text: There it is! The shop expects it in the Secret `payment`, as the entry `key`.
           - when: { pods: app=accountant, are: old, count: 0 }
             text: The cook cheers, because the last copy of the key was in that container. Turn back time.
+            rewind: true
           - when: { objects: Secret/payment, where: { data.key: { oneOf: [dGVhcG90MTIz, a2V0dGxlNDU2] } } }
             text: That key has expired. The shop starts with it, but nobody can pay. Delete this Secret, and look for last night's key.
           - when: { objects: Secret/payment }

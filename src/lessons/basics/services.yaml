@@ -197,6 +197,7 @@ stops:
         hints:
           - when: { not: *untouched }
             text: Your colleague was still using that pod! Turn back time, and change whom the Service looks for.
+            rewind: true
           - when: { objects: Service/shop, where: { spec.selector.track: preview } }
             text: Now everything is free for everybody. Your customers love it, but your accountant does not.
           - when: { endpoints: shop, count: 0 }

@@ -346,6 +346,7 @@ stops:
         hints:
           - when: [{ pods: baskets-1, are: ready }, { file: /data/basket-42, in: baskets-1, count: 0 }]
             text: Disk 1 went with its claim, and so did a customer's basket. Start this step again.
+            rewind: true
           - when: [{ pods: baskets-0, are: ready }, { objects: PersistentVolumeClaim/data-baskets-0, are: old }]
             text: The pod has its old disk back. A disk goes only with its claim, and only once no pod uses it.
           - text: Put the name of the claim after `kubectl delete pvc`. A StatefulSet creates any that are missing.

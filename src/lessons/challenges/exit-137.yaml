@@ -38,7 +38,8 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, namespace: $ns, count: 4.. }
       - sleep 3
-    view: idea/replicas/Deployment/$ns/$app
+    view: idea/cluster
+    show: [workers]
     intro: The workers of `$app` in the namespace `$ns` die right after they start. Their command is correct. No pod here may be allowed more than 512Mi of memory.
     goal:
       text: Both workers keep running, within 512Mi

@@ -32,7 +32,8 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, count: 4.. }
       - sleep 3
-    view: idea/replicas/Deployment/default/$app
+    view: idea/cluster
+    show: [workers]
     intro: The containers of `$app` were hardened yesterday, and have been crashing since. The hardening has to stay.
     goal:
       text: Both pods keep running, still hardened

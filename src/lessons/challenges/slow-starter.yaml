@@ -36,7 +36,8 @@ stops:
       - apply: app.yaml
       - wait: { restarts: app=$app, namespace: $ns, count: 4.. }
       - sleep 3
-    view: idea/replicas/Deployment/$ns/$app
+    view: idea/cluster
+    show: [workers]
     intro: The search index of `$app` has grown, and since then its pods in `$ns` restart all the time. Once it is running, a server that hangs must still be restarted within 15 seconds.
     goal:
       text: Both pods ready, with a quick liveness probe

@@ -248,8 +248,10 @@ stops:
             text: Send the Binding with the command above, instead of applying it.
           - when: { pods: $pod, are: placed, where: { spec.nodeName: { not: kind-worker } } }
             text: That is not the empty worker, and a binding is final. Start this step again.
+            rewind: true
           - when: [{ pods: $pod, are: placed }, { output: Success, count: 0 }]
             text: The scheduler was quicker. Start this step again, and leave it off.
+            rewind: true
         solution:
           - write:
               binding.json: |

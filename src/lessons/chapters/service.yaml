@@ -78,6 +78,7 @@ stops:
         hints:
           - when: { objects: Pod/stray, count: 0 }
             text: That works too, but your colleague’s pod is gone. Start this step again, and change only its label.
+            rewind: true
           - text: Use the same command with `app=test`.
         solution: [kubectl label pod stray app=test --overwrite]
     say: A Service knows nothing about Deployments. It only looks at labels.

@@ -185,7 +185,11 @@ export const TASK = fields(
       'A hint with "when" describes a mistake, and the first that fits appears by itself. The others are shown one by one on request, followed by the solution.',
       fields(
         'A hint.',
-        { when: conditions('The hint is shown only while this holds.'), text: sentence('What it says.') },
+        {
+          when: conditions('The hint is shown only while this holds.'),
+          text: sentence('What it says.'),
+          rewind: { type: 'boolean', description: 'In Learn, a hint with "when" offers to start the stop again.' },
+        },
         'text',
       ),
       1,

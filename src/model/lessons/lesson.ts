@@ -167,6 +167,8 @@ export interface Hint {
   /** The hint describes a mistake, and is shown only while this holds. */
   readonly when?: Conditions;
   readonly text: string;
+  /** The mistake cannot be undone in the cluster, so the hint offers to start the stop again. */
+  readonly rewind?: boolean;
 }
 
 export const POD_STATES = ['ready', 'unready', 'placed', 'unplaced', 'leaving', 'new', 'old', 'evictable'] as const;

@@ -22,3 +22,14 @@ it('knows before the pod is ready whether the commands so far are enough', () =>
   expect(performer.watch.holds(TASK.until)).toBe(false);
   expect(isEnough('kubectl delete pod shop')).toBe(false);
 });
+
+it('counts switching a component on again as work', () => {
+  const cluster = createCluster({ workers: 1 });
+  const performer = new Performer(lessonHostOf(cluster), {});
+  performer.inTurn([{ break: { kind: 'component-crash', target: 'scheduler', stay: true } }], 'test');
+  performer.inTurn(['kubectl run shop --image=orrery/shop:1.1'], 'test');
+  const start = cluster.fork();
+  expect(isUnderWay(cluster, start, TASK)).toBe(false);
+  performer.inTurn([{ heal: 'all' }], 'test');
+  expect(isUnderWay(cluster, start, TASK)).toBe(true);
+});

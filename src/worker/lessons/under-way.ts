@@ -10,6 +10,8 @@ const LOOKS_AHEAD_MS = 35_000;
 export const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
 
 interface Forecast {
+  /** When the stop began. */
+  readonly since: number;
   /** The task, and what the reader had done. */
   readonly about: string;
   /** The task is done before this time. */
@@ -19,20 +21,25 @@ interface Forecast {
 /** Looking ahead is too slow to repeat several times a second, so it happens once for each command. */
 const forecasts = new WeakMap<SimulatedCluster, Forecast>();
 
+const faultsIn = ({ faults }: SimulatedCluster): string => faults.map(({ id }) => id).join();
+
 /** Whether an open task gets done in a copy of the cluster in which nobody does any more, but not within `soonMs`. */
 export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, { until }: Task, soonMs = 0): boolean {
   const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) =>
     line === '' || READS.test(line) ? [] : line,
   );
   const isOnlyTyped = [until].flat().every((one) => [one.any ?? one].flat(2).every(({ ran, output }) => ran ?? output));
-  if (lines.length === 0 || isOnlyTyped) return false;
-  const about = JSON.stringify([start.now, until, lines]);
   let forecast = forecasts.get(cluster);
+  // A switch or a plug in the picture is work too, also once it has been put back.
+  const hasActed = lines.length > 0 || faultsIn(cluster) !== faultsIn(start) || forecast?.since === start.now;
+  if (!hasActed || isOnlyTyped) return false;
+  const about = JSON.stringify([start.now, until, lines, faultsIn(cluster)]);
   if (forecast?.about !== about) {
     const copy = cluster.fork();
     const watch = new Watch(copy, start);
     const isDone = new Performer(lessonHostOf(copy), {}, watch).pass(LOOKS_AHEAD_MS, () => watch.holds(until));
-    forecast = { about, doneBy: isDone && copy.now - cluster.now >= soonMs ? cluster.now + LOOKS_AHEAD_MS : undefined };
+    const doneBy = isDone && copy.now - cluster.now >= soonMs ? cluster.now + LOOKS_AHEAD_MS : undefined;
+    forecast = { since: start.now, about, doneBy };
     forecasts.set(cluster, forecast);
   }
   return forecast.doneBy !== undefined && cluster.now < forecast.doneBy;

@@ -50,8 +50,10 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongP
   const current = requests.filter((one) => (isGood(one) ? !hasLostPower(sheet, one) : percent < 100));
   const fresh = current.filter((one) => !isGood(one) || !isFromDeletedPod(sheet, one));
   const shown = failed ?? fresh.findLast(({ sentAt }) => sentAt < loadedAt) ?? fresh[0] ?? current.at(-1);
-  const wrong = fresh.filter((one) => isWrongPage(one, wrongPage)).length;
-  const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / fresh.length));
+  // Until a new pod has answered, the customers still have the pages of the deleted ones.
+  const judged = fresh.some(isGood) ? fresh : current;
+  const wrong = judged.filter((one) => isWrongPage(one, wrongPage)).length;
+  const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / judged.length));
   // Users who call a URL name no Service, but their requests pass through one.
   return { percent, pleased, requests, shown, service: users.service ?? requests.at(-1)?.service };
 }

@@ -51,6 +51,7 @@ export function Feedback({ task, mark, isHomework }: FeedbackProps) {
     <div key={text} ref={error ? intoSight : uncover} data-tone={error ? 'bad' : 'plain'}>
       <Said text={text} />
       {error && <samp>{error}</samp>}
+      {!isHomework && task.hints?.some((hint) => hint.rewind && hint.text === text) && <StartAgain />}
     </div>
   );
 }
@@ -68,10 +69,17 @@ export function DamageNotice({ task, mark }: Partial<Pick<FeedbackProps, 'task' 
           answerToLoss(damage, task, mark) ?? (damage.isGone ? COACH.gone : COACH.changed)(damage.kind, damage.name)
         }
       />
-      <Button small icon="history" onClick={() => void restartStop(session)}>
-        {TEXT.again}
-      </Button>
+      <StartAgain />
     </div>
+  );
+}
+
+function StartAgain() {
+  const session = useSession();
+  return (
+    <Button small icon="history" onClick={() => void restartStop(session)}>
+      {TEXT.again}
+    </Button>
   );
 }
 

@@ -17,6 +17,7 @@ import { draftsStore } from '../../../features/tasks/drafts.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
 import { latestStore } from '../../../features/tasks/use-marking.ts';
 import { useSession } from '../../../session/context.ts';
+import { unsolvedIn } from '../progress/solved.ts';
 import { adviceOn } from './advice.ts';
 import { TEXT } from './text.ts';
 import { isYourTurn, requestOf } from './YourTurn.tsx';
@@ -70,6 +71,7 @@ function piecesOf(state: LessonState, advise: Advise): readonly (string | undefi
     const open = marks.findIndex(({ isDone }) => !isDone);
     const task = stop.tasks[open];
     const count = TASKS.count(marks.filter(({ isDone }) => isDone).length, stop.tasks.length);
+    if (phase === 'reached' && unsolvedIn(state).includes(index)) return [TASKS.skipped];
     if (phase === 'reached') return [`${count}.`, ...(question ? verdictOf(question, answers[index]) : []), say];
     return [`${count}.`, task && (advise(task, marks[open]) ?? task.text), task?.example];
   }
