@@ -134,7 +134,9 @@ function whyWrongInUi(file: string, target: string): string | undefined {
   const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1]);
   if (!LAYERS.includes(from) || !LAYERS.includes(to)) return `a folder that is no layer: use ${LAYERS.join(', ')}`;
   if (LAYERS.indexOf(from) < LAYERS.indexOf(to)) return `${from} may not import ${to}, which lies above it`;
-  if (to === 'stage' && from !== to && target !== 'ui/stage/Diagram')
+  // The first visit has a narrator of its own, and should not download the Diagram's band.
+  const isBareStage = isIn(file, 'ui/pages/visit') && target === 'ui/stage/Flow';
+  if (to === 'stage' && from !== to && target !== 'ui/stage/Diagram' && !isBareStage)
     return 'the stage is imported only for its Diagram';
   return undefined;
 }

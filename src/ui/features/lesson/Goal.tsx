@@ -5,7 +5,7 @@ import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
-import { FailureNotice } from '../tasks/FailureNotice.tsx';
+import { FailureNotice } from './FailureNotice.tsx';
 import styles from './lesson.module.css';
 import { movesOf } from './moves.ts';
 import { Printed } from './Printed.tsx';

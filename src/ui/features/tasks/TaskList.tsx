@@ -3,13 +3,13 @@ import { isWithheld } from '../../../model/lessons/homework.ts';
 import type { Step, Task } from '../../../model/lessons/lesson.ts';
 import { solutionLines } from '../../../model/lessons/tasks.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { FailureNotice } from '../lesson/FailureNotice.tsx';
 import { Prose } from '../lesson/Prose.tsx';
 import { Said } from '../lesson/Said.tsx';
 import { marksOf, openTaskOf } from '../lesson/task-steps.ts';
 import { TEXT as LESSON } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { Example } from './Example.tsx';
-import { FailureNotice } from './FailureNotice.tsx';
 import styles from './TaskList.module.css';
 import { TEXT } from './text.ts';
 

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
+import { FailureNotice } from '../../../features/lesson/FailureNotice.tsx';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
@@ -10,7 +11,6 @@ import { marksOf, noteInVisit, openTaskOf } from '../../../features/lesson/task-
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Example } from '../../../features/tasks/Example.tsx';
-import { FailureNotice } from '../../../features/tasks/FailureNotice.tsx';
 import { TaskList, useHints } from '../../../features/tasks/TaskList.tsx';
 import { TEXT } from '../../../features/tasks/text.ts';
 import { untilShown } from '../../../features/tasks/until-shown.ts';

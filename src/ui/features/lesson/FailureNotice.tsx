@@ -3,9 +3,9 @@ import { TEXT, textOfFailure } from '../../../lessons/attempt-text.ts';
 import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
-import { Prose } from '../lesson/Prose.tsx';
-import { restartStop } from '../lesson/runner.ts';
 import styles from './FailureNotice.module.css';
+import { Prose } from './Prose.tsx';
+import { restartStop } from './runner.ts';
 
 /** Says why an attempt does not pass, and offers to go back to the start of the step. */
 export function FailureNotice({ failure }: { readonly failure: FailedAttempt | undefined }): ReactNode {
