@@ -91,7 +91,7 @@ stops:
   ]);
   // The task does not name the target port, so any will do.
   expect(doubts.map(({ passedBy }) => passedBy?.map(({ what, wrong }) => wrong || what))).toEqual([
-    ['httpd:2.4', '2'],
+    ['httpd:2.4', '2', 'kubectl rollout pause deployment/web'],
     ['81'],
     ['kubectl delete deployment/cart', 'kubectl delete deployment/web', 'pods-deleted'],
   ]);
