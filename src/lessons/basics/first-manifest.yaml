@@ -95,6 +95,7 @@ stops:
           - text: The verb is `delete`, the type is `pod`, and the name is in the picture.
         solution: [kubectl delete pod shop]
       - text: Reopen with a sign of your own, in the variable `GREETING`. `env` goes exactly below `image`.
+        afterPrevious: true
         example: |
           env:
             - name: CURRENCY
