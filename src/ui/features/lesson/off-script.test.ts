@@ -4,8 +4,8 @@ import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { flawsOf } from '../../../worker/lessons/proof.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
-import { sentencesOn } from '../coach/contradictions.ts';
-import { noteOnReplaced } from '../coach/replaced.ts';
+import { sentencesOn } from './contradictions.ts';
+import { noteOnReplaced } from './replaced.ts';
 import { restartStop } from './runner.ts';
 import { Reader } from './test-reader.ts';
 

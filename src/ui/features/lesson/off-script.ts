@@ -10,7 +10,7 @@ import { createImmerStore } from '../../kit/immer-store.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { contradictionsOf } from '../coach/contradictions.ts';
+import { contradictionsOf } from './contradictions.ts';
 import { call, type LessonState, lessonStore } from './store.ts';
 import { noteInVisit } from './task-steps.ts';
 import { useLesson } from './use-lesson.ts';

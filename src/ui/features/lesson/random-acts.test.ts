@@ -14,7 +14,7 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { openEngine } from '../../../worker/open.ts';
 import type { ToWorker } from '../../../worker/protocol.ts';
-import { sentencesOn } from '../coach/contradictions.ts';
+import { sentencesOn } from './contradictions.ts';
 import type { OffScript } from './off-script.ts';
 import { restartStop } from './runner.ts';
 import { Reader } from './test-reader.ts';

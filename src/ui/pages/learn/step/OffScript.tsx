@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Difference } from '../../../../model/lessons/comparison.ts';
-import { contradictionsOf, sentencesOn } from '../../../features/coach/contradictions.ts';
-import { TEXT as COACH } from '../../../features/coach/text.ts';
+import { contradictionsOf, sentencesOn } from '../../../features/lesson/contradictions.ts';
 import { useOffScript } from '../../../features/lesson/off-script.ts';
+import { TEXT as OFF_SCRIPT } from '../../../features/lesson/off-script-text.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
 import { Paragraphs, Said } from '../../../features/lesson/Said.tsx';
 import { stopOf } from '../../../features/lesson/store.ts';
@@ -31,7 +31,7 @@ export function Introduction({ text, onAfresh }: WayBack & { readonly text: stri
     <>
       {isUntrue ? (
         <div className={styles.planned}>
-          <small>{COACH.planned.opening}</small>
+          <small>{OFF_SCRIPT.planned.opening}</small>
           <Paragraphs text={text} />
         </div>
       ) : (
@@ -57,7 +57,7 @@ export function Conclusion({ children, onAfresh }: WayBack & { readonly children
       <Instead differences={ending} onAfresh={onAfresh} />
       {(right ?? say) && (
         <div className={styles.planned}>
-          <small>{COACH.planned.ending}</small>
+          <small>{OFF_SCRIPT.planned.ending}</small>
           <Said text={right && `${question?.ask} ${right.text}.`} />
           <Said text={say} />
         </div>

@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
 import type { Task } from '../../../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../../../model/lessons/tasks.ts';
-import { sentencesOn } from '../../../features/coach/contradictions.ts';
-import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
+import { sentencesOn } from '../../../features/lesson/contradictions.ts';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';
 import { type OffScript, useOffScript } from '../../../features/lesson/off-script.ts';
+import { TEXT as OFF_SCRIPT } from '../../../features/lesson/off-script-text.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { viewOf } from '../../../features/lesson/stop-view.ts';
@@ -57,7 +57,7 @@ function truePiecesOf(state: LessonState, advise: Advise, offScript: OffScript):
   const passage = state.phase === 'reached' ? 'ending' : 'opening';
   if (passage === 'ending' && offScript.isPending) return [];
   const instead = sentencesOn(offScript[passage]);
-  return [instead, instead && COACH.planned[passage], ...piecesOf(state, advise)];
+  return [instead, instead && OFF_SCRIPT.planned[passage], ...piecesOf(state, advise)];
 }
 
 function piecesOf(state: LessonState, advise: Advise): readonly (string | undefined | false)[] {

@@ -1,11 +1,11 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
-import { noteOnReplaced } from '../../../features/coach/replaced.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
 import { useComparing } from '../../../features/lesson/off-script.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
+import { noteOnReplaced } from '../../../features/lesson/replaced.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';

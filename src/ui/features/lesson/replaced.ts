@@ -3,7 +3,7 @@ import type { Stop } from '../../../model/lessons/lesson.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Visit } from '../../../stepping/stops.ts';
 import { isAbout } from './contradictions.ts';
-import { TEXT } from './text.ts';
+import { TEXT } from './off-script-text.ts';
 
 /** `visits` end with that of the stop. In homework nothing is named, because finding it may be the task. */
 export function noteOnReplaced(stop: Stop, visits: readonly Visit[], isHomework = false): string | undefined {

@@ -1,7 +1,7 @@
 /** Which differences from a lesson's script matter to its sentences, and what is said about them. */
 import type { Difference } from '../../../model/lessons/comparison.ts';
 import type { Stop } from '../../../model/lessons/lesson.ts';
-import { ENGLISH_WORDS_FOR, TEXT } from './text.ts';
+import { ENGLISH_WORDS_FOR, TEXT } from './off-script-text.ts';
 
 export type Passage = 'opening' | 'ending';
 
