@@ -228,7 +228,7 @@ stops:
           points: 3
           lessons: [drains, blocked-drain, after-maintenance]
           text: |
-            The node `$serviced` gets new memory tonight. Keep new pods away from it, and remove all pods from it except those of DaemonSets. Their local data may be lost.
+            The node `$serviced` gets new memory tonight. Mark it as unschedulable, and remove all pods from it except those of DaemonSets. Their local data may be lost.
           prepare:
             - kubectl create namespace estuary
             - apply: |
