@@ -16,8 +16,11 @@ import { Watch } from './watch.ts';
 
 /** By then the old pods have stopped answering. */
 const STOPPING_MS = 4_000;
-/** New pods get this long to work, beyond the delays of their probes. */
-const RECOVERY_MS = 120_000;
+/**
+ * New pods get this long to work, beyond the delays of their probes. A first call may go to a pod that has just gone,
+ * and the kernel gives up on that connection only after 130 seconds.
+ */
+const RECOVERY_MS = 180_000;
 const STEADY_MS = 10_000;
 const LOOK_EVERY_MS = 2_000;
 
