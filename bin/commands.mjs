@@ -30,7 +30,7 @@ const IMPORT_FLAGS = {
   },
   assume: {
     choices: ['all', 'none'],
-    help: 'all or none: whether missing CRDs, Secrets and add-ons are assumed; by default all, but none if render gets no folder',
+    help: 'all or none: whether missing objects, add-ons and ports are assumed; by default all, but none if render gets no folder',
   },
 };
 
@@ -140,6 +140,10 @@ exceeded, and 2 if the input cannot be used or a threshold depends on something 
         range: [0, 300],
         hasFraction: true,
         help: 'how long an image that the model does not know takes until it listens; by default 0.3',
+      },
+      confirm: {
+        isRepeated: true,
+        help: "an assumption that holds, as an open question names it, such as Secret/db or 'image/*'; commas separate several",
       },
       'no-budgets': { isSwitch: true, help: 'the cluster of a dump really has no PodDisruptionBudgets' },
       'no-remedies': { isSwitch: true, help: 'do not try changes, which takes about as long again' },

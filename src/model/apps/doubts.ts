@@ -9,7 +9,7 @@ import type { CallSource } from './workload-settings.ts';
 export interface Doubts {
   /** Each as its `callId`. */
   readonly doubtful: ReadonlySet<string>;
-  /** All whose address is in shared settings, or is a bare word. Unless they are doubtful too, they are drawn in any case. */
+  /** All whose address is in shared settings, is a bare word, or is only waited for. Unless they are doubtful too, they are drawn in any case. */
   readonly likely: ReadonlySet<string>;
   /** The names of their ConfigMaps, if the calls are so many that they would bury the others in a picture. */
   readonly lists: readonly string[];
@@ -45,7 +45,7 @@ export function doubtsOf(known: Known): Doubts {
 
   return {
     doubtful: idsOf([...listed, ...hinted]),
-    likely: idsOf([...shared, ...calls.filter(({ isBareWord }) => isBareWord)]),
+    likely: idsOf([...shared, ...calls.filter(({ isBareWord, source }) => isBareWord || source.isAtStart)]),
     lists: [...new Set(lists)],
   };
 }

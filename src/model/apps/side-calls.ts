@@ -7,7 +7,7 @@ import { isDataRole } from './known-images.ts';
 
 /**
  * The calls, as their `callId`s, with which a pod only waits at its start for another part of the app, as a worker waits
- * for the server's migrations. A wait for a database counts as a call.
+ * for the server's migrations. A wait for a database is drawn as a possible call.
  */
 export function startOrderOf({ behind, calls }: Known): ReadonlySet<string> {
   const waits = calls.filter(

@@ -19,7 +19,7 @@ import { withoutComments } from './mentions.ts';
 import { settingsOf } from './workload-settings.ts';
 
 type Place = Omit<Storage, 'workload'>;
-type Fragile = Pick<DataLoss, 'place' | 'path'>;
+type Fragile = Pick<DataLoss, 'place' | 'path'> & Pick<Storage, 'mountPath'>;
 
 /** What belongs to the node is meant to differ from node to node. */
 const OF_NODE =
@@ -97,6 +97,16 @@ export function dataPlaceOf(store: ObjectStore, workload: KubernetesObject): Pla
   return durable ?? onNode ?? places[0] ?? { place: 'container' };
 }
 
+/** The mount paths of its persistent volumes, if it may keep data and nothing shows that it writes there. */
+export function assumedDataPathsOf(store: ObjectStore, workload: KubernetesObject): string[] {
+  if (!/stateful|singleton|worker/.test(declaredRoleOf(workload) ?? '')) return [];
+  const database = databaseIn(workload);
+  const containers = database ? [database] : (podTemplateOf(workload)?.spec?.containers ?? []);
+  const mounts = containers.flatMap((one) => mountsOf(store, workload, one));
+  if (database && placeOfServer(store, workload, database, mounts).place !== 'unclear') return [];
+  return mounts.flatMap(({ at, storage }) => (isDurable(storage) ? at : []));
+}
+
 /** What is mounted at the directory to which a well-known server writes. */
 function placeOfServer(
   store: ObjectStore,
@@ -120,5 +130,7 @@ function placeOfServer(
   const mayBeHidden = mount && data && lasting.includes(mount) && isWithin(path, data) && !isWithin(mount.at, data);
   if (mount && !mayBeHidden) return mount.storage;
   const mayBeUsed = ({ at }: Mount): boolean => isWithin(at, path) || settings.includes(at);
-  return { place: mayBeHidden || lasting.some(mayBeUsed) ? 'unclear' : 'container', path };
+  if (mayBeHidden || lasting.some(mayBeUsed)) return { place: 'unclear', path };
+  const mountPath = mounts.find(({ storage }) => isDurable(storage) || storage.place === 'hostPathVolume')?.at;
+  return { place: 'container', path, ...(mountPath && { mountPath }) };
 }

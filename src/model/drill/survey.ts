@@ -29,9 +29,9 @@ export interface DrillCall {
   readonly to: string;
   /** The setting from which it is inferred. */
   readonly source: string;
-  /** Only a shared list of addresses, the name of a setting, or the order of a Compose file, suggests it. */
+  /** Only shared settings, a bare word, the wait of an init container, or the order of a Compose file suggests it. */
   readonly isDoubtful?: true;
-  /** Its address has no port, and this setting has another one than requests use. */
+  /** Its address has no port, and this setting, or this field of its Service, suggests that the caller uses another one. */
   readonly strayPort?: string;
   /** Why requests do without it. With `failing`, it has failed before any failure was played. */
   readonly off?: 'reader' | 'telemetry' | 'side' | 'members' | 'start' | 'missing' | 'failing';
@@ -120,6 +120,8 @@ export interface Storage {
    */
   readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'unclear' | 'node';
   readonly path?: string;
+  /** With `container`: where it mounts a persistent volume instead. */
+  readonly mountPath?: string;
 }
 
 /** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */
@@ -182,6 +184,13 @@ export interface AbsentServer {
   readonly why: 'unset' | 'missing' | 'outside';
 }
 
+/** Something that was taken to be true, and without which a workload would not start, serve or keep its data. */
+export interface Unconfirmed {
+  readonly question: 'provided' | 'prepared' | 'listens' | 'healthy' | 'writes';
+  /** As `--confirm` takes it, such as `Secret/db` or `port/web:8080`. */
+  readonly name: string;
+}
+
 /** The app before any failure. */
 export interface Survey {
   readonly workloads: readonly string[];
@@ -223,6 +232,7 @@ export interface Survey {
   readonly madeUp?: readonly string[];
   /** The paths of the sources that were left out, if the user has not said which sources make up the app. */
   readonly unchosen?: readonly string[];
+  readonly unconfirmed?: readonly Unconfirmed[];
   /** The keys of the custom resources of which nothing says whether an operator would run pods for them. */
   readonly unknownResources?: readonly string[];
   readonly isCopy?: boolean;

@@ -101,6 +101,8 @@ export interface Need {
     | 'values';
   /** The kinds, objects, labels, file, subcharts, values or calls that it is about. */
   readonly names: readonly string[];
+  /** What the manifests themselves name, where `names` has something else. */
+  readonly referenced?: readonly string[];
   /** What would create some of them in a real cluster. */
   readonly creators?: readonly (Creator & { readonly creates: string })[];
   readonly isAssumed: boolean;
@@ -231,11 +233,10 @@ export interface ImportPlan {
   readonly hookJobs: number;
   /** The kinds and names of the custom resources for which a real operator would run pods. */
   readonly operated: readonly string[];
-  /** Databases and queues that are not deployed. `variable` lacks the host, and the value `enabledBy` turns on a subchart. With `isOff`, only that subchart hints at it. */
+  /** Databases and queues that are not deployed. `variable` lacks the host, and the value `enabledBy` turns on a subchart. */
   readonly expected: readonly {
     readonly name: string;
     readonly variable?: string;
-    readonly isOff?: boolean;
     readonly enabledBy?: string;
   }[];
   /** The file of the repository that names the chosen sources, such as skaffold.yaml. */

@@ -72,7 +72,7 @@ it('counts a Job as done that has failed once, and has succeeded after it was as
   expect(imported({ 'job.yaml': job })).toMatchObject({ unready: [], assumed: [{ containers: ['c'] }] });
 });
 
-it('names the databases that a chart has turned off', () => {
+it('names only those databases that a chart has turned off and a setting asks for', () => {
   const off = (name: string) => `{name: ${name}, version: 1.0.0, condition: ${name}.enabled}`;
   const web = deployment('web', 'env: [{name: DB_HOST, value: "<host>:5432"}]');
   const files = {
@@ -81,7 +81,6 @@ it('names the databases that a chart has turned off', () => {
   };
   expect(planOf(files).expected).toEqual([
     { name: 'postgresql', variable: 'DB_HOST', enabledBy: 'postgresql.enabled' },
-    { name: 'redis', isOff: true, enabledBy: 'redis.enabled' },
   ]);
 });
 

@@ -124,9 +124,10 @@ it('takes the release’s name from the user, and does not warn of a dependency 
 
 it('offers a database that the chart turns off, with a value that deploys it', () => {
   const needs = 'dependencies: [{name: postgresql, version: 16.0.0, condition: postgresql.enabled}]';
-  const files = { ...chart('shop', deployment('web'), needs), 'shop/values.yaml': 'postgresql: {enabled: false}' };
+  const web = deployment('web', 'env: [{name: DB_HOST, value: "shop-postgresql:5432"}]');
+  const files = { ...chart('shop', web, needs), 'shop/values.yaml': 'postgresql: {enabled: false}' };
   const { expected } = planOf(files);
-  expect(expected).toMatchObject([{ name: 'postgresql', enabledBy: 'postgresql.enabled' }]);
+  expect(expected).toMatchObject([{ name: 'shop-postgresql', enabledBy: 'postgresql.enabled' }]);
   const plan = planOf(files, { set: [`${expected[0]?.enabledBy}=true`] });
   expect([plan.expected, plan.workloads[1]]).toEqual([[], 'StatefulSet/default/shop-postgresql']);
 });

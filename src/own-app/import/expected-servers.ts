@@ -1,16 +1,15 @@
 /** The databases and queues that an app expects and does not deploy. */
 
-import { dataServerAt, type Software, serverOfChart, softwareOfImage } from '../../model/apps/known-images.ts';
+import { dataServerAt, type Software, serverOfChart } from '../../model/apps/known-images.ts';
 import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
 import { isOperated, operatedAt } from '../../model/apps/operated.ts';
 import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
-import { podTemplateOf } from '../../model/objects/references.ts';
 import { resolved } from '../shared/repository-files.ts';
 import { foundIn } from './app-calls.ts';
 import type { App } from './needs.ts';
-import { isServer, kindOf } from './stand-in-charts.ts';
+import { kindOf } from './stand-in-charts.ts';
 import { fieldsOf } from './survey.ts';
 
 export function expectedServers(app: App, { files }: Repository, sources: readonly string[]): ImportPlan['expected'] {
@@ -27,31 +26,10 @@ export function expectedServers(app: App, { files }: Repository, sources: readon
     ],
   );
   const switches = sources.flatMap((path) => switchesOf(files, path));
-  const named = [...new Map(all.map((one) => [one.name, one])).values()].map(({ software = '', ...one }) => ({
+  return [...new Map(all.map((one) => [one.name, one])).values()].map(({ software = '', ...one }) => ({
     ...one,
     enabledBy: switches.find(({ chart }) => provides(chart, serverOfChart(software)))?.value,
   }));
-  // An app without a database by default most likely needs those that its chart brings.
-  const running = foundIn(app, ({ workloads }) =>
-    workloads.flatMap((one) => softwareOfImage(podTemplateOf(one)?.spec?.containers[0]?.image) ?? []),
-  );
-  const hasStore =
-    operated.length > 0 ||
-    running.some((one) => one.role === 'store' && !switches.some(({ chart }) => provides(chart, one)));
-  const off = switches.filter(
-    ({ chart, value }) =>
-      isServer(chart) &&
-      !running.some((one) => provides(chart, one)) &&
-      !named.some(({ enabledBy }) => enabledBy === value),
-  );
-  return [
-    ...named,
-    ...(hasStore || app.objects.length === 0 ? [] : off).map(({ chart, value }) => ({
-      name: chart,
-      enabledBy: value,
-      isOff: true,
-    })),
-  ];
 }
 
 /** The dependencies that a chart turns off by default, each with the value that turns it on. */

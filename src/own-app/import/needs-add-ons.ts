@@ -34,7 +34,7 @@ export function ingressController(app: App): Assumption {
         spec: { controller: 'k8s.io/ingress-nginx' },
       })),
   ];
-  return { kind: 'ingress', names, objects };
+  return { kind: 'ingress', names, referenced: names.filter((name) => classes.includes(name)), objects };
 }
 
 export function gateways(given: App): Assumption {
@@ -76,7 +76,11 @@ export function gateways(given: App): Assumption {
     })),
   ];
   const isNeeded = app.objects.length > 0 && objects.length > 0;
-  return { kind: 'gateway', names: isNeeded ? distinct(app.objects.map(({ kind }) => kind)) : [], objects };
+  const referenced = [
+    ...classes.map((name) => `GatewayClass/${name}`),
+    ...parents.map(({ name }) => `Gateway/${name}`),
+  ];
+  return { kind: 'gateway', names: isNeeded ? distinct(app.objects.map(({ kind }) => kind)) : [], referenced, objects };
 }
 
 export function metrics(app: App): Assumption {

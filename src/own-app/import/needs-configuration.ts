@@ -1,7 +1,7 @@
 /** The Secrets and ConfigMaps that an app expects. */
 
 import { imageNameOf, softwareOfImage } from '../../model/apps/known-images.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { CREATED_BY } from '../../model/import/creators.ts';
 import { creatorOf } from './creators.ts';
 import {
@@ -15,14 +15,14 @@ import {
   podSpecOf,
 } from './needs.ts';
 
-/** With a placeholder for every key that a pod or the object's maker names. */
+/** With a placeholder for every key that a pod or the object's maker names. A mounted Secret may be a certificate. */
 export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumption {
   const wanted = missing(app, kind)
     .filter(({ name }) => name !== 'kube-root-ca.crt')
     .map((one) => ({ ...one, creator: creatorOf(app, one) }));
   const objects = wanted.map(({ name, namespace, field, by, creator }) => {
     const keys = [
-      ...(field === 'tls' || by.some((one) => mountsAsCertificate(podSpecOf(one), name)) ? ['tls.crt', 'tls.key'] : []),
+      ...(kind === 'Secret' && (field === 'tls' || field === 'volumes') ? ['tls.crt', 'tls.key'] : []),
       ...by
         .flatMap((object) => keysNamedIn(podSpecOf(object)))
         .flatMap((one) => (one.kind === kind && one.name === name ? one.key : [])),
@@ -37,13 +37,6 @@ export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumptio
   });
   const creators = wanted.flatMap(({ name, creator }) => (creator ? { ...creator, creates: name } : []));
   return { kind, names: distinct(wanted.map(({ name }) => name)), creators, objects };
-}
-
-function mountsAsCertificate(spec: Fields, secret: string): boolean {
-  const volume = listAt(spec, 'volumes').find((one) => valueAt(one, 'secret', 'secretName') === secret);
-  return listAt(spec, 'containers')
-    .flatMap((one) => listAt(one, 'volumeMounts'))
-    .some(({ name, mountPath }) => name === volume?.name && /cert|tls|ssl/.test(String(mountPath)));
 }
 
 const passwordsFrom = (spec: Fields, name: string): string[] =>

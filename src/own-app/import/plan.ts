@@ -170,7 +170,13 @@ function planOf(
     expected: expectedServers(whole, repository, sources),
     needs: found
       .filter(({ names }) => names.length > 0)
-      .map(({ kind, names, creators }) => ({ kind, names, creators, isAssumed: !isDeclined(choice, kind) })),
+      .map(({ kind, names, referenced, creators }) => ({
+        kind,
+        names,
+        referenced,
+        creators,
+        isAssumed: !isDeclined(choice, kind),
+      })),
     swaps: [...build.swaps.values()],
     shortage: shortageOf(app),
     podExcess: podExcessOf(cluster, app.objects.filter(isLasting)),

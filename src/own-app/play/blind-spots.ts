@@ -21,7 +21,6 @@ export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly str
   const served = new Set([...behind].flatMap(([key, some]) => (isServing(key) ? some.map(keyIn) : [])));
   return workloads.filter((key) => {
     const { containers = [] } = podTemplateOf(objectAt(cluster, key) as KubernetesObject)?.spec ?? {};
-
     return served.has(key) && !containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe);
   });
 }

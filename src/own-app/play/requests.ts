@@ -22,7 +22,6 @@ import { ringsIn } from '../../model/apps/gossip-rings.ts';
 import { hostPortsOf } from '../../model/apps/host-ports.ts';
 import { possibleCallsOf } from '../../model/apps/possible-calls.ts';
 import { strayPortFor } from '../../model/apps/stray-ports.ts';
-import { databaseIn } from '../../model/apps/workload-data.ts';
 import { type DrillSettings, USUAL_RATE } from '../../model/drill/protocol.ts';
 import type { DrillCall, DrillEntrance, Survey } from '../../model/drill/survey.ts';
 import { isAssumed } from '../../model/import/assumed.ts';
@@ -46,7 +45,7 @@ export function trafficOf(cluster: SimulatedCluster, map: AppMap, settings: Dril
       to: call.service,
       source: call.source.text,
       isDoubtful: doubtful.has(id) || likely.has(id) || undefined,
-      strayPort: strayPortFor(cluster, objectAt(cluster, call.from) as KubernetesObject, call),
+      strayPort: strayPortFor(cluster, objectAt(cluster, call.from) as KubernetesObject, call, map.behind),
       off: whyOff(cluster, map, call, settings.calls?.[id]),
     };
   });
@@ -97,7 +96,7 @@ function whyOff(
   if (callees.length > 0 && callees.every(isDeclaredAside)) return 'side';
   if (call.source.in === 'annotation') return undefined;
   if (callees.length > 0 && callees.every(isTelemetry) && !isTelemetry(caller)) return 'telemetry';
-  if (call.source.isAtStart && !callees.some(databaseIn)) return 'start';
+  if (call.source.isAtStart) return 'start';
   return namesSeveralMembers(cluster, call.from, call.service) ? 'members' : undefined;
 }
 
@@ -129,7 +128,7 @@ export function possibleCallsIn(
       settled.add(to);
       const isOn = settings.calls?.[callId(from, to)];
       const off = whyOff(cluster, map, { ...call, from }, isOn);
-      const isOpen = isOn === undefined && (off === undefined || off === 'missing');
+      const isOpen = isOn === undefined && (off === undefined || off === 'missing' || off === 'start');
       return isOpen ? { from, to, source: source.text, off: 'reader' } : [];
     });
   });

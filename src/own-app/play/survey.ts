@@ -3,9 +3,10 @@
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { ROLE } from '../../model/apps/app-roles.ts';
 import { ADDED_CALLS, listedIn } from '../../model/apps/calls.ts';
+import { unconfirmedOf } from '../../model/apps/unconfirmed.ts';
 import { actOf } from '../../model/drill/changes.ts';
 import type { DrillSettings } from '../../model/drill/protocol.ts';
-import type { DrillEntrance, DrillFailure, Survey } from '../../model/drill/survey.ts';
+import type { DrillFailure, Survey } from '../../model/drill/survey.ts';
 import { FAILURE_KINDS } from '../../model/drill/survey.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
@@ -52,12 +53,11 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   const wanted = trafficOf(cluster, map, settings);
   const { failing, ...traffic } = withoutFailing(cluster, workloads, wanted);
   const reached = reachedBy(cluster, traffic);
-  const isUsed = ({ isUsed }: DrillEntrance): boolean => isUsed;
   const unready = unreadyAmong(cluster, workloads);
   const standings = standingsOf(cluster, wanted, images);
   const obstacle = ((): Survey['obstacle'] => {
     if (workloads.length === 0) return 'no-workloads';
-    if (settings.entrances?.length && !wanted.entrances.some(isUsed)) return 'unknown-entrance';
+    if (settings.entrances?.length && !wanted.entrances.some(({ isUsed }) => isUsed)) return 'unknown-entrance';
     return unready.filter(({ ready }) => ready === 0).length === workloads.length ? 'failing' : undefined;
   })();
   const nodes = nodesFor(cluster, workloads);
@@ -99,6 +99,8 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     shared: sharedVolumesIn(cluster, workloads),
     hasOtherClasses: hasOtherClasses(cluster),
     unknownResources: unknownResourcesIn(cluster),
+    // The pods of a copy have passed their probes in the real cluster.
+    unconfirmed: appOf(cluster).flatMap((one) => unconfirmedOf(cluster, one, isCopy ? [] : images)),
     operated: operatedIn(cluster),
     zones: zones.length,
     kinds: FAILURE_KINDS,

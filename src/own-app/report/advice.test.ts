@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { adviceOf } from './advice.ts';
+import { adviceOf, valuesOf } from './advice.ts';
 import { Namer } from './names.ts';
 import { key, reportOf } from './test-reports.ts';
 import { TEXT } from './words.ts';
@@ -12,4 +12,11 @@ it.each([
   const { survey } = reportOf({ [workload]: { hasPreStop } }, { unprobed: [] });
   const cause = { workload, why: 'stops-early', replicas: 2 } as const;
   expect(adviceOf(survey, [{ workload, weakness: 'graceful', cause }], new Namer(survey))).toBe(advice);
+});
+
+it('says which other workloads a chart’s value changes', () => {
+  const chartValues = { replicas: 'global.replicas' };
+  const { survey } = reportOf({ [key('proxy')]: { chartValues }, [key('app')]: { chartValues } });
+  expect(valuesOf(survey, 'single', [key('proxy')])).toContain(TEXT.alsoChanges('`app`'));
+  expect(valuesOf(survey, 'single', survey.workloads)).toBe(TEXT.inChart('`global.replicas=2`'));
 });

@@ -38,6 +38,8 @@ function adviceFor(survey: Survey, { weakness, workload, cause, row }: Sighting)
   const lacksRoom = weakness === 'room' || weakness === 'pinned' || cause?.report?.includes('exceeded quota');
   if (lacksRoom && row?.failure.kind === 'rollout' && cause?.why === 'stuck') return WORDS.noSurge(replicas);
   if (weakness === 'majority' && replicas === 2) return WORDS.thirdMember;
+  if (weakness === 'data' && survey.storage.some((one) => one.workload === workload && one.mountPath))
+    return WORDS.moveMount;
   if (weakness === 'data' && workload.startsWith('StatefulSet/'))
     return `${WORDS.ownVolumes} ${WORDS.newClaims({ names: nameIn(workload), count: 1 })}`;
   if (weakness === 'sharedClaim' && isDatabase) return WORDS.neverShare;

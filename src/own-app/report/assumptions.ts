@@ -48,6 +48,7 @@ export function assumptionsOf(survey: Survey, say: Namer): string[] {
     ),
     ...when(webServers.length, () => WORDS.stateless(say.names(webServers, Infinity))),
     WORDS.rollouts,
+    ...when(survey.isCopy, () => WORDS.system),
     ...when(hasLocalVolumes(survey), () => `${TEXT.verdict.localVolumes} ${TEXT.rerunInCloud(code('--cloud'))}`),
     ...when(zones < 2, () => WORDS.zones(zones)),
   ];

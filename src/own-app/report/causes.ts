@@ -17,14 +17,12 @@ export function reasonsOf({ standings }: Survey, causes: readonly Cause[], kind:
     const about = say.about(keysOf(same).filter(Boolean));
     return TEXT.why[whyOf(same[0])]({ ...about, kind, detail: code(same[0].detail ?? '') });
   });
-  return [...new Set([...reasons, ...causes.flatMap((one) => fateOf(one, kind) ?? [])])];
+  return [...new Set([...reasons, ...causes.flatMap((one) => fateOf(one, kind))])];
 }
 
 /** What becomes of the pods that were hit, and what has held up the new one. */
-function fateOf(cause: Cause, kind: FailureKind): string | undefined {
-  const held = cause.heldUp && TEXT.heldUp(TEXT.holdup[cause.heldUp.by](1));
-  return [replacementOf(cause, kind), held].filter(Boolean).join(' ') || undefined;
-}
+const fateOf = (cause: Cause, kind: FailureKind): string[] =>
+  [replacementOf(cause, kind) ?? [], cause.heldUp ? TEXT.heldUp(TEXT.holdup[cause.heldUp.by](1)) : []].flat();
 
 function replacementOf(
   { fate, workload, why, field, tolerationSeconds, report }: Cause,

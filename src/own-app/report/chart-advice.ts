@@ -2,7 +2,7 @@
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import type { ChartField, Survey } from '../../model/drill/survey.ts';
-import type { Namer } from './names.ts';
+import { Namer } from './names.ts';
 import { code, listOf, TEXT, when } from './words.ts';
 
 const ENDINGS: Readonly<Partial<Record<ChartField, string>>> = {
@@ -26,8 +26,15 @@ function settingsOf({ standings }: Survey, workloads: readonly string[], fields:
 }
 
 /** Names the values that set these fields of the workloads, as far as the import has found any. */
-export const chartAdviceOf = (survey: Survey, workloads: readonly string[], fields: readonly ChartField[]): string[] =>
-  settingsOf(survey, workloads, fields).map((settings) => TEXT.inChart(settings));
+export function chartAdviceOf(survey: Survey, workloads: readonly string[], fields: readonly ChartField[]): string[] {
+  const pathsOf = (key: string): string[] => fields.flatMap((field) => survey.standings[key]?.chartValues[field] ?? []);
+  const paths = workloads.flatMap(pathsOf);
+  const others = survey.workloads.filter(
+    (key) => !workloads.includes(key) && pathsOf(key).some((path) => paths.includes(path)),
+  );
+  const warning = when(others.length, () => TEXT.alsoChanges(new Namer(survey).names(others)));
+  return settingsOf(survey, workloads, fields).map((settings) => [TEXT.inChart(settings), ...warning].join(' '));
+}
 
 /** A chart's own policies are recommended only if they were tried, and have blocked nothing. */
 export function policyAdviceOf({ survey, exposure }: DrillReport, workloads: readonly string[], say: Namer): string[] {

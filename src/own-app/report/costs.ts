@@ -46,13 +46,13 @@ export function outagesOf(
   say: Namer,
 ): string[] {
   return groupsOf(worstOf(down), ({ isLasting }) => `${isLasting}`).map((same) => {
-    const time = same.every(({ seconds }) => seconds < BRIEF_SECONDS) ? TEXT.inModel(lengthOf(same)) : lengthOf(same);
     const keys = keysOf(same).sort((a, b) => Number(standings[b]?.isEntrance) - Number(standings[a]?.isEntrance));
+    const isAssumed = keys.some((key) => standings[key]?.isStandIn || standings[key]?.lacksController);
+    const isBrief = same.every(({ seconds }) => seconds < BRIEF_SECONDS);
+    const time = isBrief && !isAssumed ? TEXT.inModel(lengthOf(same)) : lengthOf(same);
     const areTogether = same.length === 1 || rows.some((row) => same.every((one) => row.down.includes(one)));
     const text = (areTogether ? TEXT.cost.down : TEXT.cost.canBeDown)({ ...say.about(keys), time });
-    return keys.some((key) => standings[key]?.isStandIn || standings[key]?.lacksController)
-      ? TEXT.partlyAssumed(text)
-      : text;
+    return isAssumed ? TEXT.partlyAssumed(text) : text;
   });
 }
 

@@ -124,9 +124,9 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   const outside = when(ways.length + onNodes.length, () =>
     words.published(listOf([...new Set([...onNodes, ...ways])])),
   );
-  const found = calls.filter(({ isDoubtful }) => !isDoubtful);
+  const doubtful = calls.filter(({ isDoubtful, off }) => isDoubtful && !off);
   const callees = groupsOf(
-    found.filter(({ off }) => off !== 'missing'),
+    calls.filter(({ isDoubtful, off }) => !isDoubtful && off !== 'missing'),
     ({ from }) => from,
   ).map((own) => ({
     workload: own[0].from,
@@ -160,7 +160,9 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     ...beyondPolicies,
     ...unread,
     ...configured,
-    ...when(calls.length > found.length, () => words.doubtful(calls.length - found.length)),
+    ...when(doubtful.length, () =>
+      words.doubtful(listOf(doubtful.map((one) => `${say.call(one)} (${code(one.source)})`))),
+    ),
   ];
   const unchecked = [
     ...unread,

@@ -71,7 +71,7 @@ export function outlineOf(
     { type: 'headline', text: headlineOf(report, say) },
     { type: 'paragraph', text: [...(survey.isCopy ? [] : main), ...settingOf(survey, say)].join(' ') },
     // There is too much to say about a dump for one paragraph.
-    listed(TEXT.input, survey.isCopy && !hasDetails ? main : []),
+    listed(TEXT.input, survey.isCopy && !hasDetails ? [...main, TEXT.assumptions.system] : []),
     few(
       TEXT.warning.title,
       warningsOf(survey, say).map((text) => ({ text })),

@@ -3,6 +3,7 @@
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { type DrillRow, lostIn } from '../../model/drill/rows.ts';
 import type { DrillCall, FailureKind, Survey } from '../../model/drill/survey.ts';
+import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import { code, keysOf, listOf, TEXT } from './words.ts';
 
@@ -26,7 +27,7 @@ export function questionsOf(
   say: Namer,
   mostNames = 1,
 ): Question[] {
-  const { workloads, standings, calls, possibleCalls, storage, unchosen = [] } = survey;
+  const { workloads, standings, calls, possibleCalls, storage, unchosen = [], unconfirmed = [] } = survey;
   const ask = (
     id: Question['id'],
     keys: readonly string[],
@@ -52,6 +53,11 @@ export function questionsOf(
       ['requests'],
       some.map(nameOf),
     );
+  const assumed = groupsOf(unconfirmed, ({ question }) => question).flatMap((same) => {
+    const [{ question }] = same;
+    const names = [...new Set(same.map(({ name }) => name))];
+    return ask(question, names, question === 'writes' ? ['data'] : ALL_MEASURES, names.map(code));
+  });
   const portless = needed.filter(({ strayPort, off }) => strayPort && !off);
   const down = keysOf(rows.flatMap((row) => row.down));
   const replacesPods = rows.some(({ failure }) => failure.kind !== 'api-server');
@@ -77,6 +83,7 @@ export function questionsOf(
   );
   return [
     ...ask('sources', unchosen, ALL_MEASURES, unchosen.map(code)),
+    ...assumed,
     ...ask('custom', survey.unknownResources ?? [], ALL_MEASURES),
     ...ask('entrance', hasUsers || survey.failing.length > 0 ? [] : workloads, ['requests']),
     ...ask('unserved', survey.unserved, ['requests']),

@@ -15,10 +15,12 @@ export const hasLocalVolumes = ({ storage }: Survey): boolean => storage.some(({
 export const fragileIn = ({ storage }: Survey, say: Namer): string[] =>
   groupsOf(
     storage.filter((one): boolean => isFragile(one)),
-    ({ place, path }) => `${place} ${path}`,
+    ({ place, path, mountPath }) => `${place} ${path} ${mountPath}`,
   ).map((same) => {
-    const [{ place, path }] = same;
-    return WORDS.fragile({ ...say.about(keysOf(same)), place: path ? place : 'nowhere', paths: code(path ?? '') });
+    const [{ place, path, mountPath }] = same;
+    const about = { ...say.about(keysOf(same)), paths: code(path ?? '') };
+    if (mountPath) return WORDS.misplaced({ ...about, mountPath: code(mountPath) });
+    return WORDS.fragile({ ...about, place: path ? place : 'nowhere' });
   });
 
 export const sharingOf = ({ kind, name, workloads }: SharedVolume, say: Namer): string =>

@@ -69,7 +69,7 @@ describe('what the manifests say', () => {
       app(name, { container: { envFrom: [{ configMapRef: { name: 'all' } }] } }),
     );
     const markdown = detailsOf(await drilled([list, apps.join('')], { kinds: [], entrances: [] }, { workers: 1 }));
-    expect(markdown).toContain('2 more calls are only suggested');
+    expect(markdown).toContain('too many lost requests: `cart` → `stock` (`STOCK_URL=stock`) and');
     expect(markdown).not.toContain('Calls were found');
   });
 

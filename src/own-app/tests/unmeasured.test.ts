@@ -18,7 +18,7 @@ const WEB = deployment({ name: 'web', on: [0, 1] });
 it('asks about data on the disk of a dead node', async () => {
   const flags = { only: 'node', workers: 2, 'fail-if-data-lost': true };
   expect(await checked(DB, flags)).toMatchObject(open('a node’s disk'));
-  expect(await checked(DB, { ...flags, cloud: true })).toMatchObject({ code: 0 });
+  expect(await checked(DB, { ...flags, cloud: true, confirm: ['data/*'] })).toMatchObject({ code: 0 });
 });
 
 it('does not pass a drain that has won the race with SIGTERM', async () => {
@@ -30,7 +30,8 @@ it('asks for the budgets that the output of cluster-info dump lacks', async () =
   const text = `${dumpOf(node(0), node(1), ...WEB)}\nCluster info dumped to standard output\n`;
   const flags = { only: 'drain', 'fail-if-stuck': true };
   expect(await checked(text, flags)).toMatchObject(open('PodDisruptionBudgets?'));
-  expect(await checked(text, { ...flags, 'no-budgets': true })).toMatchObject({ code: 0 });
+  const out = expect.stringContaining('such as kube-system');
+  expect(await checked(text, { ...flags, 'no-budgets': true })).toMatchObject({ code: 0, out });
 });
 
 it('asks how long the unknown images of a copy take to start', async () => {

@@ -24,6 +24,7 @@ import { listOf, plain } from '../../own-app/report/words.ts';
 import { reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
+import { assumedBy, isConfirmedBy } from './unconfirmed.ts';
 
 export interface DrillArguments extends ImportArguments, LimitArguments, Thresholds {
   readonly details?: boolean;
@@ -37,6 +38,7 @@ export interface DrillArguments extends ImportArguments, LimitArguments, Thresho
   readonly only?: string;
   readonly rate?: number;
   readonly 'start-seconds'?: number;
+  readonly confirm?: readonly string[];
   readonly 'no-budgets'?: boolean;
   readonly 'no-remedies'?: boolean;
 }
@@ -75,7 +77,11 @@ export async function run(given: DrillArguments): Promise<number> {
       const unchosen = given.source
         ? []
         : [...new Set([...(plan.rest ?? []).map(({ path }) => path), ...leftOutOf(plan)])];
-      const report = { ...drilled, survey: { ...drilled.survey, ...gaps, unchosen } };
+      const unconfirmed = [
+        ...(given.assume === 'all' ? [] : assumedBy(plan, result)),
+        ...(drilled.survey.unconfirmed ?? []),
+      ].filter((one) => !isConfirmedBy(given.confirm ?? [], one));
+      const report = { ...drilled, survey: { ...drilled.survey, ...gaps, unchosen, unconfirmed } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);
       for (const reason of reasons) console.error(reason);

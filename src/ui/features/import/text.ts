@@ -89,8 +89,8 @@ export const expectedOf = (servers: ImportPlan['expected']): string =>
   [
     ...servers
       .slice(0, MOST_NAMED)
-      .flatMap(({ name, variable, enabledBy, isOff }) => [
-        variable ? TEXT.expected.unset(name, variable) : TEXT.expected[isOff ? 'off' : 'missing'](name),
+      .flatMap(({ name, variable, enabledBy }) => [
+        variable ? TEXT.expected.unset(name, variable) : TEXT.expected.missing(name),
         ...(enabledBy ? [TEXT.expected.enable(enabledBy)] : []),
       ]),
     TEXT.expected.caveat,
