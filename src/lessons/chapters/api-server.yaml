@@ -36,7 +36,9 @@ stops:
     intro: Whoever writes here controls the shop, so the API server checks who is calling, and what they may do. Your monitoring program is known, but has no rights.
     tasks:
       - text: Let it list pods. Use the switch to give it the Role `reader`.
-        until: { can: list pods, as: 'system:serviceaccount:default:monitor' }
+        until:
+          - { can: list pods, as: 'system:serviceaccount:default:monitor' }
+          - { can: delete secrets, as: 'system:serviceaccount:default:monitor', count: 0 }
         solution: ['kubectl create rolebinding reader --role=reader --serviceaccount=default:monitor']
     say: These two checks are authentication and authorization. A third, admission, looks at what a caller wants to write.
     notes: Mention that objects are also validated. Mutating admission runs before validation, and validating admission after it.

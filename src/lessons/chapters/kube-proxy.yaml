@@ -107,7 +107,12 @@ stops:
       evidence: { text: The list still has a rule for the pod that is gone. }
     tasks:
       - text: Press − once, and watch the customers.
-        until: [{ endpoints: shop, count: ..2 }, { requests: unanswered, count: 3.. }, { requests: ended, count: 25.. }]
+        until:
+          - { endpoints: shop, count: ..2 }
+          - { objects: Deployment/shop, where: { status.readyReplicas: { atLeast: 1 } } }
+          - { pods: app=shop, are: ready }
+          - { requests: unanswered, count: 3.. }
+          - { requests: ended, count: 25.. }
         solution: [kubectl scale deployment shop --replicas=2]
     say: Each node uses the last rules that it got. Old rules miss new pods, and lead to pods that are gone. Even a healthy node is a moment behind.
 
