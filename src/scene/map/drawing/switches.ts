@@ -45,7 +45,8 @@ export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: 
 
 /** Whether one of the lesson's switches shows this fault, which then needs no alert. */
 export function isOnSwitch(sheet: Sheet, faultId: string | undefined): boolean {
-  const { kind, target = '' } = sheet.state.faults.find(({ id }) => id === faultId)?.fault ?? {};
+  const { kind, target } = sheet.state.faults.find(({ id }) => id === faultId)?.fault ?? {};
+  if (typeof target !== 'string') return false;
   const agents = Object.keys(ON_NODES).filter((agent) => ON_NODES[agent] === kind);
   const ids = kind === 'component-crash' ? [target, componentOf(target)] : agents.map((agent) => `${agent}@${target}`);
   return ids.some((id) => sheet.isAskedFor(PREFIX + id));
