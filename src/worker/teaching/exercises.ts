@@ -124,7 +124,12 @@ export function wrongOrderOfTasks(tested: TestedStop, index: number, setting: Se
   const wrong = passedTasks(pair, steps, { ...setting, patienceMs: MINUTE_MS, isHasty: true });
   const always = wrong && harmOf(right, steps, cluster);
   const other = wrong && otherResultIn(cluster, copyAfter(right, cluster), copyAfter([], wrong));
-  const isWrong = wrong !== undefined && Boolean(always ?? other ?? isPutToTest(first.solution, second.solution));
+  const differs = wrong !== undefined && Boolean(always ?? other ?? isPutToTest(first.solution, second.solution));
+  // Where the second solution does both tasks in their order, whatever follows it is no part of the attempt.
+  const doesBoth = (): boolean =>
+    passedTasks(pair, withoutWaits(second.solution), { ...setting, patienceMs: MINUTE_MS, isHasty: true }) !==
+    undefined;
+  const isWrong = differs && !(second.afterPrevious && doesBoth());
   tested.tally('order', isWrong);
   if (!isWrong) return [];
   const work = { what: 'reordered', right: '', wrong: '', commands: commandsOf(steps) } as const;
