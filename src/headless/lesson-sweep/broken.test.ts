@@ -26,7 +26,7 @@ it.each<[keyof typeof TARGETS, string, RegExp, Change]>([
   ['mark', 'until', /does not happen/, () => ({ until: { pods: 'nobody' } })],
   ['touch', 'touch', /no control "targetport". Its controls are: .*targetPort/, () => ({ touch: ['targetport'] })],
   ['touch', 'view', /nothing to show at any time/, () => ({ view: 'idea/jobs' })],
-  ['touch', 'touch', /Only the picture of an idea/, () => ({ view: 'machines' })],
+  ['touch', 'touch', /Only the map and the picture of an idea/, () => ({ view: 'apps' })],
   ['mark', 'question.evidence.mark', /"vanished" is not printed/, withEvidence({ mark: 'vanished' })],
   ['mark', 'question.evidence.look', /^ghost is not in the picture/, withEvidence({ look: ['ghost'] })],
   ['button', 'buttonAt', /^ghost is not in the picture/, () => ({ buttonAt: 'ghost' })],

@@ -72,7 +72,8 @@ const isStarting = (pod: KubernetesObject): boolean =>
 /** Whether to stop waiting after an attempt's last step: a command is still missing, or no pod has been starting for `calmMs`. */
 function hopelessness(watch: Watch, conditions: readonly Condition[], calmMs = SPREADS_MS): () => boolean {
   const { cluster } = watch;
-  let [lookedAt, busyAt] = [cluster.now, cluster.now];
+  let lookedAt = cluster.now;
+  let busyAt = cluster.now;
   return () => {
     if (cluster.now < lookedAt + 1_000) return false;
     lookedAt = cluster.now;

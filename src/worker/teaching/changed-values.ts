@@ -37,7 +37,8 @@ export function changedValuesIn(
   const ways = new Map<string, WrongWay>();
   for (const { object, old, which } of versions)
     for (const field of object === old ? [] : changesIn(object, old)) {
-      const [right, wrong] = [String(field.value), otherThan(field)];
+      const right = String(field.value);
+      const wrong = otherThan(field);
       if (/\.(volumes|volumeMounts)\.\*\.name$/.test(field.path)) continue;
       if (ways.has(right) || right === wrong || !isAsked(right) || (isOpen && /^\d/.test(right))) continue;
       const changed = solution.map((step) => withTexts(step, (line) => line.replace(asWord(right), () => wrong)));

@@ -51,7 +51,8 @@ export function firstToTellApart(
   solved: SimulatedCluster,
   wrong: SimulatedCluster,
 ): Condition | undefined {
-  const [right, other] = [new Watch(solved), new Watch(wrong)];
+  const right = new Watch(solved);
+  const other = new Watch(wrong);
   return conditions.find((condition) => right.holds(condition) && !other.holds(condition));
 }
 

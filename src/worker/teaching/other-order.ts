@@ -49,7 +49,8 @@ export function otherOrdersOf({ solution }: Task, before: SimulatedCluster): Wro
   const places = steps.flatMap((step, i) => (isChange(step) ? i : []));
   return places.slice(1, 1 + MOST_SWAPS).map((place, i): WrongWay => {
     const earlier = places[i] as number;
-    const [first, second] = [steps[earlier] as Step, steps[place] as Step];
+    const first = steps[earlier] as Step;
+    const second = steps[place] as Step;
     const swapped = steps.toSpliced(place + 1, 0, 'sleep 5', first).toSpliced(earlier, 1);
     return {
       work: { what: 'reordered', right: '', wrong: '' },

@@ -105,12 +105,15 @@ function scaledByHand({ object, old, which }: Versions, _: SimulatedCluster, sol
 
 /** The pods are made to fit a selector that the solution corrects. For a pod without an owner, that is a fix. */
 function relabelledPods({ object, old, which }: Versions, before: SimulatedCluster): Treatment[] {
-  const [faulty, right] = [pairsAt(old, 'spec.selector'), pairsAt(object, 'spec.selector')];
+  const faulty = pairsAt(old, 'spec.selector');
+  const right = pairsAt(object, 'spec.selector');
   const ownedPods = (selector: readonly string[]): Pod[] =>
     podsOf(before, selector.join(','), which).filter(({ metadata }) => metadata.ownerReferences?.length);
-  const [had, wanted] = [ownedPods(faulty), ownedPods(right)];
+  const had = ownedPods(faulty);
+  const wanted = ownedPods(right);
   if (wanted.length === 0) return [];
-  const [missing, extra] = [wanted.filter((pod) => !had.includes(pod)), had.filter((pod) => !wanted.includes(pod))];
+  const missing = wanted.filter((pod) => !had.includes(pod));
+  const extra = had.filter((pod) => !wanted.includes(pod));
   const commands = [
     ...missing.map((pod) => `kubectl label pod ${nameOf(pod)} ${faulty.join(' ')} --overwrite`),
     ...extra.map((pod) => `kubectl label pod ${nameOf(pod)} ${faulty.at(-1)?.split('=')[0]}-`),
