@@ -80,7 +80,7 @@ const COUNTED: Fields = {
   strict: {
     type: 'boolean',
     description:
-      '"output" and "ran" ignore a dry run unless they ask for one. "ran" also ignores `--help`, `echo` and comments, and recognizes the errors of more programs. For "objects", a tainted node is unschedulable, and a paused Deployment has the template that it still runs.',
+      '"output" and "ran" ignore a dry run unless they ask for one. "ran" also ignores `--help`, `echo` and comments, and recognizes the errors of more programs. For "objects", a newly tainted node is unschedulable, and a paused Deployment has the template that it still runs.',
   },
   logs: text('Lines in the logs of these pods.'),
   file: text('A file on the laptop, on a "node", or "in" the containers of some pods.'),

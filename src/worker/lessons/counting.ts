@@ -8,22 +8,26 @@ import { failingOf, meanWaitOf, type PodLoad, sumOfPoints } from '../../model/pi
 import type { AnswerOf, PictureQueryName, QuestionOf } from '../../model/pictures/queries.ts';
 import { fieldAt, hasFields } from './fields.ts';
 
-/** Objects by `Kind` or `Kind/name`. */
+/** Objects by `Kind` or `Kind/name`. `start` is the cluster as it was when the stop began. */
 export function objectsOf(
   cluster: SimulatedCluster,
   which: string,
   { namespace = 'default', where, strict }: Condition = {},
+  start?: SimulatedCluster,
 ): KubernetesObject[] {
   const [kind = '', name] = which.split('/');
   return cluster
     .list(kind, namespace === '*' ? undefined : namespace)
     .filter((object) => name === undefined || object.metadata.name === name)
-    .filter((object) => hasFields(strict ? inEffect(cluster, object) : object, where));
+    .filter((object) => hasFields(strict ? inEffect(cluster, object, start) : object, where));
 }
 
 /** An object as it takes effect: a tainted node is unschedulable, and a paused Deployment has the template that it runs. */
-export function inEffect(cluster: SimulatedCluster, object: KubernetesObject): unknown {
-  if (object.kind === 'Node') return closedByTaint(object as Node);
+export function inEffect(cluster: SimulatedCluster, object: KubernetesObject, start?: SimulatedCluster): unknown {
+  if (object.kind === 'Node') {
+    const [before] = start ? objectsOf(start, `Node/${object.metadata.name}`) : [];
+    return closedByTaint(object as Node, before as Node | undefined);
+  }
   if (object.kind !== 'Deployment' || !fieldAt(object, 'spec.paused')) return object;
   const { namespace, uid = '' } = object.metadata;
   const where = { 'metadata.ownerReferences.0.uid': uid, 'spec.replicas': { above: 0 } };
@@ -36,9 +40,12 @@ export function inEffect(cluster: SimulatedCluster, object: KubernetesObject): u
   };
 }
 
-/** The taints that Kubernetes sets by itself go away by themselves, so they close no node. */
-function closedByTaint(node: Node): Node {
-  const isClosed = node.spec?.taints?.some(
+/** Kubernetes' own taints go away by themselves, and those from `before` are not the reader's work, so they close no node. */
+function closedByTaint(node: Node, before?: Node): Node {
+  const added = node.spec?.taints?.filter(
+    ({ key, effect }) => !before?.spec?.taints?.some((one) => one.key === key && one.effect === effect),
+  );
+  const isClosed = added?.some(
     ({ key, effect }) => effect !== 'PreferNoSchedule' && !/^node(-role)?\.kubernetes\.io\//.test(key),
   );
   return isClosed ? { ...node, spec: { ...node.spec, unschedulable: true } } : node;

@@ -68,6 +68,11 @@ export class Watch {
     this.oldText = terminalLengths(start);
   }
 
+  /** The cluster as it was at the start, unless that is the one which moves on. */
+  get earlier(): SimulatedCluster | undefined {
+    return this.start === this.cluster ? undefined : this.start;
+  }
+
   see({ from, to, periodic }: Message): void {
     if (periodic) return;
     const way = `${partOf(from)} to ${partOf(to)}`;
@@ -151,7 +156,7 @@ export class Watch {
     containers: (which, condition) =>
       sum(podsOf(this.cluster, which, condition, this.oldPods).map((pod) => containersOf(this.cluster, pod))),
     objects: (which, condition) => {
-      const all = objectsOf(this.cluster, which, condition);
+      const all = objectsOf(this.cluster, which, condition, this.earlier);
       if (condition.are !== 'old' && condition.are !== 'new') return all.length;
       return all.filter(({ metadata }) => this.uidsAtStart.has(metadata.uid) === (condition.are === 'old')).length;
     },

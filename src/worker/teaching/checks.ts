@@ -36,7 +36,7 @@ export function checksOf(watch: Watch, conditions: Conditions, failure?: FailedA
     const { objects, namespace, where = {}, count, seconds, reaches, connects } = condition;
     const wanted = seconds ?? count ?? ((reaches ?? connects) ? TEST_REQUESTS : '1..');
     const [named] = objects?.includes('/') && count === undefined ? objectsOf(cluster, objects, { namespace }) : [];
-    const seen = named && condition.strict ? inEffect(cluster, named) : named;
+    const seen = named && condition.strict ? inEffect(cluster, named, watch.earlier) : named;
     if (named !== undefined && Object.keys(where).length > 0)
       return Object.entries(where).map(([field, test]) => {
         const isMet = hasFields(seen, { [field]: test });
