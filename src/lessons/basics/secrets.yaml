@@ -169,7 +169,7 @@ stops:
           - when: { output: unknown field, latest: true }
             text: '`volumeMounts` lines up with `image`, and `mountPath` lines up with `name`.'
           - when: { output: Not found, latest: true }
-            text: The mount needs the name of the volume, which is `payment`.
+            text: A mount needs a volume of the same name. The one in the file is called `payment`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.containers.0.volumeMounts.0.mountPath: { exists: true, not: /etc/payment } } }
             text: The volume is mounted, but the shop looks for it at `/etc/payment`.
         solution:
@@ -303,7 +303,7 @@ stops:
             text: The cook cheers, because the last copy of the key was in that container. Turn back time.
             rewind: true
           - when: { objects: Secret/payment, where: { data.key: { oneOf: [dGVhcG90MTIz, a2V0dGxlNDU2] } } }
-            text: That key has expired. The shop starts with it, but nobody can pay. Delete this Secret, and look for last night's key.
+            text: That key has expired. The shop shows its page with any key, but the payment company would refuse this one. Delete this Secret, and look for last night's key.
           - when: { objects: Secret/payment }
             text: The shop starts with any key, but the payment company accepts only the right one. Delete this Secret, and keep looking.
           - when: { pods: app=shop, are: new }

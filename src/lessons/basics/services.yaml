@@ -191,8 +191,8 @@ stops:
     tasks:
       - text: Keep customers away from the test pod, without touching that pod. Drag a label onto the Service, or edit its file.
         until:
-          - { endpoints: shop, count: 2 }
-          - { objects: Service/shop, where: { spec.selector.track: stable } }
+          - { endpoints: shop, count: 2.. }
+          - { objects: EndpointSlice, where: { endpoints.*.targetRef.name: preview }, count: 0 }
           - &untouched { pods: preview, are: old, where: { metadata.labels.app: shop, metadata.labels.track: preview } }
         hints:
           - when: { not: *untouched }
@@ -273,7 +273,7 @@ stops:
       - users: { to: 'http://stock', from: Pod/default/client, perSecond: 2 }
       - wait: { requests: unanswered, count: 4.. }
     prepareReason: The typo in the selector has been corrected, so that the shop has its pods back.
-    intro: Customers call `stock`, and nobody answers. One of your pods counts the teapots, but the cook has torn the `spec` off its Service.
+    intro: Customers call `stock`, and nobody answers. One of your pods counts the teapots, but the cook has deleted its Service, and torn the `spec` out of the file.
     example: |
       spec:
         selector:

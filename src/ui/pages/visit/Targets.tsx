@@ -1,5 +1,6 @@
 /** The buttons over a picture: its plugs, and the boxes that can be chosen. */
 import type { ReactNode } from 'react';
+import { inset } from '../../../scene/kit/geometry.ts';
 import type { Box } from '../../../scene/kit/scene.ts';
 import { TEXT } from './text.ts';
 import type { Option } from './turns.ts';
@@ -23,7 +24,9 @@ export function Targets({
   return boxes.map((box) => {
     const { id, label, action } = box;
     // A node is chosen anywhere in its column.
-    const { x, y, width, height } = boxes.find((one) => one.id === `tray/${id}`) ?? box;
+    const tray = boxes.find((one) => one.id === `tray/${id}`);
+    // The ring around a pod keeps clear of its captions.
+    const { x, y, width, height } = tray ?? (box.pods ? inset(box, -5, -3) : box);
     const option = options.find((one) => one.id === id && one.caption === undefined);
     const isPlug = id.startsWith('plug/') && action !== undefined;
     return (

@@ -1,5 +1,7 @@
 /** The one setting that is shown: its value in the cluster, and each copy of it in a container. */
+
 import type { Pod } from '../../../../model/api/generated/types.ts';
+import { byAge } from '../../../kit/apps.ts';
 import { containerName } from '../../../kit/sheet/opened-pod.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../../../kit/sheet/subjects.ts';
@@ -81,9 +83,11 @@ export function settingOf(sheet: Sheet): Setting | undefined {
   return { pod, source, key, value, copies, isHidden, place: all.indexOf(uses), count: all.length };
 }
 
-/** The pod has taken the place of one that was deleted lately. */
+/** The pod has taken the place of one that was deleted lately, and no newer revision is about to take its own. */
 export function isReplacement(sheet: Sheet, pod: Pod): boolean {
   const app = sheet.apps.ofPod(pod);
+  const newest = app?.pods.toSorted(byAge).at(-1);
+  if (newest?.metadata.generateName !== pod.metadata.generateName) return false;
   const lives = app ? livesOf(sheet, app) : [];
   const born = lives.find(({ uid }) => uid === pod.metadata.uid)?.createdAt;
   return born !== undefined && lives.some(({ deletedAt = Infinity }) => deletedAt <= born);
