@@ -40,6 +40,7 @@ const AROUND_WORDS = new Set([
   'readings',
   'goal',
   'always',
+  'unmetIf',
   'hints',
   'cause',
   'commands',

@@ -286,13 +286,16 @@ stops:
             text: The soup is gone, and so is your shop. Bring it back from `shop.yaml`, but read that file first.
           - when: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
             text: The new pod waits for a ConfigMap that does not exist. Make the Deployment ask for yours.
-          - when: { objects: ConfigMap/network, count: 0 }
+          - when: [{ objects: ConfigMap/network, count: 0 }, { pods: app=shop, are: old }]
             text: The running container keeps its soup, and the next one needs something else from `network`. Turn back time.
             rewind: true
           - when: *copied
             text: That is a copy, so your next change to `shop-config` would not arrive either. Remove it.
-          - when: [{ logs: app=shop, contains: port 8080 }, { load: failing }]
+          - when: [{ logs: app=shop, contains: port 8080 }, { load: failing }, { objects: ConfigMap/network, where: { data.PORT: { exists: true } } }]
             text: No soup, but no page either! The shop needed one of those settings. Read them with `kubectl describe configmap network`.
+          - when: [{ logs: app=shop, contains: port 8080 }, { load: failing }]
+            text: The shop needed one of the settings in `network`, and that setting is gone. Turn back time.
+            rewind: true
           - when: [{ objects: ConfigMap/network, where: { data.GREETING: { exists: false } } }, { pods: app=shop, are: new, count: 0 }]
             text: His greeting is gone, but the page still shows it. When does a container read its variables?
           - when: { output: Pay the cook, latest: true }

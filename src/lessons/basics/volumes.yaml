@@ -218,6 +218,8 @@ stops:
             text: A volume has only one type. Delete the line with `emptyDir`.
           - when: { objects: Deployment/shop, where: { spec.template.spec.volumes.0.persistentVolumeClaim.claimName: { exists: true, not: orders } } }
             text: '`claimName` has to be `orders`, which is the name in `claim.yaml`.'
+          - when: { objects: Deployment/shop, where: { spec.template.spec.volumes.0.hostPath: { exists: true } } }
+            text: That keeps the orders on one node only, and the next pod may start on another. Ask for a disk with the claim `orders`.
           - text: '`persistentVolumeClaim` lines up with `name`, and `claimName` is indented below it.'
         solution:
           - write:

@@ -49,15 +49,21 @@ stops:
         - { pods: app=$app, node: $node, count: 0 }
         - { pods: app=$app, node: kind-control-plane, count: 0 }
         - { objects: Node, where: { spec.unschedulable: true }, count: ..2 }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
+        - objects: Deployment/$app
+          where:
             spec.template.spec.nodeName: { exists: false }
-      unmet: Requests are answered, but `$node` has to stay cordoned, and the scheduler has to place the pods on workers that are open again. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but `$node` has to stay cordoned, and the scheduler has to place the pods on workers that are open again.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       always:
         - holds: { pods: app=$app, node: $node, count: 0 }
           broken: A pod was placed on `$node`, which had to stay empty.

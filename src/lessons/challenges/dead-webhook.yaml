@@ -50,13 +50,17 @@ stops:
             - { objects: ValidatingWebhookConfiguration/$checker, where: { webhooks.0.namespaceSelector: { length: 1.. } } }
             - { objects: ValidatingWebhookConfiguration/$checker, where: { webhooks.0.objectSelector: { length: 1.. } } }
             - { objects: ValidatingWebhookConfiguration/$checker, where: { webhooks.0.matchConditions: '*' } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
         - succeeds: kubectl delete service $checker -n $home; sleep 2; kubectl run unchecked -n default --image=nginx -l app=$app 2>&1 | grep 'failed calling webhook'
-      unmet: The pods run, but the webhook has to run too, keep the failure policy Fail, and exempt its own pods but not those of `$app`. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but the webhook has to run too, keep the failure policy Fail, and exempt its own pods but not those of `$app`.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl events -A --types=Warning`. Who else cannot create a pod?
           mark: failed calling webhook

@@ -45,15 +45,22 @@ stops:
       text: Both workers keep running, within 512Mi
       until: { pods: app=$app, namespace: $ns, are: ready, count: 2.. }
       also:
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           namespace: $ns
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: stress }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
             spec.template.spec.containers.0.resources.limits.memory: { atMost: 512Mi }
             spec.template.spec.containers.0.*.*: { contains: $needs }
-      unmet: The workers run, but they need their original command and a memory limit of at most 512Mi. The Deployment has to keep its app and all its replicas.
+      unmet: The workers run, but they need their original command and a memory limit of at most 512Mi.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`, and look at the last state of the container.
           mark: OOMKilled

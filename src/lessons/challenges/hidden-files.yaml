@@ -44,12 +44,16 @@ stops:
       also:
         - { reaches: Service/default/$app/$page, contains: Updated for 2026 }
         - { objects: ConfigMap/extra, where: { data.index.html: { exists: false } } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: A home page is back, but it has to come from the image, and `/$page` from the ConfigMap. The Deployment has to keep its app and all its replicas.
+      unmet: A home page is back, but it has to come from the image, and `/$page` from the ConfigMap.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl exec deployment/$app -- ls /usr/share/nginx/html`.
           mark: $page

@@ -45,12 +45,18 @@ stops:
         - { file: base/deployment.yaml, contains: 'nginx:1.26' }
         - { succeeds: kubectl kustomize prod, contains: 'image: nginx:$tag' }
         - { succeeds: kubectl kustomize base, contains: 'image: nginx:1.26' }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
+        - objects: Deployment/$app
+          where:
             spec.template.spec.containers.*.image: { contains: 'nginx:$tag' }
-      unmet: The pods have the new image, but it has to come from the overlay, and the base has to keep 1.26. The Deployment has to keep its app and all its replicas.
+      unmet: The pods have the new image, but it has to come from the overlay, and the base has to keep 1.26.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Compare `kubectl kustomize prod` with `cat prod/kustomization.yaml`.
           mark: 'image:'

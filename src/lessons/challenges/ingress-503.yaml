@@ -30,12 +30,16 @@ stops:
         - { reaches: 'http://kind-control-plane/$app', host: www.$domain, contains: 'Hostname: $app-' }
         - { reaches: 'http://kind-control-plane/tea', host: www.$domain, contains: 'Hostname: tea-' }
         - { reaches: 'Service/default/$app:$port', from: kind-worker }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: hello-app }
-      unmet: Requests end without a server error, but each path has to lead to its own app, and the Service has to keep its port $port. The Deployment has to keep its app and all its replicas.
+      unmet: Requests end without a server error, but each path has to lead to its own app, and the Service has to keep its port $port.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe ingress site`, and compare its backends with `kubectl get services`.
           mark: $app:80

@@ -34,12 +34,16 @@ stops:
       seconds: 10
       also:
         - { succeeds: kubectl exec deployment/$app -- printenv $variable, contains: $sample }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: Requests are answered, but the containers need `$variable` with the value `$sample`. The Deployment has to keep its app and all its replicas.
+      unmet: Requests are answered, but the containers need `$variable` with the value `$sample`.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'not found'

@@ -45,14 +45,18 @@ stops:
       seconds: 10
       also:
         - { endpoints: kube-dns, namespace: kube-system }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but every pod has to be able to look up names. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but every pod has to be able to look up names.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Try `kubectl exec $caller -- nslookup $app`, then `kubectl get deployments -A`.
           mark: 'coredns'

@@ -45,17 +45,23 @@ stops:
       seconds: 10
       also:
         - { pods: app=$app, are: ready, where: { spec.containers.0.readinessProbe: '*' } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
+        - objects: Deployment/$app
+          where:
             spec.template.spec.containers.0.readinessProbe: '*'
             spec.template.spec.containers.0.readinessProbe.exec.command.*: { not: 'true' }
         - { objects: Service/$app, where: { spec.publishNotReadyAddresses: { not: true } } }
-      unmet: Requests are answered, but only pods that pass a real readiness probe may get them. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but only pods that pass a real readiness probe may get them.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe pods`, and read the events at the end.
           mark: 'Readiness probe failed'

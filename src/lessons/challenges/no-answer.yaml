@@ -48,7 +48,8 @@ stops:
       text: All requests answered for 10 s
       seconds: 10
       also:
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
@@ -57,7 +58,10 @@ stops:
             spec.template.spec.containers.0.volumeMounts: '*'
         - { objects: Service/$app, where: { spec.selector.pod-template-hash: { exists: false } } }
         - { reaches: Service/default/$app, contains: Welcome to $app.example }
-      unmet: Requests are answered, but the Service has to select the pods of `$app`, also after its next release. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but the Service has to select the pods of `$app`, also after its next release.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe service $app`. Which pods does it select?
           mark: 'Selector:'

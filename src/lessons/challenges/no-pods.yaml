@@ -51,14 +51,18 @@ stops:
       also:
         - { objects: ResourceQuota/budget, where: { spec.hard.requests.$resource: $hard, status.used.requests.$resource: { above: 0 } } }
         - { pods: app=$app, are: ready, count: 3.. }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but three pods have to run and count towards the quota `budget`, which has to allow $hard of $resource as before. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but three pods have to run and count towards the quota `budget`, which has to allow $hard of $resource as before.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets`.
           mark: 'failed quota'

@@ -50,15 +50,21 @@ stops:
       seconds: 10
       also:
         - { pods: app=$app, are: ready, count: 3.., where: { spec.containers.0.resources.requests.$resource: { above: 0 } } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
+        - objects: Deployment/$app
+          where:
             spec.template.spec.nodeName: { exists: false }
-      unmet: Requests are answered, but the scheduler has to place three pods that request $resource. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but the scheduler has to place three pods that request $resource.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl describe pods`. What does the scheduler say?
           mark: 'Insufficient'

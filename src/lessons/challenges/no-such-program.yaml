@@ -40,12 +40,16 @@ stops:
       text: All requests answered with “$word” for 10 s
       also:
         - { reaches: Service/default/$app, contains: $word }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: http-echo }
-      unmet: Requests are answered, but the answer has to be “$word”. The Deployment has to keep its app and all its replicas.
+      unmet: Requests are answered, but the answer has to be “$word”.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods`. What did the runtime try to start?
           mark: executable file not found

@@ -50,13 +50,17 @@ stops:
         - { connects: 'Pod/$ns/admin:80', from: $caller, namespace: $ns, count: 0 }
         - { reaches: 'dns:$app', from: $caller, namespace: $ns }
         - { pods: admin, namespace: $ns, where: { spec.containers.0.image: { contains: nginx } } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           namespace: $ns
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: Requests are answered, but `admin` has to run as before, and `$caller` has to look up names without reaching it. The Deployment has to keep its app and all its replicas.
+      unmet: Requests are answered, but `admin` has to run as before, and `$caller` has to look up names without reaching it.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: From `$caller`, try the Service by its address and by its name, with `kubectl exec $caller -- wget -T 2 -O- …`.
           mark: bad address

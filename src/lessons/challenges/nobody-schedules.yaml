@@ -23,12 +23,16 @@ stops:
       seconds: 1
       also:
         - { running: scheduler }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: The pods run, but the cluster has to find a node for any new pod by itself. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but the cluster has to find a node for any new pod by itself.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: "Run `kubectl get pods -n kube-system`. Which part of the control plane is missing?"
         - text: "The scheduler is a static pod. The kubelet runs it only while its manifest is in `/etc/kubernetes/manifests`."

@@ -48,14 +48,18 @@ stops:
       also:
         - { pods: $pod, are: ready, where: { spec.containers.0.image: $image } }
         - { objects: EndpointSlice, where: { metadata.labels.kubernetes.io/service-name: $app, endpoints.*.targetRef.name: $pod }, count: 0 }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but `$pod` has to run, and must not be one of the Service’s endpoints. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but `$pod` has to run, and must not be one of the Service’s endpoints.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl get pods --show-labels`.
           mark: $pod

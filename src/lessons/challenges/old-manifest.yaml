@@ -41,12 +41,16 @@ stops:
       also:
         - { pods: app=$app, are: ready, count: $replicas }
         - { succeeds: kubectl apply -f app.yaml, contains: deployment.apps/$app }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: $replicas }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
-      unmet: Requests are answered, but `app.yaml` has to apply and describe $replicas replicas. The Deployment has to keep its app and all its replicas.
+      unmet: Requests are answered, but `app.yaml` has to apply and describe $replicas replicas.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl apply -f app.yaml`, and then `kubectl api-resources | grep deployments`.
           mark: apps/v1

@@ -46,14 +46,18 @@ stops:
       also:
         - { running: kube-proxy, count: 4.. }
         - { objects: DaemonSet/kube-proxy, namespace: kube-system, where: { status.numberReady: { atLeast: 4 } } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but every node has to keep its rules up to date by itself. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but every node has to keep its rules up to date by itself.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl get pods -n kube-system -o wide`. What do the other nodes have that `$node` lacks?
           mark: kube-proxy

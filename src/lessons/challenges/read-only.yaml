@@ -39,15 +39,21 @@ stops:
       text: Both pods keep running, still hardened
       until: [{ pods: app=$app, are: ready, count: 2.. }, { file: $directory/$app.lock, in: app=$app, count: 2.. }]
       also:
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: busybox }
+        - objects: Deployment/$app
+          where:
             spec.template.spec.containers.0.securityContext.readOnlyRootFilesystem: true
             spec.template.spec.containers.0.securityContext.privileged: { not: true }
             spec.template.spec.volumes.*.hostPath: { exists: false }
-      unmet: The pods run, but their root file system has to stay read-only, and they must get no access to the node. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but their root file system has to stay read-only, and they must get no access to the node.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl logs deployment/$app`.
           mark: Read-only

@@ -42,16 +42,22 @@ stops:
       also:
         - { objects: Node/$node, where: { spec.taints.reserved.effect: { oneOf: [NoSchedule, NoExecute] } } }
         - { pods: app=$app, are: ready, node: $node, count: 2.. }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
+        - objects: Deployment/$app
+          where:
             spec.template.spec.nodeName: { exists: false }
         - any:
             - { objects: Deployment/$app, where: { spec.template.spec.nodeSelector: { length: 1.. } } }
             - { objects: Deployment/$app, where: { spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution: '*' } }
-      unmet: The pods run, but the scheduler has to place them on `$node` and nowhere else, and that node has to keep its taint. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but the scheduler has to place them on `$node` and nowhere else, and that node has to keep its taint.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe pods -l app=$app`, and then `kubectl describe nodes | grep -E "^(Name|Taints)"`.
           mark: taint

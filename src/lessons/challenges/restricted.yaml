@@ -39,14 +39,21 @@ stops:
       seconds: 3
       also:
         - { objects: Namespace/$ns, where: { metadata.labels.pod-security.kubernetes.io/enforce: restricted } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           namespace: $ns
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
             spec.template.spec.containers.0.securityContext.allowPrivilegeEscalation: false
-      unmet: The pods run, but the namespace has to enforce `restricted`, and the pods have to meet it. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but the namespace has to enforce `restricted`, and the pods have to meet it.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl events`, and read the whole message.
           mark: violates PodSecurity

@@ -44,18 +44,25 @@ stops:
       until: { pods: app=$app, namespace: $ns, are: ready, count: 3, where: { spec.containers.0.image: 'nginx:$tag' } }
       seconds: 1
       also:
+        - &kept
+          objects: Deployment/$app
+          namespace: $ns
+          where:
+            status.readyReplicas: 3
         - objects: Deployment/$app
           namespace: $ns
           where:
             spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution:
               has: { topologyKey: kubernetes.io/hostname, matchLabelKeys: { exists: false } }
             spec.template.spec.containers.0.image: 'nginx:$tag'
-            status.readyReplicas: 3
         - any:
             - { objects: Deployment/$app, namespace: $ns, where: { spec.strategy.rollingUpdate.maxUnavailable: { oneOf: [1, 2, 34%, 35%, 40%, 45%, 50%, 55%, 60%, 65%, 66%, 67%, 70%, 75%, 80%, 90%, 99%] } } }
             # If both limits come to no pod, the controller takes one away all the same.
             - { objects: Deployment/$app, namespace: $ns, where: { spec.strategy.rollingUpdate: { has: { maxSurge: { oneOf: [0, 0%] }, maxUnavailable: { oneOf: [10%, 20%, 25%, 30%, 33%] } } } } }
-      unmet: The new version runs, but the anti-affinity has to stay, and the strategy has to let the next update replace some pods, but not all, at a time. The Deployment has to keep its app and all its replicas.
+      unmet: The new version runs, but the anti-affinity has to stay, and the strategy has to let the next update replace some pods, but not all, at a time.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       always:
         - holds: { pods: app=$app, namespace: $ns, are: ready }
           broken: For a while, `$app` had no ready pod.

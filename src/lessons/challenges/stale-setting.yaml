@@ -47,15 +47,21 @@ stops:
         - { reaches: 'Pod/default/app=$app:5678', from: kind-worker, contains: The price is $new }
       seconds: 1
       also:
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: http-echo }
+        - objects: Deployment/$app
+          where:
             spec.template.spec.containers.0.env.PRICE.value: { exists: false }
             spec.template.spec.containers.0.args.*: { contains: $(PRICE) }
         - { objects: ConfigMap, where: { data.PRICE: '*' }, count: 1 }
-      unmet: The answer is right, but the price has to come from the ConfigMap alone. The Deployment has to keep its app and all its replicas.
+      unmet: The answer is right, but the price has to come from the ConfigMap alone.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: Run `kubectl describe deployment $app`. How does the price get into the container?
           mark: prices

@@ -42,13 +42,17 @@ stops:
       until: { pods: app=$app, are: ready, count: 2.. }
       also:
         - { pods: app=$app, are: ready, count: 2.., where: { spec.initContainers.*.command.*: { contains: '6379' } } }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 2 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
         - { objects: EndpointSlice, where: { endpoints.*.targetRef.name: { contains: $store- }, ports.*.port: 6379 } }
-      unmet: The pods run, but they have to wait for the existing Redis, and find it by a name. The Deployment has to keep its app and all its replicas.
+      unmet: The pods run, but they have to wait for the existing Redis, and find it by a name.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       hints:
         - text: '`Init:0/1` means that an init container has not finished. Run `kubectl logs deployment/$app -c wait`.'
           mark: waiting for

@@ -49,15 +49,21 @@ stops:
       text: The new version answers all requests for 10 s
       seconds: 10
       also:
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
+        - objects: Deployment/$app
+          where:
             spec.template.spec.containers.0.*.*: { contains: [printenv $variable, exit 1] }
-      unmet: Requests are answered, but they have to reach the new version, with its start script. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but they have to reach the new version, with its start script.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl logs deployment/$app`.
           mark: $variable

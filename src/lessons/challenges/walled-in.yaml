@@ -58,14 +58,18 @@ stops:
         - { not: { connects: Service/default/$app, from: stranger, count: 1.. } }
         - { pods: stranger, are: ready }
         - { connects: Service/default/$app, from: newcomer, count: 0 }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           where:
             spec.replicas: { atLeast: 3 }
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: nginx }
             spec.template.spec.volumes.*.configMap.name: home-page
             spec.template.spec.containers.0.volumeMounts: '*'
-      unmet: Requests are answered, but a policy has to keep other pods away from `$app`, and `stranger` has to keep running. The Deployment has to keep its three replicas and its page.
+      unmet: Requests are answered, but a policy has to keep other pods away from `$app`, and `stranger` has to keep running.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its three replicas and its page.
       hints:
         - text: Run `kubectl get networkpolicy $app -o yaml`. Who is let in?
           mark: $label

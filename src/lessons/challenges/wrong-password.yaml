@@ -63,13 +63,20 @@ stops:
         - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.env.PGPASSWORD.valueFrom.secretKeyRef.name: $app-db } }
         - { objects: Deployment/db, namespace: $ns, where: { spec.template.spec.containers.0.env: { length: 1 } } }
         - { succeeds: kubectl exec -n $ns deployment/$app -- printenv PGPASSWORD, contains: $password }
-        - objects: Deployment/$app
+        - &kept
+          objects: Deployment/$app
           namespace: $ns
           where:
             status.readyReplicas: { atLeast: 1 }
             spec.template.spec.containers.*.image: { contains: postgres }
+        - objects: Deployment/$app
+          namespace: $ns
+          where:
             spec.template.spec.containers.0.*.*: { contains: psql }
-      unmet: The app connects, but it has to take the original password from the Secret `$app-db`, and the database has to stay as it was. The Deployment has to keep its app and all its replicas.
+      unmet: The app connects, but it has to take the original password from the Secret `$app-db`, and the database has to stay as it was.
+      unmetIf:
+        - when: { not: *kept }
+          text: The Deployment has to keep its app and all its replicas.
       symptom: kubectl logs deployment/$app --tail=1
       hints:
         - text: See what the app really gets, with `kubectl exec deployment/$app -- printenv PGPASSWORD`. Compare it with `kubectl get secrets -o yaml`.

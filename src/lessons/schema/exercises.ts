@@ -141,6 +141,17 @@ export const GOAL = fields(
     also: conditions('What has to hold as well, to rule out shortcuts.'),
     ...MARKED,
     unmet: sentence('Shown while the goal is met except for "also".'),
+    unmetIf: list(
+      'The first of these that fits is shown in place of "unmet".',
+      fields(
+        'A more exact reason.',
+        { when: conditions('It fits while this holds.'), text: sentence('What it says.') },
+        'when',
+        'text',
+      ),
+      1,
+      10,
+    ),
     hints: list(
       'Three hints: where to look, the rule that applies, and the solution.',
       fields(

@@ -396,6 +396,8 @@ export interface Streak {
   readonly seconds: number;
   /** All but the goal's `also` holds. */
   readonly lacksRest: boolean;
+  /** The text of the goal's `unmetIf` that fits. */
+  readonly reason?: string;
   readonly failure?: FailedAttempt;
   readonly isMet: boolean;
 }

@@ -374,6 +374,8 @@ export interface Goal extends Marked {
   readonly seconds?: number;
   readonly also?: Conditions;
   readonly unmet?: string;
+  /** The first whose `when` holds takes the place of `unmet`. */
+  readonly unmetIf?: readonly { readonly when: Conditions; readonly text: string }[];
   readonly hints: readonly { readonly text: string; readonly mark?: string }[];
   readonly solution: readonly Step[];
   /** A command whose output shows what is wrong, and changes once that is fixed. */

@@ -22,11 +22,14 @@ export function streakOf(cluster: SimulatedCluster, { stop, names, files }: Stop
   return failure ? { seconds: 0, lacksRest: false, isMet: false, failure } : streak;
 }
 
-function streakNow(watch: Watch, { until, also, seconds: wanted = GOAL_SECONDS }: Goal): Streak {
+function streakNow(watch: Watch, { until, also, unmetIf, seconds: wanted = GOAL_SECONDS }: Goal): Streak {
   const { cluster, start } = watch;
   const seconds = until === undefined ? secondsAnswered(cluster) : watch.holds(until) ? wanted : 0;
   if (seconds === 0) return { seconds, lacksRest: false, isMet: false };
-  if (!watch.holds(also)) return { seconds: 0, lacksRest: true, isMet: false };
+  if (!watch.holds(also)) {
+    const reason = unmetIf?.find(({ when }) => watch.holds(when))?.text;
+    return { seconds: 0, lacksRest: true, isMet: false, ...(reason && { reason }) };
+  }
   if (until === undefined) return { seconds, lacksRest: false, isMet: seconds >= wanted };
   const isMet = lasts(new Watch(cluster.fork(), start), [until, also ?? []].flat(), wanted);
   return { seconds: isMet ? wanted : 0, lacksRest: false, isMet };

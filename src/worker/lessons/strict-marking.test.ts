@@ -11,7 +11,8 @@ import { gradeOf } from '../teaching/grade.ts';
 import { Student } from '../teaching/test-student.ts';
 import { playAttempt } from './attempts.ts';
 import { judgeExam } from './exams.ts';
-import { lessonHostOf } from './performer.ts';
+import { streakOf } from './goals.ts';
+import { lessonHostOf, Performer } from './performer.ts';
 import { clusterFor } from './proof.ts';
 import { enter } from './stops.ts';
 import { reportOn, reportOnGoal } from './task-calls.ts';
@@ -209,4 +210,21 @@ it.each([
     return gradeOf({ lesson, work: new Student(lesson).type(line, 20).handIn() }).done[0];
   };
   expect([earns(lazy, false), earns(lazy, true), earns(unusual, true)]).toEqual([true, false, true]);
+});
+
+it('a refused goal gives the reason that fits, if it has one', () => {
+  const [start, stopData] = entered(builtIn('challenges/missing-piece'));
+  const streakAfter = (...steps: Step[]) => {
+    const performer = new Performer(lessonHostOf(start.fork()), {});
+    performer.inTurn(filled(steps, stopData.names), 'test');
+    performer.pass(90_000);
+    return streakOf(performer.watch.cluster, stopData, start);
+  };
+  const fewer = streakAfter(...(stopData.stop.goal?.solution ?? []), 'kubectl scale deployment $app --replicas=1');
+  expect(fewer).toMatchObject({ lacksRest: true, reason: expect.stringContaining('all its replicas') });
+  expect(streakAfter('kubectl set env deployment/$app $variable=other')).toEqual({
+    seconds: 0,
+    lacksRest: true,
+    isMet: false,
+  });
 });

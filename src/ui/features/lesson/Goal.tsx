@@ -29,6 +29,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   const segments = goal.until === undefined ? (goal.seconds ?? GOAL_SECONDS) : 1;
   const streak = isMet ? segments : measured;
   const [lacksRest, setLacksRest] = useState(false);
+  const [reason, setReason] = useState<string>();
   const [failure, setFailure] = useState<FailedAttempt>();
   useEffect(() => {
     if (since === undefined) return;
@@ -42,11 +43,12 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore(session).getState();
     call(session, 'streak', { stopData: stopDataNow(session), since }).then(
-      ({ seconds, lacksRest, isMet, failure }) => {
+      ({ seconds, lacksRest, reason, isMet, failure }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;
         setMeasured(seconds);
         setLacksRest(lacksRest);
+        setReason(reason);
         setFailure(failure);
         lessonStore(session).setState({
           moves: movesOf(session.mirror.record, since),
@@ -82,7 +84,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
       <FailureNotice failure={failure} />
       {lacksRest && (
         <p role="alert" className={styles.unmet}>
-          <Prose text={goal.unmet ?? TEXT.goal.unmet} />
+          <Prose text={reason ?? goal.unmet ?? TEXT.goal.unmet} />
         </p>
       )}
     </div>

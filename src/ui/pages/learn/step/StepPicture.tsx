@@ -25,6 +25,7 @@ import { Pointers } from './Pointers.tsx';
 import styles from './picture.module.css';
 import { IntoCloseUp, SmallMap } from './SmallMap.tsx';
 import { useTarget } from './use-target.ts';
+import { WayBack } from './WayBack.tsx';
 import { ButtonInPicture, isYourTurn } from './YourTurn.tsx';
 
 const Shop = lazy(() => import('./Shop.tsx').then(({ Shop }) => ({ default: Shop })));
@@ -49,6 +50,8 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const own = useLesson(viewOf) ?? FIRST_VIEW;
   const turn = useLesson((state) => (isYourTurn(state) ? stopOf(state) : undefined));
   const hasShop = useLesson(({ lesson, index }) => lesson !== undefined && hasShopAt(lesson, index));
+  const index = useLesson((state) => state.index);
+  const isHomework = useLesson((state) => state.isHomework);
   const outage = useLesson(stopOf)?.outage;
   const symptom = useLesson(stopOf)?.goal?.symptom;
   useGuidance(isWhole || isEarlier);
@@ -90,6 +93,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
                 {scene.live?.slowMotion && <SlowMotion notice={scene.live.slowMotion} />}
                 {map && !isCloseUp && !isLessonMap(own) && <IntoCloseUp address={own} scene={scene} />}
                 {!isWhole && <Pointers scene={scene} />}
+                {!(isWhole || isHomework) && <WayBack key={index} scene={scene} />}
                 {turn?.buttonAt && <ButtonInPicture stop={turn} scene={scene} />}
               </>
             )}
