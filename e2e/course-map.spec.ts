@@ -37,8 +37,8 @@ test('a fix that does not last is not praised, and can be rewound', { tag: '@lon
 
 test('a picture that the reader has emptied offers to start the step again', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/kubelet.html?seed=1#2');
-  await page.locator('[data-id^="crash/"]').or(page.locator('[data-id^="Pod/"]')).first().waitFor();
-  await page.keyboard.press('2');
+  await page.locator('[data-digit="2"]').click();
+  await page.locator('[data-id^="crash/"]').first().waitFor();
   await run(page, 'kubectl delete pods -l app=shop');
   const again = page.locator('[data-view]').getByRole('button', { name: say('tasks.again') });
   await waitUntil(page, () => again.isVisible());
