@@ -215,9 +215,9 @@ stops:
                 - { pods: app=ledger, namespace: delta, node: $node }
                 - { objects: Node, where: { metadata.labels.disk: $disk }, count: 1 }
                 - { objects: Deployment/ledger, namespace: delta, where: { spec.template.spec.nodeSelector.disk: $disk, spec.template.spec.nodeName: { exists: false } } }
-            - text: It is ready, and has its key from the Secret.
+            - text: It is ready with its own image, and has its key from the Secret.
               until:
-                - { pods: app=ledger, namespace: delta, are: ready, where: { spec.containers.0.env.LICENSE.valueFrom.secretKeyRef.name: ledger-license } }
+                - { pods: app=ledger, namespace: delta, are: ready, where: { spec.containers.0.image: 'nginx:1.27', spec.containers.0.env.LICENSE.valueFrom.secretKeyRef: { has: { name: ledger-license, key: key } } } }
                 - { succeeds: kubectl exec deployment/ledger -n delta -- printenv LICENSE, contains: $code }
           solution:
             - kubectl label node $node disk=$disk
@@ -267,9 +267,9 @@ stops:
                 metadata: { name: deny-all, namespace: fen }
                 spec: { podSelector: {}, policyTypes: [Ingress] }
           checks:
-            - text: '`web` reaches `api`, and still not `admin`.'
+            - text: '`web` reaches `api` and still not `admin`, and `deny-all` is unchanged.'
               until:
-                - { objects: NetworkPolicy/deny-all, namespace: fen }
+                - { objects: NetworkPolicy/deny-all, namespace: fen, where: { spec.podSelector: { length: 0 }, spec.policyTypes: { contains: Ingress }, spec.ingress: { exists: false } } }
                 - { objects: NetworkPolicy, namespace: fen, where: { spec.ingress.*.ports.*.port: 80 } }
                 - { connects: 'Pod/fen/api:80', from: web, namespace: glade }
                 - { connects: 'Pod/fen/admin:80', from: web, namespace: glade, count: 0 }
@@ -447,8 +447,11 @@ stops:
                     spec:
                       containers: [{ name: web, image: 'nginx:1.27' }]
           checks:
-            - text: The name `store-1.$day-peers` is found.
-              until: [{ objects: Service/$day-peers, namespace: kelp }, { reaches: 'dns:store-1.$day-peers', from: store-0, namespace: kelp }]
+            - text: The name `store-1.$day-peers` is found, and the StatefulSet is unchanged.
+              until:
+                - { objects: Service/$day-peers, namespace: kelp }
+                - { objects: StatefulSet/store, namespace: kelp, are: old, where: { spec.replicas: 2, spec.template.metadata.labels: { length: 1 }, spec.template.spec.containers.0.image: 'nginx:1.27' } }
+                - { reaches: 'dns:store-1.$day-peers', from: store-0, namespace: kelp }
             - text: The node port answers.
               until: [{ endpoints: store-public, namespace: kelp }, { reaches: 'http://kind-worker:$nodePort', contains: nginx }]
           solution:
@@ -479,8 +482,8 @@ stops:
           checks:
             - text: '`exit-code.txt` has $window.'
               until: [{ file: exit-code.txt }, { succeeds: 'test $(cat exit-code.txt) = $window' }]
-            - text: '`importer.log` has the log.'
-              until: { file: importer.log, contains: record $code is malformed }
+            - text: '`importer.log` has the log, and the pod is unchanged.'
+              until: [{ file: importer.log, contains: record $code is malformed }, { objects: Pod/importer, namespace: loch, are: old, where: { spec.containers.import.image: 'busybox:1.36' } }]
             - text: '`container-id.txt` has the ID of the container `status`.'
               until:
                 - { file: container-id.txt }

@@ -154,7 +154,7 @@ stops:
               until:
                 - { endpoints: catalog, namespace: dune }
                 - { reaches: 'Service/dune/catalog:80', from: kind-worker, contains: catalog }
-                - { objects: Deployment/catalog, namespace: dune, where: { spec.template.spec.containers.0.command: { contains: '-listen=:$port' } } }
+                - { objects: Deployment/catalog, namespace: dune, are: old, where: { spec.template.spec.containers.0.command: { contains: '-listen=:$port' } } }
             - text: It answers on the node port $nodePort.
               until: [{ endpoints: catalog, namespace: dune }, { reaches: 'http://kind-worker:$nodePort', contains: catalog }]
           solution:
@@ -209,10 +209,10 @@ stops:
               until: { pods: app=orders, namespace: fjord, where: { metadata.ownerReferences: '*', spec.volumes.*.emptyDir: '*', spec.containers.busybox.volumeMounts.*.mountPath: { oneOf: [/var/log/app, /var/log/app/, /var/log] } } }
             - text: A ready pod has the container `shipper`.
               until: { pods: app=orders, namespace: fjord, are: ready, where: { spec.*.shipper.image: 'busybox:1.36' } }
-            - text: The log of `shipper` shows the orders.
+            - text: The log of `shipper` shows the orders, and the app has its own command.
               until:
                 - { logs: app=orders, namespace: fjord, container: shipper, contains: order $code shipped }
-                - { objects: Deployment/orders, namespace: fjord, where: { spec.template.spec.*.shipper.volumeMounts: '*' } }
+                - { objects: Deployment/orders, namespace: fjord, where: { spec.template.spec.*.shipper.volumeMounts: '*', spec.template.spec.containers.busybox.command.2: { contains: 'shipped" >> /var/log/app/orders.log; sleep 15; done' } } }
           solution:
             - write:
                 sidecar.yaml: |
@@ -296,8 +296,9 @@ stops:
               until:
                 - { objects: Deployment/hello-canary, namespace: heath, where: { status.readyReplicas: { atLeast: 1 } } }
                 - { pods: app=hello, namespace: heath, are: ready, where: { spec.containers.0.image: { contains: 'hello-app:2.0' } } }
-            - text: It has four endpoints, and one of them is the canary.
+            - text: It is unchanged and has four endpoints, one of which is the canary.
               until:
+                - { objects: Service/hello, namespace: heath, where: { spec.selector: { length: 1 }, spec.selector.app: hello, spec.ports.0: { has: { port: 80, targetPort: 8080 } } } }
                 - { endpoints: hello, namespace: heath, count: 4 }
                 - { pods: app=hello, namespace: heath, are: ready, count: 1, where: { spec.containers.0.image: { contains: 'hello-app:2.0' } } }
           solution:
@@ -341,9 +342,11 @@ stops:
                 - { connects: 'Pod/inlet/db:6379', from: api, count: 0 }
                 - { connects: 'Pod/inlet/db:6379', from: api, namespace: inlet }
                 - { connects: 'Pod/inlet/db:6379', from: newcomer, namespace: inlet, count: 0 }
-            - text: '`batch` reaches neither of the others, and can still look up names.'
+            - text: '`batch` reaches neither of the others and can still look up names, and the pods are unchanged.'
               until:
                 - { objects: NetworkPolicy, namespace: inlet, where: { spec.policyTypes: { contains: Egress } } }
+                - { objects: Pod, namespace: inlet, are: old, where: { metadata.labels: { length: 1 }, metadata.labels.role: { oneOf: [api, batch] } }, count: 2 }
+                - { objects: Pod/db, namespace: inlet, are: old, where: { metadata.labels: { length: 1 }, metadata.labels.tier: $colour } }
                 - { connects: 'Pod/inlet/api:80', from: batch, namespace: inlet, count: 0 }
                 - { connects: 'Pod/inlet/db:6379', from: batch, namespace: inlet, count: 0 }
                 - { reaches: 'dns:kubernetes.default', from: batch, namespace: inlet }
@@ -406,8 +409,8 @@ stops:
                     - { name: auth, image: 'busybox:1.36', command: [sh, -c, 'echo INFO starting; echo ERROR key $code has expired; echo INFO retrying; sleep infinity'] }
             - wait: { succeeds: kubectl top pods -n juniper, contains: [$busy, $idle] }
           checks:
-            - text: '`busiest.txt` names only the pod `$busy`.'
-              until: [{ file: busiest.txt, contains: $busy }, { file: busiest.txt, contains: $idle, count: 0 }]
+            - text: '`busiest.txt` names only the pod `$busy`, and all pods are still there.'
+              until: [{ file: busiest.txt, contains: $busy }, { file: busiest.txt, contains: $idle, count: 0 }, { pods: all, namespace: juniper, are: old, count: 3 }]
             - text: '`errors.txt` has only the error.'
               until: [{ file: errors.txt, contains: ERROR key $code has expired }, { file: errors.txt, contains: INFO, count: 0 }]
           solution:
@@ -460,6 +463,8 @@ stops:
             - text: The overlay sets the namespace, the replicas and the image.
               until:
                 - { file: site/base/deployment.yaml, contains: ['nginx:1.26', 'replicas: 1'] }
+                - { file: site/base/kustomization.yaml, contains: deployment.yaml }
+                - { not: { any: [{ file: site/base/kustomization.yaml, contains: namespace }, { file: site/base/kustomization.yaml, contains: replicas }, { file: site/base/kustomization.yaml, contains: images }] } }
                 - { succeeds: kubectl kustomize site/prod, contains: ['namespace: lagoon', 'replicas: $replicas', 'nginx:$tag'] }
             - text: The app runs in `lagoon`.
               until: { pods: app=site, namespace: lagoon, are: ready, count: $replicas, where: { metadata.ownerReferences: '*', spec.containers.0.image: 'nginx:$tag' } }
@@ -562,7 +567,7 @@ stops:
             - text: Three pods are ready, within the quota.
               until:
                 - { pods: app=cache, namespace: oasis, are: ready, count: 3 }
-                - { objects: ResourceQuota/team, namespace: oasis, where: { spec.hard.requests.cpu: $cpuQuota, spec.hard.requests.memory: $memoryQuota } }
+                - { objects: ResourceQuota/team, namespace: oasis, where: { spec.hard.requests.cpu: $cpuQuota, spec.hard.requests.memory: $memoryQuota, spec.hard.limits.memory: 2Gi } }
             - text: Each requests $cpu of CPU and $memory of memory.
               until: { objects: Deployment/cache, namespace: oasis, where: { spec.template.spec.containers.0.resources.requests: { has: { cpu: $cpu, memory: $memory } } } }
             - text: The memory limit is $limit.

@@ -4,6 +4,7 @@ import { lessonAt } from '../../../scripts/lesson-files.ts';
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
+import type { Step } from '../../model/lessons/lesson.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { playAttempt } from './attempts.ts';
 import { lessonHostOf } from './performer.ts';
@@ -81,25 +82,52 @@ const CHALLENGES: Readonly<Record<string, readonly Answer[]>> = {
   ],
 };
 
+function entered(name: string): [SimulatedCluster, StopData] {
+  loadAllParts();
+  const lesson = lessonAt(`src/lessons/${name}.yaml`);
+  const host = lessonHostOf(clusterFor(lesson));
+  const known = { stop: lesson.stops[0] as StopData['stop'], files: lesson.files ?? {}, names: variablesOf(lesson, 1) };
+  const { names } = enter(host, known);
+  return [host.cluster, { ...known, names }];
+}
+
 describe.each(Object.entries(CHALLENGES))('%s', (name, answers) => {
   let start: SimulatedCluster;
   let stopData: StopData;
 
   beforeAll(() => {
-    loadAllParts();
-    const lesson = lessonAt(`src/lessons/challenges/${name}.yaml`);
-    const host = lessonHostOf(clusterFor(lesson));
-    const known = {
-      stop: lesson.stops[0] as StopData['stop'],
-      files: lesson.files ?? {},
-      names: variablesOf(lesson, 1),
-    };
-    stopData = { ...known, names: enter(host, known).names };
-    start = host.cluster;
+    [start, stopData] = entered(`challenges/${name}`);
   }, 120_000);
 
   it.each(answers)('%s: %s', { timeout: 120_000 }, (_, outcome, ...commands) => {
     const { passes, marks } = playAttempt(start, stopData, commands, 45_000);
     expect(passes ? 'passes' : (marks[0]?.failure?.why ?? 'open')).toBe(outcome);
   });
+});
+
+/** By a task's title, a change to what the task says to leave alone. */
+const FORBIDDEN: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'cka-practice': {
+    'Start an app that is stuck': 'kubectl set image deployment/ledger -n delta ledger=nginx:1.28',
+    'Let one namespace in': `kubectl patch networkpolicy deny-all -n fen -p '{"spec":{"podSelector":{"matchLabels":{"role":"web"}}}}'`,
+    'Give each pod a name': `kubectl patch statefulset store -n kelp -p '{"spec":{"template":{"metadata":{"labels":{"app":"store"}}}}}'`,
+    'Collect the evidence': 'kubectl set image pod/importer -n loch import=busybox:1.37',
+  },
+  'ckad-practice': {
+    'Release a canary': `kubectl patch service hello -n heath -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`,
+    'Limit who may connect': 'kubectl label pod db -n inlet role=db',
+    'Find the busy pod and the error': 'kubectl delete pod $idle -n juniper --now',
+    'Write an overlay': "echo 'namespace: lagoon' >> ~/site/base/kustomization.yaml",
+    'Fit into a quota': `kubectl patch quota team -n oasis -p '{"spec":{"hard":{"limits.memory":"8Gi"}}}'`,
+  },
+};
+
+it.each(Object.entries(FORBIDDEN))('%s takes points off for changing what has to stay', (name, changes) => {
+  const [start, stopData] = entered(`exams/${name}`);
+  const tasks = stopData.stop.exam?.tasks ?? [];
+  const solutions = tasks.flatMap(({ title, solution }) => (title in changes ? solution : []));
+  const doneAfter = (steps: readonly Step[]): string[] =>
+    playAttempt(start, stopData, steps).marks.flatMap(({ isDone }, i) => (isDone ? (tasks[i]?.title ?? '') : []));
+  expect(doneAfter(solutions).sort()).toEqual(Object.keys(changes).sort());
+  expect(doneAfter([...solutions, ...Object.values(changes)])).toEqual([]);
 });
