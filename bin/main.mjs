@@ -7,6 +7,19 @@ import { addressesOf, serve } from './serve.mjs';
 
 const USUAL_PORT = 4173;
 
+const V8_FLAGS = {
+  // A picture runs much code briefly. For a large dump, V8's compiler and collector would take 40 % of the CPU time.
+  render: [
+    '--no-turbo-inlining',
+    '--heap-growing-percent=200',
+    '--no-parallel-scavenge',
+    // Later versions of V8 do not have this flag.
+    ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
+  ],
+  // Nearly all that a request allocates is short-lived, so further threads would find nothing to copy.
+  drill: ['--no-parallel-scavenge'],
+};
+
 /** `building` settles when the last files of the site have been built. */
 export async function main(args, building) {
   let asked;
@@ -15,11 +28,7 @@ export async function main(args, building) {
   } catch (error) {
     stop(`${error.message}\n\n${usageOf(args)}`, 2);
   }
-  // A picture runs much code briefly. For a large dump, V8's compiler and collector would take 40 % of the CPU time.
-  if (asked.command === 'render') {
-    setFlagsFromString('--no-turbo-inlining');
-    setFlagsFromString('--heap-growing-percent=200');
-  }
+  for (const flag of V8_FLAGS[asked.command] ?? []) setFlagsFromString(flag);
   if (asked.help) console.log(usageOf(args));
   else if (isInTable(asked.command)) process.exitCode = await (await load(asked.command)).run(asked);
   else {

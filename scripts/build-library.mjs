@@ -9,6 +9,7 @@ import { build } from 'vite';
 import { COMMANDS } from '../bin/commands.mjs';
 import { engineId } from './engine-id.mjs';
 import { collectLicences, writeLicences } from './licences.mjs';
+import { quickSpreadsInBundle } from './quick-spreads.mjs';
 import { quickJS } from './quickjs.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -36,7 +37,7 @@ async function bundle(input, outDir, minify) {
     root,
     configFile: false,
     logLevel: 'warn',
-    plugins: [quickJS(), collectLicences()],
+    plugins: [quickJS(), quickSpreadsInBundle(), collectLicences()],
     ssr: { noExternal: true },
     define: {
       ORRERY_ENGINE_ID: JSON.stringify(engineId(root)),

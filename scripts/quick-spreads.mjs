@@ -30,3 +30,15 @@ export const quickSpreads = () => ({
     handler: (text, path) => ({ code: withQuickSpreads(text, path), map: null }),
   },
 });
+
+/**
+ * For the package's library. The minifier removes `...null`, so this comes after it.
+ * @returns {import('vite').Plugin}
+ */
+export const quickSpreadsInBundle = () => ({
+  name: 'quick-spreads-in-bundle',
+  generateBundle(_options, bundle) {
+    for (const file of Object.values(bundle))
+      if (file.type === 'chunk') file.code = withQuickSpreads(file.code, file.fileName);
+  },
+});
