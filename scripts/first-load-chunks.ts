@@ -17,6 +17,7 @@ const PAGE_CHUNKS: readonly Chunk[] = [
   ['session', [FULL_PAGE, VISIT]],
   ['cluster', [FULL_PAGE, PLAYING]],
   // A style sheet that came later would have the whole page styled again.
+  ['session', [PICTURE, VISIT], /\.css$/],
   ['cluster', [PICTURE], /\.css$/],
   ['full-page', [FULL_PAGE]],
 ];

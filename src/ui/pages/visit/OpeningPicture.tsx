@@ -24,8 +24,8 @@ export function OpeningPicture({ step, room, ...controls }: OpeningPictureProps)
   const { mirror, playback } = useSession();
   const position = useStore(mirror.store);
   const [answers, setAnswers] = useState<Answers>();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the position stands for the mirror's contents.
-  const scene = useMemo(() => openingView(step)(mirror, { answers }, room), [mirror, position, step, answers, room]);
+  // The customers never stop, so their requests arrive just after each frame. The frame is drawn once, together with them.
+  const scene = useMemo(() => openingView(step)(mirror, { answers }, room), [mirror, step, answers, room]);
   const { width, height, boxes, wires, queries = [], live } = scene;
   useAnswers(queries, position, setAnswers);
   const isMoving = useStore(playback, ({ playing }) => playing);
@@ -62,5 +62,6 @@ const Part = memo(
     );
   },
   ({ box: one }, { box: other }) =>
-    one.x === other.x && one.y === other.y && JSON.stringify(one.marks) === JSON.stringify(other.marks),
+    one === other ||
+    (one.x === other.x && one.y === other.y && JSON.stringify(one.marks) === JSON.stringify(other.marks)),
 );
