@@ -211,9 +211,9 @@ test('the gallery shows its figures without the engine or a shift, and the playg
   await expect(page.locator('#drawn').getByRole('img', { name: /kind-worker3/ })).toBeVisible(SLOW);
 });
 
-test('a recorded figure plays without the engine, which plays the same if the recording is missing', async ({
-  page,
-}) => {
+test('a recorded figure plays without the engine, which plays the same if the recording is missing', {
+  tag: '@long',
+}, async ({ page }) => {
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   const figure = page.locator('#statefulset kube-orrery');

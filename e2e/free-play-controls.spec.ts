@@ -8,22 +8,26 @@ import { like, say } from './words.ts';
 const clockButton = (page: Page, does: 'play' | 'pause'): Locator =>
   page.getByRole('group', { name: say('app.time') }).getByRole('button', { name: say(`app.${does}`), exact: true });
 
-test('a pause outlasts a deployment and a command, and a double click pulls no plug', async ({ page }, info) => {
-  await openCluster(page);
-  await button(page, say('free-play.deploy')).click();
-  await button(page, say('free-play.hurry')).click();
-  await expect(webService(page)).toBeVisible();
-  const plug = button(page.getByRole('region', { name: say('free-play.bar') }), like('free-play.suggest.powerOff'));
-  await plug.dispatchEvent('click', { detail: 2 });
-  await page.keyboard.press('`');
-  await typeLine(page, 'kubectl scale deployment web --replicas=4');
-  await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
-  await expect(clockButton(page, 'play')).toBeVisible();
-  await page.screenshot({ path: info.outputPath('paused.png') });
-  await expect(button(page, say('free-play.suggest.heal'))).toBeHidden();
-  await button(page, say('terminal.play')).click();
-  await expect(clockButton(page, 'pause')).toBeVisible();
-});
+test(
+  'a pause outlasts a deployment and a command, and a double click pulls no plug',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    await openCluster(page);
+    await button(page, say('free-play.deploy')).click();
+    await button(page, say('free-play.hurry')).click();
+    await expect(webService(page)).toBeVisible();
+    const plug = button(page.getByRole('region', { name: say('free-play.bar') }), like('free-play.suggest.powerOff'));
+    await plug.dispatchEvent('click', { detail: 2 });
+    await page.keyboard.press('`');
+    await typeLine(page, 'kubectl scale deployment web --replicas=4');
+    await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
+    await expect(clockButton(page, 'play')).toBeVisible();
+    await page.screenshot({ path: info.outputPath('paused.png') });
+    await expect(button(page, say('free-play.suggest.heal'))).toBeHidden();
+    await button(page, say('terminal.play')).click();
+    await expect(clockButton(page, 'pause')).toBeVisible();
+  },
+);
 
 test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?lesson=kubectl');

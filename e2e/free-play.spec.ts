@@ -31,9 +31,9 @@ async function openShop(page: Page, options = ''): Promise<void> {
   await expect(served(page, 100)).toBeVisible();
 }
 
-test('three connected tiers with users take nine clicks and drags, and Ctrl-Z undoes a drag whole', async ({
-  page,
-}) => {
+test('three connected tiers with users take nine clicks and drags, and Ctrl-Z undoes a drag whole', {
+  tag: '@long',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('index.html?view=map&layers=traffic&paused');
   const tiers = { web: 'Deployment/default/web', api: 'Deployment/default/api', db: 'StatefulSet/default/db' };

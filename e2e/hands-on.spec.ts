@@ -181,7 +181,7 @@ test('on a phone the task and Apply are in sight together, and then the result',
   for (const part of [page.locator('[data-id="result"]'), ...controls]) await expect(part).toBeInViewport({ ratio: 1 });
 });
 
-test('a saved step beyond the end of a rewritten lesson opens its last one', async ({ page }) => {
+test('a saved step beyond the end of a rewritten lesson opens its last one', { tag: '@long' }, async ({ page }) => {
   await page.goto('learn/services.html#40');
   await expect(page.getByRole('heading', { name: step(6).name })).toBeVisible({ timeout: 90_000 });
   await expect(page).toHaveURL(/#6$/);

@@ -163,7 +163,7 @@ const linkTo = async (name: string): Promise<string> => {
   return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
 };
 
-test('an old run that ends the same opens without a notice, and has its steps', async ({ page }) => {
+test('an old run that ends the same opens without a notice, and has its steps', { tag: '@long' }, async ({ page }) => {
   await page.goto(await linkTo('deploy-and-node-death'));
   await expect(page.getByRole('status').filter({ hasText: pattern`^${like('app.loaded')}$` })).toBeAttached();
   await expect(button(page, say('free-play.told'))).toBeVisible();

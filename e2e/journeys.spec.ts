@@ -15,7 +15,7 @@ test('free play, by keyboard alone: a web app, and back to one of its steps', { 
   await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
 });
 
-test('without a worker the engine runs in the page, and the page says so', async ({ page }) => {
+test('without a worker the engine runs in the page, and the page says so', { tag: '@long' }, async ({ page }) => {
   await page.addInitScript(() => {
     window.Worker = class {
       constructor() {

@@ -16,7 +16,9 @@ async function open(page: Page): Promise<void> {
   await expect(manifestEditor(page)).toBeVisible();
 }
 
-test('a text that cannot be read is refused at its line while the clock stands still', async ({ page }) => {
+test('a text that cannot be read is refused at its line while the clock stands still', { tag: '@long' }, async ({
+  page,
+}) => {
   const text = POD.replace('  name: web', '  name: web\n   labels: x');
   await open(page);
   const before = await etcd(page).getAttribute('aria-label');

@@ -72,7 +72,9 @@ test('a Pod Security Standard is enforced without the terminal', { tag: '@long' 
   expect(scripts).not.toContain('terminal');
 });
 
-test("a lesson's engine is loaded when its reader first does something, and not before", async ({ page }) => {
+test("a lesson's engine is loaded when its reader first does something, and not before", { tag: '@long' }, async ({
+  page,
+}) => {
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));
   await page.goto('learn/scheduler.html', { waitUntil: 'networkidle' });

@@ -36,7 +36,7 @@ function fillStorage(): void {
     }
 }
 
-test('two tabs keep their lessons, and a full storage warns', async ({ page, context }) => {
+test('two tabs keep their lessons, and a full storage warns', { tag: '@long' }, async ({ page, context }) => {
   await writeLesson(page, 'Week 1');
   const second = await context.newPage();
   await writeLesson(second, 'Week 2');

@@ -43,7 +43,6 @@ export const CI: readonly string[] = [
   'src/headless/lesson-sweep/',
   'src/worker/lessons/outage-proof.test.ts',
   // Saved runs, replayed in full.
-  'src/worker/runs/loading.test.ts',
   'src/engine/inputs/restart.test.ts',
   'src/worker/run-file.test.ts',
   'src/worker/runs/load.test.ts',
@@ -55,7 +54,6 @@ export const CI: readonly string[] = [
   'src/engine/testing/field-manifests.test.ts',
   'src/engine/testing/inside-the-cluster.test.ts',
   'src/engine/testing/real-network/',
-  'src/engine/testing/traffic-cases.test.ts',
   'src/engine/testing/workload-cases.test.ts',
   // Whole clusters, over many simulated minutes.
   'src/scene/map/plain/story.test.ts',
@@ -100,10 +98,7 @@ export const CI: readonly string[] = [
   'src/server/figures/plugins.test.ts',
   'src/ui/features/faults/faults.test.ts',
   'src/ui/features/free-play/free-play.test.ts',
-  'src/ui/features/hand-in/work.test.ts',
-  'src/health/apps/apps.test.ts',
   'src/worker/compare.test.ts',
-  'src/worker/follower.test.ts',
   'src/worker/lessons/conditions.test.ts',
   'src/worker/lessons/tasks.test.ts',
   'src/worker/storyteller.test.ts',
@@ -190,7 +185,12 @@ export const LONG: readonly string[] = [
   'src/worker/large-cluster.test.ts',
   'src/scene/close-ups/node/node.test.ts',
   'src/engine/inputs/users/clients.test.ts',
+  'src/engine/testing/traffic-cases.test.ts',
+  'src/ui/features/hand-in/work.test.ts',
+  'src/health/apps/apps.test.ts',
+  'src/worker/follower.test.ts',
   // Work up to the limits.
+  'src/worker/runs/loading.test.ts',
   'src/engine/testing/api-server-load.test.ts',
   'src/engine/testing/large-cluster.test.ts',
   'src/engine/testing/load.test.ts',
@@ -220,7 +220,7 @@ export const isListed = (file: string, entry: string): boolean =>
   entry.endsWith('/') ? file.startsWith(entry) : file === entry;
 
 /** Such a file runs again in `npm run test:long`, with another seed or with all of its cases. */
-const TAKES_A_SAMPLE = /\bbySuite\(|\bplaySeeds\(|from 'fast-check'/;
+const TAKES_A_SAMPLE = /\bbySuite\(|\beveryThirdInCi\(|\bplaySeeds\(|from 'fast-check'/;
 
 /** The files that Vitest runs. */
 export function unitTests(suite = process.env.SUITE): string[] {

@@ -10,3 +10,7 @@ if (!Number.isInteger(SEED)) throw new Error(`SEED is "${process.env.SEED}", but
 
 /** Chooses by the suite that is running. A file that calls this runs in `npm run test:long` too. */
 export const bySuite = <Choice>({ ci, long }: { ci: Choice; long: Choice }): Choice => (IS_LONG ? long : ci);
+
+/** For a costly sweep. All of its cases run in `npm run test:long`, and when its file is run by hand. */
+export const everyThirdInCi = <Case>(cases: readonly Case[]): Case[] =>
+  cases.filter((_, index) => process.env.SUITE !== 'ci' || index % 3 === 0);
