@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { dump } from 'js-yaml';
-import { add } from './acts.ts';
+import { add, chooseInMainMenu } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
 import { kept } from './free-play.ts';
 import { advance } from './time.ts';
@@ -131,6 +131,35 @@ test('a repository is imported with the overlay that is chosen, and says why it 
   await dialog.getByRole('button', { name: say('import.showApp') }).click();
   await expect(page).toHaveURL(/view=apps/);
 });
+
+test(
+  'a drill asks about what the import has assumed, until that is confirmed',
+  { tag: '@long' },
+  async ({ page }, info) => {
+    const folder = info.outputPath('repository');
+    const pod = { containers: [{ name: 'web', image: 'nginx:1.27', envFrom: [{ secretRef: { name: 'keys' } }] }] };
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(
+      `${folder}/web.json`,
+      JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: pod }),
+    );
+    await page.goto('index.html?seed=1&speed=10');
+    const choosing = page.waitForEvent('filechooser');
+    await add(page, say('free-play.add.repository'));
+    await (await choosing).setFiles(folder);
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: say('import.import'), exact: true }).click();
+    await expect(page.locator('[data-view="apps"]')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await chooseInMainMenu(page, say('commands.drill'));
+    const question = dialog
+      .getByRole('listitem')
+      .filter({ has: page.getByRole('button', { name: say('drill-page.confirm') }) });
+    await expect(question).toContainText('Secret/keys', { timeout: 60_000 });
+    await question.getByRole('button').click();
+    await expect(question).toBeHidden();
+  },
+);
 
 test('a second repository takes the place of the first', { tag: '@long' }, async ({ page }, info) => {
   await page.goto('index.html?speed=10');

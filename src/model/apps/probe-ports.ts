@@ -1,5 +1,5 @@
-/** The model lets an unknown image answer on any port that its probes name, which hides a wrong one. */
-import type { Service } from '../api/generated/types.ts';
+/** The model lets an unknown image answer on any port that its probes name, or on all if it declares none, which hides a wrong one. */
+import type { Container, Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf } from '../api/pod-template.ts';
 import { labelsLacking } from '../network/selected-workloads.ts';
@@ -15,10 +15,25 @@ export function strayProbePortsOf(store: ObjectStore, workload: KubernetesObject
   if (stated.length === 0) return [];
   return containers
     .filter(({ image = '' }) => images.includes(image))
-    .flatMap(({ readinessProbe, livenessProbe, startupProbe }) => [readinessProbe, livenessProbe, startupProbe])
-    .map((probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port)
-    .flatMap((port) => (typeof port === 'number' && !stated.includes(port) ? port : []));
+    .flatMap(probedPortsOf)
+    .filter((port) => !stated.includes(port));
 }
+
+/** The ports to which Services lead, if the pod has one of these images, declares no port, and does not probe them. */
+export function unstatedPortsOf(store: ObjectStore, workload: KubernetesObject, images: readonly string[]): number[] {
+  const containers = podTemplateOf(workload)?.spec?.containers ?? [];
+  if (containers.some(({ ports }) => ports?.length) || !containers.some(({ image = '' }) => images.includes(image)))
+    return [];
+  const probed = containers.flatMap(probedPortsOf);
+  return [...new Set(targetPortsOf(store, workload))].filter(isNumber).filter((port) => !probed.includes(port));
+}
+
+const isNumber = (port: unknown): port is number => typeof port === 'number';
+
+const probedPortsOf = ({ readinessProbe, livenessProbe, startupProbe }: Container): number[] =>
+  [readinessProbe, livenessProbe, startupProbe]
+    .map((probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port)
+    .filter(isNumber);
 
 /** Where its Services lead. */
 export const targetPortsOf = (store: ObjectStore, workload: KubernetesObject): (number | string)[] =>

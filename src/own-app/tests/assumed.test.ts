@@ -79,6 +79,14 @@ it('asks for the port of a call if the Service hides the usual one, and whether 
   expect(assumptions.calls).toContainEqual(expect.objectContaining({ to: 'Service/default/queue', off: 'start' }));
 });
 
+it('asks whether an unknown image without declared ports listens where its Service leads', async () => {
+  const flags = { 'fail-if-stuck': true };
+  const silent = app('web', { service, container: { ports: [] } });
+  expect(await checked(silent, flags)).toMatchObject({ code: 2, err: expect.stringContaining('port/web:8080') });
+  const probed = app('web', { service, container: { ...GRACEFUL, ports: [] } });
+  expect(await checked(probed, flags)).toMatchObject({ code: 0 });
+});
+
 it('asks whether an unknown image writes to its volume', async () => {
   const flags = { 'fail-if-data-lost': true };
   expect(await checked(DB, flags)).toMatchObject({ code: 2, err: expect.stringContaining('data/db:/data') });

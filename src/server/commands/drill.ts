@@ -21,10 +21,10 @@ import { type DrillOrder, drill } from '../../own-app/report/run.ts';
 import type { Thresholds } from '../../own-app/report/thresholds.ts';
 import { checkOf } from '../../own-app/report/thresholds.ts';
 import { listOf, plain } from '../../own-app/report/words.ts';
+import { assumedBy, isConfirmedBy } from '../../own-app/shared/unconfirmed.ts';
 import { reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
-import { assumedBy, isConfirmedBy } from './unconfirmed.ts';
 
 export interface DrillArguments extends ImportArguments, LimitArguments, Thresholds {
   readonly details?: boolean;

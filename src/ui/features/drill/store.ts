@@ -13,7 +13,7 @@ import type { Session } from '../../session/session.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { openView } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
-import { gapsAround } from '../import/last-import.ts';
+import { doubtsAround } from '../import/last-import.ts';
 import { closeLesson } from '../lesson/runner.ts';
 import { PAGE } from './text.ts';
 
@@ -32,6 +32,8 @@ export interface DrillState {
   /** The run of a row that the page shows in place of the reader's. */
   readonly watched?: Run;
   readonly progress?: DrillProgress;
+  /** The names of the assumptions that the reader has said to be true. */
+  readonly confirmed?: readonly string[];
   readonly error?: string;
   readonly abort?: AbortController;
 }
@@ -49,7 +51,7 @@ export async function openDrill(session: Session): Promise<void> {
   if (watched && actsOf(run, watched.inputs.length) === actsOf(watched)) return;
   store.setState({ watched: undefined });
   if (origin && actsOf(run) === actsOf(origin)) return;
-  store.setState({ origin: { ...run, shown: undefined } });
+  store.setState({ origin: { ...run, shown: undefined }, confirmed: undefined });
   await runDrill(session, {});
 }
 
@@ -67,10 +69,12 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
     const steps = drill(replay, rest);
     for (let isDone = false; !isDone; ) {
       const { value, done = false } = await steps.next();
-      const gaps = gapsAround(session, value.survey.workloads);
-      const progress = { ...value, survey: { ...value.survey, ...gaps } };
+      const { gaps, assumed } = doubtsAround(session, value.survey.workloads);
+      const unconfirmed = [...assumed, ...(value.survey.unconfirmed ?? [])];
+      const found = { ...value, survey: { ...value.survey, ...gaps, unconfirmed } };
       const base = store.getState().base ?? (await replay.query({ ask: 'run', isQuick: true }));
       abort.signal.throwIfAborted();
+      const progress = withoutConfirmed(found, store.getState().confirmed);
       store.setState({ progress, base, status: done ? 'done' : 'running' });
       isDone = done;
     }
@@ -79,6 +83,19 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
   } finally {
     replay.close();
   }
+}
+
+function withoutConfirmed(progress: DrillProgress, confirmed: readonly string[] = []): DrillProgress {
+  const unconfirmed = progress.survey.unconfirmed?.filter(({ name }) => !confirmed.includes(name));
+  return { ...progress, survey: { ...progress.survey, unconfirmed } };
+}
+
+/** The failures were played with these assumptions, so nothing is played again. */
+export function confirmAssumptions(session: Session, names: readonly string[]): void {
+  drillStore(session).setState(({ progress, confirmed = [] }) => ({
+    confirmed: [...confirmed, ...names],
+    progress: progress && withoutConfirmed(progress, names),
+  }));
 }
 
 /** The scheduler chooses the nodes anew. */

@@ -47,12 +47,7 @@ export async function carryOut(
   const result = await callImport(session, 'runImport', { plan });
   const isAlone = present !== undefined && (present.holds === 'nothing' || options !== undefined);
   const fills = isAlone && plan.workloads.length > 0 && !isLoose(repository) && !plan.copy;
-  const omissions = [...plan.omissions, ...result.refused];
-  void rememberImport(
-    session,
-    { ...plan, omissions },
-    fills ? { name: repository.name, options: present.options } : undefined,
-  );
+  void rememberImport(session, plan, result, fills ? { name: repository.name, options: present.options } : undefined);
   show(session, plan);
   return { plan, result };
 }

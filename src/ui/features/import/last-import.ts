@@ -1,6 +1,8 @@
 /** What the page remembers of the last import, for the drill and for the next import. */
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { ImportPlan } from '../../../model/import/protocol.ts';
+import type { Unconfirmed } from '../../../model/drill/survey.ts';
+import type { ImportPlan, ImportResult } from '../../../model/import/protocol.ts';
+import { assumedBy } from '../../../own-app/shared/unconfirmed.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { type Gaps, gapsOf } from './gaps.ts';
@@ -12,23 +14,36 @@ interface Alone {
   readonly options: ClusterOptions;
 }
 
-interface LastImport extends Pick<ImportPlan, 'workloads'> {
+/** What an import could not deploy, and what it has assumed. */
+interface Doubts {
   readonly gaps: Gaps;
+  readonly assumed: readonly Unconfirmed[];
+}
+
+const NO_DOUBTS: Doubts = { gaps: {}, assumed: [] };
+
+interface LastImport extends Doubts, Pick<ImportPlan, 'workloads'> {
   /** With the acts of the run until then, each as JSON. */
   alone?: Alone & { readonly acts: readonly string[] };
 }
 
-export const lastImport = perSession((): LastImport => ({ workloads: [], gaps: {} }));
+export const lastImport = perSession((): LastImport => ({ workloads: [], ...NO_DOUBTS }));
 
-export async function rememberImport(session: Session, plan: ImportPlan, alone?: Alone): Promise<void> {
-  const gaps = gapsOf(plan, (one) => [one.path, reasonOf(one)].filter(Boolean).join(': '));
-  const last = Object.assign(lastImport(session), { workloads: plan.workloads, gaps });
+export async function rememberImport(
+  session: Session,
+  plan: ImportPlan,
+  result: ImportResult,
+  alone?: Alone,
+): Promise<void> {
+  const gaps = gapsOf(plan, (one) => [one.path, reasonOf(one)].filter(Boolean).join(': '), result.refused);
+  const assumed = assumedBy(plan, result);
+  const last = Object.assign(lastImport(session), { workloads: plan.workloads, gaps, assumed });
   const run = alone && (await session.source.query({ ask: 'run', isQuick: true }));
   if (run) last.alone = { ...alone, acts: run.inputs.map(({ input }) => JSON.stringify(input)) };
 }
 
-/** What it could not deploy. A drill of its workloads begins with that. */
-export function gapsAround(session: Session, drilled: readonly string[]): Gaps {
-  const { workloads, gaps } = lastImport(session);
-  return workloads.some((key) => drilled.includes(key)) ? gaps : {};
+/** A drill of the last import's workloads begins with these. */
+export function doubtsAround(session: Session, drilled: readonly string[]): Doubts {
+  const last = lastImport(session);
+  return last.workloads.some((key) => drilled.includes(key)) ? last : NO_DOUBTS;
 }
