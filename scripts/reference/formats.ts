@@ -9,7 +9,7 @@ import { OUTCOME, WHERE } from '../../src/lessons/schema/conditions.ts';
 import { formOf, type Schema } from '../../src/lessons/schema/forms.ts';
 import { LESSON_SCHEMA } from '../../src/lessons/schema/lesson.ts';
 import { RAW_ACTS } from '../../src/lessons/schema/raw-acts.ts';
-import { MEASURES } from '../../src/model/lessons/lesson.ts';
+import { MEASURES } from '../../src/model/lessons/conditions.ts';
 import { MAP_LAYERS } from '../../src/model/map-layers.ts';
 import { PART_WORDS } from '../../src/scene/figure/index.ts';
 import { fieldAt, fieldTable, only, type Sections } from './fields.ts';

@@ -1,7 +1,7 @@
 /** Decides which of the author's captions is true now, if any. docs/authors/writing-figures.md has the rules. */
 import { firstValueOf, isPlayable, listOfValues } from '../model/figures/controls.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
-import type { Condition, Conditions } from '../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../model/lessons/conditions.ts';
 import { isTriedInCopy } from '../worker/lessons/probes.ts';
 import type { Watch } from '../worker/lessons/watch.ts';
 import { variablesOf, withValue } from './controls/values.ts';

@@ -1,6 +1,6 @@
 /** Puts into words what a task expects and what was found, for the feedback sheet and for the teacher. */
 import type { Check } from '../model/lessons/calls.ts';
-import type { Condition, Range, Where } from '../model/lessons/lesson.ts';
+import type { Condition, Range, Where } from '../model/lessons/conditions.ts';
 import { TEXT as ATTEMPT, textOfFailure } from './attempt-text.ts';
 import { TEXT } from './homework-text.ts';
 

@@ -1,17 +1,8 @@
 /** Makes homework of a lesson. Every field is left out unless it is named here, so a new one cannot give anything away. */
+
+import type { Conditions } from '../model/lessons/conditions.ts';
 import { type Homework, isWorkedOn, type LessonSignature, WITHHELD } from '../model/lessons/homework.ts';
-import type {
-  Conditions,
-  Files,
-  Goal,
-  Lesson,
-  Marked,
-  Names,
-  Question,
-  Step,
-  Stop,
-  Task,
-} from '../model/lessons/lesson.ts';
+import type { Files, Goal, Lesson, Marked, Names, Question, Step, Stop, Task } from '../model/lessons/lesson.ts';
 import { wordsOf } from '../model/lessons/mentions.ts';
 import {
   filesHandedOutAt,

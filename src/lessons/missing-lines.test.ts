@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { createCluster } from '../engine/cluster.ts';
 import { loadAllParts } from '../engine/parts.ts';
-import type { Condition } from '../model/lessons/lesson.ts';
+import type { Condition } from '../model/lessons/conditions.ts';
 import { lessonHostOf, Performer } from '../worker/lessons/performer.ts';
 import { Watch } from '../worker/lessons/watch.ts';
 import { checksOf } from '../worker/teaching/checks.ts';

@@ -1,6 +1,6 @@
 /** Tells a student who is still at work what a task lacks. Finding a name or a value may be the task, so only those in `told` are repeated. */
 import type { Check } from '../model/lessons/calls.ts';
-import type { Condition, Where } from '../model/lessons/lesson.ts';
+import type { Condition, Where } from '../model/lessons/conditions.ts';
 import { textOfFailure } from './attempt-text.ts';
 import { causesOf, rangeOf, testOf } from './check-lines.ts';
 import { TEXT } from './homework-text.ts';

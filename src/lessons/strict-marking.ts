@@ -1,5 +1,6 @@
 /** Hands a lesson's `marking: strict` down to its tasks and goals, and reads their conditions as their texts mean them. */
-import type { Condition, Conditions, Files, Lesson, Step, Stop, Task } from '../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../model/lessons/conditions.ts';
+import type { Files, Lesson, Step, Stop, Task } from '../model/lessons/lesson.ts';
 import { filesOfSteps, textsIn } from '../model/lessons/named-files.ts';
 
 export function withMarking(lesson: Lesson): Lesson {

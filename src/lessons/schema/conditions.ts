@@ -1,6 +1,6 @@
 /** What a lesson can ask about a cluster. */
 import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
-import { MEASURES, POD_STATES } from '../../model/lessons/lesson.ts';
+import { MEASURES, POD_STATES } from '../../model/lessons/conditions.ts';
 import { STRAINS } from '../../model/pictures/load.ts';
 import {
   bound,

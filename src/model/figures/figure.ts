@@ -1,7 +1,8 @@
 /** A figure after it was read: its short forms are spelled out. docs/reference/figures.md says what each field means. */
 
 import type { ClusterOptions, UsersSpec } from '../cluster.ts';
-import type { Conditions, Files, Finding, Reading, Step } from '../lessons/lesson.ts';
+import type { Conditions } from '../lessons/conditions.ts';
+import type { Files, Finding, Reading, Step } from '../lessons/lesson.ts';
 import type { MapLayer } from '../map-layers.ts';
 import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable } from './controls.ts';
 

@@ -1,7 +1,8 @@
 /** Homework is a lesson without its solutions. A student hands in what they did, never a score. */
 import type { Act } from '../protocol/act.ts';
 import type { SavedChoices } from '../protocol/choices.ts';
-import type { Condition, Conditions, Lesson, Stop } from './lesson.ts';
+import type { Condition, Conditions } from './conditions.ts';
+import type { Lesson, Stop } from './lesson.ts';
 
 /** What a student's link or a SCORM package holds. */
 export interface Homework {

@@ -2,7 +2,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import type { Comparison, ComparisonQuestion, Difference, StopPlace } from '../../model/lessons/comparison.ts';
-import { type Conditions, filled, type Stop } from '../../model/lessons/lesson.ts';
+import type { Conditions } from '../../model/lessons/conditions.ts';
+import { filled, type Stop } from '../../model/lessons/lesson.ts';
 import type { History } from '../history.ts';
 import { differencesOf, type Moment } from './differences.ts';
 import { fieldAt } from './fields.ts';

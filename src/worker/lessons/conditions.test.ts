@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import type { Conditions, Where } from '../../model/lessons/lesson.ts';
+import type { Conditions, Where } from '../../model/lessons/conditions.ts';
 import { hasFields } from './fields.ts';
 import { lessonHostOf, Performer } from './performer.ts';
 import { isRunOf } from './typed-commands.ts';

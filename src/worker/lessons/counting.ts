@@ -2,7 +2,7 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { ContainerdState } from '../../engine/components/runtime/state.ts';
 import type { EndpointSlice, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import { failingOf, meanWaitOf, type PodLoad, sumOfPoints } from '../../model/pictures/load.ts';
 import type { AnswerOf, PictureQueryName, QuestionOf } from '../../model/pictures/queries.ts';

@@ -1,7 +1,7 @@
 /** The `where` of a condition: paths into an object, and tests of what is found there. */
 import { parseImageReference } from '../../engine/cluster.ts';
 import { compareQuantities, parseQuantity } from '../../model/api/quantity.ts';
-import type { FieldTest, Range, Scalar, Where } from '../../model/lessons/lesson.ts';
+import type { FieldTest, Range, Scalar, Where } from '../../model/lessons/conditions.ts';
 
 export function isWithin(value: number, range: Range = '1..'): boolean {
   if (typeof range === 'number') return value === range;

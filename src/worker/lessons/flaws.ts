@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { appsOf, inEffect, podsBehind } from './counting.ts';
 import { fieldAt } from './fields.ts';

@@ -1,7 +1,8 @@
 /** Whether the reader has fixed the cluster, and what would have shown the cause. Neither changes the cluster. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData, Streak } from '../../model/lessons/calls.ts';
-import { type Conditions, filled, GOAL_SECONDS, type Goal } from '../../model/lessons/lesson.ts';
+import type { Conditions } from '../../model/lessons/conditions.ts';
+import { filled, GOAL_SECONDS, type Goal } from '../../model/lessons/lesson.ts';
 import { secondsAnswered } from './counting.ts';
 import { breachOf } from './invariants.ts';
 import { lostConditionsOf, relapseOf } from './lasting.ts';

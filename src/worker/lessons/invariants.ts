@@ -1,7 +1,8 @@
 /** Follows a cluster message by message, and remembers what should have held all the time and did not. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { StopData } from '../../model/lessons/calls.ts';
-import { type Condition, type ExamTask, filled, type Goal, type Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import { type ExamTask, filled, type Goal, type Task } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { appsOf, podsBehind } from './counting.ts';
 import { fieldAt } from './fields.ts';

@@ -1,7 +1,7 @@
 /** Which conditions of an exercise describe a state that should last, and which pods that state depends on. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { appsOf, objectsOf, podsBehind, podsOf } from './counting.ts';
 import { fieldAt, isWithin } from './fields.ts';
 import { conditionsOf, type Exercise } from './invariants.ts';

@@ -2,7 +2,8 @@
 import { type Act, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
-import type { Condition, Files } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Files } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { secondsAnswered } from './counting.ts';
 import { valuesAt } from './fields.ts';

@@ -2,7 +2,8 @@ import { load } from 'js-yaml';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import text from '../../lessons/advanced/break-an-operator.yaml?raw';
-import type { Condition, Lesson } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Lesson } from '../../model/lessons/lesson.ts';
 import template from '../../model/operator.yaml?raw';
 import { succeeded } from './probes.ts';
 

@@ -1,6 +1,6 @@
 /** Proves an outage: it comes only with its trigger, link by link, and each fix does what it says. */
 import type { StopData, StopRun } from '../../model/lessons/calls.ts';
-import type { Conditions } from '../../model/lessons/lesson.ts';
+import type { Conditions } from '../../model/lessons/conditions.ts';
 import type { OutageRun } from '../../model/lessons/outage.ts';
 import { failingOf, meanWaitOf, sumOfPoints } from '../../model/pictures/load.ts';
 import { applyFix, follow, outageOf, trigger } from './outages.ts';

@@ -10,7 +10,8 @@ import {
 import { part } from '../../engine/kernel/parts.ts';
 import type { Fault } from '../../model/cluster.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
-import type { Conditions, Files, Step } from '../../model/lessons/lesson.ts';
+import type { Conditions } from '../../model/lessons/conditions.ts';
+import type { Files, Step } from '../../model/lessons/lesson.ts';
 import { namesFile } from '../../model/lessons/named-files.ts';
 import { writeFileAct } from '../../model/lessons/tasks.ts';
 import type { UsersSpec } from '../../model/views/users.ts';

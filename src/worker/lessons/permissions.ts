@@ -1,7 +1,7 @@
 /** Counts what somebody may do beyond a list, which no number of single questions to the API server can rule out. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { fieldAt, valuesAt } from './fields.ts';
 
 interface Subject {

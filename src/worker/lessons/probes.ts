@@ -1,7 +1,7 @@
 /** Conditions that look beyond the API's objects. What would change the cluster is done in a copy of it. */
 import type { SimulatedCluster, TestedRequest } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { podsOf } from './counting.ts';
 import { containsAll, isWithin } from './fields.ts';
 import { startTrialPod } from './trial-pod.ts';

@@ -1,5 +1,6 @@
 /** Notices a task that is done before the one that it has to follow. */
-import type { Condition, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Task } from '../../model/lessons/lesson.ts';
 import { hashOf } from '../../model/lessons/variation.ts';
 import { podsOf } from './counting.ts';
 import { conditionsOf } from './invariants.ts';

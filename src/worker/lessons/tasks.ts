@@ -1,5 +1,6 @@
 import { LessonError, type StopData } from '../../model/lessons/calls.ts';
-import { type Conditions, filled, type Task } from '../../model/lessons/lesson.ts';
+import type { Conditions } from '../../model/lessons/conditions.ts';
+import { filled, type Task } from '../../model/lessons/lesson.ts';
 import { filesHandedOutAt } from '../../model/lessons/named-files.ts';
 import { COMMON_MISTAKES, type CommonMistake, type FailedAttempt, type TaskMark } from '../../model/lessons/tasks.ts';
 import { breachOf } from './invariants.ts';

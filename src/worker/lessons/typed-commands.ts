@@ -1,6 +1,6 @@
 /** What was typed at the terminals, and what they have printed, for the conditions `ran` and `output`. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { containsAll } from './fields.ts';
 
 /** How many characters each terminal had shown. */

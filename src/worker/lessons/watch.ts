@@ -1,7 +1,7 @@
 import type { Message, SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { PrintedLine } from '../../model/lessons/calls.ts';
-import { type Condition, type Conditions, MEASURES, type Measure } from '../../model/lessons/lesson.ts';
+import { type Condition, type Conditions, MEASURES, type Measure } from '../../model/lessons/conditions.ts';
 import { shareOfStrain, throttledShareOf } from '../../model/pictures/load.ts';
 import {
   appsOf,

@@ -2,7 +2,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { LessonError, type StopData } from '../../model/lessons/calls.ts';
-import { type Condition, filled, GOAL_SECONDS, type Goal, type Step, type Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import { filled, GOAL_SECONDS, type Goal, type Step, type Task } from '../../model/lessons/lesson.ts';
 import type { TaskMark } from '../../model/lessons/tasks.ts';
 import { markExam } from '../lessons/exams.ts';
 import { fieldAt, hasFields } from '../lessons/fields.ts';

@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { Cause } from '../../model/lessons/calls.ts';
-import type { Condition } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
 import { whyContainerFails } from '../../model/pods/why-pod-waits.ts';
 import { appsOf, endpointsOf, objectsOf, podsOf } from '../lessons/counting.ts';
 import { testRequestsOf } from '../lessons/probes.ts';

@@ -2,7 +2,8 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Files, Scalar, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Scalar } from '../../model/lessons/conditions.ts';
+import type { Files, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { quoted } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../lessons/counting.ts';

@@ -1,7 +1,8 @@
 /** What a task's solution changes in the pods of an app, and whether the task's conditions look at the pods that run. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, FieldTest, Scalar, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, FieldTest, Scalar } from '../../model/lessons/conditions.ts';
+import type { Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';

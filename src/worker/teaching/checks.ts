@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Check } from '../../model/lessons/calls.ts';
-import type { Condition, Conditions } from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../../model/lessons/conditions.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
 import { inEffect, objectsOf, podsOf } from '../lessons/counting.ts';
 import { hasFields, valuesAt } from '../lessons/fields.ts';

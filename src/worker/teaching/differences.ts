@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Scalar } from '../../model/lessons/lesson.ts';
+import type { Condition, Scalar } from '../../model/lessons/conditions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { Watch } from '../lessons/watch.ts';

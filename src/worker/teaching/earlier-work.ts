@@ -2,7 +2,8 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Conditions, Stop, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../../model/lessons/conditions.ts';
+import type { Stop, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { Watch } from '../lessons/watch.ts';

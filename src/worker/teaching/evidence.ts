@@ -1,7 +1,8 @@
 /** Wrong fixes that delete the evidence: whatever fails, or whatever objects. What the solution removes too is not tried. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { WrongWork } from '../../model/lessons/calls.ts';
-import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { podsOf } from '../lessons/counting.ts';
 import { fieldAt, valuesAt } from '../lessons/fields.ts';
 import { changesIn, patchOf } from './changed-fields.ts';

@@ -1,7 +1,8 @@
 /** Puts the tasks, the goal or the exam of a stop to the test with wrong fixes, and words what passes as doubts. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Doubt, StopData } from '../../model/lessons/calls.ts';
-import { type Condition, type Exam, filled, type Goal, type Step, type Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import { type Exam, filled, type Goal, type Step, type Task } from '../../model/lessons/lesson.ts';
 import { filesOfSteps } from '../../model/lessons/named-files.ts';
 import { lessonHostOf } from '../lessons/performer.ts';
 import { enter, unlessStuck } from '../lessons/stops.ts';

@@ -1,7 +1,8 @@
 /** Ways to get a task ticked off without its work: by only pretending, or by getting rid of the apps that are in the way. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { changesIn } from './changed-fields.ts';

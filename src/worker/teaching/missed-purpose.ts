@@ -1,7 +1,8 @@
 /** Work that has every value that a task names, and still misses its purpose. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { permissionsOf } from '../lessons/permissions.ts';
 import { Watch } from '../lessons/watch.ts';

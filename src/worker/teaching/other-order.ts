@@ -1,6 +1,7 @@
 /** The right steps in another order, or in a hurry. That is wrong only if it does harm on the way, or ends differently. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { lessonHostOf, Performer } from '../lessons/performer.ts';
 import { unlessStuck } from '../lessons/stops.ts';

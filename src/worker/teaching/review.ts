@@ -9,15 +9,8 @@ import {
   type TeachingCalls,
   type WrongWork,
 } from '../../model/lessons/calls.ts';
-import {
-  type Condition,
-  type Conditions,
-  type Files,
-  filled,
-  type Step,
-  type Stop,
-  type Task,
-} from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../../model/lessons/conditions.ts';
+import { type Files, filled, type Step, type Stop, type Task } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
 import { streakOf } from '../lessons/goals.ts';

@@ -1,7 +1,8 @@
 /** Pods from `kubectl run` that carry a workload's labels, so that conditions and Services take them for its pods. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { fieldAt, hasFields } from '../lessons/fields.ts';

@@ -1,6 +1,7 @@
 /** Finds the components that are down, whether a fault or a command has stopped them. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
-import type { Condition, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Task } from '../../model/lessons/lesson.ts';
 import { hostsOf } from '../lessons/counting.ts';
 
 /** The API server goes on without these, so a student can do their work by hand, or move the pods elsewhere. */

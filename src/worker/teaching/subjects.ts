@@ -1,7 +1,8 @@
 /** Which objects a task's sentences, steps and conditions are about. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Condition, Conditions, Step } from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions } from '../../model/lessons/conditions.ts';
+import type { Step } from '../../model/lessons/lesson.ts';
 import { fieldAt } from '../lessons/fields.ts';
 
 export const textsOf = (step: Step): string[] =>

@@ -1,5 +1,6 @@
 /** Writes the conditions that a review suggests as a teacher would. */
-import type { Condition, Names } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Names } from '../../model/lessons/lesson.ts';
 import { inKeyOrder } from '../lessons/own-objects.ts';
 
 /** YAML on one line. A text has quotes unless it is surely read as one. */

@@ -1,7 +1,8 @@
 /** Tries the four kinds of wrong fix on a task, a goal or a task of an exam, and says what would rule out those that pass. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { WrongWork } from '../../model/lessons/calls.ts';
-import type { Condition, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition } from '../../model/lessons/conditions.ts';
+import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { Watch } from '../lessons/watch.ts';
 import { copyAfter, MINUTE_MS, withoutWaits } from './attempts.ts';
 import { changedValuesIn, isSpelledOut } from './changed-values.ts';

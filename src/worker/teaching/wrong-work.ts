@@ -2,7 +2,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { WrongWork } from '../../model/lessons/calls.ts';
-import type { Condition, Conditions, FieldTest, Files, Step, Task } from '../../model/lessons/lesson.ts';
+import type { Condition, Conditions, FieldTest } from '../../model/lessons/conditions.ts';
+import type { Files, Step, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { filesOfSteps } from '../../model/lessons/named-files.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';

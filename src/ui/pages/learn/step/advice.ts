@@ -1,5 +1,6 @@
 import type { Damage, LatestCommand } from '../../../../model/lessons/calls.ts';
-import type { Conditions, Task } from '../../../../model/lessons/lesson.ts';
+import type { Conditions } from '../../../../model/lessons/conditions.ts';
+import type { Task } from '../../../../model/lessons/lesson.ts';
 import { errorIn, type TaskMark } from '../../../../model/lessons/tasks.ts';
 import { habitOf, slipOf } from '../../../features/coach/commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
