@@ -56,13 +56,13 @@ export async function correct(replay: Replay, given: Corrections): Promise<void>
       );
       const { workload, calls, others } = callers.find((one) => one.key === key) as Caller;
       // A call may lead to a Service that does not exist.
-      const known = new Set([
+      const named = [
         ...servicesIn(replay),
-        // A workload is meant only if no Service is.
-        ...(servicesIn(replay).some((one) => one.endsWith(to)) ? [] : others),
         ...possibleCallsOf(store, workload).map(({ service }) => service),
         ...calls.flatMap(({ target }) => (target.includes('/') ? target : [])),
-      ]);
+      ];
+      // A workload is meant only if no Service is.
+      const known = new Set([...named, ...(named.some((one) => one.endsWith(to)) ? [] : others)]);
       const target = /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(to) ? to : oneOf([...known], to, flag, 'Service');
       edits = withEdit(edits, key, annotationsFor(store, workload, target, flag === 'call'));
     }

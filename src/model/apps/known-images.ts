@@ -196,7 +196,7 @@ export const SOFTWARE: Readonly<Record<string, Software>> = {
   },
   kafka: {
     role: 'queue',
-    images: ['apache/kafka:4.0.0', 'confluentinc/cp-kafka'],
+    images: ['confluentinc/cp-kafka:8.0.0', 'apache/kafka'],
     port: 9092,
     data: '/var/lib/kafka/data',
     bitnamiData: '/bitnami/kafka',
@@ -253,6 +253,8 @@ for (const [name, software] of Object.entries(SOFTWARE)) {
 export function softwareOfImage(image = ''): Software | undefined {
   const software = BY_REPOSITORY.get(repositoryOf(image));
   if (software === undefined) return undefined;
+  // Unlike Confluent's image, Apache's writes to a folder in /tmp unless it is told otherwise.
+  if (repositoryOf(image) === 'apache/kafka') return { ...software, data: '/tmp' };
   const major = Number(/:(?:.*pg)?(\d+)/.exec(image.replace(/@.*/, ''))?.[1] ?? Infinity);
   // These two have moved their data in a major version.
   if (software === SOFTWARE.postgresql && major >= 18) return { ...software, data: '/var/lib/postgresql' };

@@ -1,11 +1,13 @@
-/** What the fields of a workload leave open about its ports and its data. */
+/** What the fields of a workload leave open about its addresses and its data. */
 import type { KubernetesObject } from '../api/object.ts';
 import type { Unconfirmed } from '../drill/survey.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
+import { podTemplateOf } from '../objects/references.ts';
 import { strayProbePortsOf, unstatedPortsOf } from './probe-ports.ts';
 import { assumedDataPathsOf } from './workload-data.ts';
+import { settingsOf } from './workload-settings.ts';
 
-/** Only the ports of these `images` are in doubt. */
+/** Only the ports and addresses of these `images` are in doubt. */
 export function unconfirmedOf(
   store: ObjectStore,
   workload: KubernetesObject,
@@ -16,6 +18,21 @@ export function unconfirmedOf(
   const paths = assumedDataPathsOf(store, workload);
   return [
     ...ports.map((port): Unconfirmed => ({ question: 'listens', name: `port/${name}:${port}` })),
+    ...loopbackSettingsOf(store, workload, images).map(
+      (setting): Unconfirmed => ({ question: 'loopback', name: `loopback/${name}:${setting}` }),
+    ),
     ...paths.map((path): Unconfirmed => ({ question: 'writes', name: `data/${name}:${path}` })),
   ];
+}
+
+const LOOPBACK = /(?<![\w.-])(localhost|127\.0\.0\.1)(?![\w.-])/;
+
+/** Without a sidecar, a call to localhost finds nobody, and nobody reaches a server that listens only there. */
+function loopbackSettingsOf(store: ObjectStore, workload: KubernetesObject, images: readonly string[]): string[] {
+  const template = podTemplateOf(workload);
+  const { containers = [], initContainers = [] } = template?.spec ?? {};
+  const [own, ...sidecars] = [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy)];
+  if (template === undefined || sidecars.length > 0 || !images.includes(own?.image ?? '')) return [];
+  const settings = settingsOf(store, workload, template).filter((one) => one.in !== 'file' && LOOPBACK.test(one.value));
+  return [...new Set(settings.map(({ name }) => name))];
 }

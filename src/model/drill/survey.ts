@@ -186,7 +186,7 @@ export interface AbsentServer {
 
 /** Something that was taken to be true, and without which a workload would not start, serve or keep its data. */
 export interface Unconfirmed {
-  readonly question: 'provided' | 'prepared' | 'listens' | 'healthy' | 'writes';
+  readonly question: 'provided' | 'prepared' | 'listens' | 'healthy' | 'writes' | 'loopback' | 'idle';
   /** As `--confirm` takes it, such as `Secret/db` or `port/web:8080`. */
   readonly name: string;
 }

@@ -6,12 +6,12 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
 import { keepsData } from '../../model/apps/outside-calls.ts';
-import type { AbsentServer } from '../../model/drill/survey.ts';
+import type { AbsentServer, Unconfirmed } from '../../model/drill/survey.ts';
 import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';
-import { appOf, objectAt } from './workloads.ts';
+import { appOf, objectAt, replicasOf } from './workloads.ts';
 
 export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly string[]): string[] {
   // A Service without ports only gives its pods names in DNS.
@@ -24,6 +24,12 @@ export function unprobedAmong(cluster: SimulatedCluster, workloads: readonly str
     return served.has(key) && !containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe);
   });
 }
+
+/** No failure can harm these, so nothing else would mention them. */
+export const scaledToZeroIn = (cluster: SimulatedCluster): Unconfirmed[] =>
+  appMapOf(cluster)
+    .workloads.filter((one) => one.kind !== 'DaemonSet' && replicasOf(one) === 0)
+    .map(({ metadata }) => ({ question: 'idle', name: `idle/${metadata.name}` }));
 
 /** Whether a rollout starts the new pod while the old one still has a volume that only one node can attach. */
 export function sharesVolume(cluster: SimulatedCluster, key: string): boolean {

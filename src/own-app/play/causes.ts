@@ -356,6 +356,7 @@ export class Evidence {
         isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
       if (!awaitsEviction) return { fate };
       const toleration = tolerationOf(pod);
+      if (toleration === undefined) return {};
       // A toleration may outlast the run.
       return { fate: toleration.tolerationSeconds === undefined ? fate : 'evicted', ...toleration };
     };

@@ -62,11 +62,12 @@ export const areTakenBy = (replicas: readonly Pod[], nodes: readonly Node[]): bo
   );
 
 /** How long a pod stays on a dead node, unless that is the default. */
-export function tolerationOf(pod: Pod | undefined): Pick<Cause, 'field' | 'tolerationSeconds'> {
+export function tolerationOf(pod: Pod | undefined): Pick<Cause, 'field' | 'tolerationSeconds'> | undefined {
   const found = pod?.spec.tolerations?.find(
     ({ key, effect }) => (!key || key === 'node.kubernetes.io/unreachable') && (!effect || effect === 'NoExecute'),
   );
-  if (found === undefined || found.tolerationSeconds === DEFAULT_TOLERATION_SECONDS) return {};
+  if (found === undefined) return undefined;
+  if (found.tolerationSeconds === DEFAULT_TOLERATION_SECONDS) return {};
   const { tolerationSeconds } = found;
   return tolerationSeconds === undefined ? { field: 'tolerations' } : { tolerationSeconds };
 }

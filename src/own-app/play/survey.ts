@@ -12,7 +12,7 @@ import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
 import { withoutFailing } from './baseline.ts';
-import { absentServersIn, sharesVolume, unprobedAmong } from './blind-spots.ts';
+import { absentServersIn, scaledToZeroIn, sharesVolume, unprobedAmong } from './blind-spots.ts';
 import { type Actor, settle } from './copy.ts';
 import { hasOtherClasses, storageIn } from './data.ts';
 import { zoneOf } from './failures.ts';
@@ -100,7 +100,10 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     hasOtherClasses: hasOtherClasses(cluster),
     unknownResources: unknownResourcesIn(cluster),
     // The pods of a copy have passed their probes in the real cluster.
-    unconfirmed: appOf(cluster).flatMap((one) => unconfirmedOf(cluster, one, isCopy ? [] : images)),
+    unconfirmed: [
+      ...appOf(cluster).flatMap((one) => unconfirmedOf(cluster, one, isCopy ? [] : images)),
+      ...(isCopy ? [] : scaledToZeroIn(cluster)),
+    ],
     operated: operatedIn(cluster),
     zones: zones.length,
     kinds: FAILURE_KINDS,

@@ -97,6 +97,7 @@ export function questionsOf(
       ['data'],
     ),
     ...ask('volume', keysOf(storage.filter(({ place }) => place === 'unclear')), ['data']),
+    ...ask('memory', replacesPods ? keysOf(storage.filter(({ place }) => place === 'cache')) : [], ['data']),
     ...ask('missing', targetsOf('missing'), ['requests']),
     ...ask('start', survey.isStartGiven ? [] : timed, isTimedForUsers ? ['requests', 'downtime'] : ['downtime']),
     ...ask('stop', wasLucky ? abrupt : [], ['requests']),

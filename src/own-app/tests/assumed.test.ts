@@ -87,6 +87,45 @@ it('asks whether an unknown image without declared ports listens where its Servi
   expect(await checked(probed, flags)).toMatchObject({ code: 0 });
 });
 
+it('asks about localhost in a pod without a sidecar, and about a workload without replicas', async () => {
+  const env = [{ name: 'DB', value: 'postgres://localhost:5432/shop' }];
+  const sidecar = { name: 'proxy', image: 'nginx:1.27', restartPolicy: 'Always' };
+  const text =
+    app('web', { service, container: { env, args: ['--host=127.0.0.1'] } }) +
+    app('api', { container: { env }, pod: { initContainers: [sidecar] } }) +
+    app('worker', { replicas: 0 });
+  const { code, out } = await checked(text, { 'fail-if-stuck': true, format: 'json' });
+  expect(code).toBe(2);
+  expect(JSON.parse(out).questions.slice(0, 2)).toMatchObject([
+    { id: 'loopback', about: ['loopback/web:DB', 'loopback/web:command'] },
+    { id: 'idle', about: ['idle/worker'] },
+  ]);
+});
+
+it('asks whether a store may lose what it keeps only in memory', async () => {
+  const flags = { 'fail-if-data-lost': true };
+  const store = redis('store', { container: { args: ['--save', '', '--appendonly', 'no'] } });
+  expect(await checked(store, flags)).toMatchObject({ code: 2, err: expect.stringContaining('only in memory') });
+  expect(await checked(store, { ...flags, role: ['store=stateless'] })).toMatchObject({ code: 0 });
+});
+
+it('hides a call to a missing Service that is named like a workload', async () => {
+  const [deployment = ''] = redis('store').split('---\n');
+  const text = `${app('web', { service, calls: 'store:6379' })}${deployment}`;
+  expect(await checked(text, { only: 'api-server', 'hide-call': ['web=store'] })).toMatchObject({ code: 0 });
+});
+
+it('knows that the two images of Kafka write to different directories', async () => {
+  const storeOf = (image: string): string =>
+    redis('store', {
+      container: { image, volumeMounts: [{ name: 'data', mountPath: '/var/lib/kafka/data' }] },
+      pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+    }) + textOf('PersistentVolumeClaim', 'data', CLAIM);
+  const flags = { 'fail-if-data-lost': true };
+  expect(await checked(storeOf('apache/kafka:3.7.1'), flags)).toMatchObject({ code: 1 });
+  expect((await checked(storeOf('confluentinc/cp-kafka:7.6.1'), flags)).err).not.toContain('data is lost');
+});
+
 it('asks whether an unknown image writes to its volume', async () => {
   const flags = { 'fail-if-data-lost': true };
   expect(await checked(DB, flags)).toMatchObject({ code: 2, err: expect.stringContaining('data/db:/data') });

@@ -101,7 +101,10 @@ export async function run(given: DrillArguments): Promise<number> {
 
 function assumedOf({ assumed }: ImportResult): string[] {
   const names = assumed.map(({ key }) => splitKey(key).name);
-  return names.length > 0 ? [`The model cannot run ${listOf(names, 2)}, and assumes healthy pods instead.`] : [];
+  if (names.length === 0) return [];
+  return [
+    `Scripts or probes of ${listOf(names, 2)} fail in the model and are skipped. They may fail in your cluster too.`,
+  ];
 }
 
 function clusterOf({ seed = 1, workers = 3, cpu, memory, zones, cloud }: DrillArguments): ClusterOptions {

@@ -8,8 +8,16 @@ import { reveal, roleIdOf, SETTINGS_ID } from './reveal.ts';
 import { confirmAssumptions } from './store.ts';
 import { PAGE } from './text.ts';
 
-const BY_ROLE: readonly Question['id'][] = ['role', 'volume', 'majority'];
-const BY_CONFIRMING: readonly Question['id'][] = ['provided', 'prepared', 'listens', 'healthy', 'writes'];
+const BY_ROLE: readonly Question['id'][] = ['role', 'volume', 'memory', 'majority'];
+const BY_CONFIRMING: readonly Question['id'][] = [
+  'provided',
+  'prepared',
+  'listens',
+  'healthy',
+  'writes',
+  'loopback',
+  'idle',
+];
 /** No form of the drill answers these. */
 const BY_MANIFEST: readonly Question['id'][] = [
   'missing',
