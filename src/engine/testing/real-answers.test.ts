@@ -75,6 +75,13 @@ test('a drain that fails lists the pods that are left', () => {
   expect(run(budget('two'), drain)).toContain('-n "default": This pod has more than one PodDisruptionBudget,');
 });
 
+test('a drain without evictions says that it has deleted the pods', () => {
+  const drain = 'kubectl drain kind-worker3 --force --ignore-daemonsets --disable-eviction';
+  const printed = terminal()(pod('clerk', '', 'nodeName: kind-worker3,'), drain);
+  expect(printed).toContain('pod/clerk deleted');
+  expect(printed).not.toContain('evict');
+});
+
 test('a Service keeps its address, and a dry run does not check the range of node ports', () => {
   const run = terminal();
   const service = (spec: string, verb: string): string =>

@@ -53,7 +53,9 @@ function* empty(kubectl: Kubectl, { name }: Found): Run<readonly string[]> {
   const pods = verdicts.filter(({ goes }) => goes).map(({ pod }) => pod);
   const dryRun = dryRunOf(kubectl);
   const suffix = dryRun === 'none' ? '' : dryRun === 'client' ? ' (dry run)' : ' (server dry run)';
-  for (const { metadata } of pods) kubectl.out(`evicting pod ${metadata.namespace}/${metadata.name}${suffix}\n`);
+  // A dry run on the client says this even with --disable-eviction.
+  if (dryRun === 'client' || !kubectl.flags.isOn('disable-eviction'))
+    for (const { metadata } of pods) kubectl.out(`evicting pod ${metadata.namespace}/${metadata.name}${suffix}\n`);
   const problems = dryRun === 'none' ? yield* evictAll(kubectl, pods) : [];
   const pending = problems.length > 0 ? (yield* verdictsOn(kubectl, name)).filter(({ goes }) => goes) : [];
   if (pending.length > 0)
@@ -103,6 +105,7 @@ function* evictAll(kubectl: Kubectl, pods: readonly Pod[]): Run<readonly string[
   const start = invocation.now();
   const timeout = flags.duration('timeout') || Number.POSITIVE_INFINITY;
   const report = yield* reporterOf(kubectl, 'none');
+  const outcome = flags.isOn('disable-eviction') ? 'deleted' : 'evicted';
   const problems: string[] = [];
   let rest = pods.map((pod) => ({ pod, askAt: start, isLeaving: false }));
   while (rest.length > 0) {
@@ -116,7 +119,7 @@ function* evictAll(kubectl: Kubectl, pods: readonly Pod[]): Run<readonly string[
         continue;
       }
       if (isLeaving) {
-        if (yield* isGone(kubectl, pod)) report({ ...pod, apiVersion: 'v1', kind: 'Pod' }, 'evicted');
+        if (yield* isGone(kubectl, pod)) report({ ...pod, apiVersion: 'v1', kind: 'Pod' }, outcome);
         else next.push(one);
         continue;
       }
