@@ -122,6 +122,7 @@ stops:
             text: The autoscaler is at work. It adds pods in steps, and measures again after each.
         solution: [kubectl apply -f autoscaler.yaml]
     say: The shop has grown by itself. This is a HorizontalPodAutoscaler, or HPA.
+    sayIf: { objects: HorizontalPodAutoscaler/shop, where: { status.lastScaleTime: '*' } }
 
   - name: You are the crowd
     view: idea/autoscaling/HorizontalPodAutoscaler/default/shop

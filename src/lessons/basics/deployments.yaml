@@ -297,6 +297,8 @@ stops:
         hints:
           - when: [{ pods: app=experiment, are: new }, { objects: Deployment/experiment, where: { spec.replicas: 4 } }]
             text: They keep coming back, because the Deployment still wants four.
+          - when: { objects: Deployment/experiment, where: { spec.replicas: 0, status.replicas: { exists: false } } }
+            text: The pods are gone, but the Deployment is still there, and anybody can scale it up again.
           - text: The verb is `delete`, the type is `deployment`, and the name is `experiment`.
         solution: [kubectl delete deployment experiment]
     say: To get rid of an app, delete its Deployment.

@@ -113,6 +113,7 @@ stops:
         until:
           - { reaches: 'http://stock', from: app=shop }
           - { reaches: 'http://stock', from: blog, count: 0 }
+          - &noStranger { reaches: 'http://stock', from: newcomer, count: 0 }
           - not: &hash { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.pod-template-hash: { exists: true } } }
         hints:
           - when: *hash
@@ -121,6 +122,8 @@ stops:
             text: 'You have moved the wall. Keep `app: stock` in the upper `podSelector`, and name the caller below `from`.'
           - when: [{ reaches: 'http://stock', from: blog }, { objects: NetworkPolicy/protect-stock }]
             text: The blog gets in too. An empty rule or an empty selector matches everybody.
+          - when: &onlyBlogIsOut [{ objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchExpressions.*.operator: { oneOf: [NotIn, DoesNotExist] } } }, { reaches: 'http://stock', from: blog, count: 0 }, { not: *noStranger }]
+            text: The blog is out, but any other pod gets in. Name those who may enter, and not those who may not.
           - when: { objects: NetworkPolicy, where: { spec.ingress.*.ports.*.port: 80 } }
             text: A policy sees the port of the pod, which is 8080, and not that of the Service.
           - when: { objects: NetworkPolicy, where: { spec.ingress.0.from.0.podSelector.matchLabels.app: { exists: true, not: shop } } }
@@ -240,6 +243,7 @@ stops:
           - &unchanged { pods: blog, where: { metadata.labels.app: shop, metadata.labels.by: cook } }
           - { reaches: 'http://stock', from: track=stable }
           - { reaches: 'http://stock', from: blog, count: 0 }
+          - *noStranger
           - { load: failing, of: users, count: 0 }
           - not: *hash
         hints:
@@ -257,6 +261,8 @@ stops:
             text: '"Build as many walls as you like!" laughs the cook. One more policy cannot close a gate that another has opened.'
           - when: { objects: NetworkPolicy, where: { spec.ingress.0.from: { length: 2.. } } }
             text: Each entry below `from` is a gate of its own, and the cook needs only one.
+          - when: *onlyBlogIsOut
+            text: The blog is out, but any other pod gets in. Name those who may enter, and not those who may not.
           - when: [{ not: *his }, { objects: NetworkPolicy, where: { spec.ingress.*.from.*.podSelector.matchLabels.app: shop, spec.ingress.0.from.0.podSelector.matchLabels: { length: 1 } } }]
             text: 'Your customers are back, but the cook walks in with them, because he wears `app: shop` too. What do your pods have that his lacks?'
           - when: [{ reaches: 'http://stock', from: blog, count: 0 }, { reaches: 'http://stock', from: track=stable, count: 0 }]

@@ -449,7 +449,13 @@ stops:
           - when: { pods: all, node: kind-control-plane }
             text: That node is reserved for the control plane. Start this step again, and make do with the two workers.
             rewind: true
-          - when: { objects: Deployment, where: { metadata.generation: { above: 1 } } }
+          - when:
+              not:
+                - { objects: Deployment/shop, where: { spec.replicas: 1, spec.template.spec.containers.0.resources.requests.cpu: 2 } }
+                - { objects: Deployment/stock, where: { spec.replicas: 1, spec.template.spec.containers.0.resources.requests.cpu: 1250m } }
+                - { objects: Deployment/mail, where: { spec.replicas: 1, spec.template.spec.containers.0.resources.requests.cpu: 750m } }
+                - { objects: Deployment/blog, where: { spec.replicas: 1, spec.template.spec.containers.0.resources.requests.cpu: 1 } }
+                - { objects: Deployment/search, where: { spec.replicas: 1, spec.template.spec.containers.0.resources.requests.cpu: 2500m } }
             text: Today every app needs just what it had asked for. Start this step again, and only delete pods.
             rewind: true
           - when: [{ pods: app=shop, are: placed }, { pods: app=search, are: unplaced }]

@@ -74,6 +74,9 @@ stops:
           - { pods: app=shop, are: ready, count: 4, where: { spec.containers.0.image: 'orrery/shop:1.1' } }
           - { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: 'orrery/shop:1.1' } }
           - { load: failing, count: 0 }
+        hints:
+          - when: [{ objects: Deployment/shop }, { objects: Deployment/shop, where: { spec.template.spec.containers.0.image: { oneOf: ['orrery/shop:1.0', 'orrery/shop:1.1'] } }, count: 0 }]
+            text: That is another image. Version 1.1 is `orrery/shop:1.1`.
         solution: ['kubectl set image deployment/shop shop=orrery/shop:1.1']
     say: For a few seconds, nobody was there to answer. Let's do that release again, and do it better.
     sayIf: { requests: unanswered }

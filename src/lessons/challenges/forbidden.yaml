@@ -32,6 +32,7 @@ stops:
         - { can: list $resource, as: 'system:serviceaccount:$ns:$account', count: 0 }
         - { can: list $resource, as: 'system:serviceaccount:$ns:default', namespace: $ns, count: 0 }
         - { canBeyond: 'get,list,watch $resource', as: 'system:serviceaccount:$ns:$account', namespace: $ns, count: 0 }
+        - { objects: ClusterRoleBinding, are: new, count: 0 }
       unmet: The account may list $resource, but it, or another account, may now do more than it needs.
       symptom: kubectl auth can-i list $resource --as=system:serviceaccount:$ns:$account
       hints:

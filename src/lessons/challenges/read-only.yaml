@@ -37,7 +37,7 @@ stops:
     intro: The containers of `$app` were hardened yesterday, and have been crashing since. The hardening has to stay.
     goal:
       text: Both pods keep running, still hardened
-      until: [{ pods: app=$app, are: ready, count: 2.. }, { file: $directory/$app.lock, in: app=$app, count: 2.. }]
+      until: { pods: app=$app, are: ready, count: 2.. }
       also:
         - &kept
           objects: Deployment/$app
@@ -50,10 +50,13 @@ stops:
             spec.template.spec.containers.0.securityContext.readOnlyRootFilesystem: true
             spec.template.spec.containers.0.securityContext.privileged: { not: true }
             spec.template.spec.volumes.*.hostPath: { exists: false }
+        - &writes { file: $directory/$app.lock, in: app=$app, count: 2.. }
       unmet: The pods run, but their root file system has to stay read-only, and they must get no access to the node.
       unmetIf:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
+        - when: { not: *writes }
+          text: The pods run, but the app no longer writes its file `$directory/$app.lock`.
       hints:
         - text: Run `kubectl logs deployment/$app`.
           mark: Read-only

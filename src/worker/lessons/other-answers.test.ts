@@ -75,6 +75,12 @@ const CHALLENGES: Readonly<Record<string, readonly Answer[]>> = {
   ],
   forbidden: [
     ['one permission too many', 'open', granting('needed', '$resource'), granting('further', 'jobs')],
+    [
+      'cluster-admin for another account',
+      'open',
+      granting('needed', '$resource'),
+      'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:$account',
+    ],
     ['a Role with fewer verbs', 'passes', granting('needed', '$resource')],
   ],
   'rollout-deadlock': [

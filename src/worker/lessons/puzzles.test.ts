@@ -27,6 +27,9 @@ const NO_SOUP = `kubectl patch configmap network -p '{"data":{"GREETING":null}}'
 type Attempt = readonly [feedback: string, ...commands: string[]];
 
 /** The seconds are those that pass after each command. */
+const admitting = (podSelector: object): string =>
+  `kubectl patch networkpolicy protect-stock -p '${JSON.stringify({ spec: { ingress: [{ from: [{ podSelector }] }] } })}'`;
+
 const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: readonly Attempt[]])[] = [
   [
     'basics/first-pod',
@@ -104,6 +107,14 @@ const PUZZLES: readonly (readonly [lesson: string, seconds: number, attempts: re
       // Three pods need minutes to work off the queue.
       [SOLVED, target(90), 'kubectl get hpa'],
       [SOLVED, target(1), target(70)],
+    ],
+  ],
+  [
+    'basics/network-policy',
+    10,
+    [
+      ['any other pod gets in', admitting({ matchExpressions: [{ key: 'by', operator: 'NotIn', values: ['cook'] }] })],
+      [SOLVED, admitting({ matchExpressions: [{ key: 'track', operator: 'Exists' }] })],
     ],
   ],
 ];

@@ -8,7 +8,9 @@ import { TEXT } from './text.ts';
 
 export function detourNarrationOf(mirror: Mirror): Narration {
   const { off } = outageOf(mirror);
-  const trouble = troubleOf(mirror.health, appsOf(mirror));
+  // That line counts the control plane's node too, which the opening does not draw.
+  const health = mirror.health.filter(({ id }) => id !== 'nodes');
+  const trouble = troubleOf(health, appsOf(mirror));
   return {
     lead: `${TEXT.detour.off(off.length)} ${trouble?.lead ?? ''}`.trim(),
     rest: trouble?.rest || TEXT.detour.hint,

@@ -100,7 +100,7 @@ async function expectTrueWords(tour: Tour): Promise<void> {
   const { step, cut, detour } = state;
   const { lead, rest } = detour ? detourNarrationOf(mirror) : narrationOf(state, mirror);
   const off = mirror.faults.map(({ fault }) => fault.target);
-  expect(lead + rest).not.toMatch(/undefined|NaN/);
+  expect(lead + rest).not.toMatch(/undefined|NaN|4 nodes/);
   if (detour) return void expect(lead).toMatch([/^Every node/, /^One node/, /^2 nodes/, /^3 nodes/][off.length] ?? '');
   const outage = outageOf(mirror);
   const working = [ONE, TWO, THREE].filter((node) => !off.includes(node));
