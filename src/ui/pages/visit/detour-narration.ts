@@ -1,4 +1,4 @@
-/** Off the script, the narrator counts what works, and adds what free play says of the same cluster. */
+/** Off the script, the narrator counts what works, and adds what free play says of the same app. */
 import { appsOf } from '../../../health/apps/apps.ts';
 import { troubleOf } from '../../../health/at-rest.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
@@ -8,9 +8,8 @@ import { TEXT } from './text.ts';
 
 export function detourNarrationOf(mirror: Mirror): Narration {
   const { off } = outageOf(mirror);
-  // That line counts the control plane's node too, which the opening does not draw.
-  const health = mirror.health.filter(({ id }) => id !== 'nodes');
-  const trouble = troubleOf(health, appsOf(mirror));
+  // The cluster's health is left out. It counts the control plane's node and its pods, which the opening does not draw.
+  const trouble = troubleOf([], appsOf(mirror));
   return {
     lead: `${TEXT.detour.off(off.length)} ${trouble?.lead ?? ''}`.trim(),
     rest: trouble?.rest || TEXT.detour.hint,
