@@ -43,6 +43,7 @@ export const CI: readonly string[] = [
   'src/headless/lesson-sweep/',
   'src/worker/lessons/outage-proof.test.ts',
   // Saved runs, replayed in full.
+  'src/worker/runs/loading.test.ts',
   'src/engine/inputs/restart.test.ts',
   'src/worker/run-file.test.ts',
   'src/worker/runs/load.test.ts',
@@ -190,7 +191,6 @@ export const LONG: readonly string[] = [
   'src/health/apps/apps.test.ts',
   'src/worker/follower.test.ts',
   // Work up to the limits.
-  'src/worker/runs/loading.test.ts',
   'src/engine/testing/api-server-load.test.ts',
   'src/engine/testing/large-cluster.test.ts',
   'src/engine/testing/load.test.ts',
