@@ -4,18 +4,13 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { isInTable, readArguments, usageOf } from './arguments.mjs';
 import { addressesOf, serve } from './serve.mjs';
+import { OPTIMISE_LATER } from './v8-flags.mjs';
 
 const USUAL_PORT = 4173;
 
 const V8_FLAGS = {
   // A picture runs much code briefly. For a large dump, V8's compiler and collector would take 40 % of the CPU time.
-  render: [
-    '--no-turbo-inlining',
-    '--heap-growing-percent=200',
-    '--no-parallel-scavenge',
-    // Later versions of V8 do not have this flag.
-    ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
-  ],
+  render: ['--no-turbo-inlining', '--heap-growing-percent=200', '--no-parallel-scavenge', ...OPTIMISE_LATER],
   // Nearly all that a request allocates is short-lived, so further threads would find nothing to copy.
   drill: ['--no-parallel-scavenge'],
 };

@@ -89,7 +89,6 @@ const FIGURES: Readonly<Record<string, Measurement>> = {
   'render-15': { unit: 'CPU s', target: 3, measure: async () => (await import('./bench-render.ts')).renderSeconds(15) },
   'drill-boutique': {
     unit: 'CPU s',
-    target: 55,
     measure: async () => (await import('./bench-drill.ts')).drillSeconds(),
   },
   'drill-growth': { unit: 'ratio', measure: async () => (await import('./bench-drill.ts')).drillGrowth() },

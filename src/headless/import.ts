@@ -14,6 +14,7 @@ import {
 } from '../model/import/protocol.ts';
 import type { ClusterOptions } from '../model/runs/options.ts';
 import importPart from '../own-app/import/index.ts';
+import { isDumpChosen } from '../own-app/import/plan.ts';
 import { COPY_TEXT, differenceOf, noteOf, summaryOf } from '../ui/features/import/copy-text.ts';
 import { type Gaps, gapsOf } from '../ui/features/import/gaps.ts';
 import {
@@ -54,10 +55,12 @@ export interface Imported {
 }
 
 interface Importing {
+  /** The cluster for an app. A dump brings its own. */
+  readonly cluster: ClusterOptions;
   /** The app gets no time to start. */
   readonly isBrief?: boolean;
-  /** Those of the replay's cluster, which is made anew with larger nodes if the app does not fit. */
-  readonly enlargeable?: ClusterOptions;
+  /** The cluster is made anew with larger nodes if the app does not fit. */
+  readonly mayEnlarge?: boolean;
   /** Throws to refuse a plan before anything is deployed. */
   readonly check?: (plan: ImportPlan) => void;
 }
@@ -66,10 +69,12 @@ interface Importing {
 export async function importInto(
   replay: Replay,
   wanted: WantedImport,
-  { isBrief = false, enlargeable, check }: Importing = {},
+  { cluster, isBrief = false, mayEnlarge = false, check }: Importing,
 ): Promise<Imported> {
   addPart('import', importPart);
   const { repository, choice, shown } = wanted;
+  // The copy of a real cluster replaces this one, which therefore need not boot.
+  await replay.create(isDumpChosen(repository, choice) ? { ...cluster, ready: false } : cluster);
   let plan = await replay.call('planImport', { repository, choice });
   plan = { ...plan, omissions: plan.omissions.map((one) => withGivenNames(one, wanted)) };
   if (isOfDump(plan) && (choice.sources?.length ?? 0) > 1)
@@ -100,8 +105,8 @@ export async function importInto(
   check?.(plan);
   if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed });
   const { shortage } = plan;
-  const enlarges = shortage && enlargeable && !(shortage.apart && enlargeable.workers !== undefined);
-  if (enlarges) await replay.create(enlarged(enlargeable, shortage));
+  const enlarges = shortage && mayEnlarge && !(shortage.apart && cluster.workers !== undefined);
+  if (enlarges) await replay.create(enlarged(cluster, shortage));
   // The added workers need the assumed labels too.
   if (enlarges && shortage.apart) plan = await replay.call('planImport', { repository, choice });
   const result = await replay.call('runImport', { plan, isBrief });

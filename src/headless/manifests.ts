@@ -18,11 +18,10 @@ export interface Applying {
 
 export const pictureOfManifests = (given: WantedImport, applying: Applying, wanted: Wanted): Promise<Rendering> =>
   inReplay(async (replay) => {
-    await replay.create(applying.cluster);
-    const mayEnlarge = given.choice.declined !== 'all' && applying.cluster.nodeResources === undefined;
     const { plan, result, notes } = await importInto(replay, given, {
+      cluster: applying.cluster,
       isBrief: wanted.step !== undefined,
-      enlargeable: mayEnlarge ? applying.cluster : undefined,
+      mayEnlarge: given.choice.declined !== 'all' && applying.cluster.nodeResources === undefined,
     });
     const errors = [...plan.omissions, ...result.refused].filter(
       (one) =>

@@ -13,7 +13,9 @@ export interface Software {
   readonly schemes?: readonly string[];
   /** The directory to which its images write by default. Without one, a store or a queue keeps everything in memory. */
   readonly data?: string;
-  /** The same for `bitnami/NAME`, if there is such an image. */
+  /** The images that write elsewhere, as patterns of `repository:major`. An image without a version is the newest. */
+  readonly otherData?: readonly (readonly [images: RegExp, data: string])[];
+  /** The directory of `bitnami/NAME`, if there is such an image. */
   readonly bitnamiData?: string;
   /** The variables, flags and keys that move that directory. */
   readonly dataSettings?: readonly string[];
@@ -33,6 +35,7 @@ export const SOFTWARE: Readonly<Record<string, Software>> = {
     port: 5432,
     schemes: ['postgres', 'postgresql'],
     data: '/var/lib/postgresql/data',
+    otherData: [[/:(1[89]|[2-9]\d|newest)$/, '/var/lib/postgresql']],
     bitnamiData: '/bitnami/postgresql',
     dataSettings: ['PGDATA', 'data_directory'],
     password: 'POSTGRES_PASSWORD',
@@ -156,7 +159,14 @@ export const SOFTWARE: Readonly<Record<string, Software>> = {
     data: '/opt/couchdb/data',
     password: 'COUCHDB_PASSWORD',
   },
-  influxdb: { role: 'store', images: ['influxdb:2'], port: 8086, data: '/var/lib/influxdb2', sharesPort: true },
+  influxdb: {
+    role: 'store',
+    images: ['influxdb:2'],
+    port: 8086,
+    data: '/var/lib/influxdb2',
+    otherData: [[/:1$/, '/var/lib/influxdb']],
+    sharesPort: true,
+  },
   neo4j: { role: 'store', images: ['neo4j:5'], port: 7687, schemes: ['bolt'], data: '/data' },
   solr: { role: 'store', images: ['solr:9'], port: 8983, data: '/var/solr' },
   etcd: {
@@ -199,6 +209,7 @@ export const SOFTWARE: Readonly<Record<string, Software>> = {
     images: ['confluentinc/cp-kafka:8.0.0', 'apache/kafka'],
     port: 9092,
     data: '/var/lib/kafka/data',
+    otherData: [[/^apache\/kafka:/, '/tmp']],
     bitnamiData: '/bitnami/kafka',
     dataSettings: ['KAFKA_LOG_DIRS', 'log.dirs'],
   },
@@ -247,18 +258,15 @@ const repositoryOf = (image: string): string =>
 const BY_REPOSITORY = new Map<string, Software>();
 for (const [name, software] of Object.entries(SOFTWARE)) {
   for (const image of software.images) BY_REPOSITORY.set(repositoryOf(image), software);
-  if (software.bitnamiData) BY_REPOSITORY.set(`bitnami/${name}`, { ...software, data: software.bitnamiData });
+  if (software.bitnamiData)
+    BY_REPOSITORY.set(`bitnami/${name}`, { ...software, data: software.bitnamiData, otherData: [] });
 }
 
 export function softwareOfImage(image = ''): Software | undefined {
   const software = BY_REPOSITORY.get(repositoryOf(image));
-  if (software === undefined) return undefined;
-  // Unlike Confluent's image, Apache's writes to a folder in /tmp unless it is told otherwise.
-  if (repositoryOf(image) === 'apache/kafka') return { ...software, data: '/tmp' };
-  const major = Number(/:(?:.*pg)?(\d+)/.exec(image.replace(/@.*/, ''))?.[1] ?? Infinity);
-  // These two have moved their data in a major version.
-  if (software === SOFTWARE.postgresql && major >= 18) return { ...software, data: '/var/lib/postgresql' };
-  return software === SOFTWARE.influxdb && major === 1 ? { ...software, data: '/var/lib/influxdb' } : software;
+  const major = /:(?:.*pg)?(\d+)/.exec(image.replace(/@.*/, ''))?.[1] ?? 'newest';
+  const other = software?.otherData?.find(([images]) => images.test(`${repositoryOf(image)}:${major}`));
+  return software && other ? { ...software, data: other[1] } : software;
 }
 
 export const isDataRole = (role: AppRole | undefined): boolean => role === 'store' || role === 'queue';

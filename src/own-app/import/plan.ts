@@ -10,7 +10,7 @@ import { servicesOfStandIns } from './app-calls.ts';
 import { assumptionsOf, filesWithMissing } from './assumptions.ts';
 import { type Build, isDeclined, newBuild } from './build.ts';
 import { chosenOf, sourceOf, unreadOf } from './choose.ts';
-import { dumpsIn } from './cluster/find.ts';
+import { dumpsIn, type FoundDump } from './cluster/find.ts';
 import { planCopy } from './cluster/plan.ts';
 import { expectedServers } from './expected-servers.ts';
 import { shortageOf } from './fit.ts';
@@ -34,8 +34,26 @@ export function planRequested(present: SimulatedCluster, { repository, choice, e
 }
 
 export function planImport(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {
+  const offer = dumpsOffered(repository, choice);
+  if (offer === undefined) return planApp(cluster, repository, choice);
+  const { dump, rest, sources } = offer;
+  return { ...(dump ? planCopy(repository, dump) : planApp(cluster, rest, choice)), sources };
+}
+
+export const isDumpChosen = (repository: Repository, choice: ImportChoice): boolean =>
+  dumpsOffered(repository, choice)?.dump !== undefined;
+
+interface DumpsOffered {
+  /** The chosen one, unless the choice is an app. */
+  readonly dump?: FoundDump;
+  /** The repository without its dumps. */
+  readonly rest: Repository;
+  readonly sources: Source[];
+}
+
+function dumpsOffered(repository: Repository, choice: ImportChoice): DumpsOffered | undefined {
   const dumps = choice.redeploys ? [] : dumpsIn(repository);
-  if (dumps.length === 0) return planApp(cluster, repository, choice);
+  if (dumps.length === 0) return undefined;
   const isOther = (path: string): boolean => !dumps.some(({ texts }) => texts.has(path));
   const files = Object.fromEntries(Object.entries(repository.files).filter(([path]) => isOther(path)));
   const rest = { ...repository, files, named: dumps[0]?.path === NAMED ? [] : repository.named?.filter(isOther) };
@@ -49,7 +67,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
       ? undefined
       : dumps[0];
   const dump = choice.sources ? dumps.find(({ path }) => choice.sources?.includes(path)) : usual;
-  return { ...(dump ? planCopy(repository, dump) : planApp(cluster, rest, choice)), sources };
+  return { dump, rest, sources };
 }
 
 function planApp(cluster: SimulatedCluster, repository: Repository, choice: ImportChoice): ImportPlan {

@@ -1,6 +1,6 @@
 /** What an import has assumed, as far as a workload would not start or serve if it were false. */
 
-import type { Unconfirmed } from '../../model/drill/survey.ts';
+import type { Survey, Unconfirmed } from '../../model/drill/survey.ts';
 import type { ImportPlan, ImportResult, Need } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 
@@ -54,8 +54,15 @@ function unconfirmedOf({ kind, names, referenced = names, creators = [] }: Need)
   );
 }
 
+/** What the import and the drill have assumed, without what the user has confirmed. */
+export const stillUnconfirmed = (
+  survey: Survey,
+  assumed: readonly Unconfirmed[],
+  confirmed: readonly string[],
+): Unconfirmed[] => [...assumed, ...(survey.unconfirmed ?? [])].filter((one) => !isConfirmedBy(confirmed, one));
+
 /** Each value of `--confirm` is a list of names. One that ends in `*` covers all that begin like it. */
-export const isConfirmedBy = (values: readonly string[], { name }: Unconfirmed): boolean =>
+const isConfirmedBy = (values: readonly string[], { name }: Unconfirmed): boolean =>
   values
     .flatMap((value) => value.split(/, */))
     .some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : name === one));

@@ -21,7 +21,7 @@ import { type DrillOrder, drill } from '../../own-app/report/run.ts';
 import type { Thresholds } from '../../own-app/report/thresholds.ts';
 import { checkOf } from '../../own-app/report/thresholds.ts';
 import { listOf, plain } from '../../own-app/report/words.ts';
-import { assumedBy, isConfirmedBy } from '../../own-app/shared/unconfirmed.ts';
+import { assumedBy, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';
 import { reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
@@ -54,10 +54,9 @@ export async function run(given: DrillArguments): Promise<number> {
     const wanted = importOf({ ...given, entrance: undefined });
     const progress = new Progress({ 'max-work': given['max-work'] ?? WORK_PER_RUN });
     return await inReplay(async (replay) => {
-      const { plan, result } = await progress.run('Deploying the app', async () => {
-        await replay.create(options);
-        return importInto(replay, wanted, { check: ({ podExcess }) => refuseTooManyPods(podExcess) });
-      });
+      const { plan, result } = await progress.run('Deploying the app', () =>
+        importInto(replay, wanted, { cluster: options, check: ({ podExcess }) => refuseTooManyPods(podExcess) }),
+      );
       const seconds = given['start-seconds'];
       // A threshold keeps its meaning when the app gains calls.
       const perSecond =
@@ -77,10 +76,8 @@ export async function run(given: DrillArguments): Promise<number> {
       const unchosen = given.source
         ? []
         : [...new Set([...(plan.rest ?? []).map(({ path }) => path), ...leftOutOf(plan)])];
-      const unconfirmed = [
-        ...(given.assume === 'all' ? [] : assumedBy(plan, result)),
-        ...(drilled.survey.unconfirmed ?? []),
-      ].filter((one) => !isConfirmedBy(given.confirm ?? [], one));
+      const assumed = given.assume === 'all' ? [] : assumedBy(plan, result);
+      const unconfirmed = stillUnconfirmed(drilled.survey, assumed, given.confirm ?? []);
       const report = { ...drilled, survey: { ...drilled.survey, ...gaps, unchosen, unconfirmed } };
       process.stdout.write(FORMATS[given.format ?? 'text'](report, { notes, mainNotes, hasDetails: given.details }));
       const { exitCode, reasons } = checkOf(report, given);

@@ -5,6 +5,7 @@ import { type DrillRow, runOfRow } from '../../../model/drill/rows.ts';
 import type { ClusterOptions } from '../../../model/runs/options.ts';
 import type { Run } from '../../../model/runs/run.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
+import { stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
 import { openLine } from '../../../worker/client.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -70,11 +71,10 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
     for (let isDone = false; !isDone; ) {
       const { value, done = false } = await steps.next();
       const { gaps, assumed } = doubtsAround(session, value.survey.workloads);
-      const unconfirmed = [...assumed, ...(value.survey.unconfirmed ?? [])];
-      const found = { ...value, survey: { ...value.survey, ...gaps, unconfirmed } };
       const base = store.getState().base ?? (await replay.query({ ask: 'run', isQuick: true }));
       abort.signal.throwIfAborted();
-      const progress = withoutConfirmed(found, store.getState().confirmed);
+      const unconfirmed = stillUnconfirmed(value.survey, assumed, store.getState().confirmed ?? []);
+      const progress = { ...value, survey: { ...value.survey, ...gaps, unconfirmed } };
       store.setState({ progress, base, status: done ? 'done' : 'running' });
       isDone = done;
     }
@@ -85,16 +85,14 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
   }
 }
 
-function withoutConfirmed(progress: DrillProgress, confirmed: readonly string[] = []): DrillProgress {
-  const unconfirmed = progress.survey.unconfirmed?.filter(({ name }) => !confirmed.includes(name));
-  return { ...progress, survey: { ...progress.survey, unconfirmed } };
-}
-
 /** The failures were played with these assumptions, so nothing is played again. */
 export function confirmAssumptions(session: Session, names: readonly string[]): void {
   drillStore(session).setState(({ progress, confirmed = [] }) => ({
     confirmed: [...confirmed, ...names],
-    progress: progress && withoutConfirmed(progress, names),
+    progress: progress && {
+      ...progress,
+      survey: { ...progress.survey, unconfirmed: stillUnconfirmed(progress.survey, [], names) },
+    },
   }));
 }
 
