@@ -1,4 +1,4 @@
-import { readKubeletSettings } from '../components/kubelet/startup/config.ts';
+import { readKubeletConfig } from '../components/kubelet/startup/config.ts';
 import { type Manifests, readManifests } from '../components/kubelet/startup/manifest-files.ts';
 import type { MachineState } from '../components/machine/state.ts';
 import { withoutDrafts } from '../kernel/draft.ts';
@@ -96,7 +96,7 @@ function attempt(
     );
   };
   try {
-    const settings = readKubeletSettings(args, files, machine, env.wallNow, log);
+    const settings = readKubeletConfig(args, files, machine, env.wallNow, log);
     const manifests = readManifests(files, machine, settings.staticPodPath);
     for (const line of manifestComplaints(manifests, files, settings.staticPodPath)) log(`E ${line}`);
     return { ...settings, manifests: manifests.pods, kubeletVersion, argv };

@@ -2,6 +2,7 @@ import { acceptRequest } from '../components/apiserver/startup/accept-request.ts
 import { admissionPlugins } from '../components/apiserver/startup/admission.ts';
 import { openData } from '../components/etcd/startup/data.ts';
 import { syncStaticPods } from '../components/kubelet/startup/manifest-files.ts';
+import { parseResolvConf } from '../components/kubelet/startup/resolv-conf.ts';
 import { writeNetworkConfig } from '../components/runtime/network-config.ts';
 import type { Parts } from '../kernel/parts.ts';
 import { launch } from '../nodes/launch.ts';
@@ -26,6 +27,7 @@ import './terminal.ts';
 export default {
   ...{ acceptRequest, admissionPlugins, changeMachines, launch, openData },
   ...{ startKubelet, syncStaticPods, writeNetworkConfig },
+  parseResolvConf,
   delivered(site, message) {
     delivered(site, message);
     if (!message.to.startsWith('machine@')) return;

@@ -1,10 +1,13 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../index.ts';
+import { typeLine } from './typist.ts';
 
 /** One thing that a user did, or looked at. Numbers of `apply` point into `given`. */
 export interface FieldStep {
   readonly apply?: number;
   readonly advance?: number;
+  /** A line for the laptop's terminal. */
+  readonly type?: string;
   readonly get?: readonly [kind: string, namespace: string | null, name: string];
   readonly field?: string;
   readonly exec?: readonly [pod: string, command: readonly string[]];
@@ -35,6 +38,10 @@ export function playCase({ given, steps, cluster: options }: FieldCase): string[
 /** What one step says. */
 export function play(cluster: SimulatedCluster, given: readonly string[], step: FieldStep): string[] {
   if (step.advance !== undefined) cluster.advance(step.advance);
+  if (step.type !== undefined) {
+    const { output, status } = typeLine(cluster, step.type);
+    return [`typed: exit ${status} ${JSON.stringify(output)}`];
+  }
   if (step.apply !== undefined) {
     return cluster.apply(given[step.apply] as string).flatMap(({ verb, status, warnings = [] }) => {
       const outcome = `apply ${step.apply}: ${verb}${status ? `: ${status.message}` : ''}`;

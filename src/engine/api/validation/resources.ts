@@ -128,6 +128,6 @@ const isNative = (name: string): boolean => !name.includes('/') || name.includes
 export const isExact = (name: string): boolean => !isNative(name) || isHugePages(name);
 
 /** `nvidia.com/gpu` and the like: whole pieces that cannot be overcommitted. Source: IsExtendedResourceName */
-function isExtended(name: string): boolean {
+export function isExtended(name: string): boolean {
   return !isNative(name) && !name.startsWith('requests.') && checkQualifiedName(`requests.${name}`).length === 0;
 }

@@ -7,61 +7,59 @@ import type {
   Taint,
   Toleration,
 } from '../../../model/api/generated/types.ts';
-import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
+import { isExtended } from '../../api/validation/resources.ts';
+import { machineResources } from './allocatable.ts';
 import { type Kubelet, syncAtRelist } from './kubelet.ts';
-import { allocatableMemory } from './node-content.ts';
-import { containersOf, isCritical, podRequests, qosClass } from './resources.ts';
+import {
+  amountOf,
+  containersOf,
+  initContainersOf,
+  isCritical,
+  podRequest,
+  podRequests,
+  qosClass,
+} from './resources.ts';
+import { settingsOf } from './settings.ts';
 import { EVICTED, NO_SUM, type PodWorker, type Verdict } from './state.ts';
 
 const PRESSURE: Taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
 
-/**
- * Why this node does not take a pod that was bound to it; undefined when it does.
- * Source: pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/eviction/eviction_manager.go (Admit)
- */
-export function admissionRefusal(k: Kubelet, pod: Pod): Verdict | undefined {
-  const { state } = k;
-  if (state.node.diskPressureAt !== undefined && !isCritical(pod)) {
-    const conditions = state.node.memoryPressure ? 'MemoryPressure DiskPressure' : 'DiskPressure';
-    return { reason: EVICTED, message: `The node had condition: [${conditions}]. ` };
-  }
-  if (
-    k.state.node.memoryPressure &&
-    !isCritical(pod) &&
-    qosClass(pod) === 'BestEffort' &&
-    !isTolerated(pod, PRESSURE)
-  ) {
-    return { reason: EVICTED, message: 'The node had condition: [MemoryPressure]. ' };
-  }
-  const sysctl = pod.spec.securityContext?.sysctls?.find(({ name }) => !isSafeSysctl(name.replaceAll('/', '.')));
+/** Why a node under pressure does not take a pod. Source: pkg/kubelet/eviction/eviction_manager.go (Admit) */
+export function pressureRefusal({ state: { node } }: Kubelet, pod: Pod): Verdict | undefined {
+  const refusal = (conditions: string): Verdict | undefined =>
+    isCritical(pod) ? undefined : { reason: EVICTED, message: `The node had condition: [${conditions}]. ` };
+  if (node.diskPressureAt !== undefined)
+    return refusal(node.memoryPressure ? 'MemoryPressure DiskPressure' : 'DiskPressure');
+  const isRefused = node.memoryPressure && qosClass(pod) === 'BestEffort' && !isTolerated(pod, PRESSURE);
+  return isRefused ? refusal('MemoryPressure') : undefined;
+}
+
+export const storedNode = ({ state }: Kubelet): Node | undefined =>
+  state.client.informers.node?.objects.get(state.config.name) as Node | undefined;
+
+/** Why a pod does not fit this node; undefined when it does. Source: pkg/kubelet/lifecycle/predicate.go */
+export function admissionRefusal(k: Kubelet, pod: Pod, node: Node | undefined): Verdict | undefined {
+  const { config } = k.state;
+  const sysctl = pod.spec.securityContext?.sysctls?.find(({ name }) => !isAllowedSysctl(k, pod, name));
   if (sysctl) return { reason: 'SysctlForbidden', message: `forbidden sysctl: "${sysctl.name}" not allowlisted` };
-  if ((pod.spec.os?.name ?? 'linux') !== (state.config.copied?.status.nodeInfo?.operatingSystem || 'linux')) {
+  const system = config.copied?.status.nodeInfo?.operatingSystem || 'linux';
+  if ((pod.metadata.labels?.['kubernetes.io/os'] ?? system) !== system)
+    return {
+      reason: 'PodOSSelectorNodeLabelDoesNotMatch',
+      message: "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label",
+    };
+  if ((pod.spec.os?.name ?? system) !== system)
     return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
-  }
   if (pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file') return undefined;
-  const { config, sums } = state;
-  const used = sums.get('node') ?? NO_SUM;
-  const node = state.client.informers.node?.objects.get(config.name) as Node | undefined;
-  const requests = podRequests(pod);
-  const lacks = (resource: string, name: string, requested: number, taken: number, capacity: number) =>
-    requested > 0 && taken + requested > capacity
-      ? {
-          reason: `OutOf${name}`,
-          message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${taken}, capacity: ${capacity}`,
-        }
-      : undefined;
-  const short =
-    lacks('pods', 'pods', 1, used.count, Number(config.pods)) ??
-    lacks('cpu', 'cpu', requests.cpuMillis, used.cpuMillis, cpuMillis(config.cpu)) ??
-    lacks(
-      'memory',
-      'memory',
-      requests.memoryBytes,
-      used.memoryBytes,
-      bytes(config.copied ? config.memory : allocatableMemory(config.memory)),
-    );
-  if (short) return short;
+  const [shortage] = shortagesFor(k, pod, node);
+  if (shortage) {
+    const { name, requested, used, capacity } = shortage;
+    return {
+      reason: `OutOf${name}`,
+      message: `Node didn't have enough resource: ${name}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
+    };
+  }
   if (node && !matchesNode(pod, node)) {
     return failedPredicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
@@ -70,6 +68,59 @@ export function admissionRefusal(k: Kubelet, pod: Pod): Verdict | undefined {
   }
   const taint = node?.spec?.taints?.find((one) => one.effect === 'NoExecute' && !isTolerated(pod, one));
   return taint && failedPredicate('TaintToleration', 'node(s) had untolerated taint(s)');
+}
+
+export interface Shortage {
+  readonly name: string;
+  readonly requested: number;
+  readonly used: number;
+  readonly capacity: number;
+}
+
+/** The resources of which too little is left for a pod. An extended resource that the Node does not list is ignored. */
+export function shortagesFor(k: Kubelet, pod: Pod, node: Node | undefined): Shortage[] {
+  const { allocatable } = machineResources(k.state.config);
+  const shortages: Shortage[] = [];
+  for (const name of requestedResources(pod)) {
+    const requested = podRequest(pod, name);
+    const quantity = allocatable[name] ?? node?.status?.allocatable?.[name];
+    if (requested === 0 || (quantity === undefined && (isExtended(name) || k.state.config.copied))) continue;
+    const capacity = amountOf(name, quantity);
+    const used = usedOf(k, name);
+    if (used + requested > capacity) shortages.push({ name, requested, used, capacity });
+  }
+  return shortages;
+}
+
+const USUAL_RESOURCES: readonly string[] = ['pods', 'cpu', 'memory'];
+
+function requestedResources(pod: Pod): readonly string[] {
+  let names = USUAL_RESOURCES;
+  for (const containers of [initContainersOf(pod), containersOf(pod)])
+    for (const { resources } of containers)
+      for (const name in resources?.requests) if (!names.includes(name)) names = [...names, name];
+  return names;
+}
+
+/** The usual resources have running totals, and the others are added up for the few pods that request them. */
+function usedOf({ state: { sums, reserved, pods } }: Kubelet, name: string): number {
+  const { count, cpuMillis, memoryBytes } = sums.get('node') ?? NO_SUM;
+  if (name === 'pods') return count;
+  if (name === 'cpu') return cpuMillis;
+  if (name === 'memory') return memoryBytes;
+  let used = 0;
+  for (const { uid, pod } of pods.values()) if (reserved.has(uid)) used += podRequest(pod, name);
+  return used;
+}
+
+/** Source: pkg/kubelet/sysctl/allowlist.go */
+function isAllowedSysctl({ state: { config } }: Kubelet, pod: Pod, written: string): boolean {
+  // What a real node allows is not known, except that it has admitted the pods that it runs.
+  if (config.copied && pod.status?.startTime) return true;
+  const name = written.replaceAll('/', '.');
+  const isListed = (pattern: string): boolean =>
+    pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
+  return isSafeSysctl(name) || settingsOf(config).unsafeSysctls.some(isListed);
 }
 
 /** Whether a pod may set it without the kubelet's permission. Source: pkg/kubelet/sysctl/safe_sysctls.go */
@@ -133,7 +184,8 @@ const hostPorts = (pod: Pod): ContainerPort[] =>
 
 /** One port can be taken once for each address, or once for all. Source: kube-scheduler/framework (HostPortInfo) */
 function conflicts(a: ContainerPort, b: ContainerPort): boolean {
-  const [one, other] = [a.hostIP || '0.0.0.0', b.hostIP || '0.0.0.0'];
+  const one = a.hostIP || '0.0.0.0';
+  const other = b.hostIP || '0.0.0.0';
   const isSamePort = a.hostPort === b.hostPort && (a.protocol ?? 'TCP') === (b.protocol ?? 'TCP');
   return isSamePort && (one === other || one === '0.0.0.0' || other === '0.0.0.0');
 }
@@ -142,7 +194,7 @@ function hasPortConflict({ state }: Kubelet, pod: Pod): boolean {
   const wanted = hostPorts(pod);
   if (wanted.length === 0) return false;
   for (const other of state.pods.values()) {
-    if (other.uid === pod.metadata.uid || other.stage === 'terminated') continue;
+    if (other.uid === pod.metadata.uid || !state.reserved.has(other.uid)) continue;
     if (hostPorts(other.pod).some((port) => wanted.some((one) => conflicts(one, port)))) return true;
   }
   return false;

@@ -15,9 +15,14 @@ export function backOffEnd(backOff: BackOff | undefined, failedAt: number, now: 
 }
 
 /** The back-off after one more failure. */
-export function nextBackOff(backOff: BackOff | undefined, failedAt: number, now: number): BackOff {
-  if (backOff === undefined || isExpired(backOff, failedAt)) return { delayMs: BACK_OFF_MS, at: now };
-  return { delayMs: Math.min(2 * backOff.delayMs, MAX_BACK_OFF_MS), at: now };
+export function nextBackOff(
+  backOff: BackOff | undefined,
+  failedAt: number,
+  now: number,
+  maxMs = MAX_BACK_OFF_MS,
+): BackOff {
+  if (backOff === undefined || isExpired(backOff, failedAt)) return { delayMs: Math.min(BACK_OFF_MS, maxMs), at: now };
+  return { delayMs: Math.min(2 * backOff.delayMs, maxMs), at: now };
 }
 
 /** A duration as Go prints it: `10s`, `1m20s`, `523ms`, `1.5s`. */

@@ -4,6 +4,7 @@ import { backOffHash } from './hash.ts';
 import { ensureImage } from './image-pulls.ts';
 import { isRestoring, type Kubelet, podEvent, podRef } from './kubelet.ts';
 import { containerOf } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import { containerFailed } from './start-container.ts';
 import type { PodWorker } from './state.ts';
 import { proceed } from './work.ts';
@@ -42,7 +43,8 @@ export function beginContainer(k: Kubelet, worker: PodWorker, name: string): voi
       containerFailed(k, worker, container, 'CrashLoopBackOff', message, end + k.env.now - k.env.wallNow);
       return;
     }
-    backOffs.set(key, nextBackOff(backOffs.get(key), run.finishedAt, k.env.wallNow));
+    const { maxRestartDelayMs } = settingsOf(k.state.config);
+    backOffs.set(key, nextBackOff(backOffs.get(key), run.finishedAt, k.env.wallNow, maxRestartDelayMs));
   }
   ensureImage(k, worker, container);
 }

@@ -1,15 +1,18 @@
-/** Source: pkg/kubelet/eviction (eviction_manager.go, helpers.go), with the default threshold `nodefs.available<10%`. */
+/** Source: pkg/kubelet/eviction (eviction_manager.go, helpers.go) */
 
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
 import { bytesBelow, type Disk, usedBytes } from '../../os/shell/disk.ts';
-import { firstVictim, PRESSURE_TRANSITION_MS } from './eviction.ts';
+import { firstVictim } from './eviction.ts';
 import { type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';
 import { containersOf } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import { EVICTED, type PodWorker } from './state.ts';
+import { evictionGraceSeconds, metThreshold, pressureBytes } from './thresholds.ts';
 import { endByVerdict } from './worker.ts';
 
-const THRESHOLD = 0.1;
+/** `nodefs.available<10%` */
+const DEFAULT_SHARE = 0.1;
 
 /** The node's disk, which the kubelet shares with containerd. */
 interface NodeDisk {
@@ -27,9 +30,11 @@ export function checkDisk(k: Kubelet): void {
   if (disk === undefined) return;
   const capacity = bytes(config.ephemeralStorage);
   const available = Math.max(0, capacity - usedBytes(disk.files));
-  const threshold = Math.floor(capacity * THRESHOLD);
-  if (available >= threshold) {
-    if (node.diskPressureAt === undefined || env.now - node.diskPressureAt < PRESSURE_TRANSITION_MS) return;
+  const { disk: thresholds = { hard: String(Math.floor(capacity * DEFAULT_SHARE)) }, pressureTransitionMs } =
+    settingsOf(config);
+  const met = metThreshold(k, 'diskLowSince', thresholds, available);
+  if (available >= pressureBytes(thresholds)) {
+    if (node.diskPressureAt === undefined || env.now - node.diskPressureAt < pressureTransitionMs) return;
     delete node.diskPressureAt;
     report(k, 'NodeHasNoDiskPressure');
     return;
@@ -37,10 +42,12 @@ export function checkDisk(k: Kubelet): void {
   const isNew = node.diskPressureAt === undefined;
   node.diskPressureAt = env.now;
   if (isNew) report(k, 'NodeHasDiskPressure');
+  if (met === undefined) return;
   nodeEvent(k, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim ephemeral-storage');
   // What a pod writes into a hostPath or a claim is not counted as its own.
   const layers = [...disk.containers.values()].map(({ id, podUid, config: { name } }) => ({
-    ...{ podUid, name },
+    podUid,
+    name,
     used: bytesBelow(disk.files, `/run/containerd/${id}`),
   }));
   const layersOf = ({ uid }: PodWorker) => layers.filter(({ podUid }) => podUid === uid);
@@ -53,11 +60,12 @@ export function checkDisk(k: Kubelet): void {
     );
   const victim = firstVictim([...state.pods.values()], excessOf);
   if (victim === undefined) return;
-  let message = `The node was low on resource: ephemeral-storage. Threshold quantity: ${threshold}, available: ${quantityOf(available - (available % 1024), 'BinarySI')}. `;
+  let message = `The node was low on resource: ephemeral-storage. Threshold quantity: ${met.quantity}, available: ${quantityOf(available - (available % 1024), 'BinarySI')}. `;
   for (const { name, used } of layersOf(victim))
     if (used > bytes(requestOf(victim, name)))
       message += `Container ${name} was using ${quantityOf(used, 'BinarySI')}, request is ${requestOf(victim, name)}, has larger consumption of ephemeral-storage. `;
-  endByVerdict(k, victim, { reason: EVICTED, message, disruption: { reason: 'TerminationByKubelet', message } }, 1);
+  const verdict = { reason: EVICTED, message, disruption: { reason: 'TerminationByKubelet', message } };
+  endByVerdict(k, victim, verdict, evictionGraceSeconds(k, victim, met));
 }
 
 /** Even a container that writes nothing has a log, and directories in its layer. */

@@ -2,8 +2,8 @@ import type { Container, EnvVar, Pod, Service } from '../../../model/api/generat
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { sharingEqual } from '../../api/share.ts';
 import type { EnvVariable } from '../../os/cri/messages.ts';
+import { machineResources } from './allocatable.ts';
 import type { Kubelet } from './kubelet.ts';
-import { allocatableMemory } from './node-content.ts';
 import { dataOf, storedObject } from './pod-objects.ts';
 import { containerOf } from './resources.ts';
 import type { PodWorker } from './state.ts';
@@ -142,8 +142,7 @@ function formatMap(map: Readonly<Record<string, string>> = {}): string {
 export function resourceField({ state }: Kubelet, container: Container, resource: string, divisor?: string): string {
   const [kind = '', name = ''] = resource.split(/\.(.*)/);
   const given = container.resources?.[kind as 'limits' | 'requests']?.[name];
-  const { cpu, memory, ephemeralStorage } = state.config;
-  const node = name === 'cpu' ? cpu : name === 'memory' ? allocatableMemory(memory) : ephemeralStorage;
+  const node = machineResources(state.config).allocatable[name];
   const text = given ?? (kind === 'limits' ? node : '0');
   const by = divisor && divisor !== '0' ? divisor : '1';
   if (name === 'cpu') return String(Math.ceil(cpuMillis(text) / Math.max(1, cpuMillis(by))));

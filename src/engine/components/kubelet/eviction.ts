@@ -2,15 +2,15 @@ import { bytes, quantityOf } from '../../../model/api/quantity.ts';
 import type { DiskUsage, ListPodStats, ListPodStatsResponse, MemoryNotification } from '../../os/cri/messages.ts';
 import { after, callRuntime, type Kubelet, nodeEvent } from './kubelet.ts';
 import { nodeChanged } from './node-status.ts';
-import { containerOf, isCritical, MEMORY_THRESHOLD, podRequests } from './resources.ts';
+import { containerOf, isCritical, podRequests } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import { EVICTED, type PodWorker, type Verdict } from './state.ts';
 import { storageExcess } from './storage-limits.ts';
+import { evictionGraceSeconds, metThreshold, pressureBytes } from './thresholds.ts';
 import { endByVerdict } from './worker.ts';
 
-/** Source: pkg/kubelet/eviction/eviction_manager.go, pkg/kubelet/apis/config/v1beta1/defaults.go */
+/** Source: pkg/kubelet/eviction/eviction_manager.go */
 const HOUSEKEEPING_MS = 10_000;
-export const PRESSURE_TRANSITION_MS = 300_000;
-const MEMORY_THRESHOLD_BYTES = bytes(MEMORY_THRESHOLD);
 
 /** Memory is short, or is not any more, or has run out. Source: pkg/kubelet/oom/oom_watcher_linux.go */
 export function memoryNotified(k: Kubelet, { availableBytes, victim }: MemoryNotification): void {
@@ -22,7 +22,7 @@ export function memoryNotified(k: Kubelet, { availableBytes, victim }: MemoryNot
       'SystemOOM',
       `System OOM encountered, victim process: ${victim.process}, pid: ${victim.pid}`,
     );
-  if (victim || availableBytes >= MEMORY_THRESHOLD_BYTES) return;
+  if (victim || availableBytes >= pressureBytes(settingsOf(k.state.config).memory)) return;
   if (!node.memoryPressure) {
     node.memoryPressure = true;
     nodeChanged(k);
@@ -55,8 +55,10 @@ export function statsMeasured(k: Kubelet, { availableBytes, containers, error }:
   const { state, env } = k;
   const { node } = k.state;
   if (error !== undefined || !node.memoryPressure) return;
-  if (availableBytes >= MEMORY_THRESHOLD_BYTES) {
-    if (env.now - node.pressureAt >= PRESSURE_TRANSITION_MS) {
+  const { memory, pressureTransitionMs } = settingsOf(state.config);
+  const met = metThreshold(k, 'memoryLowSince', memory, availableBytes);
+  if (availableBytes >= pressureBytes(memory)) {
+    if (env.now - node.pressureAt >= pressureTransitionMs) {
       node.memoryPressure = false;
       nodeChanged(k);
     } else after(k, 'eviction', HOUSEKEEPING_MS, true);
@@ -64,12 +66,15 @@ export function statsMeasured(k: Kubelet, { availableBytes, containers, error }:
   }
   node.pressureAt = env.now;
   after(k, 'eviction', HOUSEKEEPING_MS, true);
+  if (met === undefined) return;
   nodeEvent(k, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
   const used = new Map<string, Usage[]>();
   for (const usage of containers) used.set(usage.podUid, [...(used.get(usage.podUid) ?? []), usage]);
   const running = [...state.pods.values()].filter(({ uid }) => used.has(uid));
   const victim = firstVictim(running, ({ uid, pod }) => total(used.get(uid)) - podRequests(pod).memoryBytes);
-  if (victim) endByVerdict(k, victim, verdict(victim, used.get(victim.uid) ?? [], availableBytes), 1);
+  if (victim === undefined) return;
+  const why = verdict(victim, used.get(victim.uid) ?? [], met.quantity, availableBytes);
+  endByVerdict(k, victim, why, evictionGraceSeconds(k, victim, met));
 }
 
 const total = (usages: readonly Usage[] = []): number =>
@@ -91,9 +96,9 @@ export function firstVictim(
     )[0];
 }
 
-function verdict({ pod }: PodWorker, usages: readonly Usage[], availableBytes: number): Verdict {
+function verdict({ pod }: PodWorker, usages: readonly Usage[], threshold: string, availableBytes: number): Verdict {
   const available = quantityOf(availableBytes, 'BinarySI');
-  let message = `The node was low on resource: memory. Threshold quantity: ${MEMORY_THRESHOLD}, available: ${available}. `;
+  let message = `The node was low on resource: memory. Threshold quantity: ${threshold}, available: ${available}. `;
   for (const { name, workingSetBytes } of usages) {
     const request = containerOf(pod, name)?.resources?.requests?.memory ?? '0';
     if (workingSetBytes <= bytes(request)) continue;

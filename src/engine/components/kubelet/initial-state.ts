@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { newClient, newLimiter, newRecorder } from '../../api/client/index.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
+import { settingsOf } from './settings.ts';
 import type {
   BackOff,
   Caller,
@@ -54,14 +55,14 @@ export function initialState(config: KubeletConfig): KubeletState {
     },
     config.credentials,
   );
-  // kubeAPIQPS and eventRecordQPS are 50, their bursts 100.
+  const { apiRate, eventRate } = settingsOf(config);
   return {
     config,
     startedAt: 0,
     startedWallAt: 0,
     client,
     recorder: newRecorder('kubelet', name),
-    limiters: { api: newLimiter(50, 100), events: newLimiter(50, 100) },
+    limiters: { api: newLimiter(...apiRate), events: newLimiter(...eventRate) },
     pods: podsTable(),
     mirrors: newMirrors(),
     kept: newMirrors(),
@@ -79,6 +80,7 @@ export function initialState(config: KubeletConfig): KubeletState {
     serviceEnv: newServiceEnv(),
     ready: false,
     cleaned: false,
+    isAdmissionDue: true,
     node: {
       registered: false,
       registering: false,

@@ -25,7 +25,16 @@ export interface PodWork {
 
 /** What the answer to a call of the kubelet means. */
 export interface Tag {
-  readonly to: 'status' | 'delete' | 'mirror' | 'mirror-delete' | 'node' | 'node-status' | 'lease' | 'claim';
+  readonly to:
+    | 'status'
+    | 'delete'
+    | 'mirror'
+    | 'mirror-delete'
+    | 'node'
+    | 'node-labels'
+    | 'node-status'
+    | 'lease'
+    | 'claim';
   readonly uid: string;
   /** The version that the kubelet knew when it asked. */
   readonly version?: number;

@@ -3,27 +3,29 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type Answer, type Call, call, dropConnection } from '../../api/client/index.ts';
 import { toRFC3339Micro } from '../../api/time.ts';
 import { after, type Kubelet, type Tag } from './kubelet.ts';
+import { DEFAULT_SETTINGS, settingsOf } from './settings.ts';
 import { skipsRenewal } from './shortcuts/lease.ts';
-import { RENEW_MS } from './state.ts';
 
-/** Source: pkg/kubelet/kubelet.go (nodeLeaseRenewIntervalFraction), pkg/kubelet/apis/config/v1beta1/defaults.go */
-const LEASE_SECONDS = 40;
 /** So often a failed renewal is tried again at once; from the second failure on over a new connection. */
 const MAX_RETRIES = 5;
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
 /**
- * The node's heartbeat: one PUT every 10 s, with the object of the last answer.
+ * The node's heartbeat: a PUT after each quarter of the Lease's duration, with the object of the last answer.
  * Source: staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go
  */
 export function renewLease(k: Kubelet): void {
-  if (skipsRenewal(k)) return;
-  after(k, 'lease', RENEW_MS, true);
+  if (hasUsualLease(k) && skipsRenewal(k)) return;
+  after(k, 'lease', settingsOf(k.state.config).leaseSeconds * 250, true);
   const { node } = k.state;
   if (node.leaseUnderWay) return;
   node.leaseFailures = 0;
   tryRenew(k);
 }
+
+/** Only the usual renewals can be skipped, and only their timer also serves the housekeeping. */
+export const hasUsualLease = ({ state }: Kubelet): boolean =>
+  settingsOf(state.config).leaseSeconds === DEFAULT_SETTINGS.leaseSeconds;
 
 function tryRenew(k: Kubelet): void {
   const { kept, config } = k.state;
@@ -42,7 +44,7 @@ function write(k: Kubelet, old: Lease | undefined): void {
   const spec = {
     ...old?.spec,
     holderIdentity: name,
-    leaseDurationSeconds: LEASE_SECONDS,
+    leaseDurationSeconds: settingsOf(config).leaseSeconds,
     renewTime: toRFC3339Micro(k.env.wallNow),
   };
   if (old) send(k, { method: 'PUT', path: `${LEASES}/${name}`, body: { ...old, spec } }, 'put');

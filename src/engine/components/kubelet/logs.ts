@@ -19,12 +19,17 @@ import type {
 import { ENDPOINTS } from './endpoints.ts';
 import { callRuntime, type Kubelet } from './kubelet.ts';
 import { containerOf, containersOf } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import type { Caller, PodWorker, Run } from './state.ts';
 
 /** The kubelet's own API on port 10250. Source: pkg/kubelet/server/server.go, kubelet_pods.go (validateContainerLogStatus) */
 export function kubeletRequested(k: Kubelet, from: Address, request: KubeletRequest): void {
   const { op, namespace, pod, requestId } = request;
   const caller = { from, requestId };
+  if (!settingsOf(k.state.config).hasDebuggingHandlers && !['/healthz', '/pods'].includes(request.endpoint ?? '')) {
+    reply(k, caller, 405, 'Debug endpoints are disabled.');
+    return;
+  }
   if (request.endpoint) {
     reply(k, caller, 200, ENDPOINTS[request.endpoint]?.(k.state));
     return;

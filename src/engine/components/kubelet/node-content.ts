@@ -1,15 +1,14 @@
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
-import { bytes, subtractQuantities } from '../../../model/api/quantity.ts';
-import { extended, lastResultOf, mapped, sharingEqual } from '../../api/share.ts';
+import { extended, mapped, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
+import { nodeResources } from './allocatable.ts';
 import { goDuration } from './backoff.ts';
 import { NOT_READY_YET } from './initial-state.ts';
 import type { Kubelet } from './kubelet.ts';
-import { MEMORY_THRESHOLD } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import type { KubeletConfig } from './state.ts';
 
-const MAX_IMAGES = 50;
 /** How long the runtime may be silent. Source: pkg/kubelet/kubelet.go (maxWaitForContainerRuntime) */
 export const RUNTIME_WAIT_MS = 30_000;
 /** How long PLEG may not have looked at it. Source: pkg/kubelet/pleg/generic.go, kubelet.go (genericPlegRelistThreshold) */
@@ -20,16 +19,11 @@ const RUNTIME_HANDLERS = ['', 'runc'].map((name) => ({
   features: { recursiveReadOnlyMounts: true, userNamespaces: true },
 }));
 
-/** What pods may use of a node's memory. */
-export const allocatableMemory = lastResultOf<string, void, string>((memory) => {
-  const left = subtractQuantities(memory, MEMORY_THRESHOLD);
-  return bytes(left) > 0 ? left : memory;
-});
-
 /** The Node that a kubelet registers. */
 export function initialNode(k: Kubelet): Node {
   const { config } = k.state;
   const { name, labels, taints, zone, region, isInCloud } = config;
+  const { providerID = isInCloud ? undefined : `kind://docker/kind/${name}` } = settingsOf(config);
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -53,7 +47,7 @@ export function initialNode(k: Kubelet): Node {
       },
     },
     spec: {
-      ...(!isInCloud && { providerID: `kind://docker/kind/${name}` }),
+      ...(providerID && { providerID }),
       ...(taints && taints.length > 0 && { taints: taints as NonNullable<Node['spec']>['taints'] }),
     },
     status: nodeStatus(k, undefined),
@@ -81,26 +75,20 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
   const { config } = k.state;
   const fixed = fixedStatuses.get(config) ?? fixedStatus(config);
   fixedStatuses.set(config, fixed);
-  return extended(fixed, { conditions: nodeConditions(k, old?.conditions ?? []), images: imageList(k) });
+  const { capacity, allocatable } = nodeResources(config, old);
+  const conditions = nodeConditions(k, old?.conditions ?? []);
+  return extended(fixed, { capacity, allocatable, conditions, images: imageList(k) });
 }
 
 const fixedStatuses = new WeakMap<KubeletConfig, NodeStatus>();
 
-/** All but the conditions and the images. */
+/** All but the resources, the conditions and the images. */
 function fixedStatus(config: KubeletConfig): NodeStatus {
-  const { name, internalIP, cpu, memory, ephemeralStorage, pods, kubeletVersion, boots } = config;
+  const { name, internalIP, kubeletVersion, boots } = config;
   const real = config.copied?.status;
-  const capacity = {
-    cpu,
-    'ephemeral-storage': ephemeralStorage,
-    'hugepages-1Gi': '0',
-    'hugepages-2Mi': '0',
-    memory,
-    pods,
-  };
   return {
-    capacity: real?.capacity ?? capacity,
-    allocatable: real?.allocatable ?? { ...capacity, memory: allocatableMemory(memory) },
+    capacity: {},
+    allocatable: {},
     conditions: [],
     addresses: [
       { type: 'InternalIP', address: internalIP },
@@ -128,7 +116,8 @@ function fixedStatus(config: KubeletConfig): NodeStatus {
 
 function imageList(k: Kubelet): NonNullable<NodeStatus['images']> {
   const images = [...k.state.images.values()].sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1));
-  return mapped(images.slice(0, MAX_IMAGES), ({ id, repoDigests, repoTags, sizeBytes }) =>
+  const { maxImages } = settingsOf(k.state.config);
+  return mapped(maxImages < 0 ? images : images.slice(0, maxImages), ({ id, repoDigests, repoTags, sizeBytes }) =>
     sharedImage(id, { names: repoDigests.concat(repoTags), sizeBytes }),
   );
 }

@@ -2,16 +2,15 @@ import type { Node, NodeCondition, NodeStatus } from '../../../model/api/generat
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
+import { resourcesPatch } from './allocatable.ts';
 import { disksInUse } from './disks.ts';
 import { after, ask, type Kubelet, nodeEvent, PATCH_TYPE } from './kubelet.ts';
 import { renewLease } from './lease.ts';
 import { bootID, initialNode, nodeStatus, wantedConditions } from './node-content.ts';
+import { settingsOf } from './settings.ts';
 import type { KubeletConfig } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
 
-/** nodeStatusUpdateFrequency and nodeStatusReportFrequency. Source: pkg/kubelet/apis/config/v1beta1/defaults.go */
-export const UPDATE_MS = 10_000;
-const REPORT_MS = 300_000;
 const MAX_REGISTER_DELAY_MS = 7_000;
 
 const nodePath = ({ name }: Pick<KubeletConfig, 'name'>, sub = ''): string => `/api/v1/nodes/${name}${sub}`;
@@ -20,10 +19,12 @@ const nodePath = ({ name }: Pick<KubeletConfig, 'name'>, sub = ''): string => `/
 
 /** Source: pkg/kubelet/kubelet_node_status.go (registerWithAPIServer) */
 export function registerNode(k: Kubelet): void {
-  const { node } = k.state;
+  const { node, config } = k.state;
   if (node.registered || node.registering) return;
   node.registering = true;
-  ask(k, { method: 'POST', path: '/api/v1/nodes', body: initialNode(k) }, { to: 'node', uid: 'create' });
+  if (settingsOf(config).registersNode)
+    ask(k, { method: 'POST', path: '/api/v1/nodes', body: initialNode(k) }, { to: 'node', uid: 'create' });
+  else ask(k, { method: 'GET', path: nodePath(config) }, { to: 'node', uid: 'get' });
 }
 
 export function registrationAnswered(k: Kubelet, what: string, answer: Answer): void {
@@ -54,10 +55,25 @@ export function registrationAnswered(k: Kubelet, what: string, answer: Answer): 
   is('NodeHasNoDiskPressure');
   is('NodeHasSufficientPID');
   nodeEvent(k, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
+  if (what === 'get') restoreDefaultLabels(k, stored);
   renewLease(k);
-  after(k, 'node-report', REPORT_MS, true);
-  sendNodeStatus(k);
+  reportNode(k);
   for (const worker of k.state.pods.values()) if (worker.isStatic) ensureMirror(k, worker);
+}
+
+const DEFAULT_LABEL =
+  /^((beta\.)?kubernetes\.io\/(os|arch)|kubernetes\.io\/hostname|(topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region)|(beta|node)\.kubernetes\.io\/instance-type)$/;
+
+/** Only these labels reach a Node that exists already. Source: pkg/kubelet/kubelet_node_status.go (updateDefaultLabels) */
+function restoreDefaultLabels(k: Kubelet, { metadata }: Node): void {
+  const { config } = k.state;
+  if (config.copied || !settingsOf(config).registersNode) return;
+  const changed = Object.entries(initialNode(k).metadata.labels ?? {}).filter(
+    ([key, value]) => DEFAULT_LABEL.test(key) && metadata.labels?.[key] !== value,
+  );
+  if (changed.length === 0) return;
+  const body = { metadata: { labels: Object.fromEntries(changed) } };
+  ask(k, { method: 'PATCH', path: nodePath(config), contentType: PATCH_TYPE, body }, { to: 'node-labels', uid: '' });
 }
 
 // --- status -------------------------------------------------------------------------------------------------------
@@ -67,16 +83,18 @@ export function registrationAnswered(k: Kubelet, what: string, answer: Answer): 
  * node has never been ready.
  */
 export function nodeChanged(k: Kubelet): void {
-  const { startedAt } = k.state;
   const { node } = k.state;
   if (!node.registered) return;
   if (!node.everReady) {
     sendNodeStatus(k);
     return;
   }
-  const since = k.env.now - startedAt;
-  const next = (Math.floor(since / UPDATE_MS) + 1) * UPDATE_MS - since;
-  after(k, 'node-status', next);
+  after(k, 'node-status', untilNextUpdateMs(k));
+}
+
+export function untilNextUpdateMs({ state, env }: Kubelet): number {
+  const { statusUpdateMs } = settingsOf(state.config);
+  return statusUpdateMs - ((env.now - state.startedAt) % statusUpdateMs);
 }
 
 export function sendNodeStatus(k: Kubelet): void {
@@ -93,6 +111,7 @@ export function sendNodeStatus(k: Kubelet): void {
   const old = stored.status?.conditions ?? [];
   const inUse = disksInUse(k);
   const hasSameDisks = deepEqual(stored.status?.volumesInUse ?? [], inUse);
+  const resources = resourcesPatch(config, stored.status);
   const isSame =
     hasSameDisks &&
     (wanted.conditions ?? []).every(({ type, status, reason, message }) =>
@@ -100,13 +119,14 @@ export function sendNodeStatus(k: Kubelet): void {
     ) &&
     deepEqual(stored.status?.images ?? [], wanted.images) &&
     deepEqual(stored.status?.nodeInfo, wanted.nodeInfo) &&
-    deepEqual(stored.status?.capacity, wanted.capacity);
-  if (isSame && env.now - node.reportedAt < REPORT_MS && node.reportedAt !== 0) return;
-  const { conditions = [], images, ...rest } = wanted;
+    resources === undefined;
+  if (isSame && env.now - node.reportedAt < settingsOf(config).statusReportMs && node.reportedAt !== 0) return;
+  const { conditions = [], images, capacity: _capacity, allocatable: _allocatable, ...rest } = wanted;
   const others = old.filter(({ type }) => !conditions.some((one) => one.type === type));
   const status: Record<string, unknown> = {
     '$setElementOrder/conditions': [...others, ...conditions].map(({ type }) => ({ type })),
     conditions,
+    ...resources,
   };
   if (!deepEqual(stored.status?.images ?? [], images)) status.images = images;
   if (!hasSameDisks) status.volumesInUse = inUse;
@@ -142,15 +162,15 @@ export function nodeStatusAnswered(k: Kubelet, answer: Answer): void {
     if (node.statusAgain) {
       node.statusAgain = false;
       sendNodeStatus(k);
-    }
+    } else if (hasWrongResources(k)) after(k, 'node-status', untilNextUpdateMs(k), true);
   } else if (answer.status !== 404) {
-    after(k, 'node-status', UPDATE_MS, true);
+    after(k, 'node-status', settingsOf(k.state.config).statusUpdateMs, true);
   }
 }
 
 /** The periodic report, so that the controllers know that the kubelet means what it said. */
 export function reportNode(k: Kubelet): void {
-  after(k, 'node-report', REPORT_MS, true);
+  after(k, 'node-report', settingsOf(k.state.config).statusReportMs, true);
   sendNodeStatus(k);
 }
 
@@ -178,5 +198,10 @@ export function nodeObserved(k: Kubelet, node: Node, old: Node | undefined): voi
   const differs = (node.status?.conditions ?? []).some(({ type, status }) =>
     wanted.some(([wantedType, wantedStatus]) => wantedType === type && wantedStatus !== status),
   );
-  if (differs) nodeChanged(k);
+  if (differs || hasWrongResources(k)) nodeChanged(k);
+}
+
+function hasWrongResources({ state }: Kubelet): boolean {
+  const stored = state.kept.get('node') as Node | undefined;
+  return stored !== undefined && resourcesPatch(state.config, stored.status) !== undefined;
 }

@@ -1,10 +1,8 @@
-import type { Pod } from '../../../model/api/generated/types.ts';
-import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
-import { admissionRefusal, release, reserve } from './admission.ts';
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { admissionRefusal, release, reserve, shortagesFor } from './admission.ts';
 import type { Kubelet } from './kubelet.ts';
-import { allocatableMemory } from './node-content.ts';
-import { isCritical, podRequests, qosClass } from './resources.ts';
-import { NO_SUM, type PodWorker, type Verdict } from './state.ts';
+import { isCritical, podRequest, podRequests, qosClass } from './resources.ts';
+import type { PodWorker, Verdict } from './state.ts';
 
 export const PREEMPTED: Verdict = {
   reason: 'Preempting',
@@ -15,19 +13,21 @@ export const PREEMPTED: Verdict = {
   },
 };
 
-/** Of the resources in `NAMES`. */
-type Amounts = readonly [number, number, number];
-const NAMES = ['pods', 'cpu', 'memory'];
+/** How much is lacking of each resource. */
+type Amounts = readonly (readonly [name: string, amount: number])[];
 
 /**
  * Admits a pod, and gives the pods that have to end for it: a critical pod that lacks only room takes that of others.
  * Source: pkg/kubelet/preemption/preemption.go
  */
-export function admitOrPreempt(k: Kubelet, pod: Pod): Verdict | PodWorker[] {
-  const refusal = admissionRefusal(k, pod);
+export function admitOrPreempt(k: Kubelet, pod: Pod, node: Node | undefined): Verdict | PodWorker[] {
+  const refusal = admissionRefusal(k, pod, node);
   if (refusal === undefined) return [];
   if (!isCritical(pod) || !refusal.reason.startsWith('OutOf')) return refusal;
-  const lacking = lackingFor(k, pod);
+  const lacking: Amounts = shortagesFor(k, pod, node).map(({ name, requested, used, capacity }) => [
+    name,
+    used + requested - capacity,
+  ]);
   const lower = [...k.state.pods.values()].filter(
     (other) =>
       k.state.reserved.has(other.uid) && !other.isStatic && (other.pod.spec.priority ?? 0) < (pod.spec.priority ?? 0),
@@ -36,7 +36,7 @@ export function admitOrPreempt(k: Kubelet, pod: Pod): Verdict | PodWorker[] {
   if (isShort(left)) return noVictims(left);
   const victims = chooseVictims(lower, lacking);
   for (const victim of victims) release(k, victim);
-  const other = admissionRefusal(k, pod);
+  const other = admissionRefusal(k, pod, node);
   if (other) for (const victim of victims) reserve(k, victim.pod);
   return other ?? victims;
 }
@@ -49,26 +49,11 @@ export function waitsForVictims({ state }: Kubelet, { pod, sandbox }: PodWorker)
   );
 }
 
-function lackingFor({ state: { sums, config } }: Kubelet, pod: Pod): Amounts {
-  const used = sums.get('node') ?? NO_SUM;
-  const asked = podRequests(pod);
-  return [
-    used.count + 1 - Number(config.pods),
-    used.cpuMillis + asked.cpuMillis - cpuMillis(config.cpu),
-    used.memoryBytes + asked.memoryBytes - bytes(allocatableMemory(config.memory)),
-  ];
-}
+const isShort = (lacking: Amounts): boolean => lacking.some(([, amount]) => amount > 0);
 
-const isShort = (lacking: Amounts): boolean => lacking.some((amount) => amount > 0);
-
-function less(lacking: Amounts, gone: readonly PodWorker[]): Amounts {
-  return gone
-    .map(({ pod }) => podRequests(pod))
-    .reduce<Amounts>(
-      ([pods, cpu, memory], freed) => [pods - 1, cpu - freed.cpuMillis, memory - freed.memoryBytes],
-      lacking,
-    );
-}
+/** What is still lacking when these pods are gone. */
+const less = (lacking: Amounts, gone: readonly PodWorker[]): Amounts =>
+  lacking.map(([name, amount]) => [name, gone.reduce((left, { pod }) => left - podRequest(pod, name), amount)]);
 
 /** A better class of service gives only what all pods of the worse ones cannot. */
 function chooseVictims(lower: readonly PodWorker[], lacking: Amounts): PodWorker[] {
@@ -85,17 +70,21 @@ function chooseVictims(lower: readonly PodWorker[], lacking: Amounts): PodWorker
 /** Each time the pod that leaves the least lacking; of equal ones the smallest. */
 function fewest(pods: readonly PodWorker[], lacking: Amounts): PodWorker[] {
   if (!isShort(lacking)) return [];
-  const distance = (one: PodWorker): number =>
-    less(lacking, [one]).reduce((sum, left, i) => (left > 0 ? sum + (left / (lacking[i] as number)) ** 2 : sum), 0);
+  const distance = ({ pod }: PodWorker): number =>
+    lacking.reduce((sum, [name, amount]) => {
+      const left = amount - podRequest(pod, name);
+      return left > 0 ? sum + (left / amount) ** 2 : sum;
+    }, 0);
   const [best, ...others] = pods.toSorted((a, b) => {
-    const [first, second] = [podRequests(a.pod), podRequests(b.pod)];
+    const first = podRequests(a.pod);
+    const second = podRequests(b.pod);
     return distance(a) - distance(b) || first.memoryBytes - second.memoryBytes || first.cpuMillis - second.cpuMillis;
   });
   return best ? [best, ...fewest(others, less(lacking, [best]))] : [];
 }
 
 function noVictims(lacking: Amounts): Verdict {
-  const amounts = lacking.map((amount, i) => (amount > 0 ? `(res: ${NAMES[i]}, q: ${amount}), ` : '')).join('');
+  const amounts = lacking.map(([name, amount]) => (amount > 0 ? `(res: ${name}, q: ${amount}), ` : '')).join('');
   return {
     reason: 'UnexpectedAdmissionError',
     message: `Unexpected error while attempting to recover from admission failure: preemption: error finding a set of pods to preempt: no set of running pods found to reclaim resources: [${amounts}]`,

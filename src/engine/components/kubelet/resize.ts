@@ -4,9 +4,9 @@ import { goJson } from '../../api/go-json.ts';
 import { deepEqual, put } from '../../api/share.ts';
 import type { UpdateContainerResources } from '../../os/cri/messages.ts';
 import { release, reserve } from './admission.ts';
+import { machineResources } from './allocatable.ts';
 import { conditionOf, keepOrMake } from './conditions.ts';
 import { callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kubelet.ts';
-import { allocatableMemory } from './node-content.ts';
 import { containerOf, containersOf, initContainersOf, podRequests } from './resources.ts';
 import { NO_SUM, type PodWorker, type Resize } from './state.ts';
 
@@ -60,15 +60,14 @@ export function allocate(k: Kubelet, worker: PodWorker): PodWorker {
 }
 
 function shortageFor({ state }: Kubelet, granted: Pod, wanted: Pod): Resize['pending'] {
-  const capacities = {
-    memoryBytes: bytes(allocatableMemory(state.config.memory)),
-    cpuMillis: cpuMillis(state.config.cpu),
-  };
+  const { cpu, memory } = machineResources(state.config).allocatable;
+  const capacities = { memoryBytes: bytes(memory), cpuMillis: cpuMillis(cpu) };
   for (const [name, field] of [
     ['memory', 'memoryBytes'],
     ['cpu', 'cpuMillis'],
   ] as const) {
-    const [requested, capacity] = [podRequests(wanted)[field], capacities[field]];
+    const requested = podRequests(wanted)[field];
+    const capacity = capacities[field];
     const used = (state.sums.get('node') ?? NO_SUM)[field] - podRequests(granted)[field];
     const asked = `${name}, requested: ${requested}`;
     if (requested > capacity)

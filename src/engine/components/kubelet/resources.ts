@@ -6,9 +6,6 @@ import type { ContainerConfig } from '../../os/cri/messages.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
-/** Hard eviction threshold of memory, which allocatable leaves out. Source: pkg/kubelet/apis/config/v1beta1/defaults.go */
-export const MEMORY_THRESHOLD = '100Mi';
-
 const NO_CONTAINERS: readonly Container[] = [];
 
 export const initContainersOf = (pod: Pod): readonly Container[] => pod.spec?.initContainers ?? NO_CONTAINERS;
@@ -54,27 +51,34 @@ export interface Requests {
   readonly memoryBytes: number;
 }
 
+export const podRequests = (pod: Pod): Requests => ({
+  cpuMillis: podRequest(pod, 'cpu'),
+  memoryBytes: podRequest(pod, 'memory'),
+});
+
+/** A quantity of a resource as a number: thousandths for CPU, and whole units for all others. */
+export const amountOf = (name: string, quantity: string | undefined): number =>
+  name === 'cpu' ? cpuMillis(quantity) : bytes(quantity);
+
 /**
  * What a pod takes of its node: regular containers and sidecars together, or an init container with the sidecars before
  * it where that is more, plus overhead. Source: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
-export function podRequests(pod: Pod): Requests {
-  const { overhead, resources } = pod.spec ?? {};
-  const of = (name: 'cpu' | 'memory', amount: (text: string | undefined) => number): number => {
-    const own = resources?.requests?.[name];
-    if (own !== undefined) return amount(own) + amount(overhead?.[name]);
-    let sidecars = 0;
-    let starting = 0;
-    for (const container of initContainersOf(pod)) {
-      const request = amount(container.resources?.requests?.[name]);
-      if (isSidecar(container)) sidecars += request;
-      starting = Math.max(starting, isSidecar(container) ? sidecars : sidecars + request);
-    }
-    let running = sidecars;
-    for (const container of containersOf(pod)) running += amount(container.resources?.requests?.[name]);
-    return Math.max(running, starting) + amount(overhead?.[name]);
-  };
-  return { cpuMillis: of('cpu', cpuMillis), memoryBytes: of('memory', bytes) };
+export function podRequest(pod: Pod, name: string): number {
+  if (name === 'pods') return 1;
+  const overhead = amountOf(name, pod.spec?.overhead?.[name]);
+  const own = pod.spec?.resources?.requests?.[name];
+  if (own !== undefined) return amountOf(name, own) + overhead;
+  let sidecars = 0;
+  let starting = 0;
+  for (const container of initContainersOf(pod)) {
+    const request = amountOf(name, container.resources?.requests?.[name]);
+    if (isSidecar(container)) sidecars += request;
+    starting = Math.max(starting, isSidecar(container) ? sidecars : sidecars + request);
+  }
+  let running = sidecars;
+  for (const container of containersOf(pod)) running += amountOf(name, container.resources?.requests?.[name]);
+  return Math.max(running, starting) + overhead;
 }
 
 /** Who is killed first when memory runs out. Source: pkg/kubelet/qos/policy.go */

@@ -26,7 +26,7 @@ import { sandboxCreated, sandboxInspected } from './sync-pod.ts';
 import { containerStopped, preStopEnded, sandboxStopped } from './termination.ts';
 import { usageMeasured } from './usage.ts';
 import { syncSoon } from './work.ts';
-import { addPod } from './worker.ts';
+import { addPod, admitFoundPods } from './worker.ts';
 
 /** The runtime has answered a call. */
 export function runtimeAnswered(k: Kubelet, body: Body): void {
@@ -175,6 +175,7 @@ function listed(k: Kubelet, { sandboxes, containers, error }: ListPodsResponse):
   k.state.ready = true;
   if (state.config.isAdministered) part('administration').syncStaticPods(k);
   else for (const pod of staticPods(k)) if (!state.pods.has(pod.metadata.uid as string)) addPod(k, pod, true);
+  admitFoundPods(k);
   for (const uid of [...state.pods.keys()]) syncSoon(k, uid);
   cleanUp(k);
 }

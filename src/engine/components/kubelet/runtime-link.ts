@@ -8,7 +8,8 @@ import type {
 } from '../../os/cri/messages.ts';
 import { after, callRuntime, type Kubelet } from './kubelet.ts';
 import { PLEG_THRESHOLD_MS, RUNTIME_WAIT_MS } from './node-content.ts';
-import { nodeChanged, UPDATE_MS } from './node-status.ts';
+import { nodeChanged, untilNextUpdateMs } from './node-status.ts';
+import { pressureBytes } from './thresholds.ts';
 import { syncSoon } from './work.ts';
 
 const RUNTIME_POLL_MS = 5_000;
@@ -35,7 +36,9 @@ export function runtimeStatus(k: Kubelet, status: RuntimeStatus): void {
   if (first) {
     node.runtimeDownSince = 0;
     k.out.push(cancel('runtime-down'), cancel('pleg'));
-    callRuntime<GetContainerEvents>(k, { type: 'getContainerEvents' }, { uid: '' });
+    const { settings } = k.state.config;
+    const threshold = settings && { memoryThresholdBytes: pressureBytes(settings.memory) };
+    callRuntime<GetContainerEvents>(k, { type: 'getContainerEvents', ...threshold }, { uid: '' });
     callRuntime<ListPods>(k, { type: 'listPods' }, { uid: '' });
   }
   const ready = status.runtimeReady && status.networkReady;
@@ -67,6 +70,5 @@ export function imagesChanged(k: Kubelet, image: RuntimeImage): void {
 }
 
 function imagesDue(k: Kubelet): void {
-  const since = k.env.now - k.state.startedAt;
-  after(k, 'node-images', (Math.floor(since / UPDATE_MS) + 1) * UPDATE_MS - since, true);
+  after(k, 'node-images', untilNextUpdateMs(k), true);
 }

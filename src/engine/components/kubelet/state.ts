@@ -8,6 +8,7 @@ import type { Address } from '../../kernel/types.ts';
 import type { ContainerStatus, EnvVariable, RuntimeImage } from '../../os/cri/messages.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import type { ProbeRecord } from './probe-history.ts';
+import type { KubeletSettings } from './settings.ts';
 
 /** What the kubelet reads of its machine: its configuration file, flags and /etc/kubernetes/manifests. */
 export type KubeletConfig = Pick<
@@ -35,6 +36,8 @@ export type KubeletConfig = Pick<
   readonly isAdministered?: true;
   readonly credentials?: Credentials;
   readonly clusterDNS?: readonly string[];
+  /** Read it through `settingsOf`. */
+  readonly settings?: KubeletSettings;
 };
 
 /** Newest container of a name, or the one before it, as the runtime last described it. */
@@ -234,7 +237,7 @@ export interface Sum {
 
 export const NO_SUM: Sum = { cpuMillis: 0, memoryBytes: 0, count: 0 };
 
-/** The period of the node's Lease. */
+/** The usual period of the node's Lease, which is also that of the kubelet's housekeeping. */
 export const RENEW_MS = 10_000;
 
 export interface NodeState {
@@ -263,6 +266,9 @@ export interface NodeState {
   pressureAt: number;
   /** When free disk space was last below the threshold; absent without DiskPressure. */
   diskPressureAt?: number;
+  /** Since when a soft eviction threshold has been met. */
+  memoryLowSince?: number;
+  diskLowSince?: number;
 }
 
 /** All that the process knows. It is changed in place; rows of its tables are not. */
@@ -306,6 +312,8 @@ export interface KubeletState {
   /** The runtime has said what it runs: workers may start. */
   ready: boolean;
   cleaned: boolean;
+  /** The pods that it has found at its start are still to be admitted, which needs the Node and the static pods. */
+  isAdmissionDue?: true;
   readonly node: NodeState;
   /** Static pods whose mirror is being made. */
   readonly mirroring: Table<true>;

@@ -12,7 +12,7 @@ const BATCH_MS = 10_000;
 
 /** Computes the pod's status and has it published. */
 export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
-  return setStatus(k, worker, statusNow(k, worker));
+  return setStatus(k, worker, worker.rejected ? worker.status : statusNow(k, worker));
 }
 
 const statusNow = ({ state, env }: Kubelet, worker: PodWorker): PodStatus =>
@@ -55,8 +55,8 @@ const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || pha
  * A pod keeps its old phase until its sandbox has stopped. The scheduler gives away the place of a pod that has ended,
  * and the kubelet would reject the next pod while this one still has it. Source: status_manager.go (mergePodStatus)
  */
-function publishable({ stage, status }: PodWorker, base: PodStatus): PodStatus {
-  if (stage === 'terminated' || !hasEnded(status) || hasEnded(base)) return status;
+function publishable({ stage, status, rejected }: PodWorker, base: PodStatus): PodStatus {
+  if (stage === 'terminated' || rejected || !hasEnded(status) || hasEnded(base)) return status;
   const conditions = status.conditions?.filter(({ type }) => type !== 'DisruptionTarget');
   return { ...status, phase: base.phase, reason: base.reason, message: base.message, conditions };
 }

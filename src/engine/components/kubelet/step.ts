@@ -8,8 +8,8 @@ import { checkDisk } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
 import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
-import type { Kubelet, Tag } from './kubelet.ts';
-import { leaseAnswered, renewLease } from './lease.ts';
+import { after, type Kubelet, type Tag } from './kubelet.ts';
+import { hasUsualLease, leaseAnswered, renewLease } from './lease.ts';
 import { kubeletRequested, passDown, passUp } from './logs.ts';
 import {
   nodeChanged,
@@ -29,7 +29,7 @@ import { cleanUp, containerEvent, runtimeAnswered, runtimeGone } from './runtime
 import { connectRuntime, runtimeStatus } from './runtime-link.ts';
 import { resumeProbes } from './shortcuts/probes.ts';
 import { postStartEnded } from './start-container.ts';
-import type { KubeletState } from './state.ts';
+import { type KubeletState, RENEW_MS } from './state.ts';
 import {
   checkManifests,
   ensureMirror,
@@ -44,7 +44,7 @@ import { preStopEnded, takeTurn } from './termination.ts';
 import { usageRequested } from './usage.ts';
 import { objectChanged, refreshVolumes } from './volumes.ts';
 import { syncSoon } from './work.ts';
-import { addPod, deletePod, podWork, relist, updatePod, workerTimer } from './worker.ts';
+import { addPod, admitFoundPods, deletePod, podWork, relist, updatePod, workerTimer } from './worker.ts';
 
 /** The directory of static pods has changed, and this is what it has now. */
 interface ManifestsChanged extends BaseBody {
@@ -93,6 +93,7 @@ export const step: Step<KubeletState, Body> = (state, message, env) => {
       connectRuntime(k);
       k.out.push(...startInformers(state.client, env));
       registerNode(k);
+      if (!hasUsualLease(k)) after(k, 'disk', RENEW_MS, true);
       break;
     case 'timer':
       fire(k, body.key);
@@ -233,6 +234,7 @@ function answered(k: Kubelet, answer: Answer): void {
 /** An informer may have got its first list: pods that waited for a ConfigMap go on, and what is too much goes. */
 function afterList(k: Kubelet): void {
   const { state } = k;
+  admitFoundPods(k);
   if (state.waiting.size > 0) {
     for (const uid of [...state.waiting.keys()]) {
       const worker = state.pods.get(uid);
@@ -286,6 +288,10 @@ function fireRare(k: Kubelet, key: string): void {
       break;
     case 'lease':
       renewLease(k);
+      if (hasUsualLease(k)) checkDisk(k);
+      break;
+    case 'disk':
+      after(k, 'disk', RENEW_MS, true);
       checkDisk(k);
       break;
     case 'register':

@@ -12,12 +12,14 @@ import { computePodActions, type Observed, type PodActions } from './compute-pod
 import { disksAreMounted } from './disks.ts';
 import { hashOf } from './hash.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent, update, type Writable } from './kubelet.ts';
+import { configuredDns } from './pod-dns.ts';
 import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
 import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
 import { containersOf } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
 import { refreshStatus } from './status-manager.ts';
@@ -132,7 +134,12 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
     failSandbox(k, worker, `runtimeclass.node.k8s.io "${runtimeClassName}" not found`);
     return;
   }
-  const config = sandboxConfig(worker, k.state.config);
+  const dns = configuredDns(k, worker.pod);
+  if (typeof dns === 'string') {
+    failSandbox(k, worker, dns);
+    return;
+  }
+  const config = Object.assign(sandboxConfig(worker, k.state.config), dns);
   const request: Writable<Omit<RunPodSandbox, 'requestId'>> = { type: 'runPodSandbox', config };
   if (runtimeHandler !== '') request.runtimeHandler = runtimeHandler;
   update(k, worker, { task: { at: 'sandbox' } });
@@ -144,13 +151,13 @@ function failSandbox(k: Kubelet, worker: PodWorker, why: string): void {
   endSync(k, fail(k, worker));
 }
 
-function sandboxConfig({ pod, uid, plan }: PodWorker, { name: node, clusterDNS }: KubeletConfig): PodSandboxConfig {
+function sandboxConfig({ pod, uid, plan }: PodWorker, kubelet: KubeletConfig): PodSandboxConfig {
   const { metadata, spec } = pod;
   const { hostNetwork = false, hostAliases, subdomain, dnsPolicy, dnsConfig } = spec;
   const sysctls = spec.securityContext?.sysctls;
   const namespace = metadata.namespace ?? 'default';
   const short = (spec.hostname ?? metadata.name).slice(0, 63);
-  const domain = subdomain && `${subdomain}.${namespace}.svc.cluster.local`;
+  const domain = subdomain && `${subdomain}.${namespace}.svc.${settingsOf(kubelet).clusterDomain}`;
   const isFull = domain && spec.setHostnameAsFQDN;
   const portMappings: PodSandboxConfig['portMappings'][number][] = [];
   for (const { ports } of containersOf(pod)) {
@@ -163,7 +170,7 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, { name: node, clusterDNS }
     namespace,
     uid,
     attempt: plan?.attempt ?? 0,
-    hostname: hostNetwork ? node : (spec.hostnameOverride ?? (isFull ? `${short}.${domain}` : short)),
+    hostname: hostNetwork ? kubelet.name : (spec.hostnameOverride ?? (isFull ? `${short}.${domain}` : short)),
     hostNetwork,
     labels: metadata.labels ?? {},
     annotations: metadata.annotations ?? {},
@@ -178,7 +185,6 @@ function sandboxConfig({ pod, uid, plan }: PodWorker, { name: node, clusterDNS }
     config.sysctls = Object.fromEntries(sysctls.map(({ name, value }) => [name.replaceAll('/', '.'), value]));
   if (spec.hostPID) config.hostPID = true;
   if (spec.resources) config.resources = cgroupOf(spec, pod);
-  if (clusterDNS) config.clusterDNS = clusterDNS;
   return config;
 }
 

@@ -17,17 +17,16 @@ import { hostPathProblem } from './host-paths.ts';
 import { after, type Kubelet, type Writable } from './kubelet.ts';
 import { dataOf, type Plural, storedObject } from './pod-objects.ts';
 import { containerOf, containersOf, initContainersOf } from './resources.ts';
+import { settingsOf } from './settings.ts';
 import type { PodWorker } from './state.ts';
-
-/** A changed ConfigMap reaches the files at the pod's next regular sync, once a minute. */
-const SYNC_FREQUENCY_MS = 60_000;
 
 /** A watched object has changed: the files of the pods that mount it follow at their next regular sync. */
 export function objectChanged(k: Kubelet, name: string): void {
   for (const uid of k.state.pods.keysBy('object', name)) {
     const worker = k.state.pods.get(uid);
     if (worker?.stage !== 'sync' || worker.syncedAt === 0) continue;
-    const left = SYNC_FREQUENCY_MS - ((k.env.now - worker.syncedAt) % SYNC_FREQUENCY_MS);
+    const { syncMs } = settingsOf(k.state.config);
+    const left = syncMs - ((k.env.now - worker.syncedAt) % syncMs);
     after(k, `volume/${uid}`, left);
   }
 }

@@ -1,9 +1,10 @@
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import { namespacedKey } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
-import { timeOf } from '../../api/time.ts';
-import { reserve } from './admission.ts';
+import { timeOf, toRFC3339 } from '../../api/time.ts';
+import { admissionRefusal, pressureRefusal, release, reserve, storedNode } from './admission.ts';
 import { after, EMPTY_STATUS, isRestoring, type Kubelet, type PodWork, podEvent, update } from './kubelet.ts';
+import { initialNode } from './node-content.ts';
 import { objectNames } from './pod-objects.ts';
 import { admitOrPreempt, PREEMPTED } from './preemption.ts';
 import { removeWorker } from './remove-worker.ts';
@@ -69,19 +70,53 @@ export function addPod(k: Kubelet, stored: Pod, isStatic: boolean): void {
     else update(k, worker, { stage: 'terminated', finished: true });
     return;
   }
-  if (pod.metadata.deletionTimestamp === undefined) {
-    const admitted = known || isRestoring(k) ? [] : admitOrPreempt(k, pod);
-    if ('reason' in admitted) {
-      reject(k, worker, admitted);
-      return;
-    }
-    for (const victim of admitted) endByVerdict(k, victim, PREEMPTED, undefined);
-    reserve(k, pod);
-    watchDeadline(k, worker);
-    syncSoon(k, uid);
-  } else {
+  if (pod.metadata.deletionTimestamp !== undefined) {
     reserve(k, pod);
     beginTermination(k, worker, undefined);
+    return;
+  }
+  const node = storedNode(k);
+  const isPutOff = state.isAdmissionDue === true && !isStatic;
+  // A pod that is likely to be rejected does not start in the meantime.
+  const isDoubtful = isPutOff && admissionRefusal(k, pod, node) !== undefined;
+  if (isPutOff || known || isRestoring(k)) reserve(k, pod);
+  else if (!admit(k, worker, pressureRefusal(k, pod) ?? admitOrPreempt(k, pod, node))) return;
+  watchDeadline(k, worker);
+  if (!isDoubtful) syncSoon(k, uid);
+}
+
+/** Carries out the result of admission, which is a refusal or the pods that have to make room. */
+function admit(k: Kubelet, worker: PodWorker, result: Verdict | PodWorker[]): boolean {
+  if ('reason' in result) {
+    reject(k, worker, result);
+    return false;
+  }
+  for (const victim of result) endByVerdict(k, victim, PREEMPTED, undefined);
+  reserve(k, worker.pod);
+  return true;
+}
+
+/**
+ * A kubelet that has started admits all pods of its node, the oldest first, whether they run already or not. It has
+ * not measured any pressure by then. Source: pkg/kubelet/kubelet.go (HandlePodAdditions)
+ */
+export function admitFoundPods(k: Kubelet): void {
+  const { state } = k;
+  const { informers } = state.client;
+  if (!state.isAdmissionDue || !state.ready || !informers.pods?.synced || !informers.node?.synced) return;
+  delete state.isAdmissionDue;
+  const found = [...state.pods.values()].filter(({ isStatic, stage }) => !isStatic && stage === 'sync');
+  if (found.length === 0) return;
+  if (!isRestoring(k)) {
+    const node = storedNode(k) ?? initialNode(k);
+    const createdAt = ({ pod }: PodWorker): number => timeOf(pod.metadata.creationTimestamp) ?? 0;
+    for (const worker of found) release(k, worker);
+    for (const worker of found.toSorted((one, other) => createdAt(one) - createdAt(other)))
+      admit(k, worker, admitOrPreempt(k, worker.pod, node));
+  }
+  for (const { uid } of found) {
+    const worker = state.pods.get(uid);
+    if (worker?.stage === 'sync' && worker.syncedAt === 0) syncSoon(k, uid);
   }
 }
 
@@ -93,17 +128,33 @@ function watchDeadline(k: Kubelet, { uid, pod, status }: PodWorker): void {
 }
 
 function reject(k: Kubelet, worker: PodWorker, { reason, message }: Verdict): void {
-  podEvent(k, worker.pod, 'Warning', reason, message);
-  const rejected = update(k, worker, { stage: 'terminated', rejected: true, finished: true });
-  const text = `Pod was rejected: ${message}`;
-  const observedGeneration = worker.pod.metadata.generation;
-  const verdict = {
+  const { pod, sandbox, task } = worker;
+  podEvent(k, pod, 'Warning', reason, message);
+  const hasBegun = sandbox !== null || task !== null;
+  const rejected = update(k, worker, { stage: hasBegun ? 'sync' : 'terminated', rejected: true, finished: true });
+  const observedGeneration = pod.metadata.generation;
+  const failed = setStatus(k, rejected, {
+    ...withoutContainers(worker.status, toRFC3339(k.env.wallNow)),
     phase: 'Failed',
     reason,
-    message: text,
+    message: `Pod was rejected: ${message}`,
     ...(observedGeneration && { observedGeneration }),
-  } as const;
-  setStatus(k, rejected, { ...worker.status, ...verdict, qosClass: qosClass(worker.pod) });
+    qosClass: qosClass(pod),
+  });
+  // Upstream's housekeeping kills what runs without an admitted pod, and gives it one second.
+  if (hasBegun) beginTermination(k, failed, 1);
+}
+
+/** The status of a rejected pod says nothing of its containers, even if they have run. */
+function withoutContainers(status: PodStatus, now: string): PodStatus {
+  if (status.containerStatuses === undefined) return status;
+  const conditions = status.conditions?.map((condition) =>
+    condition.type === 'Ready' || condition.type === 'ContainersReady'
+      ? { type: condition.type, status: 'False', reason: 'PodFailed', lastTransitionTime: now }
+      : condition,
+  );
+  const { startTime, hostIP, hostIPs } = status;
+  return { conditions, startTime, hostIP, hostIPs };
 }
 
 /** The API server's object has changed. A change of the status alone is no work for the worker. */

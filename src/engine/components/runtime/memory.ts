@@ -9,9 +9,11 @@ import { chargedBytes, cpuOf, memoryOf, programsOf } from './processes.ts';
 import type { Container, ContainerdState } from './state.ts';
 import { recordUse } from './use-record.ts';
 
-/** The kubelet's hard eviction threshold `memory.available<100Mi`, and how often it looks. Source: pkg/kubelet/kubelet.go */
+/** The kubelet's default eviction threshold `memory.available<100Mi`, and how often it looks. Source: pkg/kubelet/kubelet.go */
 const THRESHOLD_BYTES = 100 * 1_048_576;
 const HOUSEKEEPING_MS = 10_000;
+
+const thresholdBytes = (state: ContainerdState): number => state.memoryThresholdBytes ?? THRESHOLD_BYTES;
 
 /** Negative while processes want more than the node has. */
 const freeBytes = (state: ContainerdState): number => bytes(state.config.memory) - state.memoryUsedBytes;
@@ -68,7 +70,7 @@ export function account(
   state.memoryUsedBytes += more;
   const free = freeBytes(state);
   const effects = free < 0 && more > 0 ? [oomTimer('system-oom', row)] : [];
-  if (free >= THRESHOLD_BYTES || state.memoryPressure || (more > 0 && free >= 0 && !isGradual))
+  if (free >= thresholdBytes(state) || state.memoryPressure || (more > 0 && free >= 0 && !isGradual))
     return [...effects, ...housekeeping(state)];
   const since = now + hash32(state.config.internalIP);
   const afterMs = Math.ceil(since / HOUSEKEEPING_MS) * HOUSEKEEPING_MS - since;
@@ -77,10 +79,17 @@ export function account(
 
 /** Tells the kubelet if the memory has crossed its threshold, in either direction. */
 export function housekeeping(state: ContainerdState): Effect[] {
-  const pressure = freeBytes(state) < THRESHOLD_BYTES;
+  const pressure = availableBytes(state) < thresholdBytes(state);
   if (pressure === state.memoryPressure) return [];
   state.memoryPressure = pressure;
   return notify(state);
+}
+
+/** A kubelet has connected, and knows nothing of the memory yet. */
+export function watchMemory(state: ContainerdState, threshold: number | undefined): Effect[] {
+  if (threshold !== undefined) state.memoryThresholdBytes = threshold;
+  state.memoryPressure = false;
+  return housekeeping(state);
 }
 
 function notify(state: ContainerdState, victim?: MemoryNotification['victim']): Effect[] {

@@ -56,10 +56,9 @@ export function runPodSandbox(state: ContainerdState, request: RunPodSandbox, me
 
 /** Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig). */
 function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxConfig {
-  const { dns: more, hostNetwork, dnsPolicy = hostNetwork ? 'Default' : 'ClusterFirst', namespace } = config;
+  const { dns: more, hostNetwork, dnsPolicy = hostNetwork ? 'Default' : 'ClusterFirst' } = config;
   if (dnsPolicy === 'None') return config;
-  const usual = dnsPolicy === 'Default' ? NODE_DNS : clusterDns(state.config.serviceSubnet, namespace);
-  const base = usual !== NODE_DNS && config.clusterDNS ? { ...usual, servers: config.clusterDNS } : usual;
+  const base = dnsPolicy === 'Default' ? (config.nodeDns ?? NODE_DNS) : configuredClusterDns(state, config);
   if (more === undefined) return extended(config, { dns: base });
   const nameOf = (option: string): string => option.split(':')[0] as string;
   const own = new Set(more.options.map(nameOf));
@@ -71,10 +70,24 @@ function withDns(state: ContainerdState, config: PodSandboxConfig): PodSandboxCo
   return extended(config, { dns });
 }
 
+function configuredClusterDns(state: ContainerdState, config: PodSandboxConfig): DnsConfig {
+  const { namespace, clusterDNS, clusterDomain = 'cluster.local', nodeDns = NODE_DNS } = config;
+  const usual = clusterDns(state.config.serviceSubnet, namespace);
+  if (clusterDNS === undefined) return usual;
+  const own = clusterDomain === '' ? [] : searchesIn(namespace, clusterDomain);
+  return { ...usual, servers: clusterDNS, searches: [...new Set([...own, ...nodeDns.searches])] };
+}
+
+const searchesIn = (namespace: string, domain: string): string[] => [
+  `${namespace}.svc.${domain}`,
+  `svc.${domain}`,
+  domain,
+];
+
 const clusterDns = lastResultOf(
   (serviceSubnet: string, namespace: string): DnsConfig => ({
     servers: [`${serviceSubnet.split('.', 3).join('.')}.10`],
-    searches: [`${namespace}.svc.cluster.local`, 'svc.cluster.local', 'cluster.local'],
+    searches: searchesIn(namespace, 'cluster.local'),
     options: ['ndots:5'],
   }),
 );

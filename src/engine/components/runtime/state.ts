@@ -239,6 +239,8 @@ export interface ContainerdState {
   subscriber: Address;
   memoryUsedBytes: number;
   memoryPressure: boolean;
+  /** Absent while the kubelet has its default threshold. */
+  memoryThresholdBytes?: number;
   /** By container; absent until somebody asks what they use. */
   meters?: Table<Meter>;
   /** Absent until a container answers a request, or the CPUs are in demand. */

@@ -33,7 +33,7 @@ import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { takeHeldMemory } from './held-memory.ts';
 import { parseImageReference } from './image-reference.ts';
 import { answerKubelet } from './kubelet-requests.ts';
-import { housekeeping, leakLater, listPodStats } from './memory.ts';
+import { housekeeping, leakLater, listPodStats, watchMemory } from './memory.ts';
 import { apiAnswered, type NetworkStep, networkAnswered } from './network.ts';
 import { measure, measureTimer } from './node-files.ts';
 import { watchCode } from './operators.ts';
@@ -99,7 +99,10 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return listPods(state, body.requestId, message.from);
     case 'getContainerEvents':
       state.subscriber = message.from;
-      return [send(message.from, reply('getContainerEventsResponse', body.requestId))];
+      return [
+        send(message.from, reply('getContainerEventsResponse', body.requestId)),
+        ...watchMemory(state, body.memoryThresholdBytes),
+      ];
     case 'runtimeStatus':
       return answerStatus(state, body.requestId, message.from);
     case 'listUsage':

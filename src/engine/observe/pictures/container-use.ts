@@ -2,7 +2,7 @@ import { bytes } from '../../../model/api/quantity.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { ContainerLoad, NodeUse, UseStep } from '../../../model/pictures/resources.ts';
 import type { Requests } from '../../../model/pods/resource-requests.ts';
-import { MEMORY_THRESHOLD } from '../../components/kubelet/resources.ts';
+import { DEFAULT_SETTINGS } from '../../components/kubelet/settings.ts';
 import { usedMemoryBytes } from '../../components/runtime/memory.ts';
 import { chargedBytes, cpuOf } from '../../components/runtime/processes.ts';
 import type { Container, ContainerdState, UseRecord } from '../../components/runtime/state.ts';
@@ -36,7 +36,7 @@ export function nodeLoad(cluster: Inspected, { node }: QuestionOf<'nodeLoad'>): 
 export function nodeUse(cluster: Inspected, { node }: QuestionOf<'nodeUse'>): NodeUse {
   const runtime = runtimeOf(cluster, node);
   const pods: Record<string, Requests> = {};
-  const thresholdBytes = bytes(MEMORY_THRESHOLD);
+  const thresholdBytes = runtime?.memoryThresholdBytes ?? bytes(DEFAULT_SETTINGS.memory.hard);
   if (runtime === undefined) return { memoryBytes: 0, thresholdBytes, pods };
   const { now } = cluster.kernel;
   for (const row of runtime.containers.by('running', 'yes'))

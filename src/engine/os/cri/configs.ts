@@ -3,6 +3,9 @@
 export interface PodSandboxConfig {
   /** The kubelet's `clusterDNS`, if it has read its configuration file. */
   readonly clusterDNS?: readonly string[];
+  /** The kubelet's `clusterDomain` and the content of its `resolvConf`, unless they are the usual ones. */
+  readonly clusterDomain?: string;
+  readonly nodeDns?: DnsConfig;
   readonly name: string;
   readonly namespace: string;
   /** Uid of the pod; for a static pod its config hash. */

@@ -22,6 +22,8 @@ export interface ListPodsResponse extends CriResponse {
 export interface GetContainerEvents extends BaseBody {
   readonly type: 'getContainerEvents';
   readonly requestId: number;
+  /** The kubelet's threshold for `memory.available`, if it has read its configuration file. */
+  readonly memoryThresholdBytes?: number;
 }
 export interface GetContainerEventsResponse extends CriResponse {
   readonly type: 'getContainerEventsResponse';

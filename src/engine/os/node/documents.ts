@@ -1,6 +1,6 @@
 import { isRecord } from '../../api/scalars.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { StartError } from './flags.ts';
+import { durationProblem, StartError } from './flags.ts';
 
 export type Fields = Record<string, unknown>;
 
@@ -34,8 +34,10 @@ export function configurationIn(text: string, apiVersion: string, kind: string, 
   return fields;
 }
 
-/** The type of a value: a Go type, a list of one type, or a struct. */
-export type Shape = 'string' | 'int32' | 'bool' | 'any' | readonly [Shape] | { readonly [field: string]: Shape };
+/** The type of a value: a Go type, a list of one type, or a struct. A struct with the field `*` is a map. */
+export type Shape = Scalar | 'any' | readonly [Shape] | { readonly [field: string]: Shape };
+
+type Scalar = 'string' | 'int32' | 'int64' | 'float64' | 'bool' | 'duration';
 
 const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 
@@ -46,18 +48,31 @@ export function checkShape(value: unknown, shape: Shape, kind: string, path = ''
   if (typeof shape === 'object' && !isList(shape) && isRecord(value))
     return Object.entries(value).flatMap(([name, one]) => {
       const inner = path === '' ? name : `${path}.${name}`;
+      if (shape['*']) return checkShape(one, shape['*'], kind, path);
       return Object.hasOwn(shape, name) ? checkShape(one, shape[name] as Shape, kind, inner) : inner;
     });
-  if (shape === 'int32' ? Number.isInteger(value) && Math.abs(value as number) < 2 ** 31 : shape === typeName(value))
-    return [];
-  const wanted = isList(shape)
-    ? `[]${typeof shape[0] === 'string' ? shape[0] : 'struct'}`
-    : typeof shape === 'string'
-      ? shape
-      : 'struct';
+  if (typeof shape === 'string' && isOfType(value, shape)) return [];
+  const wanted = goType(shape);
   throw new StartError(
     `json: cannot unmarshal ${typeName(value)} into Go struct field ${kind}.${path} of type ${wanted}`,
   );
+}
+
+function isOfType(value: unknown, type: Scalar): boolean {
+  if (type === 'int32') return Number.isInteger(value) && Math.abs(value as number) < 2 ** 31;
+  if (type === 'int64') return Number.isInteger(value);
+  if (type === 'float64') return typeof value === 'number';
+  if (type !== 'duration') return type === typeName(value);
+  if (typeof value !== 'string') return false;
+  const problem = durationProblem(value);
+  if (problem) throw new StartError(problem);
+  return true;
+}
+
+function goType(shape: Shape): string {
+  if (typeof shape === 'string') return shape === 'duration' ? 'string' : shape;
+  if (isList(shape)) return `[]${goType(shape[0])}`;
+  return shape['*'] ? `map[string]${goType(shape['*'])}` : 'struct';
 }
 
 /** Fields of any type, from their names with blanks between them. */

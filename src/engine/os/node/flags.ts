@@ -40,7 +40,12 @@ function valueProblem(type: string, value: string): string | undefined {
   if (type === '?' && !TRUE.test(value) && !FALSE.test(value))
     return `strconv.ParseBool: parsing ${quoted}: invalid syntax`;
   if (type === '#' && !/^[-+]?\d{1,15}$/.test(value)) return `strconv.ParseInt: parsing ${quoted}: invalid syntax`;
-  if (type !== '~' || value === '0' || durationMs(value) !== undefined) return undefined;
+  return type === '~' ? durationProblem(value) : undefined;
+}
+
+export function durationProblem(value: string): string | undefined {
+  if (durationMs(value) !== undefined) return undefined;
+  const quoted = JSON.stringify(value);
   return /^\d+$/.test(value) ? `time: missing unit in duration ${quoted}` : `time: invalid duration ${quoted}`;
 }
 
@@ -101,6 +106,12 @@ export class Flags {
 
   /** The value of a flag that is checked, but has no effect. */
   peek = (name: string): string | undefined => this.given.findLast(([one]) => one === name)?.[1];
+
+  /** Those of the usual flags that are not given, and that nobody has missed. */
+  unmissed(usual: readonly string[]): string[] {
+    const names = usual.flatMap((word) => /^--([^=]+)/.exec(word)?.[1] ?? []);
+    return names.filter((name) => !this.asked.has(name) && this.peek(name) === undefined).map((name) => `--${name}`);
+  }
 
   /** The flags that nobody has asked for, except for those that are as usual. */
   unasked(usual: readonly string[] = []): string[] {

@@ -105,7 +105,7 @@ export const KUBELET_FLAGS = `address allowed-unsafe-sysctls anonymous-auth? app
   pod-cidr pod-manifest-path pod-max-pids# pods-per-core# port# protect-kernel-defaults? provider-id qos-reserved
   read-only-port# register-node? register-with-taints registry-burst# registry-qps# reserved-cpus reserved-memory
   resolv-conf root-dir rotate-certificates? rotate-server-certificates? runonce? runtime-cgroups
-  runtime-request-timeout~ seccomp-default serialize-image-pulls? storage-driver-buffer-duration~ storage-driver-db
+  runtime-request-timeout~ seccomp-default? serialize-image-pulls? storage-driver-buffer-duration~ storage-driver-db
   storage-driver-host storage-driver-password storage-driver-secure? storage-driver-table storage-driver-user
   streaming-connection-idle-timeout~ sync-frequency~ system-cgroups system-reserved system-reserved-cgroup
   tls-cert-file tls-cipher-suites tls-min-version tls-private-key-file topology-manager-policy
@@ -141,26 +141,3 @@ export const ETCD_FLAGS = `name data-dir wal-dir snapshot-count heartbeat-interv
   compaction-sleep-interval experimental-downgrade-check-time downgrade-check-time
   experimental-enable-lease-checkpoint-persist? experimental-memory-mlock? experimental-snapshot-catchup-entries
   snapshot-catchup-entries experimental-stop-grpc-service-on-defrag? force-new-cluster? unsafe-no-fsync? config-file`;
-
-/** Source: staging/src/k8s.io/kubelet/config/v1beta1/types.go */
-export const KUBELET_FIELDS = `apiVersion kind enableServer staticPodPath podLogsDir syncFrequency fileCheckFrequency httpCheckFrequency
-  staticPodURL staticPodURLHeader address port readOnlyPort tlsCertFile tlsPrivateKeyFile tlsCipherSuites
-  tlsMinVersion rotateCertificates serverTLSBootstrap authentication authorization registryPullQPS registryBurst
-  imagePullCredentialsVerificationPolicy preloadedImagesVerificationAllowlist eventRecordQPS eventBurst
-  enableDebuggingHandlers enableContentionProfiling healthzPort healthzBindAddress oomScoreAdj clusterDomain
-  clusterDNS streamingConnectionIdleTimeout nodeStatusUpdateFrequency nodeStatusReportFrequency
-  nodeLeaseDurationSeconds imageMinimumGCAge imageMaximumGCAge imageGCHighThresholdPercent imageGCLowThresholdPercent
-  volumeStatsAggPeriod kubeletCgroups systemCgroups cgroupRoot cgroupsPerQOS cgroupDriver cpuManagerPolicy
-  singleProcessOOMKill cpuManagerPolicyOptions cpuManagerReconcilePeriod memoryManagerPolicy topologyManagerPolicy
-  topologyManagerScope topologyManagerPolicyOptions qosReserved runtimeRequestTimeout hairpinMode maxPods podCIDR
-  podPidsLimit resolvConf runOnce cpuCFSQuota cpuCFSQuotaPeriod nodeStatusMaxImages maxOpenFiles contentType
-  kubeAPIQPS kubeAPIBurst serializeImagePulls maxParallelImagePulls evictionHard evictionSoft evictionSoftGracePeriod
-  evictionPressureTransitionPeriod evictionMaxPodGracePeriod evictionMinimumReclaim mergeDefaultEvictionSettings
-  podsPerCore enableControllerAttachDetach protectKernelDefaults makeIPTablesUtilChains iptablesMasqueradeBit
-  iptablesDropBit featureGates failSwapOn memorySwap containerLogMaxSize containerLogMaxFiles containerLogMaxWorkers
-  containerLogMonitorInterval configMapAndSecretChangeDetectionStrategy systemReserved kubeReserved reservedSystemCPUs
-  showHiddenMetricsForVersion systemReservedCgroup kubeReservedCgroup enforceNodeAllocatable allowedUnsafeSysctls
-  volumePluginDir providerID kernelMemcgNotification logging enableSystemLogHandler enableSystemLogQuery
-  shutdownGracePeriod shutdownGracePeriodCriticalPods shutdownGracePeriodByPodPriority crashLoopBackOff reservedMemory
-  enableProfilingHandler enableDebugFlagsHandler seccompDefault memoryThrottlingFactor registerWithTaints registerNode
-  tracing localStorageCapacityIsolation containerRuntimeEndpoint imageServiceEndpoint failCgroupV1 userNamespaces`;

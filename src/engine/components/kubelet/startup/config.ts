@@ -5,127 +5,75 @@ import { deepEqual } from '../../../api/share.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { certificatesIn } from '../../../os/node/certificates.ts';
 import type { MachineConfig } from '../../../os/node/config.ts';
-import { anyFields, checkShape, configurationIn, type Fields, type Shape } from '../../../os/node/documents.ts';
+import type { Fields } from '../../../os/node/documents.ts';
 import { Flags, ignoredLine, readOrFail, StartError, wrapped } from '../../../os/node/flags.ts';
 import { CONTAINERD_SOCKET, kubeletConfiguration } from '../../../os/node/given-files.ts';
-import { KUBELET_FIELDS, KUBELET_FLAGS } from '../../../os/node/known-flags.ts';
+import { KUBELET_FLAGS } from '../../../os/node/known-flags.ts';
 import { connectionOf, readKubeconfig } from '../../../os/node/kubeconfig.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
 import type { KubeletConfig } from '../state.ts';
+import { assemble, pairsIn } from './configuration.ts';
+import type { FieldName } from './fields.ts';
+import { OBEYED_FIELDS, settingsFrom } from './obeyed-fields.ts';
+import { checkNodeLabels } from './registration.ts';
+import { validateConfiguration } from './validation.ts';
 
-export interface KubeletSettings extends Omit<KubeletConfig, 'manifests' | 'kubeletVersion'> {
+export interface StartedConfig extends Omit<KubeletConfig, 'manifests' | 'kubeletVersion'> {
   readonly staticPodPath: string;
 }
 
-/** The fields that the model obeys. */
-const OBEYED = {
-  staticPodPath: 'string',
-  maxPods: 'int32',
-  clusterDNS: ['string'],
-  containerRuntimeEndpoint: 'string',
-  registerWithTaints: [{ key: 'string', value: 'string', effect: 'string' }],
-} as const satisfies Shape;
-
-const SHAPE: Shape = {
-  ...anyFields(KUBELET_FIELDS),
-  ...OBEYED,
-  authentication: { x509: { clientCAFile: 'string' }, anonymous: 'any', webhook: 'any' },
-};
-
-interface Configuration {
-  readonly staticPodPath?: string;
-  readonly maxPods?: number;
-  readonly clusterDNS?: readonly string[];
-  readonly containerRuntimeEndpoint?: string;
-  readonly registerWithTaints?: MachineConfig['taints'];
-  readonly authentication?: { readonly x509?: { readonly clientCAFile?: string } };
-}
-
 /** Throws a `StartError`. `log` takes the lines that come before that, with their level in front. */
-export function readKubeletSettings(
+export function readKubeletConfig(
   args: readonly string[],
   files: FileSystem,
   machine: MachineConfig,
   now: number,
   log: (line: string) => void,
-): KubeletSettings {
+): StartedConfig {
   const flags = wrapped('failed to parse kubelet flag', () => new Flags(args, KUBELET_FLAGS));
   if (flags.operands.length > 0) throw new StartError(`unknown command ${flags.operands[0]}`);
-  const path = flags.text('config');
-  const file = path ? readConfiguration(files, path, machine, log) : {};
-  const maxPods = flags.number('max-pods') ?? file.maxPods;
-  if (maxPods !== undefined && maxPods < 0)
-    throw new StartError(
-      `failed to validate kubelet configuration, error: invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number`,
-    );
-  const authorities = flags.text('client-ca-file') ?? file.authentication?.x509?.clientCAFile;
-  if (authorities)
-    wrapped(`failed to construct kubelet dependencies: unable to load client CA file ${authorities}`, () => {
-      if (certificatesIn(readOrFail(files, authorities)).length === 0)
-        throw new StartError(
-          `error creating pool from ${authorities}: data does not contain any valid RSA or ECDSA certificates`,
-        );
-    });
-  const { server, credentials } = wrapped('failed to run Kubelet', () => {
+  const labels = wrapped(
+    `failed to parse kubelet flag: invalid argument "${flags.peek('node-labels')}" for "--node-labels" flag`,
+    () => pairsIn(flags.list('node-labels'), '='),
+  );
+  wrapped('failed to validate kubelet flags', () => checkNodeLabels(labels));
+  const { configuration, origins } = assemble(flags, files, log);
+  wrapped('failed to validate kubelet configuration, error', () => validateConfiguration(configuration));
+  checkAuthorities(files, flags.peek('client-ca-file') ?? configuration.authentication?.x509?.clientCAFile);
+  const ignored = new Set<string>();
+  const { server, credentials, settings } = wrapped('failed to run Kubelet', () => {
     const connection = connectionOf(machine, credentialsOf(flags, files, now, log), files);
-    checkRuntime(flags.text('container-runtime-endpoint') || file.containerRuntimeEndpoint || CONTAINERD_SOCKET);
-    return connection;
+    checkRuntime(configuration.containerRuntimeEndpoint ?? CONTAINERD_SOCKET);
+    return { ...connection, settings: settingsFrom(configuration, machine, (what) => ignored.add(what)) };
   });
-  const dns = flags.list('cluster-dns');
-  const clusterDNS = (dns.length > 0 ? dns : (file.clusterDNS ?? [])).filter(isIP);
-  if (clusterDNS.length === 0) log(ignoredLine('a kubelet without clusterDNS'));
-  const taints = flags.list('register-with-taints').map((taint) => {
-    const [, key = '', value, effect = ''] = /^([^=:]*)(?:=([^:]*))?:?(.*)/.exec(taint) ?? [];
-    return { key, effect, ...(value && { value }) };
-  });
-  const settings = {
+  const usual = kubeletConfiguration(machine.serviceSubnet);
+  for (const [name, origin] of Object.entries(origins))
+    if (!OBEYED_FIELDS.includes(name as FieldName) && !deepEqual((configuration as Fields)[name], usual[name]))
+      ignored.add(origin);
+  const usualFlags = [`--node-ip=${machine.internalIP}`, `--hostname-override=${machine.name}`];
+  for (const flag of flags.unasked(usualFlags)) ignored.add(`the flag ${flag}`);
+  for (const what of ignored) log(ignoredLine(what));
+  const { clusterDNS = [], registerWithTaints = [], staticPodPath = '' } = configuration;
+  return {
     ...machine,
-    ...{ apiServer: server, credentials, isAdministered: true as const },
-    ...(clusterDNS.length > 0 && { clusterDNS }),
-    ...(maxPods && { pods: String(maxPods) }),
-    labels: {
-      ...machine.labels,
-      ...Object.fromEntries(flags.list('node-labels').map((pair) => [...pair.split('='), ''])),
-    },
-    taints: [...(machine.taints ?? []), ...(file.registerWithTaints ?? []), ...taints],
-    staticPodPath: (flags.text('pod-manifest-path') ?? file.staticPodPath ?? '').replace(/(?<=.)\/+$/, ''),
+    apiServer: server,
+    credentials,
+    isAdministered: true,
+    settings,
+    clusterDNS: clusterDNS.filter(isIP),
+    labels: { ...machine.labels, ...labels },
+    taints: [...(machine.taints ?? []), ...registerWithTaints.map((taint) => ({ key: '', effect: '', ...taint }))],
+    staticPodPath: staticPodPath.replace(/(?<=.)\/+$/, ''),
   };
-  for (const flag of flags.unasked([`--node-ip=${machine.internalIP}`])) log(ignoredLine(`the flag ${flag}`));
-  return settings;
 }
 
-function readConfiguration(
-  files: FileSystem,
-  path: string,
-  machine: MachineConfig,
-  log: (line: string) => void,
-): Configuration {
-  const failed = `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error`;
-  const text = wrapped(`${failed} failed to read kubelet config file "${path}", error`, () => readOrFail(files, path));
-  if (text === '') throw new StartError(`${failed} kubelet config file "${path}" was empty`);
-  return wrapped(`${failed} failed to decode`, () => {
-    const kind = 'KubeletConfiguration';
-    const fields: Fields = configurationIn(
-      text,
-      'kubelet.config.k8s.io/v1beta1',
-      kind,
-      'pkg/kubelet/apis/config/scheme/scheme.go:33',
-    );
-    const unknown = checkShape(fields, SHAPE, kind);
-    const strict = `strict decoding error: ${unknown.map((name) => `unknown field "${name}"`).join(', ')}`;
-    if (unknown.length > 0)
-      log(`I codec.go:100] "Using lenient decoding as strict decoding failed" err=${JSON.stringify(strict)}`);
-    const usual = kubeletConfiguration(machine.serviceSubnet);
-    const comparable = (name: string, value: unknown): unknown =>
-      name === 'authentication' ? { ...(value as object), x509: null } : value;
-    for (const [name, value] of Object.entries(fields))
-      if (
-        !(name in OBEYED) &&
-        !unknown.includes(name) &&
-        !deepEqual(comparable(name, value), comparable(name, usual[name]))
-      )
-        log(ignoredLine(`the field ${name} of ${path}`));
-    return fields;
+function checkAuthorities(files: FileSystem, path: string | undefined): void {
+  if (!path) return;
+  wrapped(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, () => {
+    if (certificatesIn(readOrFail(files, path)).length === 0)
+      throw new StartError(
+        `error creating pool from ${path}: data does not contain any valid RSA or ECDSA certificates`,
+      );
   });
 }
 
