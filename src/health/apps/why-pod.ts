@@ -11,6 +11,8 @@ export function whyPod(pod: Pod, around: PodSurroundings): AppFact | undefined {
   switch (wait?.because) {
     case 'claim-missing':
       return { say: 'claim-missing', claim: wait.claim, isEnding: wait.isEnding };
+    case 'resource-claim-missing':
+      return { say: 'claim-missing', claim: wait.claim, isEnding: false };
     case 'claim-unbound':
       return { say: 'claim-unbound', claim: wait.claim, message: wait.message };
     case 'no-scheduler':

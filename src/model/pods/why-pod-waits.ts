@@ -14,6 +14,7 @@ import { IMAGE_FAILURES, START_FAILURES } from './pod-status.ts';
 /** Each `message` is in Kubernetes' own words. */
 export type PodWait =
   | { readonly because: 'claim-missing'; readonly claim: string; readonly isEnding: boolean }
+  | { readonly because: 'resource-claim-missing'; readonly claim: string }
   | { readonly because: 'claim-unbound'; readonly claim: string; readonly message: string }
   | { readonly because: 'no-scheduler' | 'gated' }
   /** Pods on that node have been preempted for it, and have not ended yet. */
@@ -94,6 +95,9 @@ function whyClaimsWait(pod: Pod, around: PodSurroundings): PodWait | undefined {
     const message = whyUnbound(claim, around);
     if (message !== undefined) return { because: 'claim-unbound', claim: name, message };
   }
+  for (const { resourceClaimName: name } of pod.spec.resourceClaims ?? [])
+    if (name !== undefined && around.store.get('ResourceClaim', pod.metadata.namespace ?? '', name) === undefined)
+      return { because: 'resource-claim-missing', claim: name };
   return undefined;
 }
 

@@ -8,6 +8,7 @@ import { makeProfiles, type Profile, type SchedulerConfiguration } from './confi
 import { DecisionLog, type RecordedDecision } from './decision.ts';
 import { type EventRecorder, newEventRecorder } from './event-series.ts';
 import type { ZoneLists } from './node-order.ts';
+import { missingClaimMessage } from './plugins/dynamic-resources.ts';
 import { gateMessage } from './plugins/scheduling-gates.ts';
 import { type QueuedPod, SchedulingQueue } from './queue.ts';
 import type { ClaimPlan } from './storage.ts';
@@ -79,7 +80,8 @@ export class SchedulerCore {
     this.queue = new SchedulingQueue({
       initialBackoffMs: (configuration.podInitialBackoffSeconds ?? 1) * SECOND_MS,
       maxBackoffMs: (configuration.podMaxBackoffSeconds ?? 10) * SECOND_MS,
-      gateOf: (pod) => (this.profileFor(pod)?.hasGates ? gateMessage(pod) : undefined),
+      gateOf: (pod) =>
+        (this.profileFor(pod)?.hasGates ? gateMessage(pod) : undefined) ?? missingClaimMessage(pod, this.cache.storage),
       hint: (plugin, event, pod) =>
         this.profileFor(pod)?.byName.get(plugin)?.hint?.(event, pod, this.cache.shapes.of(pod), this.cache) ?? true,
       hintKeyOf: (pod) => {

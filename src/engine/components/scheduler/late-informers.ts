@@ -10,6 +10,7 @@ const PATHS = {
   claims: '/api/v1/persistentvolumeclaims',
   volumes: '/api/v1/persistentvolumes',
   classes: '/apis/storage.k8s.io/v1/storageclasses',
+  resourceclaims: '/apis/resource.k8s.io/v1/resourceclaims',
   budgets: '/apis/policy/v1/poddisruptionbudgets',
   statefulsets: '/apis/apps/v1/statefulsets',
   replicationcontrollers: '/api/v1/replicationcontrollers',

@@ -44,6 +44,11 @@ export function observe(core: SchedulerCore, { informer, type, object, old }: De
         );
       }
       break;
+    case 'resourceclaims':
+      if (type === 'delete') core.cache.storage.delete(object);
+      else core.cache.storage.set(object);
+      if (type === 'add') core.queue.checkGates(moment.cause);
+      break;
     case 'budgets':
       if (type === 'delete') core.cache.budgets.delete(objectKey(object));
       else core.cache.budgets.set(objectKey(object), object as PodDisruptionBudget);

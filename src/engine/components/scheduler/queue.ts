@@ -210,6 +210,14 @@ export class SchedulingQueue {
     for (const item of helped.sort((a, b) => a.order - b.order)) this.requeue(item, now, cause);
   }
 
+  /** Something other than a pod has changed that may open its gate. */
+  checkGates(cause: number): void {
+    for (const key of [...this.unschedulable.keys()]) {
+      const item = this.items.get(key)!;
+      if (item.gate !== undefined) this.activate({ ...item, cause });
+    }
+  }
+
   /** Lets pods go whose back-off is over; due at every whole second. */
   flushBackoff(now: number): void {
     for (const heap of [this.backoff, this.errorBackoff]) {

@@ -54,6 +54,8 @@ export const step: Step<SchedulerState, Body> = (state, message, env) => {
     for (const delta of received.deltas) {
       observe(core, delta, moment);
       followClaims(turn, delta);
+      if (delta.informer === 'pods' && (delta.object as Pod).spec.resourceClaims)
+        beginWatching(turn, ['resourceclaims']);
     }
     for (const answer of received.answers) takeAnswer(turn, answer);
   } else if (body.type === 'timer') {
@@ -171,7 +173,7 @@ function storesOf({ client: { informers } }: SchedulerState): Stores {
     pods: rows<Pod>('pods'),
     namespaces: rows('namespaces'),
     workloads: ['services', 'replicasets', 'statefulsets', 'replicationcontrollers'].flatMap(rows<Workload>),
-    storage: ['claims', 'volumes', 'classes'].flatMap(rows),
+    storage: ['claims', 'volumes', 'classes', 'resourceclaims'].flatMap(rows),
     budgets: rows<PodDisruptionBudget>('budgets'),
   };
 }

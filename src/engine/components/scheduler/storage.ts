@@ -25,6 +25,7 @@ export class StorageCache {
   readonly claims = new Map<string, PersistentVolumeClaim>();
   readonly volumes = newVolumes();
   readonly classes = new Map<string, StorageClass>();
+  readonly resourceClaims = new Map<string, KubernetesObject>();
   /** By the pod that waits for them. */
   readonly plans = newPlans();
   /** How many placed pods use each claim. */
@@ -51,7 +52,8 @@ export class StorageCache {
     return this.plans.by('claim', claim)[0]?.find((plan) => plan.claim === claim);
   }
 
-  private homeOf({ kind }: KubernetesObject): StorageCache['claims' | 'volumes' | 'classes'] {
+  private homeOf({ kind }: KubernetesObject): StorageCache['claims' | 'volumes' | 'classes' | 'resourceClaims'] {
+    if (kind === 'ResourceClaim') return this.resourceClaims;
     if (kind === 'StorageClass') return this.classes;
     return kind === 'PersistentVolume' ? this.volumes : this.claims;
   }

@@ -24,6 +24,8 @@ export const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status ==
 export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefined {
   const wait = whyPodWaits(pod, scene.surroundings);
   switch (wait?.because) {
+    case 'resource-claim-missing':
+      return { because: 'missing', kind: 'ResourceClaim', name: wait.claim };
     case 'claim-missing':
       return wait.isEnding
         ? { because: 'unbound' }

@@ -54,6 +54,8 @@ export function whyWaiting({ state }: Sheet, pod: Pod): string {
       return TEXT.verdicts.noScheduler;
     case 'gated':
       return 'SchedulingGated';
+    case 'resource-claim-missing':
+      return `ResourceClaim ${wait.claim}`;
     case 'claim-missing':
     case 'claim-unbound':
       return TEXT.refusals.volume;

@@ -99,6 +99,9 @@ function specWarnings(at: string, { annotations = {} }: Partial<ObjectMeta> = {}
     ...blindTerms(`${path}.affinity`, spec.affinity),
     ...(dnsConfig?.nameservers ?? []).flatMap((ip, i) => addressWarnings(`${path}.dnsConfig.nameservers[${i}]`, ip)),
     ...hostAliases.flatMap(({ ip }, i) => addressWarnings(`${path}.hostAliases[${i}].ip`, ip)),
+    ...(spec.resourceClaims ?? []).flatMap(({ resourceClaimTemplateName }, i) =>
+      resourceClaimTemplateName ? `${path}.resourceClaims[${i}]: Orrery makes no ResourceClaim from a template` : [],
+    ),
     ...unenforcedProfiles(path, context),
     ...containers.flatMap((one) => unenforcedProfiles(one.path, one.container.securityContext)),
   ];

@@ -129,8 +129,8 @@ function grantsOf(objects: Table<KubernetesObject>, user: User): Grants {
     if (namespace === '') grants.everywhere.push(...rules);
     else grants.inNamespace.set(namespace, [...(grants.inNamespace.get(namespace) ?? []), ...rules]);
   }
-  for (const { groups, rules } of UNSTORED_ROLES)
-    if (groups.some((group) => user.groups.includes(group))) grants.everywhere.push(...rules);
+  for (const { groups, user: name, rules } of UNSTORED_ROLES)
+    if (name === user.name || groups.some((group) => user.groups.includes(group))) grants.everywhere.push(...rules);
   return grants;
 }
 

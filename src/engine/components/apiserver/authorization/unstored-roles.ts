@@ -5,6 +5,8 @@ interface UnstoredRole {
   readonly name: string;
   /** The groups that have it from the start. */
   readonly groups: readonly string[];
+  /** A user that has it too. */
+  readonly user?: string;
   readonly rules: readonly PolicyRule[];
 }
 
@@ -38,6 +40,8 @@ export const UNSTORED_ROLES: readonly UnstoredRole[] = [
     'serviceaccounts',
     '/.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/',
   ),
+  // Upstream has this rule in the scheduler's own role.
+  { ...unbound('resource-claim-reader', 'glw resource.k8s.io/resourceclaims'), user: 'system:kube-scheduler' },
   unbound('auth-delegator', 'c authentication.k8s.io/tokenreviews;c authorization.k8s.io/subjectaccessreviews'),
   unbound('heapster', 'glw /events,namespaces,nodes,pods;glw extensions/deployments'),
   unbound('node-problem-detector', 'g /nodes;p /nodes/status;cpu |events.k8s.io/events'),
