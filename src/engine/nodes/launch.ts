@@ -63,6 +63,8 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
     const usual = usualManifests(runtime.config).find(({ metadata }) => metadata.name === component)?.spec.containers[0]
       ?.command;
     const ignored = start.flags.unasked(usual).map((flag) => ignoredLine(`the flag ${flag}`));
+    if (component !== 'etcd')
+      ignored.push(...start.flags.unmissed(usual ?? []).map((flag) => ignoredLine(`leaving out the flag ${flag}`)));
     const running = {
       ...program,
       ports,

@@ -30,12 +30,12 @@ export function rootPaths(served: readonly Resource[] = SERVED_KINDS): object {
   return { paths: [...paths].sort() };
 }
 
-/** `GET /api`: the versions of the core group. */
-export function apiVersions(): object {
+/** `GET /api`: the versions of the core group, and the server's `host:port`. */
+export function apiVersions(serverAddress: string): object {
   return {
     kind: 'APIVersions',
     versions: ['v1'],
-    serverAddressByClientCIDRs: [],
+    serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress }],
   };
 }
 

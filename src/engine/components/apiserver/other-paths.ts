@@ -14,14 +14,20 @@ import {
 } from './discovery.ts';
 import { negotiate } from './negotiation.ts';
 import type { OtherPath } from './request-info.ts';
+import type { ApiServerConfig } from './state.ts';
 
 /** Answers what is not about a resource: discovery, health, version. */
 export function answerOtherPath(
   request: ApiRequest,
   { path, underVersion }: OtherPath,
   served: readonly Kind[],
+  { internalIP, serving }: ApiServerConfig,
 ): { code: number; body: unknown } {
-  const document = sharedDocument(path.replace(/\/$/, ''), request, served);
+  const trimmed = path.replace(/\/$/, '');
+  const namesServer = trimmed === '/api' && negotiate(request.accept) !== 'discovery';
+  const document = namesServer
+    ? apiVersions(`${internalIP}:${serving?.port ?? 6443}`)
+    : sharedDocument(trimmed, request, served);
   if (document !== undefined && request.method === 'GET') return { code: 200, body: document };
   if (document !== undefined || underVersion) {
     const status = document === undefined ? unknownResource() : methodNotAllowed();
@@ -49,7 +55,7 @@ function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[
     case '':
       return rootPaths(served);
     case '/api':
-      return aggregated ? aggregatedDiscovery('/api', served) : apiVersions();
+      return aggregatedDiscovery('/api', served);
     case '/apis':
       return aggregated ? aggregatedDiscovery('/apis', served) : apiGroupList(served);
     case '/version':

@@ -79,7 +79,7 @@ export function serve(
         respond(
           from,
           request,
-          answerOtherPath(request, info, [...servedKinds(state), ...aggregatedKinds(state)]),
+          answerOtherPath(request, info, [...servedKinds(state), ...aggregatedKinds(state)], state.config),
           warnings,
         ),
       ]

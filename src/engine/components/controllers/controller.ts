@@ -23,6 +23,12 @@ export interface ControllerManagerConfig {
   readonly monitorPeriodMs?: number;
   readonly graceMs?: number;
   readonly startupGraceMs?: number;
+  /** `--horizontal-pod-autoscaler-sync-period`, `--cluster-signing-duration` and `--terminated-pod-gc-threshold`. */
+  readonly autoscalerPeriodMs?: number;
+  readonly signingMs?: number;
+  readonly maxEndedPods?: number;
+  /** The content of `--root-ca-file`. */
+  readonly rootCa?: string;
 }
 
 /** Plain JSON that a sync leaves for its own continuation. */

@@ -1,10 +1,14 @@
 /** Source: cmd/kube-controller-manager/app; errors recorded from v1.34.3 */
 import { isCIDR } from '../../api/ip.ts';
+import { certificatesIn } from '../../os/node/certificates.ts';
 import { StartError, wrapped } from '../../os/node/flags.ts';
+import { givenText } from '../../os/node/given-files.ts';
+import { PKI } from '../../os/node/manifests.ts';
 import {
   authoritiesAt,
   checkKeyAt,
   clientOf,
+  firstRange,
   noteIgnored,
   pairAt,
   type Settings,
@@ -56,17 +60,18 @@ export function controllerManager(start: Start): Settings {
   const port = securePort(start, 10_257);
   const client = clientOf(start, flags.text('kubeconfig'));
   for (const flag of ['client-ca-file', 'requestheader-client-ca-file'])
-    wrapped('unable to load client CA provider', () => authoritiesAt(start, flags.text(flag)));
-  const rootCa = flags.text('root-ca-file');
-  wrapped(`error parsing root-ca-file at ${rootCa}`, () => authoritiesAt(start, rootCa));
-  const tokenKey = flags.text('service-account-private-key-file');
+    wrapped('unable to load client CA provider', () => authoritiesAt(start, flags.peek(flag)));
+  const rootCa = rootBundle(start);
+  // Leaving one of these out switches a controller off, but another file has no effect.
+  const checkedPath = (flag: string): string | undefined => flags.peek(flag) ?? flags.text(flag);
+  const tokenKey = checkedPath('service-account-private-key-file');
   wrapped('error reading key for service account token controller', () => checkKeyAt(start, tokenKey));
   const signer = wrapped('failed to start kubernetes.io/kubelet-serving certificate controller', () =>
-    pairAt(start, flags.text('cluster-signing-cert-file'), flags.text('cluster-signing-key-file')),
+    pairAt(start, checkedPath('cluster-signing-cert-file'), checkedPath('cluster-signing-key-file')),
   );
   if (!signer) disabled.push('certificatesigningrequest-signing-controller');
   if (!tokenKey) disabled.push('serviceaccount-token-controller');
-  const [clusterCIDR] = flags.list('cluster-cidr');
+  const clusterCIDR = firstRange(start, 'cluster-cidr');
   const allocates = flags.isOn('allocate-node-cidrs');
   if (
     allocates &&
@@ -76,34 +81,58 @@ export function controllerManager(start: Start): Settings {
       `Error starting controllers: invalid CIDR address or mask size of --cluster-cidr: ${clusterCIDR ?? ''}`,
     );
   if (!allocates) disabled.push('node-ipam-controller');
-  const [serviceCIDR = ''] = flags.list('service-cluster-ip-range');
+  const serviceCIDR = firstRange(start, 'service-cluster-ip-range') ?? '';
   const period = (flag: string): number | undefined => {
     const ms = flags.ms(flag);
     if (ms !== undefined && ms < SHORTEST_PERIOD_MS) noteIgnored(start, `a --${flag} below ${SHORTEST_PERIOD_MS}ms`);
     return ms !== undefined && ms >= SHORTEST_PERIOD_MS ? ms : undefined;
   };
   const config: Partial<ControllerManagerConfig> = {
-    ...{ ...client, disabled },
+    ...client,
+    disabled,
+    rootCa,
     clusterCIDR: allocates ? clusterCIDR : machine.podSubnet,
     serviceCIDR: isCIDR(serviceCIDR) ? serviceCIDR : machine.serviceSubnet,
     monitorPeriodMs: period('node-monitor-period'),
     graceMs: period('node-monitor-grace-period'),
     startupGraceMs: period('node-startup-grace-period'),
+    autoscalerPeriodMs: period('horizontal-pod-autoscaler-sync-period'),
+    signingMs: period('cluster-signing-duration'),
+    maxEndedPods: flags.number('terminated-pod-gc-threshold'),
   };
   return { ports: [port], config };
 }
 
 const SHORTEST_PERIOD_MS = 100;
 
+/** Undefined for the authority that the cluster began with, whose stand-in the namespaces have already. */
+function rootBundle(start: Start): string | undefined {
+  const path = start.flags.peek('root-ca-file') && start.flags.text('root-ca-file');
+  const bundle = wrapped(`error parsing root-ca-file at ${path}`, () => authoritiesAt(start, path));
+  if (bundle === '' || bundle === givenText(start.machine, `${PKI}/ca.crt`)) return undefined;
+  if (path !== `${PKI}/ca.crt` || certificatesIn(bundle).length > 1)
+    noteIgnored(start, "passing the bundle of --root-ca-file on to a pod's service account volume");
+  return bundle;
+}
+
 /** The first item that names a controller decides; without one, `*` does. Source: IsControllerEnabled */
-function disabledControllers({ flags }: Start): string[] {
+function disabledControllers(start: Start): string[] {
+  const { flags } = start;
   const items = flags.text('controllers') === undefined ? ['*'] : flags.list('controllers');
   const nameIn = (item: string): string => item.replace(/^-/, '');
   const unknown = items.filter((item) => item !== '*' && !NAMES.has(nameIn(item)));
   const complaints = unknown.map((item) => `"${nameIn(item)}" is not in the list of known controllers`);
   if (unknown.length > 0) throw new StartError(unknown.length > 1 ? `[${complaints.join(', ')}]` : complaints.join());
-  return definition.registry.controllers.flatMap(({ name }) => {
-    const item = items.find((one) => NAMES.get(nameIn(one)) === (NAMES.get(FLAG_NAMES[name] ?? name) ?? name));
+  const flagNameOf = (name: string): string => NAMES.get(FLAG_NAMES[name] ?? name) ?? name;
+  const { controllers } = definition.registry;
+  for (const item of items) {
+    const isModelled = controllers.some(({ name }) => flagNameOf(name) === NAMES.get(nameIn(item)));
+    if (!isModelled && !USUAL_CONTROLLERS.includes(item)) noteIgnored(start, `${item} in --controllers`);
+  }
+  return controllers.flatMap(({ name }) => {
+    const item = items.find((one) => NAMES.get(nameIn(one)) === flagNameOf(name));
     return (item === undefined ? items.includes('*') : !item.startsWith('-')) ? [] : name;
   });
 }
+
+const USUAL_CONTROLLERS = ['*', 'bootstrapsigner', 'tokencleaner'];

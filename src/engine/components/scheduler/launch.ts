@@ -73,7 +73,8 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
 export function scheduler(start: Start): Settings {
   const { flags, files } = start;
   const port = securePort(start, 10_259);
-  const [path, kubeconfig] = [flags.text('config'), flags.text('kubeconfig')];
+  const path = flags.text('config');
+  const kubeconfig = flags.text('kubeconfig');
   if (!path) return { ports: [port], config: clientOf(start, kubeconfig) };
   const fields = configurationIn(
     readOrFail(files, path),
@@ -86,6 +87,8 @@ export function scheduler(start: Start): Settings {
   checkNumbers(config);
   config.profiles?.forEach((profile, at) => void checkProfile(start, profile, at, config.profiles?.length === 1));
   for (const name of IGNORED.split(' ')) if (name in fields) noteIgnored(start, `the field ${name} of ${path}`);
+  for (const name of Object.keys(config.clientConnection ?? {}))
+    if (name !== 'kubeconfig') noteIgnored(start, `the field clientConnection.${name} of ${path}`);
   // With a configuration file, the flag --kubeconfig does not count.
   return { ports: [port], config: { ...clientOf(start, config.clientConnection?.kubeconfig), config } };
 }

@@ -56,7 +56,7 @@ export function securePort({ flags }: Start, usual: number): number {
 export function clientOf(start: Start, path: string | undefined): { server: string; credentials: Credentials } {
   const { flags, files, machine } = start;
   for (const purpose of ['authentication', 'authorization']) {
-    const delegated = flags.text(`${purpose}-kubeconfig`);
+    const delegated = flags.peek(`${purpose}-kubeconfig`);
     const failed = `failed to get delegated ${purpose} kubeconfig`;
     if (delegated)
       wrapped(purpose === 'authentication' ? `${failed}: ${failed}` : failed, () => readKubeconfig(files, delegated));
@@ -67,6 +67,13 @@ export function clientOf(start: Start, path: string | undefined): { server: stri
 
 export function noteIgnored({ log }: Start, what: string): void {
   log.push(ignoredLine(what));
+}
+
+/** A second range in a flag is that of the other IP family, which the model does not have. */
+export function firstRange(start: Start, flag: string): string | undefined {
+  const [first, ...others] = start.flags.list(flag);
+  if (others.length > 0) noteIgnored(start, `a second range in --${flag}`);
+  return first;
 }
 
 /** How a client connects to etcd. Certificates are PEM texts. */

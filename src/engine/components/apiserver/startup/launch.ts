@@ -7,6 +7,7 @@ import type { EtcdClient } from '../../../os/node/start.ts';
 import {
   authoritiesAt,
   checkKeyAt,
+  firstRange,
   noteIgnored,
   pairAt,
   type Settings,
@@ -42,13 +43,14 @@ export function apiServer(start: Start): Settings {
       `invalid argument "${internalIP}" for "--advertise-address" flag: failed to parse IP: "${internalIP}"`,
       true,
     );
-  const [serviceSubnet = '10.0.0.0/24'] = flags.list('service-cluster-ip-range');
+  const serviceSubnet = firstRange(start, 'service-cluster-ip-range') ?? '10.0.0.0/24';
   if (!isCIDR(serviceSubnet) || serviceSubnet.includes(':'))
     throw new StartError('service-cluster-ip-range[0] is not a valid cidr');
   const urls = flags.list('etcd-servers');
   if (urls.length === 0) throw new StartError('--etcd-servers must be specified');
   const plugins = pluginsOf(start);
-  const signingKey = flags.text('service-account-signing-key-file');
+  // These files are checked and then not used, so the log says that another path has no effect.
+  const signingKey = flags.peek('service-account-signing-key-file');
   if (!signingKey || !flags.peek('service-account-issuer'))
     throw new StartError('--service-account-signing-key-file and --service-account-issuer are required flags');
   wrapped('failed to parse service-account-issuer-key-file', () => checkKeyAt(start, signingKey));
@@ -58,9 +60,9 @@ export function apiServer(start: Start): Settings {
     trusted: authoritiesAt(start, flags.text('etcd-cafile')),
     certificate: pairAt(start, flags.text('etcd-certfile'), flags.text('etcd-keyfile')),
   };
-  checkKeyAt(start, flags.text('service-account-key-file'));
-  authoritiesAt(start, flags.text('requestheader-client-ca-file'));
-  pairAt(start, flags.text('proxy-client-cert-file'), flags.text('proxy-client-key-file'));
+  checkKeyAt(start, flags.peek('service-account-key-file'));
+  authoritiesAt(start, flags.peek('requestheader-client-ca-file'));
+  pairAt(start, flags.peek('proxy-client-cert-file'), flags.peek('proxy-client-key-file'));
   for (const [flag, failure] of Object.entries(NEEDED_FILES)) {
     const path = flags.peek(flag);
     if (path) wrapped(failure(path), () => readOrFail(files, path));
@@ -70,7 +72,13 @@ export function apiServer(start: Start): Settings {
     admissionFile && wrapped('failed to apply admission', () => readPodSecurityConfig(start, admissionFile));
   const config: ApiServerConfig & AdministeredConfig = {
     ...(podSecurity && { podSecurity }),
-    ...{ internalIP, serviceSubnet, serving, etcdClient, ...plugins, ...nodePortsOf(start), ...inflightOf(start) },
+    internalIP,
+    serviceSubnet,
+    serving,
+    etcdClient,
+    ...plugins,
+    ...nodePortsOf(start),
+    ...inflightOf(start),
     etcd: urls.map((url) => `etcd@${machineFor(machine, addressIn(url).host) ?? machine.name}`),
     tolerationSeconds: Object.fromEntries(
       ['not-ready', 'unreachable'].flatMap((taint) => {

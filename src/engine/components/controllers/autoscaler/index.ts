@@ -20,7 +20,7 @@ export const autoscalerController: Controller<{ readonly memories: Table<Memory>
   observe({ memories }, { type, object, old }, context) {
     if (type === 'update' && old?.metadata.uid === object.metadata.uid) return;
     memories.delete(objectKey(object));
-    if (type !== 'delete') context.enqueueAfter(objectKey(object), PERIOD_MS);
+    if (type !== 'delete') context.enqueueAfter(objectKey(object), context.config.autoscalerPeriodMs ?? PERIOD_MS);
   },
   sync(_state, key, context) {
     const scaler = context.store<HorizontalPodAutoscaler>('horizontalpodautoscalers').get(key);

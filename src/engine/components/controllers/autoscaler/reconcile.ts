@@ -274,7 +274,7 @@ function afterRescale(
 
 /** Ends a look, and sees to the next. New figures alone are routine: under load they never stand still. */
 function writeStatus({ scaler, said, status: counts }: Work, context: ControllerContext): Outcome {
-  context.enqueueAfter(objectKey(scaler), PERIOD_MS, { periodic: true });
+  context.enqueueAfter(objectKey(scaler), context.config.autoscalerPeriodMs ?? PERIOD_MS, { periodic: true });
   const status = stored(withConditions(counts, said, context.wallNow), 'currentReplicas', 'currentMetrics');
   if (scaler.status && deepEqual(status, stored(scaler.status, 'currentMetrics'))) return DONE;
   return {

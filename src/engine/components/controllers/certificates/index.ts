@@ -27,7 +27,7 @@ export const certificateController: Controller = {
     const check = SIGNERS.get(request.spec.signerName);
     if (standing === 'Approved' && check !== undefined) {
       const problem = check(requestedSubject(request), request.spec.usages ?? []);
-      return { calls: [statusCall(request, sign(request, problem, context.wallNow))] };
+      return { calls: [statusCall(request, sign(request, problem, context.wallNow, context.config.signingMs))] };
     }
     const since = timeOf(request.status?.conditions?.[0]?.lastUpdateTime ?? request.metadata.creationTimestamp) ?? 0;
     const leftMs = since + (standing === 'Pending' || standing === 'Approved' ? 24 : 1) * HOUR_MS - context.wallNow;
@@ -37,12 +37,12 @@ export const certificateController: Controller = {
   },
 };
 
-const YEAR_SECONDS = 31_536_000;
+const YEAR_MS = 31_536_000_000;
 const BACKDATE_MS = 300_000;
 
 /** In the form that src/engine/os/node/certificates.ts reads. */
-function certificateFor(request: CertificateSigningRequest, now: number): string {
-  const { request: asked, expirationSeconds = YEAR_SECONDS, usages = [] } = request.spec;
+function certificateFor(request: CertificateSigningRequest, now: number, longestMs = YEAR_MS): string {
+  const { request: asked, expirationSeconds = Number.POSITIVE_INFINITY, usages = [] } = request.spec;
   const { commonName, organizations, names } = requestedSubject(request);
   const lines = [
     [...organizations.map((name) => `O=${name}`), `CN=${commonName}`].join(),
@@ -51,15 +51,20 @@ function certificateFor(request: CertificateSigningRequest, now: number): string
       .join(),
     /^key:.*/m.exec(subjectIn(decodeBase64(asked)))?.[0],
     `from:${now - BACKDATE_MS}`,
-    `until:${now + Math.min(expirationSeconds, YEAR_SECONDS) * 1000}`,
+    `until:${now + Math.min(expirationSeconds * 1000, longestMs)}`,
     `usages:${usages.includes('server auth') ? 'server' : 'client'}`,
   ];
   return pem('CERTIFICATE', lines.join('\n'));
 }
 
-function sign(request: CertificateSigningRequest, message: string | undefined, now: number): object {
+function sign(
+  request: CertificateSigningRequest,
+  message: string | undefined,
+  now: number,
+  longestMs?: number,
+): object {
   const { status } = request;
-  if (message === undefined) return { ...status, certificate: encodeBase64(certificateFor(request, now)) };
+  if (message === undefined) return { ...status, certificate: encodeBase64(certificateFor(request, now, longestMs)) };
   return {
     conditions: [
       ...(status?.conditions ?? []),

@@ -22,8 +22,9 @@ const newTimes = defineTable<number>('pod-gc/times');
 
 const PERIOD_MS = 20_000;
 const QUARANTINE_MS = 40_000;
-/** `--terminated-pod-gc-threshold`. */
-const MAX_ENDED = 12_500;
+/** `--terminated-pod-gc-threshold`, which is off unless it is positive. */
+const maxEnded = ({ config: { maxEndedPods = 12_500 } }: ControllerContext): number =>
+  maxEndedPods > 0 ? maxEndedPods : Number.POSITIVE_INFINITY;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /**
@@ -94,7 +95,7 @@ function mark(table: Table<true>, key: string, isIn: boolean): void {
 
 function collect(state: PodGcState, _name: string, context: ControllerContext): void {
   context.setTimer('collect', PERIOD_MS, { periodic: true });
-  if (state.ended.size > MAX_ENDED) for (const key of surplus(state, context)) context.enqueue(`pod/${key}`);
+  if (state.ended.size > maxEnded(context)) for (const key of surplus(state, context)) context.enqueue(`pod/${key}`);
   for (const [name, since] of [...state.missing.entries()]) {
     if (context.store('nodes').has(name) || context.store('pods').keysBy('node', name).size === 0)
       state.missing.delete(name);
@@ -119,7 +120,7 @@ function surplus(state: PodGcState, context: ControllerContext): string[] {
     `${pod.status?.reason === 'Evicted' ? 0 : 1}${pod.metadata.creationTimestamp}${objectKey(pod)}`;
   const ranked = pods.map((pod) => ({ key: objectKey(pod), rank: rank(pod) }));
   ranked.sort((a, b) => (a.rank < b.rank ? -1 : 1));
-  return ranked.slice(0, ranked.length - MAX_ENDED).map(({ key }) => key);
+  return ranked.slice(0, ranked.length - maxEnded(context)).map(({ key }) => key);
 }
 
 function advance(

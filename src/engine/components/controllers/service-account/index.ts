@@ -71,13 +71,13 @@ export const rootCAPublisher = keepInEveryNamespace(
   (namespace, context) => {
     const path = `/api/v1/namespaces/${namespace}/configmaps`;
     const annotations = { 'kubernetes.io/description': DESCRIPTION };
-    const data = { 'ca.crt': ROOT_CA_BUNDLE };
+    const data = { 'ca.crt': context.config.rootCa ?? ROOT_CA_BUNDLE };
     const current = context.store<ConfigMap>('configmaps').get(`${namespace}/${ROOT_CA}`);
     if (current === undefined) {
       const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ROOT_CA, namespace, annotations }, data };
       return { method: 'POST', path, body };
     }
-    const isSame = Object.keys(current.data ?? {}).length === 1 && current.data?.['ca.crt'] === ROOT_CA_BUNDLE;
+    const isSame = Object.keys(current.data ?? {}).length === 1 && current.data?.['ca.crt'] === data['ca.crt'];
     if (isSame && current.metadata.annotations?.['kubernetes.io/description'] !== undefined) return undefined;
     const metadata = { ...current.metadata, annotations: { ...current.metadata.annotations, ...annotations } };
     return { method: 'PUT', path: `${path}/${ROOT_CA}`, body: { ...current, metadata, data } };

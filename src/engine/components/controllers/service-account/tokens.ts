@@ -47,18 +47,22 @@ export const tokenController: Controller = {
     if (!isSuccess(answer)) return answer.status === 404 ? { calls: [deleteCall(secret)] } : { retry: errorOf(answer) };
     const account = answer.body as KubernetesObject;
     const isItsOwn = [undefined, account.metadata.uid].includes(secret.metadata.annotations?.[UID]);
-    return { calls: [isItsOwn ? replacing(filled(secret, account)) : deleteCall(secret)] };
+    return { calls: [isItsOwn ? replacing(filled(secret, account, context.config.rootCa)) : deleteCall(secret)] };
   },
 };
 
-function filled(secret: Secret, { metadata: { namespace = '', name, uid = '' } }: KubernetesObject): Secret {
+function filled(
+  secret: Secret,
+  { metadata: { namespace = '', name, uid = '' } }: KubernetesObject,
+  rootCa = ROOT_CA_BUNDLE,
+): Secret {
   const { metadata } = secret;
   const token = tokenOf(
     { iss: 'kubernetes/serviceaccount', sub: `system:serviceaccount:${namespace}:${name}` },
     metadata.uid ?? '',
   );
   const made = {
-    'ca.crt': encodeBase64(ROOT_CA_BUNDLE),
+    'ca.crt': encodeBase64(rootCa),
     namespace: encodeBase64(namespace),
     token: encodeBase64(token),
   };
