@@ -155,6 +155,32 @@ describe('Ingress behind MetalLB', () => {
     run('kubectl delete ingress ports');
   });
 
+  it('limits the rate and the addresses of clients, and names each annotation without effect', () => {
+    const annotate = (...pairs: string[]): void => {
+      run(
+        `kubectl annotate --overwrite ingress limited ${pairs.map((pair) => `nginx.ingress.kubernetes.io/${pair}`).join(' ')}`,
+      );
+      cluster.advance(2_000);
+    };
+    const statuses = (): string =>
+      run(`for i in 1 2 3 4; do curl -s -o /dev/null -w '%{http_code} ' -H 'Host: limited.test' ${ADDRESS}; done`);
+    run("kubectl create ingress limited --class nginx --rule 'limited.test/*=v1:80'");
+    annotate('limit-rpm=1', 'limit-burst-multiplier=2', 'limit-connections=1', 'limit-rps=many', 'canary-weight=5');
+    expect(statuses()).toBe('200 200 200 503');
+    cluster.advance(60_000);
+    expect(statuses()).toBe('200 503 503 503');
+    annotate('limit-whitelist=0.0.0.0/0');
+    expect(statuses()).toBe('200 200 200 200');
+    annotate('whitelist-source-range=192.0.2.0/24');
+    expect(statuses()).toBe('403 403 403 403');
+    const log = run('kubectl -n ingress-nginx logs deploy/ingress-nginx-controller');
+    expect(log).toMatch(/limiting requests, excess: [\d.]+ by zone "default_limited_/);
+    expect(log).toContain('limit-connections is not modelled');
+    expect(log).toContain('limit-rps has no effect with the value "many"');
+    expect(log).toContain('canary-weight has no effect on an Ingress that is not a canary');
+    run('kubectl delete ingress limited');
+  });
+
   it('redirects to TLS, serves the certificate, rewrites and logs', () => {
     const rules = "--rule 'shop.test/store(/|$)(.*)*=v1:80,tls=shop' --rule 'other.test/*=nope:80,tls=none'";
     run(

@@ -16,18 +16,13 @@ import { byHostname } from '../../os/network/http-proxy/matching.ts';
 import { upstreamName } from '../../os/network/http-proxy/software.ts';
 import type { ProxyBackend, ProxyConfig, ProxyRule, VirtualServer } from '../../os/network/proxy-config.ts';
 import { pem } from '../../os/node/credentials.ts';
-import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { annotation, ignoredAnnotations, limitsOf } from './annotations.ts';
 import type { IngressNginxState } from './state.ts';
 
-const PREFIX = 'nginx.ingress.kubernetes.io/';
-const MODELLED =
-  /^(rewrite-target|use-regex|(force-)?ssl-redirect|app-root|(permanent|temporal)-redirect|upstream-vhost|canary(-weight(-total)?|-by-header(-value)?)?)$/;
 const FAKE_CERTIFICATE = pem(
   'CERTIFICATE',
   'O=Acme Co,CN=Kubernetes Ingress Controller Fake Certificate\nDNS:ingress.local',
 );
-
-const annotation = ({ metadata }: Ingress, name: string): string | undefined => metadata.annotations?.[PREFIX + name];
 
 /** Why an Ingress is not this controller's business. Source: internal/ingress/controller/store (GetIngressClass) */
 export function whyIgnored({ client, config }: IngressNginxState, { metadata, spec }: Ingress): string | undefined {
@@ -76,11 +71,8 @@ export function translate(state: IngressNginxState): { config: ProxyConfig; warn
     state,
     ingresses,
     canaries: all.filter(isCanary).flatMap(locationsOf),
-    warnings: new Set<string>(),
+    warnings: new Set(all.flatMap(ignoredAnnotations)),
   };
-  for (const name of all.flatMap(({ metadata }) => Object.keys(metadata.annotations ?? {})))
-    if (name.startsWith(PREFIX) && !MODELLED.test(name.slice(PREFIX.length)))
-      translation.warnings.add(`${OWN_PREFIX}the annotation ${name} is not modelled, and has no effect`);
   const hosts = new Set(['', ...ingresses.flatMap(({ spec }) => (spec?.rules ?? []).map(({ host = '' }) => host))]);
   const servers = [...hosts].flatMap((host) => serversFor(translation, host)).sort(byHostname);
   return { config: { software: 'ingress-nginx', servers }, warnings: [...translation.warnings] };
@@ -183,12 +175,17 @@ function pathMatch({ path = '/', pathType }: HTTPIngressPath, usesRegex: boolean
 
 function rulesFor(translation: Translation, { ingress, host, path }: Location, usesRegex: boolean): ProxyRule[] {
   const backend = backendOf(translation, ingress, path.backend);
-  const [target, hostname] = [annotation(ingress, 'rewrite-target'), annotation(ingress, 'upstream-vhost')];
-  const [permanent, temporal] = [annotation(ingress, 'permanent-redirect'), annotation(ingress, 'temporal-redirect')];
-  const location = temporal ?? permanent;
+  const target = annotation(ingress, 'rewrite-target');
+  const hostname = annotation(ingress, 'upstream-vhost');
+  const temporal = annotation(ingress, 'temporal-redirect');
+  const location = temporal ?? annotation(ingress, 'permanent-redirect');
   const rule: ProxyRule = {
     source: `Ingress/${ingress.metadata.namespace}/${ingress.metadata.name}`,
-    ...{ name: upstreamName(backend), hostname: '', match: { path: pathMatch(path, usesRegex) }, backends: [backend] },
+    name: upstreamName(backend),
+    hostname: '',
+    match: { path: pathMatch(path, usesRegex) },
+    backends: [backend],
+    ...limitsOf(ingress),
     filters: hostname ? [{ type: 'URLRewrite', urlRewrite: { hostname } }] : [],
     ...(target && target !== path.path && { rewriteTarget: target }),
     ...(location && { redirect: { status: temporal ? 302 : 301, location } }),
@@ -203,7 +200,8 @@ function rulesFor(translation: Translation, { ingress, host, path }: Location, u
 function withCanary(rule: ProxyRule, main: ProxyBackend, canary: Ingress, backend: ProxyBackend): ProxyRule[] {
   const total = Number(annotation(canary, 'canary-weight-total')) || 100;
   const weight = Math.min(total, Math.max(0, Number(annotation(canary, 'canary-weight')) || 0));
-  const [name, value] = [annotation(canary, 'canary-by-header'), annotation(canary, 'canary-by-header-value')];
+  const name = annotation(canary, 'canary-by-header');
+  const value = annotation(canary, 'canary-by-header-value');
   const byHeader = (wanted: string, to: ProxyBackend): ProxyRule[] =>
     name ? [{ ...rule, match: { ...rule.match, headers: [{ name, value: wanted }] }, backends: [to] }] : [];
   return [

@@ -56,14 +56,14 @@ export function answerAsProxy(
     return isManaged ? { status: proxy ? 200 : 503, body: '' } : undefined;
   }
   const requests = (row.requests ?? 0) + 1;
-  if (!upstream) state.containers.set(row.id, { ...row, requests });
-  const answer = part('routing').answer(
+  const { excess, ...answer } = part('routing').answer(
     config,
-    request,
+    row.excess ? { ...request, excess: row.excess } : request,
     upstream?.turn ?? hash32(String(requests) + row.id),
     at,
     upstream,
   );
-  if (answer.log) appendLog(state, row.id, at, [answer.log]);
+  if (!upstream) state.containers.set(row.id, { ...row, requests, ...(excess && { excess }) });
+  if (answer.log) appendLog(state, row.id, at, answer.log.split('\n'));
   return answer;
 }

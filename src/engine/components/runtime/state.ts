@@ -16,7 +16,7 @@ import type {
   WriteVolume,
 } from '../../os/cri/messages.ts';
 import type { ConfigureProxy, ConnectAnswer } from '../../os/network/messages.ts';
-import type { ProxyConfig } from '../../os/network/proxy-config.ts';
+import type { ProxyConfig, RequestExcess } from '../../os/network/proxy-config.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import type { MachineResponse } from '../../os/node/machine-requests.ts';
 import type { Disk } from '../../os/shell/disk.ts';
@@ -64,6 +64,8 @@ export interface Container {
   readonly assumed?: readonly string[];
   /** How many requests it has answered, where its answers depend on that. */
   readonly requests?: number;
+  /** Of a proxy with rate limits. */
+  readonly excess?: RequestExcess;
   /** What its servers remember between requests, by their command lines. */
   readonly remembered?: Readonly<Record<string, unknown>>;
   /** The memory that its unfinished requests take. */

@@ -43,7 +43,26 @@ export interface ProxyRule {
   readonly redirect?: { readonly status: number; readonly location: string };
   readonly backends: readonly ProxyBackend[];
   readonly timeoutMs?: number;
+  /** How often each client may ask, unless its address is in one of the `unlimited` ranges. */
+  readonly rates?: readonly RateLimit[];
+  readonly unlimited?: readonly string[];
+  /** Ranges of addresses. A client must be in one that is `allowed`, if there are any, and in none that is `denied`. */
+  readonly allowed?: readonly string[];
+  readonly denied?: readonly string[];
 }
+
+export interface RateLimit {
+  /** The rules of one zone count a client's requests together. */
+  readonly zone: string;
+  readonly perSecond: number;
+  /** How many requests a client may be ahead of that rate. */
+  readonly burst: number;
+}
+
+/** By zone and client: how many `requests` it was ahead `at` its last one, and when that has drained. */
+export type RequestExcess = Readonly<
+  Record<string, { readonly requests: number; readonly at: number; readonly forgetAt: number }>
+>;
 
 export interface ProxyBackend {
   /** `namespace/name`. */
@@ -60,6 +79,8 @@ export interface ProxyRequest extends Partial<HttpRequest> {
   readonly path: string;
   readonly port: number;
   readonly client?: string;
+  /** What this replica of the proxy has counted so far. */
+  readonly excess?: RequestExcess | undefined;
 }
 
 export interface ProxyAnswer {
@@ -70,8 +91,10 @@ export interface ProxyAnswer {
   readonly failure?: Failure;
   /** The `source` of the rule that has matched; empty if none has. */
   readonly route?: string;
-  /** Its line in the access log. */
+  /** Its lines in the error log and the access log. */
   readonly log?: string;
+  /** The new counts, if the request was counted. */
+  readonly excess?: RequestExcess;
 }
 
 /** What the engine needs of the part that has the controllers and their proxies. */

@@ -1,3 +1,4 @@
+import { cidrContains } from '../../../../model/api/cidr.ts';
 import { mix } from '../../../kernel/random.ts';
 import {
   CERTIFICATE_HEADER,
@@ -7,15 +8,24 @@ import {
   NO_ANSWER,
   NOT_TLS,
 } from '../../shell/network.ts';
-import type { ProxyAnswer, ProxyBackend, ProxyConfig, ProxyRequest, VirtualServer } from '../proxy-config.ts';
+import type {
+  ProxyAnswer,
+  ProxyBackend,
+  ProxyConfig,
+  ProxyRequest,
+  ProxyRule,
+  VirtualServer,
+} from '../proxy-config.ts';
 import { isValidFor, objectionTo, readCertificate } from './certificates.ts';
 import { modified, redirectOf, rewritten } from './filters.ts';
 import { ruleFor, serverFor } from './matching.ts';
-import { type Exchange, type LocalReply, SOFTWARE } from './software.ts';
+import { admit } from './rate-limits.ts';
+import { clientOf, type Exchange, type LocalReply, SOFTWARE } from './software.ts';
 
 /** So long a proxy waits for a connection to a pod, and by default for its answer. */
 const CONNECT_MS = 5_000;
-const [NGINX_MS, ENVOY_MS] = [60_000, 15_000];
+const NGINX_MS = 60_000;
+const ENVOY_MS = 15_000;
 /** A request that has been passed on so often goes in a circle. */
 const HOPS_MAX = 10;
 
@@ -45,7 +55,10 @@ export function answer(
   const exchange: Exchange = { request, at, id: idOf(turn) };
   const server = serverFor(config, port, request.host);
   const isMisdirected = tls && server && server !== greeted && config.software !== 'ingress-nginx';
-  const made = isMisdirected ? local(config, exchange, 'misdirected') : route(config, server, exchange, turn, upstream);
+  const routed = isMisdirected
+    ? local(config, exchange, 'misdirected')
+    : route(config, server, exchange, turn, upstream);
+  const made = exchange.excess ? { ...routed, excess: exchange.excess } : routed;
   if (made.forward) return made;
   const headers = { ...made.headers, ...(certificate && { [CERTIFICATE_HEADER]: describe(certificate) }) };
   // The requests of users are too many for a log.
@@ -96,6 +109,8 @@ function route(
       ...local(config, exchange, 'redirect', redirect.status),
       headers: { Location: redirect.location },
     });
+  const refusal = upstream === undefined ? refusalOf(rule, exchange) : undefined;
+  if (refusal) return local(config, exchange, refusal);
   exchange.address = addresses?.[Math.floor(mix(turn + 1) * addresses.length)];
   if (upstream !== undefined)
     return 'status' in upstream && upstream.status !== NO_ANSWER
@@ -125,6 +140,23 @@ function route(
     body: '',
     forward: { for: 'http', url, request: onward, timeoutMs, connectMs: CONNECT_MS, turn },
   };
+}
+
+/** Why the rule turns this client away. NGINX counts the request before it looks at the lists of addresses. */
+function refusalOf({ rates, unlimited, allowed, denied }: ProxyRule, exchange: Exchange): LocalReply | undefined {
+  const client = clientOf(exchange.request);
+  const isIn = (ranges: readonly string[] = []): boolean => ranges.some((range) => cidrContains(range, client));
+  if (rates && !isIn(unlimited)) {
+    const admission = admit(rates, client, exchange.request.excess ?? {}, exchange.at);
+    if ('exceeded' in admission) {
+      exchange.error = `limiting requests, excess: ${admission.by.toFixed(3)} by zone "${admission.exceeded.zone}"`;
+      return 'too-often';
+    }
+    exchange.excess = admission.excess;
+  }
+  if (!isIn(denied) && (allowed === undefined || isIn(allowed))) return undefined;
+  exchange.error = 'access forbidden by rule';
+  return 'forbidden';
 }
 
 /** `chance` is in [0, 1). Undefined if no backend has a weight. */

@@ -2,7 +2,7 @@
 import { toRFC3339Micro } from '../../../api/time.ts';
 import { formatDate } from '../../shell/date.ts';
 import { type Headers, statusLine } from '../../shell/network.ts';
-import type { ProxyBackend, ProxyConfig, ProxyRequest, ProxyRule } from '../proxy-config.ts';
+import type { ProxyBackend, ProxyConfig, ProxyRequest, ProxyRule, RequestExcess } from '../proxy-config.ts';
 
 /** Why a proxy answers by itself. */
 export type LocalReply =
@@ -12,7 +12,9 @@ export type LocalReply =
   | 'refused'
   | 'timeout'
   | 'misdirected'
-  | 'redirect';
+  | 'redirect'
+  | 'too-often'
+  | 'forbidden';
 
 /** One request with what the proxy has made of it. */
 export interface Exchange {
@@ -23,6 +25,9 @@ export interface Exchange {
   backend?: ProxyBackend;
   address?: string;
   local?: LocalReply;
+  excess?: RequestExcess;
+  /** For the error log: why the client was turned away. */
+  error?: string;
 }
 
 interface Software {
@@ -34,7 +39,7 @@ interface Software {
   logLine(exchange: Exchange, status: number, bytes: number): string;
 }
 
-const clientOf = ({ client = '' }: ProxyRequest): string => client.split(':')[0] as string;
+export const clientOf = ({ client = '' }: ProxyRequest): string => client.split(':')[0] as string;
 const hostOf = ({ headers, host }: ProxyRequest): string => headers?.host ?? host;
 
 const ENVOY_REPLIES: Readonly<
@@ -52,6 +57,8 @@ const ENVOY_REPLIES: Readonly<
   timeout: [504, 'upstream request timeout', 'UT', 'response_timeout'],
   misdirected: [421, '', '-', 'direct_response'],
   redirect: [302, '', '-', 'direct_response'],
+  'too-often': [429, 'local_rate_limited', 'RL', 'local_rate_limited'],
+  forbidden: [403, 'RBAC: access denied', '-', 'rbac_access_denied'],
 };
 
 const envoy: Software = {
@@ -81,8 +88,15 @@ const envoy: Software = {
 };
 
 const NGINX_STATUS: Readonly<Record<LocalReply, number>> = {
-  ...{ 'no-rule': 404, 'invalid-backend': 500, 'no-endpoints': 503, refused: 502, timeout: 504 },
-  ...{ misdirected: 421, redirect: 302 },
+  'no-rule': 404,
+  'invalid-backend': 500,
+  'no-endpoints': 503,
+  refused: 502,
+  timeout: 504,
+  misdirected: 421,
+  redirect: 302,
+  'too-often': 503,
+  forbidden: 403,
 };
 const NGINX_TITLES: Readonly<Record<number, string>> = {
   503: '503 Service Temporarily Unavailable',
@@ -132,7 +146,10 @@ const ingressNginx: Software = {
     const canary = chosen === rule?.name ? '' : (chosen ?? '');
     // The model does not time its proxies.
     const upstream = address === undefined ? '- - - -' : `${address} ${bytes} 0.001 ${status}`;
-    return `${nginx.logLine(exchange, status, bytes)} ${length} 0.001 [${rule?.name ?? 'upstream-default-backend'}] [${canary}] ${upstream} ${id}`;
+    const error = exchange.error
+      ? `${formatDate(exchange.at, '%Y/%m/%d %T')} [error] 28#28: *1 ${exchange.error}, client: ${clientOf(request)}, request: "${lines[0]}", host: "${hostOf(request)}"\n`
+      : '';
+    return `${error}${nginx.logLine(exchange, status, bytes)} ${length} 0.001 [${rule?.name ?? 'upstream-default-backend'}] [${canary}] ${upstream} ${id}`;
   },
 };
 
