@@ -29,6 +29,8 @@ export interface RuleFacts {
   'rule-refuses': { service: string };
   /** `far`: pods on other machines do not count; `source`: not from that address. */
   'rule-drops': { service?: string; because: 'far' | 'source' | 'unallocated' | 'other' };
+  /** A rule or a policy that belongs to no Service rejects or drops the packet. */
+  'rule-stops': { isRefused: boolean };
   'rule-accepts': object;
   'rule-leads': { chain: string };
 }

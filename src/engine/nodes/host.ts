@@ -3,7 +3,7 @@ import type { MachineState } from '../components/machine/state.ts';
 import { appendLog, filledIn } from '../components/runtime/logs.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { type Body, hostOf, type Message } from '../kernel/types.ts';
+import { type Address, type Body, hostOf, type Message } from '../kernel/types.ts';
 import { isAdministered, type MachineNews } from '../os/node/administration.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { nodeFiles } from '../os/node/node-files.ts';
@@ -75,6 +75,17 @@ function hasAdministeredNode(kernel: Kernel): boolean {
   return false;
 }
 
+/** A process that starts restores its own rules, and a machine that starts has lost those that cut connections. */
+function concernsEditedRules(kernel: Kernel, to: Address): boolean {
+  if (/^(kubelet|kindnet)@/.test(to))
+    return kernel.state<MachineState>(`machine@${hostOf(to)}`)?.editedRules !== undefined;
+  return to.startsWith('machine@') && cutsByRules(kernel, hostOf(to)).length > 0;
+}
+
+/** The ids of the disturbances by which a machine's edited rules cut connections to the API server. */
+export const cutsByRules = ({ disturbances }: Kernel, host: string): string[] =>
+  [...(disturbances?.active.keys() ?? [])].filter((id) => id.startsWith(`rules/${host}/`));
+
 /** Whether a node's operating system has to act on a message that has just been delivered (watch.ts). */
 export function concernsAdministration(kernel: Kernel, { from, to, body }: Message): boolean {
   switch (body.type) {
@@ -82,8 +93,11 @@ export function concernsAdministration(kernel: Kernel, { from, to, body }: Messa
     case 'etcdDeadline':
     case 'etcdctlTimeout':
     case 'reboot':
+    case 'rulesEdited':
+    case 'checkRules':
       return true;
     case 'start':
+      if (concernsEditedRules(kernel, to)) return true;
       return /^(etcd|apiserver)@/.test(to) && hasAdministeredNode(kernel);
     case 'connectionRefused':
       if (to.startsWith('kubelet@')) return Host.named(kernel, hostOf(to))?.isAdministered === true;

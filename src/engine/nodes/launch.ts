@@ -14,6 +14,7 @@ import { Flags, ignoredLine, StartError } from '../os/node/flags.ts';
 import { API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, ETCD_FLAGS, SCHEDULER_FLAGS } from '../os/node/known-flags.ts';
 import type { Settings, Start } from '../os/node/start.ts';
 import { usualManifests } from '../os/node/usual-manifests.ts';
+import { launchProxy } from './launch-proxy.ts';
 
 const PARTS: Readonly<Record<string, { readonly flags: string; read(start: Start): Settings }>> = {
   etcd: { flags: ETCD_FLAGS, read: etcd },
@@ -39,6 +40,7 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
   const { program, image } = container;
   const { component = '' } = program;
   if (standsInFor(image)) return networkAddOn(runtime, container);
+  if (component === 'kube-proxy') return proxy(runtime, container, env);
   const part = PARTS[component];
   if (part === undefined) return undefined;
   const podOf = ({ podSandboxId }: Container) => runtime.sandboxes.get(podSandboxId)?.config.name;
@@ -78,6 +80,16 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
     // A kubelet that was away while the manifest changed has left the earlier container running.
     const effects = others.flatMap((other) => finish(runtime, other, 0, env));
     return { program: running, config: { ...config, version: /:(v[\d.]+)/.exec(image)?.[1] }, effects };
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    return failure(runtime, container, error, log, env);
+  }
+}
+
+function proxy(runtime: ContainerdState, container: Container, env: Env): Launched {
+  const log: string[] = [];
+  try {
+    return launchProxy(runtime, container, env, log);
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     return failure(runtime, container, error, log, env);

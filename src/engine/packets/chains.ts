@@ -13,7 +13,7 @@ export type TableName = ToldRule['table'];
 
 /** A rule at its place, with all fields present and nothing left to look up: packets meet millions of them. */
 export interface Line
-  extends Pick<Rule, 'protocol' | 'numgen' | 'matches' | 'jump' | 'mark' | 'bit' | 'isFullyRandom'> {
+  extends Pick<Rule, 'protocol' | 'numgen' | 'matches' | 'jump' | 'mark' | 'bit' | 'isFullyRandom' | 'isGoto'> {
   /** The rule after it in its chain. */
   readonly below: Line | undefined;
   readonly range: Range | undefined;
@@ -129,20 +129,20 @@ const isSettled = (one: Condition): boolean =>
 
 /** Texts of the source are compared by identity, computed ones letter by letter. */
 const PROTOCOLS = ['tcp', 'udp'];
-const TARGETS = new Set(['ACCEPT', 'DROP', 'REJECT', 'RETURN', 'MARK', 'MASQUERADE', 'DNAT']);
+export const TARGETS = new Set(['ACCEPT', 'DROP', 'REJECT', 'RETURN', 'MARK', 'MASQUERADE', 'DNAT']);
 
-function lineOf(
+export function lineOf(
   table: TableName,
   chain: string,
   rule: Rule,
   numberOf: (chain: string) => number,
   below: Line | undefined,
 ): Line {
-  const fact = Object.freeze(rule.nft?.fact ?? meaningOf(chain, rule));
+  const fact = Object.freeze((rule.written ?? rule.nft)?.fact ?? meaningOf(chain, rule));
   const text = ruleText(chain, rule);
   const told = Object.freeze({ table, chain, text, fact });
   const ofPort = rule.matches?.find((one) => one.match === 'port');
-  const { protocol = ofPort?.protocol, numgen, jump, mark, bit, isFullyRandom } = rule;
+  const { protocol = ofPort?.protocol, numgen, jump, mark, bit, isFullyRandom, isGoto } = rule;
   const matches = rule.matches?.filter((one) => !isSettled(one));
   const [toAddress = '', toPort = 0] = rule.to?.split(':') ?? [];
   return {
@@ -164,6 +164,7 @@ function lineOf(
     mark,
     bit,
     isFullyRandom,
+    isGoto,
   };
 }
 

@@ -17,7 +17,13 @@ export interface FilterHost extends CniPart {
 
 export type Verdict = 'ACCEPT' | 'DROP' | 'REJECT';
 
-type Hook = 'PREROUTING' | 'INPUT' | 'FORWARD' | 'OUTPUT' | 'POSTROUTING' | `${'PREROUTING' | 'OUTPUT'}-PRE-DNAT`;
+export type Hook =
+  | 'PREROUTING'
+  | 'INPUT'
+  | 'FORWARD'
+  | 'OUTPUT'
+  | 'POSTROUTING'
+  | `${'PREROUTING' | 'OUTPUT'}-PRE-DNAT`;
 
 /** The first packet of a connection on its way through the filter of one machine: the later ones go as it went. */
 export class Passage {
@@ -32,18 +38,18 @@ export class Passage {
   /** The addresses of the packet, as numbers. */
   private readonly source: number;
   private destination: number;
-  private mark = 0;
+  mark = 0;
   /** What was drawn last. */
   private chance = 0;
-  private readonly host: FilterHost;
+  readonly host: FilterHost;
   private readonly chains: Chains;
 
-  constructor(host: FilterHost, filter: PacketFilter | null, packet: Packet) {
+  constructor(host: FilterHost, filter: PacketFilter | null, packet: Packet, chains = chainsFor(filter, host, packet)) {
     this.host = host;
     this.packet = packet;
     this.source = addressBits(packet.source);
     this.destination = addressBits(packet.destination);
-    this.chains = chainsFor(filter, host, packet);
+    this.chains = chains;
   }
 
   /** Goes through a built-in chain and those that it leads to; whoever comes to its end is let through. */
@@ -52,7 +58,7 @@ export class Passage {
     return (chain !== undefined && this.follow(chain)) || 'ACCEPT';
   }
 
-  private follow(chain: number): Verdict | undefined {
+  protected follow(chain: number): Verdict | undefined {
     for (let line = this.chains.lines[chain]; line !== undefined; line = line.below) {
       if (!this.meets(line)) continue;
       const { met, next, jump } = line;
@@ -70,6 +76,7 @@ export class Passage {
       if (verdict !== undefined) return verdict;
       // A chain that had nothing to say to the packet is not worth telling of.
       if (next !== undefined && this.matches.length === before) this.matches.pop();
+      if (line.isGoto) return undefined;
     }
     return undefined;
   }
@@ -82,14 +89,14 @@ export class Passage {
         return jump;
       case 'MARK':
         if (rule.mark === 'set') this.mark |= bitOf(rule);
-        else this.mark &= ~bitOf(rule);
+        else this.mark ^= bitOf(rule);
         return undefined;
       case 'MASQUERADE':
         this.isMasqueraded = true;
         this.isFullyRandom = rule.isFullyRandom === true;
         return 'ACCEPT';
       default:
-        this.packet = { ...this.packet, destination: rule.toAddress, port: rule.toPort };
+        this.packet = { ...this.packet, destination: rule.toAddress, port: rule.toPort || this.packet.port };
         this.destination = rule.toBits;
         this.isTranslated = true;
         return 'ACCEPT';
@@ -127,6 +134,8 @@ export class Passage {
         return ((this.mark & bitOf(condition)) !== 0) !== (condition.not === true);
       case 'addrtype':
         return this.host.isLocal(condition.side === 'dst' ? destination : source) !== (condition.not === true);
+      case 'test':
+        return condition.holds(this);
       case 'multiport':
         return condition.dport === port;
       case 'conntrack': {
@@ -143,4 +152,4 @@ export class Passage {
 }
 
 /** The bit of a packet's mark that is meant: kube-proxy's, unless another is named. */
-const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : 0x2000);
+const bitOf = ({ bit }: Pick<Rule, 'bit'>): number => (bit === undefined ? 0x4000 : Number(bit));

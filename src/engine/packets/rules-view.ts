@@ -1,25 +1,41 @@
 import type { NodeRules, PortView, WayIn } from '../../model/network/node-rules.ts';
 import { routesOf } from '../components/cloud/operations.ts';
-import { iptablesSave, portLines } from '../components/kube-proxy/iptables-save.ts';
+import { portLines } from '../components/kube-proxy/iptables-save.ts';
 import { nftList } from '../components/kube-proxy/nftables-table.ts';
 import { fragmentsOf, rulesFor } from '../components/kube-proxy/port-rules.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { part } from '../kernel/parts.ts';
 import type { PortFragment } from '../os/network/fragments.ts';
 import type { PacketFilter } from '../os/network/packet-filter.ts';
 import { routeText } from '../os/network/routes.ts';
 import { cloudOf } from './cloud-network.ts';
-import { cniChains } from './cni-rules.ts';
-import { networkOf } from './machine-network.ts';
+import { iptablesTextOf } from './iptables-text.ts';
+import { type MachineNetwork, networkOf } from './machine-network.ts';
+
+declare module '../os/node/administration.ts' {
+  interface Administration {
+    /** Empty unless kube-proxy is in the mode nftables. */
+    editedNftText(machine: MachineNetwork): string;
+  }
+}
 
 /** The packet filter and the routes of a machine, for the Rules panel. */
 export function viewRules(kernel: Kernel, node: string): NodeRules {
-  const { state, runtime, podSubnet } = networkOf(kernel, node);
+  const machine = networkOf(kernel, node);
+  const { state } = machine;
   const filter = state?.packetFilter ?? null;
   const cloud = cloudOf(kernel);
+  const at = state?.packetFilterAt ?? 0;
+  const lost = state?.editedRules?.lost ?? [];
+  const fragments = filter
+    ? fragmentsOf(filter).filter(({ port }) => !lost.includes(port.name.split(':')[0] as string))
+    : [];
   return {
     mode: filter?.config.mode ?? 'iptables',
-    text: nftList(filter) || iptablesSave(filter, state?.packetFilterAt ?? 0, true, cniChains(runtime, podSubnet)),
-    ports: filter ? fragmentsOf(filter).map((fragment) => viewPort(fragment, filter)) : [],
+    text:
+      (state?.editedRules ? part('administration').editedNftText(machine) : nftList(filter)) ||
+      iptablesTextOf(machine, at),
+    ports: filter ? fragments.map((fragment) => viewPort(fragment, filter)) : [],
     routes: cloud
       ? routesOf(cloud).map(({ name, machine }) => `${name} via ${machine}`)
       : [...(state?.routes.values() ?? [])].map(routeText).sort(),

@@ -55,7 +55,10 @@ export function serverAt(
   const apiServer = own === network.address && port === API_PORT && kernel.processes.get(`apiserver@${machine}`);
   if (apiServer) return `${API_SERVER} ${apiServer.startedAt} ${port}`;
   const proxy = own === network.address ? kernel.processes.get(`kube-proxy@${machine}`) : undefined;
-  if (proxy === undefined || healthOfProxy(fullState(kernel, proxy) as KubeProxyState, port, kernel.now) === undefined)
+  if (
+    proxy === undefined ||
+    healthOfProxy(fullState(kernel, proxy) as KubeProxyState, port, kernel.now, isLoopback) === undefined
+  )
     return undefined;
   return `${PROXY} ${proxy.startedAt} ${port}`;
 }
@@ -127,6 +130,7 @@ export function answerOf(
           fullState(kernel, kernel.processes.get(`kube-proxy@${machine}`) as Process) as KubeProxyState,
           request.port,
           kernel.now,
+          true,
         );
   const runtime = networkOf(kernel, machine).runtime as ContainerdState;
   const row = id === API_SERVER ? undefined : runtime.containers.get(id);

@@ -4,6 +4,7 @@ import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { dropsNewConnection } from '../components/runtime/connection-table.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { onceForEach } from '../kernel/once-for-each.ts';
+import { part } from '../kernel/parts.ts';
 import { WORLD_ADDRESS } from '../os/network/outside-names.ts';
 import { passCloud } from './cloud-network.ts';
 import { Passage } from './filter.ts';
@@ -12,6 +13,13 @@ import { forbiddenBy } from './policies.ts';
 import type { Site } from './site.ts';
 import { track } from './tracking.ts';
 import { crossing } from './wires.ts';
+
+declare module '../os/node/administration.ts' {
+  interface Administration {
+    /** For a machine whose rules somebody has edited. */
+    editedPassage(machine: MachineNetwork, packet: Packet): Passage;
+  }
+}
 
 /** A packet goes over so many machines at most: routes may lead in a circle. */
 const MAX_MACHINES = 8;
@@ -70,7 +78,10 @@ function pass(site: Site, machine: MachineNetwork, packet: Packet, isOwn: boolea
   const { name, tracker } = machine;
   if (tracker !== undefined && dropsNewConnection(tracker, kernel.now, kernel.wallNow(name)))
     return { goes: packet, matches: [], obstacle: { because: 'table-full', machine: name } };
-  const passage = new Passage(machine, machine.state?.packetFilter ?? null, packet);
+  const { state } = machine;
+  const passage = state?.editedRules
+    ? part('administration').editedPassage(machine, packet)
+    : new Passage(machine, state?.packetFilter ?? null, packet);
   const passed = throughHooks(site, machine, passage, isOwn);
   machine.count(passage.counted);
   // An entry is kept only for a packet that has passed the filter.

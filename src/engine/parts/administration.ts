@@ -5,10 +5,15 @@ import { syncStaticPods } from '../components/kubelet/startup/manifest-files.ts'
 import { parseResolvConf } from '../components/kubelet/startup/resolv-conf.ts';
 import { writeNetworkConfig } from '../components/runtime/network-config.ts';
 import type { Parts } from '../kernel/parts.ts';
+import { keepRules } from '../nodes/keep-rules.ts';
 import { launch } from '../nodes/launch.ts';
+import { checkProxyFile } from '../nodes/launch-proxy.ts';
 import { changeMachines } from '../nodes/machines.ts';
 import { startKubelet } from '../nodes/start-kubelet.ts';
 import { delivered } from '../nodes/watch.ts';
+import { editedIptablesText, editedNftText } from '../packets/edited/current.ts';
+import { editedPassage } from '../packets/edited/passage.ts';
+import { syncEditedRules, withoutProxyRules } from '../packets/edited/proxy-sync.ts';
 import { kubeadm } from '../programs/kubeadm/index.ts';
 import { answerKubeadm } from '../programs/kubeadm/orders.ts';
 import { endMemberCommand } from '../programs/node-tools/etcd-members.ts';
@@ -28,7 +33,14 @@ export default {
   ...{ acceptRequest, admissionPlugins, changeMachines, launch, openData },
   ...{ startKubelet, syncStaticPods, writeNetworkConfig },
   parseResolvConf,
+  checkProxyFile,
+  editedIptablesText,
+  editedNftText,
+  editedPassage,
+  syncEditedRules,
+  withoutProxyRules,
   delivered(site, message) {
+    if (keepRules(site.kernel, message)) return;
     delivered(site, message);
     if (!message.to.startsWith('machine@')) return;
     if (message.body.type === 'reboot') restartMachine(site.kernel, message);

@@ -40,7 +40,7 @@ export const programs: Installed = {
       () => part('administration').programs,
       `crictl etcd etcdctl etcdutl iptables iptables-save journalctl nft systemctl df free nproc kubelet reboot service
       ifconfig ip pgrep pidof ps shutdown apt apt-get apt-cache apt-mark dpkg sysctl swapoff swapon modprobe lsmod
-      lsb_release gpg apt-key containerd conntrack dmesg`,
+      lsb_release gpg apt-key containerd conntrack dmesg iptables-restore`,
     ),
   },
 };

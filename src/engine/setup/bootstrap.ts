@@ -11,12 +11,10 @@ import { Heartbeats } from '../kernel/heartbeats.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { part } from '../kernel/parts.ts';
 import type { Definitions } from '../kernel/types.ts';
-import { conntrackConfigOf } from '../os/network/conntrack.ts';
 import { dnsAddress } from '../os/network/machine-names.ts';
 import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
 import { LAPTOP, type MachineLayout } from './machines.ts';
-import { proxyModeOf } from './options.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -108,9 +106,10 @@ export function takeShortcuts(kernel: Kernel, interruptedAt: number | null = ker
 /** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */
 function installed({ server, podSubnet, serviceSubnet }: MachineLayout, options: ClusterOptions): KubernetesObject[] {
   const dnsIP = dnsAddress(serviceSubnet);
+  const endpoint = `${server.split('@')[1]}:6443`;
   return [
-    ...addons(podSubnet, dnsIP, proxyModeOf(options), conntrackConfigOf(options.proxyConfig)),
-    ...configMaps({ endpoint: `${server.split('@')[1]}:6443`, podSubnet, serviceSubnet, dnsIP }),
+    ...addons(podSubnet, dnsIP, { endpoint, config: options.proxyConfig }),
+    ...configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }),
     ...(options.profile === 'cloud' ? [] : localPathAddon()),
   ];
 }

@@ -70,7 +70,7 @@ export function checkOptions(options: ClusterOptions): void {
 }
 
 /** How kube-proxy is asked to write its rules. */
-export const proxyModeOf = ({ proxyConfig }: ClusterOptions): string =>
+const proxyModeOf = ({ proxyConfig }: ClusterOptions): string =>
   (proxyConfig as { mode?: string } | undefined)?.mode || 'iptables';
 
 function checkProxyMode(mode: string): void {

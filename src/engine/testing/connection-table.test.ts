@@ -114,7 +114,7 @@ describe('the connection table of a node', () => {
     };
     onNode(`sysctl -w ${MAX}=500000`);
     expect(restart()).toBe('131072');
-    run(`kubectl -n kube-system patch cm kube-proxy -p '{"data":{"config.conf":"conntrack: {min: 900000}"}}'`);
+    run("kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/min: null/min: 900000/' | kubectl replace -f -");
     expect(restart()).toBe('900000');
   });
 

@@ -1,23 +1,32 @@
 import { toRFC3339 } from '../../api/time.ts';
 import { serviceFragments } from '../../os/network/fragments.ts';
-import { isCurrent, type KubeProxyState } from './state.ts';
+import { isCurrent, type KubeProxyState, type Listener } from './state.ts';
 
 interface HttpAnswer {
   readonly status: number;
   readonly body: string;
 }
 
-/** `healthzBindAddress` of kube-proxy. */
-export const HEALTHZ_PORT = 10_256;
+const USUAL_HEALTHZ: Listener = { port: 10_256, isLocal: false };
+
+/** Where it serves /healthz; null if nowhere. */
+export const healthzOf = ({ healthz = USUAL_HEALTHZ }: KubeProxyState): Listener | null => healthz;
 
 /**
  * What kube-proxy answers to load balancers on a port of its machine; undefined when it does not listen there. The port
  * of a Service tells how many of its pods run here, shutting down ones not counted.
  * Source: kubernetes/pkg/proxy/healthcheck/service_health.go, proxy_health.go.
  */
-export function healthOfProxy(state: KubeProxyState, port: number, now: number): HttpAnswer | undefined {
+export function healthOfProxy(
+  state: KubeProxyState,
+  port: number,
+  now: number,
+  isLoopback = false,
+): HttpAnswer | undefined {
   const isHealthy = isCurrent(state, now);
-  if (port === HEALTHZ_PORT) {
+  const healthz = healthzOf(state);
+  if (port === healthz?.port) {
+    if (healthz.isLocal && !isLoopback) return undefined;
     const currentTime = toRFC3339(now);
     const lastUpdated = isHealthy ? currentTime : toRFC3339(state.queuedAt);
     const { nodeEligible } = state;

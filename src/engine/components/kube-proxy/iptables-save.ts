@@ -51,17 +51,8 @@ export function iptablesSave(
   return saveText(nodeTables(rules, { config, node, proxy, kubelet, cni }), dateText(now));
 }
 
-/** The same of the mangle table: no rules, only chains whose absence would tell that somebody has flushed it. */
-export function mangleSave(filter: PacketFilter | null, now: number): string {
-  const empty = (name: string): Chain => ({ name, rules: [] });
-  const ofProxy = filter !== null && filter.config.mode !== 'nftables' ? ['KUBE-PROXY-CANARY'] : [];
-  const builtin = ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'].map(empty);
-  const chains = ['KUBE-IPTABLES-HINT', 'KUBE-KUBELET-CANARY', ...ofProxy].map(empty);
-  return saveText([{ name: 'mangle', builtin, chains }], dateText(now));
-}
-
 /** As C's asctime. */
-const dateText = (now: number): string => formatDate(now, '%a %b %e %T %Y');
+export const dateText = (now: number): string => formatDate(now, '%a %b %e %T %Y');
 
 /** Text of the tables as `iptables-save` prints it; `date` as in `Thu Jan  1 00:00:00 2026`. */
 export function saveText(tables: readonly Table<string>[], date: string): string {
@@ -88,6 +79,7 @@ export function portLines(rules: PortRules, config = DEFAULT_RULE_CONFIG): reado
 
 /** One rule as iptables-save prints it, or one of nftables behind the name of its chain or map. */
 export function ruleText(chain: string, rule: Rule): string {
+  if (rule.written) return rule.written.text;
   if (rule.nft) return `${chain}: ${rule.nft.text}`;
   let text = `-A ${chain}`;
   if (rule.source) text += ` -s ${withMask(rule.source)}`;
@@ -124,6 +116,8 @@ function matchText(match: Match): string {
       return match.dport === undefined ? match.protocol : `${match.protocol} --dport ${match.dport}`;
     case 'multiport':
       return `multiport --dports ${match.dport}`;
+    case 'test':
+      throw new Error('a rule with such a condition has its own text');
   }
 }
 

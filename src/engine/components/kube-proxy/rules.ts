@@ -1,3 +1,4 @@
+import type { Packet } from '../../../model/network/packet.ts';
 import type { RuleFact } from '../../../words/facts.ts';
 import { isExternallyAccessible, type PortFragment } from '../../os/network/fragments.ts';
 import type { RuleConfig } from '../../os/network/packet-filter.ts';
@@ -27,6 +28,10 @@ export interface Rule {
   readonly notSources?: readonly string[];
   /** Of nftables: one number below `mod` is drawn for a row of rules, and this is the one for `is`. */
   readonly numgen?: { readonly mod: number; readonly is: number };
+  /** It does not come back from the chain that it jumps to. */
+  readonly isGoto?: boolean;
+  /** Of a rule that was read from its text: that text with the name of the chain, and what the rule means. */
+  readonly written?: { readonly text: string; readonly fact?: RuleFact | undefined };
   readonly nft?: { readonly text: string; readonly fact?: RuleFact };
 }
 
@@ -38,10 +43,22 @@ export type Match =
   | { readonly match: 'statistic'; readonly oneIn: number }
   | { readonly match: 'recent'; readonly list: string; readonly seconds?: number }
   | { readonly match: 'port'; readonly protocol: string; readonly dport?: number }
-  | { readonly match: 'multiport'; readonly dport: number };
+  | { readonly match: 'multiport'; readonly dport: number }
+  /** Any other condition of a rule that was read from its text. */
+  | { readonly match: 'test'; holds(seen: SeenPacket): boolean };
+
+/** What a condition can know about a packet. */
+export interface SeenPacket {
+  readonly packet: Packet;
+  readonly mark: number;
+  readonly isTranslated: boolean;
+  /** It answers the first packet of a connection. */
+  readonly isReply?: boolean;
+  readonly host: { isLocal(address: string): boolean; podAt?(address: string): string | undefined };
+}
 
 /** Of a packet's mark; absent: kube-proxy's own. */
-export type Bit = '0x2000';
+export type Bit = `0x${string}`;
 
 export interface Chain {
   readonly name: string;

@@ -1,8 +1,11 @@
 import type { EndpointSlice } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { type ClientState, newClient, newRecorder, type Recorder } from '../../api/client/index.ts';
+import type { Credentials } from '../../api/client/messages.ts';
+import { durationMs } from '../../api/go-duration.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
+import type { ConntrackConfig } from '../../os/network/conntrack.ts';
 import type { ProxyNode } from '../../os/network/fragments.ts';
 import type { RuleConfig, ServiceRules } from '../../os/network/packet-filter.ts';
 import { LABEL_SERVICE_PROXY_NAME } from '../../os/network/service-ports.ts';
@@ -15,12 +18,25 @@ export interface KubeProxyConfig {
   readonly serviceCIDR?: string;
   /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1). */
   readonly config?: object;
+  /** The next three are absent unless it has read its files. */
+  readonly user?: string;
+  readonly credentials?: Credentials;
+  readonly healthz?: Listener | null;
+}
+
+/** Where one of its HTTP servers listens. */
+export interface Listener {
+  readonly port: number;
+  /** Only on 127.0.0.1. */
+  readonly isLocal: boolean;
 }
 
 /** Fields of KubeProxyConfiguration that are followed. */
-interface ProxyConfiguration {
+export interface ProxyConfiguration {
   readonly mode?: string;
   readonly clusterCIDR?: string;
+  readonly detectLocalMode?: string;
+  readonly conntrack?: ConntrackConfig;
   readonly nodePortAddresses?: readonly string[];
   readonly nftables?: ProxyConfiguration['iptables'];
   readonly iptables?: {
@@ -56,10 +72,17 @@ export interface SyncChange {
 export interface KubeProxyState {
   readonly client: ClientState;
   readonly recorder: Recorder;
-  readonly rules: RuleConfig;
+  rules: RuleConfig;
+  /** It recognises pods by the range of its own node, and not by that of the cluster. */
+  readonly detectsByNode?: true;
+  /** Absent: the default address. Null: it does not listen. */
+  readonly healthz?: Listener | null;
+  /** When it last logged that it cannot list its node. */
+  complainedAt?: number;
   readonly nodeName: string;
   readonly nodeIP: string;
   readonly minSyncMs: number;
+  /** `syncPeriod`: how soon a failed sync is repeated, and how often it looks for its canary chain. */
   readonly retryMs: number;
   /** Mode that was asked for; ipvs is not modelled, and gets the rules of iptables. */
   readonly mode: string;
@@ -108,13 +131,14 @@ export function serviceKeyOf({ metadata }: Pick<EndpointSlice, 'metadata'>): str
 }
 
 export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
-  const { server, nodeName, nodeIP } = process;
+  const { server, nodeName, nodeIP, credentials, healthz } = process;
+  const { user = 'system:serviceaccount:kube-system:kube-proxy' } = process;
   const given = (process.config ?? {}) as ProxyConfiguration;
   const isNft = given.mode === 'nftables';
   const ofMode = isNft ? given.nftables : given.iptables;
   // Source: kubernetes/cmd/kube-proxy/app/server.go (the selectors of its informers).
   const labelSelector = `!${LABEL_HEADLESS},!${LABEL_SERVICE_PROXY_NAME}`;
-  const client = newClient(server, 'system:serviceaccount:kube-system:kube-proxy', 'kube-proxy', {
+  const informers = {
     services: { path: '/api/v1/services', query: { labelSelector }, table: newServices },
     endpointslices: {
       path: '/apis/discovery.k8s.io/v1/endpointslices',
@@ -122,9 +146,11 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
       table: newSlices,
     },
     nodes: { path: '/api/v1/nodes', query: { fieldSelector: `metadata.name=${nodeName}` }, table: newNodes },
-  });
+  };
   return {
-    client,
+    client: newClient(server, user, 'kube-proxy', informers, credentials),
+    ...(healthz !== undefined && { healthz }),
+    ...(given.detectLocalMode === 'NodeCIDR' && { detectsByNode: true }),
     recorder: newRecorder('kube-proxy', nodeName),
     rules: {
       clusterCIDR: given.clusterCIDR ?? process.clusterCIDR,
@@ -135,8 +161,8 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
     },
     nodeName,
     nodeIP,
-    minSyncMs: durationMs(ofMode?.minSyncPeriod, MIN_SYNC_MS),
-    retryMs: durationMs(ofMode?.syncPeriod, SYNC_PERIOD_MS),
+    minSyncMs: durationMs(ofMode?.minSyncPeriod ?? '') || MIN_SYNC_MS,
+    retryMs: durationMs(ofMode?.syncPeriod ?? '') || SYNC_PERIOD_MS,
     mode: given.mode || 'iptables',
     zone: '',
     nodeEligible: true,
@@ -160,19 +186,6 @@ export function nodeOf({ nodeName, nodeIP, zone }: KubeProxyState): ProxyNode {
   return { name: nodeName, ip: nodeIP, zone };
 }
 
-/** /healthz fails when a change waits longer than this. Source: kubernetes/pkg/proxy/healthcheck/proxy_health.go */
-const HEALTHY_MS = 60_000;
-
-/** Whether no change waits too long for its rules. */
-export const isCurrent = ({ queuedAt }: KubeProxyState, now: number): boolean =>
-  queuedAt === 0 || now - queuedAt <= HEALTHY_MS;
-
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-
-function durationMs(text: string | undefined, fallback: number): number {
-  if (!text) return fallback;
-  let ms = 0;
-  for (const [, number, unit] of text.matchAll(/([\d.]+)(ms|s|m|h)/g))
-    ms += Number(number) * (UNITS[unit as string] as number);
-  return ms > 0 ? ms : fallback;
-}
+/** /healthz fails when a change waits longer than two sync periods. Source: pkg/proxy/healthcheck/proxy_health.go */
+export const isCurrent = ({ queuedAt, retryMs }: KubeProxyState, now: number): boolean =>
+  queuedAt === 0 || now - queuedAt <= 2 * retryMs;

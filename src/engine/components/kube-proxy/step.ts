@@ -1,12 +1,23 @@
-import type { EndpointSlice, Node, Service } from '../../../model/api/generated/types.ts';
+import type { EndpointSlice, Node, Service, Status } from '../../../model/api/generated/types.ts';
 import type { KubeProxyView } from '../../../model/views/node.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../../api/client/index.ts';
 import { extended } from '../../api/share.ts';
-import { type Body, type Effect, type Env, type Message, type Step, send, timer } from '../../kernel/types.ts';
+import {
+  type Body,
+  type Effect,
+  type Env,
+  hostOf,
+  log,
+  type Message,
+  type Step,
+  send,
+  timer,
+} from '../../kernel/types.ts';
 import { type ProxyNode, serviceFragments } from '../../os/network/fragments.ts';
 import type { HealthCheck, HealthChecked } from '../../os/network/messages.ts';
 import type { RuleChange, ServiceRules } from '../../os/network/packet-filter.ts';
 import { endpointCount, servicePorts } from '../../os/network/service-ports.ts';
+import type { IptablesRestored } from '../machine/messages.ts';
 import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
 import { rulesFor } from './port-rules.ts';
@@ -28,7 +39,10 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
     case 'start':
       return [...startInformers(state.client, env), ...started(state, env), fullTimer()];
     case 'iptablesRestored':
-      return restored(state, message, env);
+      return restored(state, body, env);
+    case 'canaryDeleted':
+      state.needFullSync = true;
+      return schedule(state, env);
     case 'healthCheck':
       return tellHealth(state, { ...message, body }, env);
     case 'timer': {
@@ -43,7 +57,13 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
   }
   const received = receive(state.client, message, env);
   if (!received) return [];
-  if (received.deltas.length === 0) return received.effects;
+  if (received.deltas.length === 0) {
+    const startsFromFiles = state.healthz !== undefined && state.syncs === 0;
+    // With a wrong name for its node, the last of its lists may be empty.
+    return startsFromFiles
+      ? [...received.effects, ...complaint(state, message, env), ...schedule(state, env)]
+      : received.effects;
+  }
   let changed = false;
   for (const delta of received.deltas) changed = observe(state, delta, message, env) || changed;
   return changed ? [...received.effects, ...schedule(state, env)] : received.effects;
@@ -54,6 +74,23 @@ function tellHealth(state: KubeProxyState, { from, body: { port } }: Message<Hea
   if (status === undefined) return [];
   const answer: HealthChecked = { type: 'healthChecked', port, status };
   return [send(from, answer)];
+}
+
+const COMPLAINT_MS = 30_000;
+
+/** Says in its log why the API server that its kubeconfig names does not give it its node. */
+function complaint(state: KubeProxyState, { body }: Message, env: Env): Effect[] {
+  const { server, credentials } = state.client;
+  const address = `${credentials?.host ?? hostOf(server)}:${Math.abs(credentials?.port ?? 6443)}`;
+  const isRefused = body.type === 'connectionRefused';
+  if (!isRefused && !(body.type === 'apiResponse' && body.status >= 400)) return [];
+  if (state.complainedAt !== undefined && env.now - state.complainedAt < COMPLAINT_MS) return [];
+  state.complainedAt = env.now;
+  const unreachable = (credentials?.port ?? 0) < 0 ? 'no route to host' : 'connection refused';
+  const why = isRefused
+    ? `Get "https://${address}/api/v1/nodes": dial tcp ${address}: connect: ${unreachable}`
+    : (body.body as Status).message;
+  return [log(`{klogError} reflector.go:204] "Failed to watch" err=${JSON.stringify(`failed to list: ${why}`)}`)];
 }
 
 function fullTimer(): Effect {
@@ -98,7 +135,11 @@ function observeNode(state: KubeProxyState, { type, object }: Delta): boolean {
     type !== 'delete' &&
     node.metadata?.deletionTimestamp === undefined &&
     !(node.spec?.taints ?? []).some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');
-  if (zone === state.zone) return !state.syncs && hasSynced(state.client);
+  const clusterCIDR = node.spec?.podCIDR ?? '';
+  if (state.detectsByNode && clusterCIDR !== state.rules.clusterCIDR) {
+    state.rules = { ...state.rules, clusterCIDR };
+    state.needFullSync = true;
+  } else if (zone === state.zone) return !state.syncs && hasSynced(state.client);
   state.zone = zone;
   state.needFullSync = true;
   return true;
@@ -179,13 +220,27 @@ function rulesOf(state: KubeProxyState, key: string): ServiceRules | undefined {
 const countEndpoints = (rules: ServiceRules | null | undefined): number =>
   rules ? endpointCount(rules.service, rules.slices) : 0;
 
-function restored(state: KubeProxyState, message: Message, env: Env): Effect[] {
-  if (message.body.requestId !== state.restoring) return [];
+function restored(state: KubeProxyState, { requestId, error }: IptablesRestored, env: Env): Effect[] {
+  if (requestId !== state.restoring) return [];
   state.restoring = 0;
   state.lastSyncAt = env.now;
+  if (error !== undefined) return failed(state, error, env);
   const first = state.changed.firstKey();
   state.queuedAt = first === undefined ? 0 : (state.changed.get(first)?.at ?? 0);
   return state.changed.size > 0 || state.needFullSync ? schedule(state, env) : [];
+}
+
+/** The next sync writes everything. It comes after a sync period, or with the next change. */
+function failed(state: KubeProxyState, error: string, env: Env): Effect[] {
+  const what = state.rules.mode ? 'nftables sync failed' : 'Failed to execute iptables-restore';
+  const lines = [
+    log(`{klogError} proxier.go:1553] "${what}" err=${JSON.stringify(error)}`),
+    log(`{klog} proxier.go:768] "Sync failed" ipFamily="IPv4" retryingTime="${state.retryMs / 1000}s"`),
+  ];
+  state.needFullSync = true;
+  if (state.changed.size > 0) return [...lines, ...schedule(state, env)];
+  state.dueAt = env.now + state.retryMs;
+  return [...lines, timer('sync', state.retryMs)];
 }
 
 /** What the inspector shows: how current the rules are, and what the last sync changed in them. */

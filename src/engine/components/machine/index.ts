@@ -23,11 +23,11 @@ export const definition: ComponentDefinition<MachineState, never, MachineConfig>
     counters: newCounters(),
   }),
   step,
-  view: ({ booted, services, packetFilter, packetFilterAt, routes, config }): SystemView => ({
+  view: ({ booted, services, packetFilter, packetFilterAt, editedRules, routes, config }): SystemView => ({
     booted,
     services: { ...services },
     packetFilterAt,
-    ...(packetFilter && { endpoints: endpointsIn(packetFilter) }),
+    ...(packetFilter && { endpoints: endpointsIn(packetFilter, editedRules?.lost) }),
     ...(routes.size > 0 && { routes: [...routes.values()].map(routeText).sort() }),
     boots: config.boots ?? 1,
   }),

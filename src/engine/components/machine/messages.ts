@@ -24,10 +24,17 @@ export interface IptablesRestored extends BaseBody {
   readonly type: 'iptablesRestored';
   readonly reply: true;
   readonly requestId: number;
+  /** Why nothing was written. That happens only where somebody has edited the rules. */
+  readonly error?: string;
+}
+
+/** `kube-proxy --cleanup` removes the rules of both modes. */
+export interface CleanUpRules extends BaseBody {
+  readonly type: 'cleanUpRules';
 }
 
 declare module '../../kernel/types.ts' {
   interface Bodies {
-    machine: ServiceRequest | IptablesRestore | IptablesRestored;
+    machine: ServiceRequest | IptablesRestore | IptablesRestored | CleanUpRules;
   }
 }

@@ -1,4 +1,5 @@
 import { defineTable, type Table } from '../../kernel/table.ts';
+import type { EditedRules } from '../../os/network/edited-rules.ts';
 import type { PacketFilter, ServiceRules } from '../../os/network/packet-filter.ts';
 import type { NodeRoute } from '../../os/network/routes.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
@@ -15,6 +16,8 @@ export interface MachineState {
   /** The rules in the OS packet filter, as kube-proxy last wrote them; they outlive kube-proxy, not the power. */
   packetFilter: PacketFilter | null;
   packetFilterAt: number;
+  /** Once somebody has edited the rules, packets follow these, and `packetFilter` is only what kube-proxy has meant to write. */
+  editedRules?: EditedRules;
   /** The machine whose rules stand for its own, while their kube-proxies share watches. Read them through `networkOf`. */
   rulesFrom?: string;
   /** The rules that were replaced last, oldest first, so that the view of the node can show before and after. */

@@ -8,6 +8,7 @@ import {
   send,
   timer,
 } from '../../kernel/types.ts';
+import type { EditedRules } from '../../os/network/edited-rules.ts';
 import { type RuleChange, restoreRules } from '../../os/network/packet-filter.ts';
 import { prefixOf } from '../../os/network/routes.ts';
 import { isAdministered } from '../../os/node/administration.ts';
@@ -40,11 +41,18 @@ export const step: Step<MachineState, Body> = (state, message, env) => {
     case 'iptablesRestore': {
       const { requestId, rules } = body;
       if (rules.full === undefined) rememberReplaced(state, rules, env.now);
-      state.packetFilter = restoreRules(state.packetFilter, rules);
+      let error: string | undefined;
+      if (state.editedRules) error = part('administration').syncEditedRules(state, rules);
+      else state.packetFilter = restoreRules(state.packetFilter, rules);
       state.packetFilterAt = env.now;
-      const done: IptablesRestored = { type: 'iptablesRestored', reply: true, requestId };
+      const done: IptablesRestored = { type: 'iptablesRestored', reply: true, requestId, ...(error && { error }) };
       return [send(message.from, done)];
     }
+    case 'cleanUpRules':
+      state.packetFilter = null;
+      state.packetFilterAt = env.now;
+      if (state.editedRules) state.editedRules = part('administration').withoutProxyRules(state.editedRules);
+      return [];
     case 'replaceRoutes':
       for (const route of body.routes) state.routes.set(prefixOf(route.destination), route);
       return [];
@@ -100,6 +108,9 @@ declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Starts the kubelet as its unit and its configuration say. */
     startKubelet(state: MachineState, env: Env): Effect[];
+    /** Writes kube-proxy's change into rules that somebody has edited. Returns the error if that fails. */
+    syncEditedRules(state: MachineState, change: RuleChange): string | undefined;
+    withoutProxyRules(rules: EditedRules): EditedRules;
   }
 }
 

@@ -76,7 +76,12 @@ const ROWS: Record<string, Row> = {
     entrypoint: ['/usr/local/bin/kube-proxy'],
     // Its process answers on the port for health checks.
     ports: [10249],
-    routes: [{ path: '/proxyMode', body: '{proxyMode}' }, ...HEALTH],
+    local: [10249],
+    routes: [
+      { path: '/proxyMode', body: '{proxyMode}' },
+      { path: '/metrics', body: '# orrery: the metrics of kube-proxy are not modelled\n' },
+      ...HEALTH,
+    ],
     component: 'kube-proxy',
     logs: [
       '{klog} server.go:218] "Successfully retrieved NodeIPs" NodeIPs=["{ip}"]',

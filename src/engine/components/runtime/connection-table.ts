@@ -1,5 +1,4 @@
 import { durationMs } from '../../api/go-duration.ts';
-import { parseYaml } from '../../api/yaml.ts';
 import {
   conntrackConfigOf,
   countDrop,
@@ -12,8 +11,7 @@ import {
 } from '../../os/network/conntrack.ts';
 import { addToJournal } from '../../os/node/journal.ts';
 import { putFile } from '../../os/shell/disk.ts';
-import { filesOf } from './files.ts';
-import type { Container, ContainerdState } from './state.ts';
+import type { ContainerdState } from './state.ts';
 
 /** The kernel limits the rate of its message. */
 const LOG_EVERY_MS = 5_000;
@@ -32,10 +30,8 @@ export function dropsNewConnection(state: ContainerdState, now: number, wallNow:
 }
 
 /** kube-proxy sets the table's size each time it starts, whatever somebody has set before. Source: cmd/kube-proxy/app/conntrack.go */
-export function setUpConntrack(state: ContainerdState, proxy: Container): void {
-  const text = filesOf(state, proxy).readFile('/var/lib/kube-proxy/config.conf');
-  const own = text?.includes('conntrack:') ? parseYaml(text).documents[0]?.value : undefined;
-  const config = conntrackConfigOf(own ?? state.config.proxyConfig);
+export function setUpConntrack(state: ContainerdState, proxyConfig = state.config.proxyConfig): void {
+  const config = conntrackConfigOf(proxyConfig);
   const set = (name: string, value: number): void => putFile(state.files, pathOfSetting(name), { text: `${value}\n` });
   const size = sizeFor(config, state.config.cpu);
   if (size !== undefined && size > 0 && size !== tableSize(state)) set('max', size);

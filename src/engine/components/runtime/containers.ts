@@ -34,6 +34,7 @@ import { layerOf } from './node-files.ts';
 import { isOperator, operatorConfigOf, withOwnProcess } from './operators.ts';
 import { chargedBytes } from './processes.ts';
 import { environmentOf } from './programs.ts';
+import { isReconfiguredProxy } from './proxy-start.ts';
 import { hasInstaller, startInstaller } from './run-installers.ts';
 import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
@@ -153,7 +154,8 @@ function run(state: ContainerdState, row: Container, found: Behaviour, env: Env)
   );
   if (program.data) writeData(filesOf(state, row, env.wallNow), program);
   const usual: Container = { ...row, program, state: 'RUNNING', startedAt: env.wallNow, upSince: env.now };
-  const read = isAdministered(state.config, state.files) ? part('administration').launch(state, usual, env) : undefined;
+  const readsFiles = isAdministered(state.config, state.files) || isReconfiguredProxy(state, usual);
+  const read = readsFiles ? part('administration').launch(state, usual, env) : undefined;
   const started = read ? { ...usual, program: read.program } : usual;
   const effects = startProcess(state, started, read?.config);
   if (read?.effects) effects.unshift(...read.effects);
@@ -174,6 +176,8 @@ declare module '../../os/node/administration.ts' {
   interface Administration {
     /** Undefined for a container that is not a part of the cluster. */
     launch(state: ContainerdState, container: Container, env: Env): Launched | undefined;
+    /** Ends a kube-proxy whose configuration file has been written to. */
+    checkProxyFile(state: ContainerdState, container: Container, env: Env): Effect[];
     /** Writes the CNI configuration to its file, for containerd to find it there. */
     writeNetworkConfig(state: ContainerdState, subnet: string, env: Env): void;
   }
@@ -198,7 +202,7 @@ function startProcess(state: ContainerdState, row: Container, flags?: object): E
   else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
   effects.push(...leakLater(row));
   const component = componentOf(state, row);
-  if (program.component === 'kube-proxy') setUpConntrack(state, row);
+  if (program.component === 'kube-proxy') setUpConntrack(state, (flags as { config?: object } | undefined)?.config);
   if (component && startsAnew(state, row))
     effects.push(
       { effect: 'stopProcess', component: component.component },
@@ -247,6 +251,8 @@ export function containerTimer(state: ContainerdState, kind: string, id: string,
       return startInstaller(state, row, env);
     case 'reload':
       return reload(state, row, env);
+    case 'proxy-file':
+      return part('administration').checkProxyFile(state, row, env);
     case 'leak':
       return leak(state, row, env.now);
     case 'oom':

@@ -61,6 +61,8 @@ export interface Image
   readonly release?: string;
   /** The component of the cluster that this image is. */
   readonly component: string | undefined;
+  /** Those of the ports that are bound to 127.0.0.1. */
+  readonly local?: readonly number[];
   /** It listens wherever its configuration says. `ports` are those for its health and its metrics. */
   readonly isProxy?: true;
   /** What `cmd` does is code, which its part has under the image's name (image-programs.ts). */

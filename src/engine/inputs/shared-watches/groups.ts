@@ -1,8 +1,8 @@
 /**
  * In a large cluster, a change that every node's kube-proxy would receive is delivered and applied once. Those in the
  * same state form a group: its leader keeps watching, and the followers end their watches. A follower gets a copy of
- * the leader's Services and its own watches back as soon as anything could set it apart: a fault on its link, the loss
- * of its connection, or its end. It joins again when it has caught up.
+ * the leader's Services and its own watches back as soon as anything could set it apart: a fault on its link, an edit
+ * of its node's rules, the loss of its connection, or its end. It joins again when it has caught up.
  *
  * There is one group for each API server and configuration. Whoever reads a follower's packet filter gets the leader's
  * Services with the follower's own node name and zone (packets/shared-rules.ts), so local traffic policies and topology
@@ -15,13 +15,14 @@
 import { LARGE } from '../../../model/runs/sizes.ts';
 import { watchAgain } from '../../api/client/informer.ts';
 import type { ClientState, InformerState } from '../../api/client/state.ts';
-import { HEALTHZ_PORT, healthOfProxy } from '../../components/kube-proxy/health-ports.ts';
+import { healthOfProxy, healthzOf } from '../../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../../components/kube-proxy/state.ts';
 import { serverBehind } from '../../components/load-balancer/state.ts';
+import type { MachineState } from '../../components/machine/state.ts';
 import { NOTHING } from '../../kernel/disturbances.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { defineTable } from '../../kernel/table.ts';
-import type { Address, Body, Message, Process } from '../../kernel/types.ts';
+import { type Address, type Body, hostOf, type Message, type Process } from '../../kernel/types.ts';
 import { fullState } from '../../packets/shared-rules.ts';
 import { copyRules, dropRules, informersOf, isAhead, isBusy, type Member } from './kube-proxy.ts';
 
@@ -53,7 +54,9 @@ export class SharedWatches {
   /** After each message, its receiver may have lost its watches, or caught up with the others. */
   delivered({ from, to, body }: Message): void {
     if (this.kernel.machines.size <= this.maxMachinesApart || this.kernel.heartbeats === undefined) return;
-    if (body.type === 'healthCheck' && body.port !== HEALTHZ_PORT) this.answerForFollower(to, from, body.port);
+    if (body.type === 'healthCheck') this.answerForFollower(to, from, body.port);
+    const edited = body.type === 'rulesEdited' ? this.memberAt(`kube-proxy@${hostOf(to)}`) : undefined;
+    if (edited !== undefined) this.leave(edited);
     const member = CLIENT_NEWS.has(body.type) ? this.memberAt(to) : undefined;
     if (member === undefined) return;
     const { follows, leads } = member.state.client;
@@ -82,17 +85,19 @@ export class SharedWatches {
   /** A follower does not know the Services, so it cannot answer on their health check ports by itself. */
   private answerForFollower(address: Address, asker: Address, port: number): void {
     const member = this.memberAt(address);
-    if (member?.state.client.follows === undefined) return;
+    if (member?.state.client.follows === undefined || port === healthzOf(member.state)?.port) return;
     const answer = healthOfProxy(fullState(this.kernel, member) as KubeProxyState, port, this.kernel.now);
     if (answer) this.send(member, { type: 'healthChecked', port, status: answer.status }, asker);
   }
 
   private join(member: Member): void {
-    const { client, rules, minSyncMs, mode } = member.state;
+    const { client, rules, minSyncMs, retryMs, mode, healthz } = member.state;
     if (!isWatching(member) || this.isDisturbed(member) || isBusy(member)) return;
     // Each of several API servers can fall behind by itself, so there is a group for each.
     const server = serverBehind(this.kernel, member.address, client.server);
-    const key = JSON.stringify([server, rules, minSyncMs, mode]);
+    // Only one that has read its files has a value for `healthz`, and can differ in the rest.
+    const ofFiles = healthz === undefined ? [] : [healthz, retryMs, client.user];
+    const key = JSON.stringify([server, rules, minSyncMs, mode, ...ofFiles]);
     const leader = this.leaderOf(key);
     if (leader === undefined) client.leads = { key, followers: newFollowers() };
     else if (!isAhead(member, leader)) {
@@ -164,6 +169,7 @@ export class SharedWatches {
 
   private isDisturbed({ address, host, state: { client } }: Member): boolean {
     const { disturbances } = this.kernel;
+    if (this.kernel.state<MachineState>(`machine@${host}`)?.editedRules) return true;
     if (disturbances === null || disturbances.active.size === 0) return false;
     const isSlow = disturbances.slowness(address) + disturbances.slowness(`machine@${host}`) > 0;
     return isSlow || disturbances.wire(address, client.server) !== NOTHING;

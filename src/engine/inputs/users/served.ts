@@ -75,7 +75,9 @@ function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
     podsInRulesOf(service, node) {
       if (!site.kernel.machines.get(node)?.powered) return [];
       const { namespace, name } = splitKey(service);
-      const rules = networkOf(site.kernel, node).state?.packetFilter?.services.get(`${namespace}/${name}`);
+      const { state } = networkOf(site.kernel, node);
+      if (state?.editedRules?.lost.includes(`${namespace}/${name}`)) return [];
+      const rules = state?.packetFilter?.services.get(`${namespace}/${name}`);
       return readyPodsIn(rules?.slices ?? [], namespace);
     },
     rulesFrozenAt: faults.find(({ fault }) => fault.kind === 'kube-proxy-stop')?.since,

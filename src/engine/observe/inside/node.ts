@@ -43,7 +43,7 @@ export function nodeDetails(kernel: Kernel, node: string): NodeDetails | undefin
 export function serviceRules(kernel: Kernel, node: string, service: string): PortTree[] {
   const state = poweredMachine(kernel, node)?.state;
   const filter = state?.packetFilter;
-  if (!filter) return [];
+  if (!filter || state.editedRules?.lost.includes(service)) return [];
   const earlier = [...(state.forDisplay?.values() ?? [])].filter(({ key }) => key === service).reverse();
   return fragmentsOf(filter.services.get(service), filter).map((fragment) => {
     const { name, protocol, affinitySeconds } = fragment.port;

@@ -158,6 +158,8 @@ export class RequestWatch {
 
   /** A request finds no address also when what it asks for does not exist. */
   private causeOf(failure: Failure | undefined): string | undefined {
+    // A rule that belongs to no Service says nothing about ready pods.
+    if (failure?.because === 'rejected' && failure.service === undefined) return 'dropped';
     if (failure?.because !== 'no-address') return causeOfFailure(failure);
     const { kind, namespace, name } = splitKey(failure.name);
     if (this.cluster.get(kind, namespace, name) !== undefined) return failure.because;

@@ -66,13 +66,20 @@ export function restoreRules(old: PacketFilter | null, change: RuleChange): Pack
   return filter.large === change.large ? filter : { ...filter, large: change.large };
 }
 
-/** The addresses that each Service's rules lead to. A Service without rules, such as a headless one, is left out. */
-export function endpointsIn({ services, node }: PacketFilter): Record<string, readonly string[]> {
+/**
+ * The addresses that each Service's rules lead to. A Service without rules, such as a headless one, is left out. The
+ * rules of those that are `lost` lead nowhere.
+ */
+export function endpointsIn(
+  { services, node }: PacketFilter,
+  lost: readonly string[] = [],
+): Record<string, readonly string[]> {
   const endpoints: Record<string, readonly string[]> = {};
   for (const { service, slices } of services.values()) {
     const ports = serviceFragments(service, slices, node);
     const addresses = new Set(ports.flatMap(({ reachable }) => reachable.map(({ ip }) => ip)));
-    if (ports.length > 0) endpoints[`${service.metadata.namespace}/${service.metadata.name}`] = [...addresses];
+    const key = `${service.metadata.namespace}/${service.metadata.name}`;
+    if (ports.length > 0) endpoints[key] = lost.includes(key) ? [] : [...addresses];
   }
   return endpoints;
 }

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { KUBEADM_COREFILE } from '../network/corefile.ts';
 import { COREDNS_IMAGE, KINDNET_IMAGE, KUBERNETES_VERSION } from './manifests.ts';
+import { PROXY_DIRECTORY, type ProxySetup, proxyCommand, proxyFiles } from './proxy-files.ts';
 
 /** Accounts of the node agents and of CoreDNS, and what they may do. Created also where no addon pods are. */
 export function accounts(): KubernetesObject[] {
@@ -51,22 +52,13 @@ const system = (name: string) => ({ name, namespace: 'kube-system' });
  * What kubeadm and kind apply once the API server answers: kube-proxy, CoreDNS and kindnet.
  * Source: cmd/kubeadm/app/phases/addons/{dns,proxy}/manifests.go; kind's pkg/build/nodeimage/const_cni.go
  */
-export function addons(
-  podSubnet: string,
-  dnsIP: string,
-  proxyMode: string,
-  conntrack: object = {},
-): KubernetesObject[] {
-  const settings = Object.entries(conntrack).map(([name, value]) => `  ${name}: ${value}\n`);
-  const table = settings.length > 0 ? `conntrack:\n${settings.join('')}` : '';
+export function addons(podSubnet: string, dnsIP: string, proxy: ProxySetup): KubernetesObject[] {
   const objects: object[] = [
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { ...system('kube-proxy'), labels: { app: 'kube-proxy' } },
-      data: {
-        'config.conf': `apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nclusterCIDR: ${podSubnet}\n${table}mode: ${proxyMode}\n`,
-      },
+      data: proxyFiles(podSubnet, proxy),
     },
     {
       apiVersion: 'v1',
@@ -122,6 +114,16 @@ function binding(name: string, role: string, account: string): object {
   };
 }
 
+/** What a pod needs of its node to run iptables. */
+const NETFILTER_VOLUMES = [
+  { name: 'xtables-lock', hostPath: { path: '/run/xtables.lock', type: 'FileOrCreate' } },
+  { name: 'lib-modules', hostPath: { path: '/lib/modules' } },
+];
+const NETFILTER_MOUNTS = [
+  { name: 'xtables-lock', mountPath: '/run/xtables.lock' },
+  { name: 'lib-modules', mountPath: '/lib/modules', readOnly: true },
+];
+
 function kubeProxy(metadata: object): object {
   const labels = { 'k8s-app': 'kube-proxy' };
   return {
@@ -137,14 +139,10 @@ function kubeProxy(metadata: object): object {
             {
               name: 'kube-proxy',
               image: `registry.k8s.io/kube-proxy:${KUBERNETES_VERSION}`,
-              command: [
-                '/usr/local/bin/kube-proxy',
-                '--config=/var/lib/kube-proxy/config.conf',
-                '--hostname-override=$(NODE_NAME)',
-              ],
+              command: proxyCommand('$(NODE_NAME)'),
               env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
               securityContext: { privileged: true },
-              volumeMounts: [{ name: 'kube-proxy', mountPath: '/var/lib/kube-proxy' }],
+              volumeMounts: [{ name: 'kube-proxy', mountPath: PROXY_DIRECTORY }, ...NETFILTER_MOUNTS],
             },
           ],
           hostNetwork: true,
@@ -152,7 +150,7 @@ function kubeProxy(metadata: object): object {
           priorityClassName: 'system-node-critical',
           serviceAccountName: 'kube-proxy',
           tolerations: [{ operator: 'Exists' }],
-          volumes: [{ name: 'kube-proxy', configMap: { name: 'kube-proxy' } }],
+          volumes: [{ name: 'kube-proxy', configMap: { name: 'kube-proxy' } }, ...NETFILTER_VOLUMES],
         },
       },
       updateStrategy: { type: 'RollingUpdate' },
@@ -182,12 +180,14 @@ function kindnet(metadata: object, podSubnet: string): object {
               ],
               resources: { requests: { cpu: '100m', memory: '50Mi' }, limits: { cpu: '100m', memory: '50Mi' } },
               securityContext: { privileged: false, capabilities: { add: ['NET_RAW', 'NET_ADMIN'] } },
+              volumeMounts: [{ name: 'cni-cfg', mountPath: '/etc/cni/net.d' }, ...NETFILTER_MOUNTS],
             },
           ],
           hostNetwork: true,
           nodeSelector: { 'kubernetes.io/os': 'linux' },
           serviceAccountName: 'kindnet',
           tolerations: [{ operator: 'Exists' }],
+          volumes: [{ name: 'cni-cfg', hostPath: { path: '/etc/cni/net.d' } }, ...NETFILTER_VOLUMES],
         },
       },
     },

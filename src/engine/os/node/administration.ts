@@ -25,9 +25,9 @@ export const isAdministered = (config: { readonly isBare?: true }, disk: Disk): 
 export const SYSTEM_FILES =
   /^\/(etc\/(kubernetes|cni|systemd|default)|usr\/(bin|lib\/systemd)|var\/lib\/(etcd|kubelet\/(?!pods|plugins)))|\/member\//;
 
-/** What the static pods of kubeadm mount. It is there as long as nobody has changed a node's files. */
+/** What the static pods of kubeadm and kindnet mount. It is there as long as nobody has changed a node's files. */
 export const KUBEADM_FILES =
-  /^\/(etc\/kubernetes\/(pki(\/etcd)?|(scheduler|controller-manager)\.conf)|etc\/ssl\/certs|var\/lib\/etcd)$/;
+  /^\/(etc\/kubernetes\/(pki(\/etcd)?|(scheduler|controller-manager)\.conf)|etc\/(ssl\/certs|cni\/net\.d)|var\/lib\/etcd)$/;
 
 export function noteChange(disk: Disk, path: string): void {
   disk.set(CHANGED, { text: `${disk.get(CHANGED)?.text ?? ''}${path}\n` });

@@ -177,7 +177,9 @@ function clusterFiles({
 
 /** The network add-on that kind keeps on its nodes. */
 function kindnetManifest(podSubnet: string): string {
-  const objects = [...accounts(), ...addons(podSubnet, '', '')].filter(({ metadata }) => metadata.name === 'kindnet');
+  const objects = [...accounts(), ...addons(podSubnet, '', { endpoint: '' })].filter(
+    ({ metadata }) => metadata.name === 'kindnet',
+  );
   return objects.map((object) => goYaml(object)).join('---\n');
 }
 

@@ -19,6 +19,8 @@ export interface MachineQueries {
       readonly argv: readonly string[];
       readonly cwd: string;
       readonly env?: Readonly<Record<string, string>>;
+      /** Its standard input, for the tools that read one. */
+      readonly input?: string;
       /** It sees the files of this container, not those of the node. */
       readonly containerId?: string;
     };

@@ -165,7 +165,10 @@ function* uploadConfig(session: Session, settings: Settings): Work {
 function* installAddons(session: Session, settings: Settings, isWanted: (name: string) => boolean): Work {
   yield* session.announce('addons');
   const { podSubnet = '', serviceSubnet } = settings.networking;
-  const text = JSON.stringify([...accounts(), ...addons(podSubnet, dnsAddress(serviceSubnet), 'iptables')]);
+  const text = JSON.stringify([
+    ...accounts(),
+    ...addons(podSubnet, dnsAddress(serviceSubnet), { endpoint: endpointOf(session, settings) }),
+  ]);
   const objects: KubernetesObject[] = JSON.parse(text.replaceAll(KUBERNETES_VERSION, settings.kubernetesVersion));
   for (const [name, title, pattern] of [
     ['coredns', 'CoreDNS', /dns/],

@@ -1,86 +1,172 @@
-import { iptablesSave, mangleSave } from '../../components/kube-proxy/iptables-save.ts';
-import { nftList } from '../../components/kube-proxy/nftables-table.ts';
-import { linesOf, print } from '../../os/shell/tools/io.ts';
-import { readOptions } from '../../os/shell/tools/options.ts';
-import { cniChains } from '../../packets/cni-rules.ts';
-import { networkOf } from '../../packets/machine-network.ts';
-import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
+/** iptables, iptables-save and iptables-restore, with the messages of v1.8.9. */
+import type { EditedRules, IptablesTable } from '../../os/network/edited-rules.ts';
+import { NotModelled } from '../../os/shell/assumptions.ts';
+import { linesOf, print, write } from '../../os/shell/tools/io.ts';
+import { RuleError } from '../../packets/edited/conditions.ts';
+import { usageError, wordsOfRule } from '../../packets/edited/iptables-rule.ts';
+import {
+  chainOf,
+  emptyTables,
+  ensureChain,
+  isInUse,
+  lineOfRule,
+  savedText,
+} from '../../packets/edited/iptables-tables.ts';
+import { FIRST_PACKET_BYTES } from '../../packets/edited/nft-tables.ts';
+import { countersOf, textOf, withRules } from './edit-rules.ts';
+import { changeTable, checkLoops, existingChain, readCommand } from './iptables-commands.ts';
+import { listChains, listRules } from './iptables-list.ts';
+import { fail, type NodeIo } from './tool.ts';
 
-function saved({ kernel, config }: NodeWorld, table: string | undefined): string {
-  const { state, runtime, podSubnet } = networkOf(kernel, config.name);
-  const filter = state?.packetFilter ?? null;
-  const tables = iptablesSave(filter, kernel.now, true, cniChains(runtime, podSubnet)).split(/^(?=# Generated)/m);
-  return [mangleSave(filter, kernel.now), ...tables]
-    .filter((text) => table === undefined || text.includes(`\n*${table}\n`))
-    .join('');
+const VERSION = 'v1.8.9 (nf_tables)';
+
+/** Prints the error of a tool in the form that its exit code has. */
+function reporting(io: NodeIo, tool: string, run: () => number): number {
+  try {
+    return run();
+  } catch (error) {
+    if (!(error instanceof RuleError)) throw error;
+    const { message, code } = error;
+    io.err(code === 1 ? `${tool}: ${message}` : `${tool} ${VERSION}: ${message}`);
+    if (code === 2) return fail(io, `Try \`${tool} -h' or '${tool} --help' for more information.`, code);
+    return code === 3 ? fail(io, 'Perhaps iptables or your kernel needs to be upgraded.', code) : code;
+  }
+}
+
+function tableNamed({ iptables: tables }: EditedRules, name: string): IptablesTable {
+  if (name === 'security') throw new NotModelled('the table security');
+  const table = tables.find((one) => one.name === name);
+  if (table === undefined) throw new RuleError(`table '${name}' does not exist`, 3);
+  return table;
+}
+
+export function iptables(argv: readonly string[], io: NodeIo): number {
+  if (argv[1] === '-V' || argv[1] === '--version') return print(io, [`iptables ${VERSION}`]);
+  return reporting(io, 'iptables', () => {
+    const command = readCommand(argv.slice(1));
+    const counters = countersOf(io);
+    return withRules(io, (rules) => {
+      const table = tableNamed(rules, command.table ?? 'filter');
+      const { verb, chain, switches } = command;
+      if (verb !== 'L' && verb !== 'S' && verb !== 'Z') {
+        changeTable(table, command);
+        checkLoops(table, chain);
+        return 0;
+      }
+      const chains = chain === undefined ? table.chains : [existingChain(table, chain)];
+      if (command.number !== undefined) throw new NotModelled(`the number of a rule after -${verb}`);
+      const countOf = (line: string): number => counters?.get(line) ?? 0;
+      if (verb !== 'Z') return print(io, (verb === 'L' ? listChains : listRules)(table, chains, switches, countOf));
+      for (const one of chains) for (const rule of one.rules) counters?.delete(lineOfRule(one.name, rule));
+      return 0;
+    });
+  });
+}
+
+interface ToolOptions {
+  readonly values: Map<string, string>;
+  readonly operands: string[];
+}
+
+/** `known` gives the long name of each letter. A name that ends in `=` takes a value. */
+function optionsOf([tool, ...words]: readonly string[], known: Readonly<Record<string, string>>): ToolOptions {
+  const options: ToolOptions = { values: new Map(), operands: [] };
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    const [written = '', attached] = word.split('=');
+    if (!/^-./.test(word)) {
+      options.operands.push(word);
+      continue;
+    }
+    const found = Object.entries(known).find(([letter, name]) =>
+      [`-${letter}`, `--${name.replace('=', '')}`].includes(written),
+    );
+    if (found === undefined) throw new NotModelled(`the option ${written} of ${tool}`);
+    if (found[0] === 'w' && /^\d+$/.test(words[0] ?? '')) words.shift();
+    options.values.set(found[0], attached ?? (found[1].endsWith('=') ? (words.shift() ?? '') : ''));
+  }
+  return options;
 }
 
 /** The node's packet filter, whole or one table of it. */
-export const iptablesSaved = (argv: readonly string[], io: NodeIo): number =>
-  print(io, linesOf(saved(io.world, readOptions(argv, 't table').value('t', 'table'))));
-
-/** `iptables -L` and `-S`, made of what `iptables-save` prints. */
-export function iptables(argv: readonly string[], io: NodeIo): number {
-  const node = io.world;
-  const options = readOptions(argv, 't table');
-  if (!options.has('L', 'list', 'S', 'list-rules')) throw only('-L and -S: kube-proxy alone writes rules');
-  const text = saved(node, options.value('t', 'table') ?? 'filter');
-  const [wanted] = options.operands;
-  const chains = [...text.matchAll(/^:(\S+) (\S+)/gm)].filter(([, name]) => wanted === undefined || name === wanted);
-  if (wanted !== undefined && chains.length === 0) return fail(io, 'iptables: No chain/target/match by that name.');
-  const rules = text.split('\n').filter((line) => line.startsWith('-A '));
-  const rulesOf = (chain = ''): string[] => rules.filter((rule) => rule.startsWith(`-A ${chain} `));
-  if (options.has('S', 'list-rules'))
-    return print(io, [
-      ...chains.map(([, name, policy]) => (policy === '-' ? `-N ${name}` : `-P ${name} ${policy}`)),
-      ...chains.flatMap(([, name]) => rulesOf(name)),
-    ]);
-  const numbered = (line: string, i: number): string =>
-    (options.has('line-numbers') ? String(i || 'num').padEnd(5) : '') + line;
-  const blocks = chains.flatMap(([, name, policy]) => [
-    '',
-    `Chain ${name} (${policy === '-' ? `${rules.filter((rule) => rule.endsWith(`-j ${name}`)).length} references` : `policy ${policy}`})`,
-    ...[TITLES, ...rulesOf(name).map((rule) => listed(rule, options.has('n', 'numeric')))].map(numbered),
-  ]);
-  return print(io, blocks.slice(1));
+export function iptablesSaved(argv: readonly string[], io: NodeIo): number {
+  const { values, operands } = optionsOf(argv, { t: 'table=', c: 'counters', f: 'file=' });
+  if (operands.length > 0) return fail(io, 'Unknown arguments found on commandline');
+  const counterOf = (line: string): string => {
+    const count = countersOf(io)?.get(line) ?? 0;
+    return values.has('c') ? `[${count}:${count * FIRST_PACKET_BYTES}] ` : '';
+  };
+  return reporting(io, 'iptables-save', () => {
+    const name = values.get('t');
+    const tables = withRules(io, (rules) =>
+      name ? [tableNamed(rules, name)] : rules.iptables.filter((table) => table.name !== 'raw' || isInUse(table)),
+    );
+    const text = savedText(tables, io.world.now, counterOf);
+    const file = values.get('f');
+    if (file === undefined) return print(io, linesOf(text));
+    write(io, file, text);
+    return 0;
+  });
 }
 
-const TITLES = 'target     prot opt source               destination         ';
-const PROTOCOLS: Readonly<Record<string, string>> = { all: '0', tcp: '6', udp: '17', sctp: '132' };
-
-/** How `-L` words what `-S` gives as options. */
-const WORDINGS: readonly (readonly [RegExp, string])[] = [
-  [/^-A \S+|( !)? -[sdpj] \S+| -m conntrack/g, ''],
-  [/-m comment --comment "(.*?)"/, '/* $1 */'],
-  [/-m addrtype/, 'ADDRTYPE match'],
-  [/-m mark (! )?--mark/, 'mark match $1'],
-  [/--dport /, 'dpt:'],
-  [/--to-destination /, 'to:'],
-  [/--set-xmark (\w+)\/0x0\b/, 'MARK xor $1'],
-  [/--set-xmark (\w+)\/\w+/, 'MARK or $1'],
-  [/ +(-m |--)?/g, ' '],
-];
-
-function listed(rule: string, isNumeric: boolean): string {
-  const given = (flag: string): string | undefined =>
-    new RegExp(` (!?) ?-${flag} (\\S+)`).exec(rule)?.slice(1).join('');
-  const address = (flag: string): string =>
-    (given(flag)?.replace('/32', '') ?? (isNumeric ? '0.0.0.0/0' : 'anywhere')).padEnd(20);
-  const protocol = given('p') ?? 'all';
-  const rest = WORDINGS.reduce((text, [pattern, wording]) => text.replace(pattern, wording), rule);
-  return `${(given('j') ?? '').padEnd(9)}  ${((isNumeric && PROTOCOLS[protocol]) || protocol).padEnd(4)} --  ${address('s')} ${address('d')}${rest}`;
+export function iptablesRestore(argv: readonly string[], io: NodeIo): number {
+  const { values, operands } = optionsOf(argv, { n: 'noflush', t: 'test', T: 'table=', w: 'wait' });
+  if (operands.length > 1) return fail(io, 'Unknown arguments found on commandline');
+  const lines = linesOf(textOf(io, operands[0]));
+  return reporting(io, 'iptables-restore', () => {
+    // Each table is a transaction of its own, so those before a mistake are restored.
+    for (let at = 0; at < lines.length; ) {
+      const from = at;
+      at = withRules(io, (rules) => restoreTable(rules, lines, from, values), values.has('t'));
+    }
+    return 0;
+  });
 }
 
-/** `nft list`: kube-proxy's table, whole or one chain, map or set of it. */
-export function nft(argv: readonly string[], io: NodeIo): number {
-  const { kernel, config } = io.world;
-  const [verb, what = '', ...names] = readOptions(argv, '').operands;
-  if (verb !== 'list') throw only('list: kube-proxy alone writes rules');
-  const text = nftList(networkOf(kernel, config.name).state?.packetFilter ?? null);
-  if (what === 'ruleset') return print(io, linesOf(text));
-  if (what === 'tables') return print(io, text === '' ? [] : ['table ip kube-proxy']);
-  const [table, name] = names.filter((word) => word !== 'ip');
-  const block = text.match(/^\t\w.*\{\n[\s\S]*?^\t\}\n/gm)?.find((one) => one.startsWith(`\t${what} ${name} {`));
-  const out = what === 'table' ? text : block && `table ip kube-proxy {\n${block}}\n`;
-  return out && table === 'kube-proxy' ? print(io, linesOf(out)) : fail(io, 'Error: No such file or directory');
+/** Applies the lines up to the next COMMIT, and returns the index of the line after it. */
+function restoreTable(
+  rules: EditedRules,
+  lines: readonly string[],
+  from: number,
+  options: Map<string, string>,
+): number {
+  let table: IptablesTable | undefined;
+  for (let at = from; at < lines.length; at++) {
+    const line = (lines[at] as string).trim();
+    if (line === '' || line.startsWith('#')) continue;
+    try {
+      if (table === undefined) table = beginTable(rules, line, options);
+      else if (line !== 'COMMIT') applyLine(table, line);
+      else {
+        checkLoops(table);
+        return at + 1;
+      }
+    } catch (error) {
+      if (!(error instanceof RuleError)) throw error;
+      if (error.code === 2) throw usageError(`${error.message}\nError occurred at line: ${at + 1}`);
+      throw new RuleError(`line ${at + 1} failed${error.message && `: ${error.message}`}`);
+    }
+  }
+  if (table !== undefined) throw new RuleError(`COMMIT expected at line ${lines.length + 1}`);
+  return lines.length;
+}
+
+function beginTable(rules: EditedRules, line: string, options: Map<string, string>): IptablesTable {
+  if (!line.startsWith('*')) throw new RuleError('');
+  const name = line.slice(1);
+  const table = tableNamed(rules, name);
+  const empty = tableNamed({ ...rules, iptables: emptyTables() }, name);
+  // What is written to a table that `--table` leaves out is thrown away.
+  if ((options.get('T') ?? name) !== name) return empty;
+  if (!options.has('n')) table.chains = empty.chains;
+  return table;
+}
+
+function applyLine(table: IptablesTable, line: string): void {
+  const [, name, policy = ''] = /^:(\S+)\s+(\S+)/.exec(line) ?? [];
+  if (name === undefined) {
+    const command = readCommand(wordsOfRule(line.replace(/^\[\d+:\d+\]/, '')));
+    if (command.table !== undefined) throw usageError('The -t option cannot be used in iptables-restore.');
+    changeTable(table, command);
+  } else if (!chainOf(table, name)?.policy) ensureChain(table, name).rules = [];
+  else if (policy !== '-') changeTable(table, readCommand(['-P', name, policy]));
 }

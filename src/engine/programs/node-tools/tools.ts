@@ -15,7 +15,7 @@ import { ROOT } from '../../os/shell/file-system.ts';
 import { runShell } from '../../os/shell/run.ts';
 import { startShell } from '../../os/shell/state.ts';
 import { APART, ERROR_MARK } from '../../os/shell/streams.ts';
-import { print } from '../../os/shell/tools/io.ts';
+import { print, read } from '../../os/shell/tools/io.ts';
 import type { Io, Programs } from '../../os/shell/world.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
@@ -24,8 +24,9 @@ import { devicesOf, routesOf } from './devices.ts';
 import { etcd, etcdctl } from './etcdctl.ts';
 import { etcdutl } from './etcdutl.ts';
 import { type Arrival, filesOn } from './index.ts';
-import { iptables, iptablesSaved, nft } from './iptables.ts';
+import { iptables, iptablesRestore, iptablesSaved } from './iptables.ts';
 import { journalctl } from './journalctl.ts';
+import { nft } from './nft.ts';
 import { systemctl } from './systemd.ts';
 import { type NodeIo, type NodeWorld, only } from './tool.ts';
 
@@ -45,6 +46,7 @@ const SHUTDOWN_MS = 500;
 const PROGRAMS: Programs<NodeWorld> = {
   ...{ crictl, etcd, etcdctl, etcdutl, iptables, 'iptables-save': iptablesSaved, journalctl, nft, systemctl },
   ...{ conntrack: report, df: report, dmesg: report, free: report, nproc: report },
+  'iptables-restore': iptablesRestore,
   kubelet: (argv, io) => {
     const version = versionIn(io.world.readFile('/usr/bin/kubelet'), 'kubelet');
     if (version === undefined) throw new Failure('command not found', 127);
@@ -81,11 +83,17 @@ export const RUN_ON_NODE: Programs<TerminalWorld> = {
   ...{ reboot, shutdown: reboot },
 };
 
+function readsInput([program = '', ...args]: readonly string[]): boolean {
+  if (program.endsWith('iptables-restore')) return true;
+  return program.endsWith('nft') && args.some((word) => word === '-' || word === '/dev/stdin');
+}
+
 function* onNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const { host, wallNow } = io.world;
   const variables = io.env().filter((entry) => entry.startsWith('ETCDCTL_'));
   const env = variables.length > 0 && { env: Object.fromEntries(variables.map((entry) => entry.split(/=(.*)/s, 2))) };
-  const result = yield* askMachine(wallNow, { kind: 'tool', argv, cwd: io.cwd, ...env }, host);
+  const input = readsInput(argv) && { input: read(io) };
+  const result = yield* askMachine(wallNow, { kind: 'tool', argv, cwd: io.cwd, ...env, ...input }, host);
   if (result === undefined) throw new Failure(`${host} does not answer; exit leaves it.`, 255);
   io.out(result.out);
   io.errText(result.err);

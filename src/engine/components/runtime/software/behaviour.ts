@@ -110,7 +110,7 @@ export const LEAST_BYTES = 1_048_576;
 export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Behaviour {
   const { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component } = image;
   const given = { ports, tls, grpc, http, docRoot, startMs, onTerm, memoryBytes, cpuMillis, logs, component };
-  const { routes, isProxy, exitAfterMs, exitCode = 0 } = image;
+  const { routes, local, isProxy, exitAfterMs, exitCode = 0 } = image;
   const kind = exitAfterMs === undefined ? 'serve' : 'exit';
   return {
     kind,
@@ -118,6 +118,7 @@ export function main({ image, argv }: Pick<Launch, 'image' | 'argv'>): Behaviour
     isUnknown: false,
     ...given,
     ...(routes && { routes }),
+    ...(local && { local }),
     ...(isProxy && { isProxy }),
     exitCode,
     afterMs: exitAfterMs ?? 0,
@@ -130,7 +131,7 @@ export function serves(
   ports: readonly number[] = [],
   routes?: readonly Route[],
 ): Behaviour {
-  const { routes: _own, isProxy: _proxy, ...program } = main(launch);
+  const { routes: _own, local: _local, isProxy: _proxy, ...program } = main(launch);
   return {
     ...program,
     kind: 'serve',
