@@ -14,7 +14,6 @@ import { timeOf } from '../api/time.ts';
 import { objectOfEvent } from '../components/apiserver/shortcuts/deferred-events.ts';
 import type { KeyValue } from '../components/etcd/messages.ts';
 import { type EtcdDisk, type EtcdState, keysBelow, type Store } from '../components/etcd/state.ts';
-import { iptablesSave } from '../components/kube-proxy/iptables-save.ts';
 import { assumptionsOf, newestContainer, readLog } from '../components/runtime/logs.ts';
 import type { Container, ContainerdState } from '../components/runtime/state.ts';
 import { schedulingDecision } from '../components/scheduler/index.ts';
@@ -22,7 +21,7 @@ import type { SchedulerState } from '../components/scheduler/state.ts';
 import { FaultError } from '../inputs/faults/catalogue.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Message } from '../kernel/types.ts';
-import { cniChains } from '../packets/cni-rules.ts';
+import { iptablesTextOf } from '../packets/iptables-text.ts';
 import { networkOf } from '../packets/machine-network.ts';
 import { withDeferredEvents, writeOfDeferred } from './deferred-events.ts';
 import { findMessage } from './deferred-messages.ts';
@@ -90,7 +89,11 @@ export class ClusterReader {
   private unwrittenEndpoints(namespace: string | undefined): KubernetesObject[] {
     const servers = this.get('EndpointSlice', 'default', 'kubernetes') as EndpointSlice | undefined;
     const all = servers
-      ? endpointsSoFar(servers, this.list('Service', namespace) as Service[], (of) => this.list('Pod', of) as Pod[])
+      ? endpointsSoFar(
+          servers,
+          this.list('Service', namespace) as Service[],
+          this.list('EndpointSlice', namespace) as EndpointSlice[],
+        )
       : [];
     return all.filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace);
   }
@@ -141,9 +144,7 @@ export class ClusterReader {
   /** The node's packet filter as `iptables-save` prints it; throws a `FaultError` for a machine that does not exist. */
   iptablesSave(node: string): string {
     if (!this.kernel.machines.has(node)) throw new FaultError(`there is no machine named ${node}`);
-    const machine = networkOf(this.kernel, node);
-    const cni = cniChains(machine.runtime, machine.podSubnet);
-    return iptablesSave(machine.state?.packetFilter ?? null, this.kernel.now, true, cni);
+    return iptablesTextOf(networkOf(this.kernel, node), this.kernel.now);
   }
 
   /** Events about an object, oldest first. */

@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterRole, Event, Lease, Node, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { timeOf } from '../api/time.ts';
+import { isConfigured } from '../components/apiserver/flow-control/entry-points.ts';
+import type { ApiServerProcess } from '../components/apiserver/state.ts';
 import type { KubeletState } from '../components/kubelet/state.ts';
 import { createCluster, type SimulatedCluster } from '../index.ts';
 import { servers, service } from './workloads.ts';
@@ -403,6 +405,66 @@ it('a scheduler that may not write Events writes none in a busy cluster either',
   expect(events).not.toContainEqual(expect.objectContaining({ reason: 'Scheduled' }));
 });
 
+describe('objects that are stored only on demand', () => {
+  const base = createCluster({ workers: 1 });
+  const web = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web', labels: { app: 'web' } },
+    spec: { containers: [NGINX] },
+  };
+  base.apply(web);
+  base.run('kubectl expose pod web --port 80');
+  base.advance(20_000);
+  const MANAGER = '/etc/kubernetes/manifests/kube-controller-manager.yaml';
+  const onControlPlane = (command: string): string => `docker exec kind-control-plane ${command}`;
+  const stopManager = onControlPlane(`mv ${MANAGER} /tmp`);
+  const without = (controller: string): string =>
+    onControlPlane(`sed -i 's/--controllers=.*/&,-${controller}-controller/' ${MANAGER}`);
+
+  it.each([
+    [
+      'a Service loses its selector',
+      [`kubectl patch svc web -p '{"spec":{"selector":null}}'`, 'kubectl label pod web app-'],
+      /web +10\./,
+    ],
+    ['a pod leaves while no controller manager runs', [stopManager, 'kubectl label pod web app-'], /web +10\./],
+    ['a Service is deleted while none runs', [stopManager, 'kubectl delete svc web'], /web +10\./],
+    [
+      'a Service is created while none runs',
+      [stopManager, 'kubectl expose pod web --port 80 --name late'],
+      /^(?![\s\S]*late)/,
+    ],
+    ['their controller is turned off', [without('endpoints'), 'kubectl label pod web app-'], /web +10\./],
+    ['that of slices is turned off', [without('endpointslice'), 'kubectl label pod web app-'], /web +<none>/],
+  ])('Endpoints are the same whether or not somebody has looked before %s', (_what, commands, expected) => {
+    const [looked, unseen] = ['endpoints', 'pods'].map((kind) => {
+      const cluster = base.fork();
+      cluster.run(`kubectl get ${kind}`);
+      for (const command of commands) {
+        cluster.run(command);
+        cluster.advance(45_000);
+      }
+      const slices = cluster.list('EndpointSlice', 'default').length;
+      return { slices, endpoints: cluster.run('kubectl get endpoints').text.replace(/ +\S*\d[sm]$/gm, '') };
+    });
+    expect(unseen).toEqual(looked);
+    expect(unseen?.endpoints).toMatch(expected);
+  });
+
+  it('do not turn flow control on by being read, but by being changed', () => {
+    const cluster = base.fork();
+    const isOn = (): boolean =>
+      isConfigured((cluster.kernel.state('apiserver@kind-control-plane') as ApiServerProcess).server);
+    cluster.run('kubectl get flowschemas,prioritylevelconfigurations');
+    expect(isOn()).toBe(false);
+    cluster.run(
+      `kubectl patch prioritylevelconfiguration workload-low -p '{"spec":{"limited":{"nominalConcurrencyShares":1}}}'`,
+    );
+    expect(isOn()).toBe(true);
+  });
+});
+
 describe('the nodes of a large cluster', () => {
   const large = [true, false].map((shortcuts) => {
     const cluster = createCluster({ workers: 66, shortcuts });
@@ -418,6 +480,17 @@ describe('the nodes of a large cluster', () => {
     );
     expect(followers[0]).toBeGreaterThan(60);
     expect(followers[1]).toBe(0);
+  });
+
+  it('do not share rules that somebody has edited', () => {
+    const cluster = (large[0] as SimulatedCluster).fork();
+    cluster.run('docker exec kind-worker9 iptables -t nat -F KUBE-SERVICES');
+    const hasServices = (node: string): boolean =>
+      cluster.iptablesSave(node).includes('kubernetes:https cluster IP" -m tcp --dport 443 -j KUBE-SVC');
+    expect(['kind-worker9', 'kind-worker10'].map(hasServices)).toEqual([false, true]);
+    cluster.apply(service('other'));
+    cluster.advance(3_000);
+    expect(hasServices('kind-worker9')).toBe(true);
   });
 
   it('report their status every five minutes while it is quiet', () => {

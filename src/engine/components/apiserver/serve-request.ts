@@ -1,6 +1,7 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
+import { kinds } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { REVIEWS } from '../../api/kinds/reviews.ts';
 import {
@@ -25,7 +26,7 @@ import { notReady, watchDeadline } from './etcd-trouble.ts';
 import { takeLease, waitForLease } from './event-leases.ts';
 import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
-import { firstEndpoints } from './first-endpoints.ts';
+import { firstEndpoints, leavesEndpoints } from './first-endpoints.ts';
 import { mayCallOut } from './full-api/entry-points.ts';
 import { checkHealth, isHealthPath } from './health.ts';
 import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
@@ -120,18 +121,8 @@ export function serve(
   const handling: Handling = { state, env, from, request, info, user, fresh, attempt, since, warnings, record };
   const deferred = endShortcuts(handling);
   if (deferred) return [...deferred, ...watchDeadline(state)];
-  const unread = resource.isSeldom ? unreadOf(state, resource) : undefined;
-  if (unread?.length) {
-    // etcd answers in order: when it has told its revision, the objects are there.
-    const waiting = { wait: 'list', from, request, since } as const;
-    const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
-    return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
-  }
-  const first =
-    resource.kind === 'Endpoints'
-      ? firstEndpoints(state, user)
-      : IMPLIED.has(resource.plural) && !resource.custom && part('full-api').impliedObjects(state, env, resource);
-  if (first) return [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)];
+  const preparing = prepareKind(handling, resource);
+  if (preparing) return preparing;
   if (verb === 'watch') {
     const opened = openWatch(state, env, from, request, info);
     return Array.isArray(opened)
@@ -142,7 +133,27 @@ export function serve(
     handling,
     mayCallOut(handling) ? part('full-api').handle(handling, handle, progress) : handle(handling),
   );
+  const keeping = leavesEndpoints(handling, result) && prepareKind(handling, kinds.endpoints as Kind);
+  if (keeping) return keeping;
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
+}
+
+/** Reads or writes the objects of a kind that is kept only on demand. The request is handled again when they are there. */
+function prepareKind({ state, env, from, request, since, user }: Handling, kind: Kind): Effect[] | undefined {
+  const unread = kind.isSeldom ? unreadOf(state, kind) : undefined;
+  if (unread?.length) {
+    // etcd answers in order: when it has told its revision, the objects are there.
+    const waiting = { wait: 'list', from, request, since } as const;
+    const question = askEtcd(state, waiting, bodyOf(state, waiting) as object);
+    return [...unread.flatMap((storage) => loadSeldom(state, storage)), ...question, ...watchDeadline(state)];
+  }
+  const first =
+    kind.kind === 'Endpoints'
+      ? firstEndpoints(state, user)
+      : IMPLIED.has(kind.plural) && !kind.custom && part('full-api').impliedObjects(state, env, kind);
+  return first
+    ? [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)]
+    : undefined;
 }
 
 /** What a request needs of what is read only when somebody asks for it. */

@@ -1,5 +1,5 @@
 import { EVENT_TAG } from '../../api/client/events.ts';
-import { hasSynced, receive, startInformers } from '../../api/client/index.ts';
+import { call, hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import {
   electionAnswer,
   electionTimer,
@@ -102,6 +102,7 @@ class Turn {
 
   run(): void {
     this.state.running = true;
+    this.askForEndpoints();
     for (const listed of this.registry.controllers) {
       const own = this.state.controllers[listed.name];
       if (!own) continue;
@@ -109,6 +110,15 @@ class Turn {
       this.withWork.push(controller);
       controller.start?.(own.own, this.context(controller, own));
     }
+  }
+
+  /** The first Endpoints are made from the slices, so they must exist before only one of the two kinds is kept up to date. */
+  private askForEndpoints(): void {
+    const { config, client } = this.state;
+    if (!config.disabled?.some((name) => /^endpoints(lice)?-controller$/.test(name))) return;
+    const what = { method: 'GET', path: '/api/v1/namespaces/default/endpoints/kubernetes' } as const;
+    const user = 'system:serviceaccount:kube-system:endpoint-controller';
+    this.effects.push(...call(client, this.env, what, undefined, { user }));
   }
 
   observe(delta: Delta): void {
@@ -144,7 +154,7 @@ class Turn {
 
   takeAnswer(answer: Answer): void {
     const { state, env, effects } = this;
-    if (answer.tag === EVENT_TAG) return;
+    if (answer.tag === EVENT_TAG || answer.tag === undefined) return;
     if (isElectionAnswer(answer)) {
       const outcome = electionAnswer(state.election, state.client, env, answer);
       effects.push(...outcome.effects);

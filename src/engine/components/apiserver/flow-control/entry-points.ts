@@ -65,8 +65,20 @@ function charge(state: ApiServerState, ms: number, now: number): number {
   return state.recentLoad - now;
 }
 
+/** Whether somebody has changed flow control. The defaults that a mere read has stored do not count. */
 export const isConfigured = ({ config, objects }: ApiServerState): boolean =>
-  config.inflight !== undefined || objects.keysBy('collection', kinds.flowschemas.storage).size > 0;
+  config.inflight !== undefined ||
+  hasChanged(objects, kinds.flowschemas.storage) ||
+  hasChanged(objects, kinds.prioritylevelconfigurations.storage);
+
+const hasChanged = (objects: ApiServerState['objects'], storage: string): boolean =>
+  objects.keysBy('collection', storage).size > 0 &&
+  objects
+    .by('collection', storage)
+    .some(
+      ({ metadata }) =>
+        metadata.generation !== 1 || metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] !== 'true',
+    );
 
 function isCrowded(state: ApiServerState, request: ApiRequest, now: number): boolean {
   if (isConfigured(state) || (isCharged(request) && charge(state, REQUEST_CPU_MS, now) > BACKLOG_MS)) return true;
