@@ -9,7 +9,7 @@ const DNS_ADDRESS = '10.96.0.10';
 
 /** Adds what the dump lacks of a cluster DNS. Its pods fit on any node, so they displace none of the dump's. */
 export function addDns(dump: Dump): void {
-  const addons = part('cluster-copy').addons('', DNS_ADDRESS, '');
+  const addons = part('cluster-copy').addons('', DNS_ADDRESS, { endpoint: '' });
   const service = addons.find(({ kind }) => kind === 'Service') as Service;
   if (!dump.get('Service', 'kube-system', 'kube-dns'))
     dump.add({ ...service, spec: { ...service.spec, clusterIPs: [DNS_ADDRESS] } });
