@@ -24,6 +24,7 @@ import { forgetNetworks } from './packets/machine-network.ts';
 import type { Site } from './packets/site.ts';
 import { resumeProbesOn } from './packets/steady-probes.ts';
 import type { TypedRequest } from './packets/target.ts';
+import type { FaultControls } from './programs/laptop/part.ts';
 import { LAPTOP, type MachineLayout } from './setup/machines.ts';
 
 declare module './os/node/administration.ts' {
@@ -226,9 +227,15 @@ export class ClusterClock extends ClusterQueries {
     if (type === 'machineRequest') {
       // A script can change a node or etcd long after the act that started it.
       this.kernel.heartbeats?.interrupt();
-      this.kernel.visited.add(hostOf(message.to));
+      this.kernel.visited.add(body.host ?? hostOf(message.to));
       const send = (request: TypedRequest): void => this.requestRunner().sendFromTerminal(request, message);
-      part('terminal').answerMachineRequest(this.site, message, send, this.kubectl().laptop);
+      part('terminal').answerMachineRequest(
+        this.site,
+        message,
+        send,
+        this.faultControls(message),
+        this.kubectl().laptop,
+      );
     }
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
     else if (concernsAdministration(this.kernel, message)) part('administration').delivered(this.site, message);
@@ -241,6 +248,15 @@ export class ClusterClock extends ClusterQueries {
     if (this.observers.size > 0) for (const { builder } of this.observers) builder.delivered(message);
     this.calls.delivered(message);
     if (this.commands.size > 0 && hostOf(message.to) === LAPTOP) this.endCommands(message);
+  }
+
+  /** A fault that a command starts or ends is a consequence of that command. */
+  private faultControls({ id: cause }: KernelMessage): FaultControls {
+    return {
+      active: () => this.inputs.faults,
+      start: (fault) => this.faultScheduler.start(fault, cause),
+      heal: (id) => this.faultScheduler.heal(id, cause),
+    };
   }
 
   private endCommands(delivered: KernelMessage): void {

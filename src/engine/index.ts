@@ -211,7 +211,7 @@ export class SimulatedCluster extends Wordless implements Cluster {
     // The engine itself fetches nothing.
     while (this.runUntil(() => wantsDownload() || isOver(this.terminal(terminal, before)), until - this.now)) {
       if (!wantsDownload() || this.now >= until) break;
-      this.submitDownload(terminal, 0, '');
+      this.submitDownload(terminal, 0, NO_DOWNLOADS);
       this.advance(1000);
     }
     const { text, status } = this.terminal(terminal, before);
@@ -259,3 +259,5 @@ export const continueFrom = (moment: Moment): SimulatedCluster => new SimulatedC
 export const FAULT_KINDS: Readonly<Record<string, FaultKind>> = Object.fromEntries(
   Object.entries(WORDLESS_KINDS).map(([name, kind]) => [name, faultKind(name, kind)]),
 );
+const NO_DOWNLOADS =
+  'a cluster in a program fetches nothing from outside the model; fetch the file yourself and pass in its text';

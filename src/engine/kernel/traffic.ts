@@ -112,6 +112,7 @@ export class Traffic {
       periodic: false,
       body,
     };
+    const { current } = this;
     this.log.remember(act);
     this.current = act.id;
     try {
@@ -122,7 +123,7 @@ export class Traffic {
       this.log.forget(act);
       throw error;
     } finally {
-      this.current = 0;
+      this.current = current;
     }
     this.log.rememberAct(act);
     this.heartbeats?.interrupt();

@@ -16,7 +16,7 @@ import { editedPassage } from '../packets/edited/passage.ts';
 import { syncEditedRules, withoutProxyRules } from '../packets/edited/proxy-sync.ts';
 import { kubeadm } from '../programs/kubeadm/index.ts';
 import { answerKubeadm } from '../programs/kubeadm/orders.ts';
-import { endMemberCommand } from '../programs/node-tools/etcd-members.ts';
+import { endEtcdCommand } from '../programs/node-tools/etcd-requests.ts';
 import { packageTools } from '../programs/node-tools/packages.ts';
 import { answerScp, scp } from '../programs/node-tools/scp.ts';
 import { systemTools } from '../programs/node-tools/system.ts';
@@ -44,8 +44,7 @@ export default {
     delivered(site, message);
     if (!message.to.startsWith('machine@')) return;
     if (message.body.type === 'reboot') restartMachine(site.kernel, message);
-    else if (message.body.type === 'etcdctlTimeout' || message.from.startsWith('etcd@'))
-      endMemberCommand(site, message);
+    else if (message.body.type === 'etcdctlTimeout' || message.from.startsWith('etcd@')) endEtcdCommand(site, message);
   },
   answerers: { tool: runTool, scp: answerScp, kubeadm: answerKubeadm, shareKubeconfig: answerShareKubeconfig },
   tools: { openssl },

@@ -23,6 +23,7 @@ const everywhere: Programs<TerminalWorld> = {
   ...programsIn(() => part('archives').programs, 'tar gzip gunzip zcat'),
   ...programsIn(() => part('helm').programs, 'helm'),
   ...programsIn(() => part('workshop-tools').programs, 'file kustomize stern'),
+  ...programsIn(() => part('local-clusters').programs, 'docker'),
   kubectl,
   'ssh-keygen': sshKeygen,
 };
@@ -48,7 +49,10 @@ export const programs: Installed = {
 /** The laptop with kubectl, and the tools that containers share with it. */
 export default {
   ...laptopWith(programs),
-  ...{ create, keepApplied, answerMachineRequest, nodeFile },
+  create,
+  keepApplied,
+  answerMachineRequest,
+  nodeFile,
   tools: { kubectl: kubectlInPod },
   complete: (laptop, terminal, line, site) =>
     completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),

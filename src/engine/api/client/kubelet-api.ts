@@ -56,6 +56,8 @@ export interface StreamInput extends BaseBody {
   /** Id of the request that opened it. */
   readonly streamId: number;
   readonly text?: string;
+  /** The text is all that a pipe has brought, with its own line ends, and not one typed line. */
+  readonly isRaw?: true;
   /** Of the window in which they type. */
   readonly size?: { readonly columns: number; readonly rows: number };
   /** Nobody listens any more. */
@@ -71,9 +73,14 @@ export function sendData(to: Address, requestId: number, text: string, isError =
 export function sendInput(
   to: Address,
   streamId: number,
-  { text, isOver, size }: Omit<StreamInput, 'type' | 'streamId'>,
+  { text, isRaw, isOver, size }: Omit<StreamInput, 'type' | 'streamId'>,
 ): Effect {
-  const line = { ...(text !== undefined && { text }), ...(isOver && { isOver }), ...(size && { size }) };
+  const line = {
+    ...(text !== undefined && { text }),
+    ...(isRaw && { isRaw }),
+    ...(isOver && { isOver }),
+    ...(size && { size }),
+  };
   const input: StreamInput = { type: 'streamInput', streamId, ...line };
   return send(to, input);
 }

@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../api/client/messages.ts';
 import { untypedError } from '../../api/status.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
-import { send } from '../../kernel/types.ts';
+import { send, timer } from '../../kernel/types.ts';
 import type { EtcdReply, KeyValue, LeaseGrantResponse, RangeResponse, TxnResponse } from '../etcd/messages.ts';
 import { passBack } from './aggregator.ts';
 import { bootstrap, ENDPOINTS_KEY } from './bootstrap.ts';
@@ -36,6 +36,8 @@ const NOTHING: Effect[] = [];
 const NO_FRESH: ReadonlyMap<string, KubernetesObject | null> = new Map();
 /** A write that loses against others this often is given up. */
 const MAX_ATTEMPTS = 10;
+const BOOTSTRAP = 'bootstrap';
+const BOOTSTRAP_MS = 1_000;
 
 /**
  * kube-apiserver: authentication, authorization, admission, validation, and a watch cache in front of etcd.
@@ -81,6 +83,7 @@ function handle(state: ApiServerState, message: Message, env: Env): Effect[] {
       return begin(state, env);
     case 'timer':
       if (body.key.startsWith(WEBHOOK_TIMER)) return part('full-api').takeTimer(state, env, body.key, serve);
+      if (body.key === BOOTSTRAP) return state.phase === 'bootstrapping' ? bootstrapAgain(state, env) : NOTHING;
       return takeTimer(state, env, body.key);
     case 'connectAnswer':
       return part('full-api').takeAnswer(state, env, body, serve);
@@ -110,7 +113,10 @@ function takeReply(state: ApiServerState, env: Env, reply: EtcdReply): Effect[] 
   }
   if (reply.type === 'etcdError') {
     const effects = etcdFailed(state, reply);
-    return waiting.wait === 'bootstrap' ? [...effects, ...bootstrapAgain(state, env)] : effects;
+    if (waiting.wait !== 'bootstrap') return effects;
+    // A full etcd refuses at once, and goes on refusing until somebody repairs it.
+    if (reply.error.endsWith('space exceeded')) return [...effects, timer(BOOTSTRAP, BOOTSTRAP_MS, { periodic: true })];
+    return [...effects, ...bootstrapAgain(state, env)];
   }
   state.waiting.delete(reply.requestId);
   if (reply.type === 'txnResponse' && reply.succeeded) state.writtenAt = env.now;

@@ -1,6 +1,7 @@
 import { type Effect, timer } from '../../kernel/types.ts';
 import type { CompactRequest, EtcdReply, LeaseGrantRequest, LeaseRevoke, TxnRequest } from './messages.ts';
-import { compact, type Origin, reply, revoke, txn } from './mvcc.ts';
+import { compact, failed, type Origin, reply, revoke, txn } from './mvcc.ts';
+import { applyAlarm, hasAlarm, NO_SPACE, needsSpace } from './quota.ts';
 import type { Entry, Raft } from './raft/state.ts';
 import { type EtcdState, QUIET } from './state.ts';
 
@@ -34,7 +35,10 @@ export function applyCommand(
   const { command, cause, periodic } = entry;
   const origin: Origin = { cause, periodic, delayMs };
   const { store } = state;
+  if (hasAlarm(store) && needsSpace(command)) return failed((command as TxnRequest).requestId, NO_SPACE);
   switch (command.type) {
+    case 'alarm':
+      return applyAlarm(state, command, effects);
     case 'txn':
       return txn(state, command as TxnRequest, origin, effects);
     case 'compact':

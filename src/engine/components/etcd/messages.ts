@@ -134,6 +134,19 @@ export interface CompactResponse extends BaseBody {
   readonly error?: string;
 }
 
+/** A member raises its NOSPACE alarm. Without `raisedBy`, an administrator disarms all alarms. */
+export interface AlarmRequest extends BaseBody {
+  readonly type: 'alarm';
+  readonly requestId: number;
+  readonly raisedBy?: string;
+}
+
+export interface AlarmResponse extends BaseBody {
+  readonly type: 'alarmResponse';
+  readonly reply: true;
+  readonly requestId: number;
+}
+
 /** Instead of the answer to a request: what went wrong, in etcd's words. */
 export interface EtcdError extends BaseBody {
   readonly type: 'etcdError';
@@ -216,13 +229,20 @@ export interface Forward extends BaseBody {
 
 export type MemberRequest = MemberAdd | MemberChange | MoveLeader;
 export type { RaftMessage } from './raft/state.ts';
-export type EtcdRequest = TxnRequest | RangeRequest | EtcdWatchRequest | CompactRequest | LeaseGrantRequest;
+export type EtcdRequest =
+  | TxnRequest
+  | RangeRequest
+  | EtcdWatchRequest
+  | CompactRequest
+  | LeaseGrantRequest
+  | AlarmRequest;
 export type EtcdReply =
   | TxnResponse
   | RangeResponse
   | EtcdWatchResponse
   | CompactResponse
   | LeaseGrantResponse
+  | AlarmResponse
   | MemberResponse
   | ApiResponse
   | EtcdError;
@@ -241,6 +261,8 @@ declare module '../../kernel/types.ts' {
       | LeaseGrantResponse
       | LeaseRevoke
       | CompactResponse
+      | AlarmRequest
+      | AlarmResponse
       | EtcdError
       | MemberAdd
       | MemberChange

@@ -13,6 +13,7 @@ import type {
   RangeResponse,
   TxnRequest,
 } from './messages.ts';
+import { bytesOf, countBytes } from './size.ts';
 import { type EtcdState, keysBelow, type Store, type Watcher } from './state.ts';
 
 /** Whose doing a change is, and when those who watch hear of it. */
@@ -79,6 +80,9 @@ function holds(store: Store, { compare }: TxnRequest): boolean {
 
 /** Makes the events the newest revision. */
 function commit(store: Store, events: readonly EtcdEvent[]): void {
+  let bytes = 0;
+  for (const { type, kv } of events) if (type === 'put') bytes += bytesOf(kv);
+  countBytes(store, bytes);
   for (const { type, kv } of events) {
     if (type === 'put') store.keys.set(kv.key, kv);
     else store.keys.delete(kv.key);
@@ -224,6 +228,10 @@ export function compact(store: Store, { requestId, revision }: CompactRequest): 
   if (revision > store.revision) {
     return { ...answer, error: 'etcdserver: mvcc: required revision is a future revision' };
   }
+  let freed = 0;
+  for (let r = store.compactRevision; r <= revision; r++)
+    for (const { prev } of store.log.get(String(r)) ?? []) freed += prev ? bytesOf(prev) : 0;
+  countBytes(store, -freed);
   for (let r = store.compactRevision; r <= revision; r++) store.log.delete(String(r));
   store.compactRevision = revision;
   return answer;

@@ -4,6 +4,7 @@ import { leaderLine } from './log-lines.ts';
 import type { EtcdReply, LeaseRevoke } from './messages.ts';
 import { catchUp, failed, type Origin, range, reply, watch } from './mvcc.ts';
 import { perform } from './peers.ts';
+import { alarmOf, hasOverflowed, needsSpace } from './quota.ts';
 import { syncAlone } from './raft/election.ts';
 import { append, trim } from './raft/log.ts';
 import { type Command, nextTickAt, type Proposal, type Raft, type RaftInput } from './raft/state.ts';
@@ -96,7 +97,15 @@ export function advance(state: EtcdState, env: Env, input: RaftInput): Effect[] 
     state.tickAt = at;
     effects.push(timer(TICK, at - env.now, QUIET));
   }
+  if (output.committed.some(({ command }) => needsSpace(command)) && hasOverflowed(state))
+    effects.push(...raiseAlarm(state, env));
   return effects;
+}
+
+/** Tells the group that this member is full. */
+export function raiseAlarm(state: EtcdState, env: Env): Effect[] {
+  const alarm = alarmOf(state);
+  return alarm ? proposeFor(state, env, undefined, 0, alarm) : [];
 }
 
 function dropProposals(state: EtcdState, proposals: readonly Proposal[], effects: Effect[]): void {

@@ -24,6 +24,8 @@ export interface EtcdConfig {
   /** The rest is present only for a member that has read its flags and files. */
   readonly data?: DataDirectory;
   readonly serving?: Serving;
+  /** `--quota-backend-bytes`. */
+  readonly quotaBytes?: number;
 }
 
 /** Which data a directory holds. `snapshot` is what etcdutl has restored there, until etcd first opens it. */
@@ -61,6 +63,12 @@ export interface Store {
   readonly log: Table<readonly EtcdEvent[]>;
   readonly leases: Table<Lease>;
   nextLease: number;
+  /** The members that have raised the NOSPACE alarm. Older snapshots lack this and the sizes. */
+  alarms?: readonly string[];
+  /** The size of the data (size.ts); 0 until it has been measured. */
+  dataBytes?: number;
+  /** The most that it has been since this member's last defragmentation. */
+  peakBytes?: number;
 }
 
 /** A client that waits for its proposal to be applied. */
@@ -164,6 +172,9 @@ export function newStore(): Store {
     log: newLogTable(),
     leases: newLeaseTable(),
     nextLease: 1,
+    alarms: [],
+    dataBytes: 0,
+    peakBytes: 0,
   };
 }
 
@@ -173,8 +184,7 @@ export function copyStore(store: Store): Store {
   copy.keys.load(store.keys.dump());
   copy.log.load(store.log.dump());
   copy.leases.load(store.leases.dump());
-  const { revision, compactRevision, nextLease } = store;
-  return { ...copy, revision, compactRevision, nextLease };
+  return { ...store, keys: copy.keys, log: copy.log, leases: copy.leases };
 }
 
 /** A process that starts: from its disk, as the only member of a new group, or without knowing its group yet. */

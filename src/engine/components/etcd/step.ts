@@ -15,6 +15,7 @@ import {
 import type { EtcdRequest, LeaseRevoke, RaftMessage, Removed } from './messages.ts';
 import { cancelWatches, failed, reply, watch } from './mvcc.ts';
 import { WAL } from './peers.ts';
+import { exceedsQuota, failedHealth, hasAlarm, NO_SPACE } from './quota.ts';
 import { type Raft, TICK_MS } from './raft/state.ts';
 import {
   advance,
@@ -22,6 +23,7 @@ import {
   proposeFor,
   publish,
   READ_RETRY,
+  raiseAlarm,
   readFor,
   retryReads,
   TICK,
@@ -45,6 +47,7 @@ export const step: Step<EtcdState, Body> = (state, message, env) => {
     case 'txn':
     case 'compact':
     case 'leaseGrant':
+    case 'alarm':
     case 'range':
     case 'watch':
       return serve(state, env, body, message);
@@ -107,6 +110,11 @@ function serve(state: EtcdState, env: Env, request: EtcdRequest, message: Messag
         return readFor(state, env, { from, request, cause: message.id, periodic: message.periodic });
       return [watch(state, request, from)];
     default:
+      if (exceedsQuota(state, env, request))
+        return [...raiseAlarm(state, env), reply(from, failed(request.requestId, NO_SPACE))];
+      // A real API server writes the key compact_rev_key before it compacts, and the alarm refuses that write.
+      if (request.type === 'compact' && hasAlarm(state.store) && from.startsWith('apiserver@'))
+        return [reply(from, failed(request.requestId, NO_SPACE))];
       return proposeFor(state, env, from, request.requestId, request);
   }
 }
@@ -114,6 +122,8 @@ function serve(state: EtcdState, env: Env, request: EtcdRequest, message: Messag
 /** The kubelet's probes on port 2381. */
 function probed(state: EtcdState, env: Env, request: ApiRequest, { from, id, periodic }: Message): Effect[] {
   if (request.path === '/readyz') return readFor(state, env, { from, request, cause: id, periodic });
+  const body = failedHealth(state.store, request.path);
+  if (body) return [reply(from, { type: 'apiResponse', reply: true, requestId: request.requestId, status: 503, body })];
   const ok = { type: 'apiResponse', reply: true, requestId: request.requestId, status: 200, body: 'ok\n' } as const;
   return [reply(from, ok)];
 }

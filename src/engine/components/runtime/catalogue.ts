@@ -1,4 +1,5 @@
 import { part } from '../../kernel/parts.ts';
+import { OWN_PREFIX, sentenceOf } from '../../os/shell/assumptions.ts';
 import { COURSE_IMAGES } from './course-images.ts';
 import { GO, type Image, make, type Row } from './image.ts';
 import { NGINX, OFFICIAL_IMAGES, SHELL_ONLY } from './official-images.ts';
@@ -43,8 +44,15 @@ const ECHO_BASIC_APP: Row = {
 };
 
 const controller = (component: string, program: string, ...ports: number[]): Row => ({
-  ...{ ...GO, sizeMB: 30, memoryMiB: 40, onTerm: 0, user: '65532' },
-  ...{ entrypoint: [program], component, ports, routes: HEALTH },
+  ...GO,
+  sizeMB: 30,
+  memoryMiB: 40,
+  onTerm: 0,
+  user: '65532',
+  entrypoint: [program],
+  component,
+  ports,
+  routes: HEALTH,
 });
 const MULTITOOL: Row = {
   ...NGINX,
@@ -55,7 +63,7 @@ const MULTITOOL: Row = {
   tools: ['bash', 'curl', 'dig'],
   routes: [{ body: 'Network MultiTool (with NGINX) - {hostname} - {ip}\n' }],
 };
-const QUOTES: Row = { sizeMB: 60, tools: ['curl'], cmd: ['quotes'], ports: [5000] };
+const QUOTES: Row = { sizeMB: 60, tools: ['curl'], cmd: ['quotes'], ports: [5000], isStandIn: true };
 const NGINX_GATEWAY = controller('nginx-gateway', '/usr/bin/gateway', 8081, 8443, 9113);
 const NGINX_PROXY: Row = { sizeMB: 30, user: '101', entrypoint: ['/agent/start'], ports: [8081, 9113], isProxy: true };
 
@@ -120,6 +128,8 @@ const ROWS: Record<string, Row> = {
   'registry.k8s.io/kubernetes-zookeeper': {
     sizeMB: 100,
     cmd: ['start-zookeeper'],
+    files: { '/opt/zookeeper/bin/zookeeper-ready': '' },
+    accounts: { zookeeper: 1000 },
     ports: [2181],
     startMs: 3000,
     memoryMiB: 200,
@@ -201,6 +211,7 @@ const ROWS: Record<string, Row> = {
     ...GO,
     sizeMB: 3,
     entrypoint: ['/http-echo'],
+    isStandIn: false,
     ports: [5678],
     logs: ['{time} [INFO] server is listening on :5678'],
   },
@@ -249,6 +260,7 @@ const ROWS: Record<string, Row> = {
   },
   'gcr.io/google_samples/gb-redis-follower': {
     sizeMB: 38,
+    isStandIn: true,
     cmd: ['redis-server'],
     programs: ['redis-server'],
     ports: [6379],
@@ -256,11 +268,12 @@ const ROWS: Record<string, Row> = {
   },
   'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower': {
     sizeMB: 38,
+    isStandIn: true,
     cmd: ['redis-server'],
     ports: [6379],
     speaks: 'redis',
   },
-  'gcr.io/kuar-demo/kuard-amd64': { ...GO, entrypoint: ['/kuard'], ports: [8080], routes: HEALTH },
+  'gcr.io/kuar-demo/kuard-amd64': { ...GO, entrypoint: ['/kuard'], isStandIn: true, ports: [8080], routes: HEALTH },
   'paulbouwer/hello-kubernetes': {
     portVariable: 'PORT',
     sizeMB: 40,
@@ -287,10 +300,11 @@ const ROWS: Record<string, Row> = {
     routes: LIVENESS,
   },
   'registry.k8s.io/serve_hostname': { ...GO, entrypoint: ['/serve_hostname'], ports: [9376], routes: HOSTNAME },
-  'registry.k8s.io/fluentd-gcp': { sizeMB: 180, cmd: ['/run.sh'], memoryMiB: 90, versions: '1.40' },
+  'registry.k8s.io/fluentd-gcp': { sizeMB: 180, cmd: ['/run.sh'], isStandIn: true, memoryMiB: 90, versions: '1.40' },
   'fluent/fluentd': {
     sizeMB: 20,
     cmd: ['fluentd'],
+    isStandIn: true,
     programs: ['fluentd'],
     memoryMiB: 60,
     versions: '1.19',
@@ -299,6 +313,7 @@ const ROWS: Record<string, Row> = {
   'quay.io/fluentd_elasticsearch/fluentd': {
     sizeMB: 60,
     cmd: ['/entrypoint.sh'],
+    isStandIn: true,
     memoryMiB: 110,
     versions: '2.8 3.4 4.7 5.0',
     startMs: 2500,
@@ -393,5 +408,18 @@ export function catalogueImage(name: string): Image | undefined {
     : OF_WORKSHOPS.test(name) && 'workshop-images';
   const rows = owner ? part(owner).images : ROWS;
   const row = Object.hasOwn(rows, name) ? rows[name] : toolboxRow(name);
-  return row && make(name, row, true);
+  return row && make(name, owner ? row : announced(name, row), true);
+}
+
+/** A server of which the catalogue knows only the ports is a stand-in, and its log begins by saying so. */
+function announced(name: string, row: Row): Row {
+  const { ports = [], routes, http, speaks, component, isProxy, logs = [] } = row;
+  const { isStandIn = ports.length > 0 && !(routes || http || speaks || component || isProxy) } = row;
+  if (!isStandIn) return row;
+  const does = ports.length > 0 ? `listens on port ${ports.join(', ')}` : 'keeps running';
+  const assumption = {
+    unknown: `the program of the image ${name}`,
+    outcome: `a stand-in ${does}, without the real files, answers and log`,
+  };
+  return { ...row, logs: [OWN_PREFIX + sentenceOf(assumption), ...logs] };
 }

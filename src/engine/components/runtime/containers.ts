@@ -28,6 +28,7 @@ import { UNKNOWN_IMAGE } from './image.ts';
 import { parseImageReference } from './image-reference.ts';
 import { programOf } from './known-programs.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
+import { callMachine } from './machine-calls.ts';
 import { account, leak, leakLater, oomVictim, outOfMemory, reportVictim } from './memory.ts';
 import { askNetwork } from './network.ts';
 import { layerOf } from './node-files.ts';
@@ -40,6 +41,7 @@ import { runScript, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
 import { writeData } from './software/startup.ts';
+import { readInput } from './standard-input.ts';
 import type { Container, ContainerdState, Sandbox } from './state.ts';
 import { recordUse } from './use-record.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
@@ -52,6 +54,7 @@ const CREATE_MS = 15;
 const START_MS = 25;
 /** First instructions of a script after the start of its process. */
 const SCRIPT_START_MS = 10;
+const REREAD_MS = 100;
 const KILLED = 137;
 
 export function createContainer(
@@ -274,6 +277,27 @@ export function nodeOutOfMemory(state: ContainerdState, grower: string, env: Env
 
 /** Lets the container's script run on, with the answer that it waited for if it did. */
 export function advance(state: ContainerdState, row: Container, env: Env, answer?: Answer): Effect[] {
+  const effects = runUntilWait(state, row, env, answer);
+  return row.input ? [...effects, ...passInput(state, row.id, env)] : effects;
+}
+
+/** Gives the container's script its unread input, for as long as it asks for more. */
+export function passInput(state: ContainerdState, id: string, env: Env): Effect[] {
+  const effects: Effect[] = [];
+  for (let row = state.containers.get(id); row; row = state.containers.get(id)) {
+    const read = readInput(row);
+    if (read === undefined) break;
+    const reading = { ...row, input: read.rest };
+    state.containers.set(id, reading);
+    effects.push(...runUntilWait(state, reading, env, read.answer));
+    // A script that goes on reading after the end of its input would never come to another wait.
+    if (read.answer.reply === undefined && state.containers.get(id)?.wait?.for === 'line' && read.rest.isEnded)
+      return [...effects, timer(`run/${id}`, REREAD_MS, { periodic: true })];
+  }
+  return effects;
+}
+
+function runUntilWait(state: ContainerdState, row: Container, env: Env, answer?: Answer): Effect[] {
   const { id, shell, config } = row;
   if (!shell) return [];
   const signals: Signal[] = [];
@@ -292,12 +316,13 @@ export function advance(state: ContainerdState, row: Container, env: Env, answer
   else state.containers.set(id, after);
   if (wait.for === 'time') effects.push(waitTimer(`run/${id}`, wait, after.waits, env));
   if (isQuestion(wait)) effects.push(...askNetwork(state, after, wait, { for: 'script', key: id }, env));
+  if (wait.for === 'call') effects.push(callMachine(wait.call, id, { for: 'script', key: id }, env));
   return [...effects, ...signals.flatMap((signal) => deliver(state, signal, env.now))];
 }
 
 /** The main process is gone: status, answers to those who stopped it, and the event. */
 export function finish(state: ContainerdState, row: Container, exitCode: number, env: Env, reason?: string): Effect[] {
-  const { shell, wait, processes: _processes, stopping = [], ...rest } = row;
+  const { shell, wait, input: _input, processes: _processes, stopping = [], ...rest } = row;
   if (shell?.partial) appendLog(state, row.id, env.wallNow, [shell.partial]);
   if (shell?.partial || (wait?.for === 'exit' && wait.lacksLineEnd)) rest.lacksLineEnd = true;
   const done: Container = {

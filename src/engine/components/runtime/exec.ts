@@ -5,16 +5,18 @@ import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { interruptShell, isInteractive, isInteractiveShell, startInteractive } from '../../os/shell/interactive.ts';
 import { isQuestion } from '../../os/shell/network.ts';
 import type { ShellResult } from '../../os/shell/run.ts';
-import { type ShellState, type ShellWait, startShell } from '../../os/shell/state.ts';
-import { APART, ERROR_MARK } from '../../os/shell/streams.ts';
+import { DEFAULT_PATH, type ShellState, type ShellWait, startShell } from '../../os/shell/state.ts';
+import { APART, absolute, ERROR_MARK } from '../../os/shell/streams.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { finish } from './containers.ts';
 import { filesOf } from './files.ts';
 import { newId } from './ids.ts';
 import { imageFor } from './images.ts';
+import { callMachine } from './machine-calls.ts';
 import { askNetwork, dropQuestions } from './network.ts';
 import { isFaulty } from './probes.ts';
-import { environmentOf, launchOf, startProblem } from './programs.ts';
+import { programFileIn } from './program-files.ts';
+import { cannotExecute, environmentOf, launchOf, startProblem } from './programs.ts';
 import { runScript, setProcesses, waitTimer } from './scripts.ts';
 import { deliver } from './signals.ts';
 import type { Container, ContainerdState, Exec, Session } from './state.ts';
@@ -85,7 +87,13 @@ function shellOf({ command, session, input }: ExecSync, environment: Record<stri
 }
 
 function missingProgram(state: ContainerdState, row: Container, argv: readonly string[], env: Env): string | undefined {
-  const why = startProblem(filesOf(state, row), { ...launchOf(state, row), argv });
+  const [name = ''] = argv;
+  const files = filesOf(state, row);
+  const launch = { ...launchOf(state, row, files), argv };
+  const command = name.includes('/') ? absolute(launch.cwd, name) : name;
+  const file = programFileIn(state, row, files, command, launch.env('PATH') ?? DEFAULT_PATH);
+  if (file?.is === 'program' || file?.is === 'script') return undefined;
+  const why = file ? cannotExecute(name, file.is) : startProblem(files, launch);
   return (
     why &&
     `failed to exec in container: failed to start exec "${newId(env)}": OCI runtime exec failed: exec failed: unable to start container process: ${why}`
@@ -145,6 +153,7 @@ function runExec(
     state.execs.set(key, next);
     if (wait.for === 'time') effects.push(waitTimer(`exec/${key}`, wait, 0, env));
     if (isQuestion(wait)) effects.push(...askNetwork(state, row, wait, { for: 'exec', key }, env));
+    if (wait.for === 'call') effects.push(callMachine(wait.call, row.id, { for: 'exec', key }, env));
     if (wait.for === 'line') {
       if (next.session?.tty) effects.push(sendData(exec.from, exec.requestId, promptOf(row.config.image, next.shell)));
       effects.push(...listen(state, key, env));

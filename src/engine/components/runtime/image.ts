@@ -82,13 +82,19 @@ const MIB = 1_048_576;
 
 export type Row = Partial<Omit<Image, 'name' | 'known' | 'sizeBytes' | 'memoryBytes'>> & {
   sizeMB: number;
+  /** Whether it only takes the place of the real program, where that does not follow from the rest (catalogue.ts). */
+  isStandIn?: boolean;
   memoryMiB?: number;
 };
 
 const NO_STRINGS: readonly string[] = [];
 
 /** An image of what is special about it. */
-export function make(name: string, { sizeMB, memoryMiB = 8, ...row }: Row, known: boolean): Image {
+export function make(
+  name: string,
+  { sizeMB, memoryMiB = 8, isStandIn: _isStandIn, ...row }: Row,
+  known: boolean,
+): Image {
   return {
     startMs: 100,
     answerCpuMs: 1,

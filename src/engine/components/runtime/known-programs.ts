@@ -74,6 +74,7 @@ const READ_AT_START = [
   'ports',
   'security',
   'stdin',
+  'isPipe',
 ] as const;
 
 function isStartedAlike({ config: a, variables }: KnownProgram, b: ContainerConfig): boolean {

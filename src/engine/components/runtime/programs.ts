@@ -2,6 +2,7 @@ import { agreeIn } from '../../api/share.ts';
 import type { ContainerConfig } from '../../os/cri/messages.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
+import { isBinary } from '../../os/shell/program-files.ts';
 import { DEFAULT_PATH } from '../../os/shell/state.ts';
 import { absolute } from '../../os/shell/streams.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
@@ -111,7 +112,7 @@ const scriptOf = ({ argv, env, read, cwd }: Launch): string | undefined => {
   const found = scriptFile(argv[0] ?? '', env('PATH') ?? '/usr/local/bin:/usr/bin:/bin', (path) =>
     read(absolute(cwd, path)),
   );
-  return found && absolute(cwd, found);
+  return found && !isBinary(read(absolute(cwd, found))) ? absolute(cwd, found) : undefined;
 };
 
 /** Why runc cannot start a process. Source: opencontainers/runc libcontainer/init_linux.go. */
@@ -120,8 +121,13 @@ export function startProblem(files: FileSystem, launch: Launch): string | undefi
   if (name.includes('/') && files.list(absolute(launch.cwd, name))) return `exec: "${name}": is a directory`;
   const script = scriptOf(launch);
   if (script) return files.stat(script).mode & 0o111 ? undefined : `exec: "${name}": permission denied`;
-  if (hasProgram(files, launch, name)) return undefined;
-  return `exec: "${name}": ${name.includes('/') ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH'}`;
+  return hasProgram(files, launch, name) ? undefined : cannotExecute(name, 'missing');
+}
+
+/** A search of `$PATH` passes over a file that is not executable. */
+export function cannotExecute(name: string, file: 'missing' | 'denied'): string {
+  if (!name.includes('/')) return `exec: "${name}": executable file not found in $PATH`;
+  return `exec: "${name}": ${file === 'denied' ? 'permission denied' : `stat ${name}: no such file or directory`}`;
 }
 
 /** What the container's own process does; a string says why it cannot be started. */
@@ -150,8 +156,9 @@ export function findProgram(
     return exits(launch, 255, [`exec ${script}: ${interpreter ? 'no such file or directory' : 'exec format error'}`]);
   const program =
     script || !hasProgram(files, launch, launch.argv[0] ?? '') ? undefined : softwareOf(state, container, launch);
-  if (program && !program.upstreams) return program.isDaemon ? exits(launch, 0, program.logs) : shared(program);
-  // A program that looks up names has to wait, so a shell runs it, from its entry point on.
+  const waits = program?.upstreams || (program?.readsInput && container.config.isPipe);
+  if (program && !waits) return program.isDaemon ? exits(launch, 0, program.logs) : shared(program);
+  // A program that looks up names or reads a pipe has to wait, so a shell runs it, from its entry point on.
   return shared({ ...serves(program ? given : launch), kind: 'shell', startMs: 0, memoryBytes: LEAST_BYTES });
 }
 
@@ -170,7 +177,7 @@ export function afterEntrypoint(launch: Launch): Launch {
 export function softwareOf(state: ContainerdState, container: Container, launch: Launch): Behaviour | undefined {
   if (isNamesake(launch.image, launch.argv[0] ?? '')) return unknown(launch);
   const name = baseName(launch.argv[0] ?? '');
-  if (codeFor(launch.image, name)) return undefined;
+  if (codeFor(launch.image, name) || /^etcd(ctl|utl)$/.test(name)) return undefined;
   const from = (table: Behaviours): Behaviour | undefined =>
     Object.hasOwn(table, name) ? table[name]?.(launch) : undefined;
   // An image without a shell has no tool of that name: `whoami` is a web server there.

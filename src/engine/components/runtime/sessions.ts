@@ -6,12 +6,12 @@ import { interruptShell, isInteractiveShell } from '../../os/shell/interactive.t
 import { killedBy } from '../../os/shell/jobs.ts';
 import { endForeground, signalShell } from '../../os/shell/state.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
-import { advance, finish } from './containers.ts';
+import { advance, finish, passInput } from './containers.ts';
 import { typeInto } from './exec.ts';
 import { linesAfter, readLog } from './logs.ts';
 import { deliver } from './signals.ts';
 import type { Container, ContainerdState, Follower } from './state.ts';
-import { INTERRUPT, promptOf, withSize } from './streams.ts';
+import { INTERRUPT, MORE, promptOf, withSize } from './streams.ts';
 
 /** The log as the kubelet reads it; whoever follows it hears of all that is written afterwards. */
 export function readLogs(state: ContainerdState, request: ReadLogs, from: Address, now: number): Effect[] {
@@ -41,7 +41,7 @@ export function tellFollowers(state: ContainerdState): Effect[] {
     const row = state.containers.get(containerId);
     const length = state.logLengths.get(containerId) ?? 0;
     const isAsked = attach === true && row?.wait?.for === 'line';
-    const prompt = isAsked && !isPrompted && row.shell ? promptOf(row.config.image, row.shell) : '';
+    const prompt = isAsked && !isPrompted ? promptIn(row) : '';
     // A log has whole lines, but a terminal shows what is written at once.
     const begun = (attach && row?.shell?.partial) || '';
     const text = (linesAfter(state, containerId, seen, timestamps) + begun).slice(seenOfLine) + prompt;
@@ -54,6 +54,12 @@ export function tellFollowers(state: ContainerdState): Effect[] {
     }
   }
   return effects;
+}
+
+/** A program prompts only in a terminal. */
+function promptIn({ config, shell, input }: Container): string {
+  if (config.isPipe || shell === undefined) return '';
+  return input?.text ? MORE : promptOf(config.image, shell);
 }
 
 /** Somebody types in a session, or hangs up. */
@@ -76,8 +82,10 @@ export function takeInput(state: ContainerdState, input: StreamInput, env: Env):
     return [logAnswer(follower.from, follower.requestId, '')];
   }
   if (input.text !== INTERRUPT) return typeAtMain(state, row, input, env);
-  if (row.shell && isInteractiveShell(row.shell))
+  if (row.shell && isInteractiveShell(row.shell)) {
+    if (row.input) state.containers.set(row.id, { ...row, input: { ...row.input, text: '' } });
     return advance(state, { ...row, shell: interruptShell(row.shell) }, env);
+  }
   const effects = interruptMain(state, row, env);
   if (effects) return effects;
   // A real terminal would stay attached until Ctrl-P Ctrl-Q, which a page cannot offer.
@@ -104,11 +112,14 @@ function interruptMain(state: ContainerdState, row: Container, env: Env): Effect
   return finish(state, row, processes?.find(({ pid }) => pid === 1)?.running?.program.onTerm ?? code, env);
 }
 
-/** The container's own process reads a line, if that is what it waits for. */
-function typeAtMain(state: ContainerdState, row: Container, { text, isOver }: StreamInput, env: Env): Effect[] {
-  if (row.shell === undefined || row.wait?.for !== 'line') return [];
-  if (isOver) return row.config.stdin === 'once' ? advance(state, row, env, { for: 'line' }) : [];
-  return advance(state, row, env, { for: 'line', reply: text });
+/** The container's own process gets the input when it next reads. */
+function typeAtMain(state: ContainerdState, row: Container, { text, isRaw, isOver }: StreamInput, env: Env): Effect[] {
+  const { shell, config, input = { text: '', isEnded: false } } = row;
+  const isClosed = input.isEnded && config.isPipe;
+  if (shell === undefined || config.stdin === undefined || isClosed || (isOver && config.stdin !== 'once')) return [];
+  const more = text === undefined || isRaw ? (text ?? '') : `${text}\n`;
+  state.containers.set(row.id, { ...row, input: { text: input.text + more, isEnded: text === undefined } });
+  return passInput(state, row.id, env);
 }
 
 /** The kubelet is gone, and with it everybody who listened through it. */

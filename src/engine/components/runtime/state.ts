@@ -42,6 +42,8 @@ export interface Sandbox {
 /** A container and, while it runs, its main process. */
 export interface Container {
   readonly id: string;
+  /** Absent until a client has attached and sent something. */
+  readonly input?: UnreadInput;
   readonly podSandboxId: string;
   readonly podUid: string;
   readonly config: ContainerConfig;
@@ -331,3 +333,10 @@ export type ContainerdBody =
   | WatchEvents
   | WatchClosed
   | KernelBody;
+
+/** What clients have sent to a container's own process. */
+export interface UnreadInput {
+  readonly text: string;
+  /** After the text, the process finds the end of its input. */
+  readonly isEnded: boolean;
+}

@@ -28,11 +28,11 @@ import {
 } from './containers.ts';
 import { reloadLater } from './corefile-reload.ts';
 import { flushDisks, takeDiskMessage } from './disks.ts';
-import { etcdctlDone, execEtcdctl } from './etcdctl.ts';
 import { execSync, execTimeout, resumeExec } from './exec.ts';
 import { takeHeldMemory } from './held-memory.ts';
 import { parseImageReference } from './image-reference.ts';
 import { answerKubelet } from './kubelet-requests.ts';
+import { machineAnswered } from './machine-calls.ts';
 import { housekeeping, leakLater, listPodStats, watchMemory } from './memory.ts';
 import { apiAnswered, type NetworkStep, networkAnswered } from './network.ts';
 import { measure, measureTimer } from './node-files.ts';
@@ -110,9 +110,9 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
     case 'listPodStats':
       return listPodStats(state, body, message);
     case 'execSync':
-      return execEtcdctl(state, body, message.from, env) ?? execSync(state, body, message, env);
+      return execSync(state, body, message, env);
     case 'machineResponse':
-      return etcdctlDone(body);
+      return network(state, machineAnswered(body), env);
     case 'portForward':
       return part('port-forward').portForward(state, body, message.from, env);
     case 'updateContainerResources':

@@ -16,7 +16,7 @@ export function promptOf(image: string, { vars, cwd, frames, pending }: ShellSta
   return /busybox|alpine/.test(`${image} ${imageNamed(image).name}`) ? `${cwd} # ` : '# ';
 }
 
-const MORE = '> ';
+export const MORE = '> ';
 
 /** What a shell does with what was typed: it takes a complete command, or waits for more of it. */
 export function readTyped(session: Session): { session: Session; shown: string; answer?: Answer } {

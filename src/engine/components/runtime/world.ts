@@ -3,19 +3,21 @@ import { part } from '../../kernel/parts.ts';
 import type { Env } from '../../kernel/types.ts';
 import { assumeOutput, NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { isTool } from '../../os/shell/builtins.ts';
-import { Failure } from '../../os/shell/failure.ts';
+import { Failure, InputPending } from '../../os/shell/failure.ts';
 import type { FileSystem } from '../../os/shell/file-system.ts';
 import { macOf } from '../../os/shell/network.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { baseName, linesOf, print } from '../../os/shell/tools/io.ts';
-import type { Assumption, Io, Outcome, Run, ShellWorld } from '../../os/shell/world.ts';
+import type { Assumption, Io, Outcome, Run } from '../../os/shell/world.ts';
 import { hasCapability } from './capabilities.ts';
+import { type EtcdToolWorld, etcdToolNamed, leadsToMachine } from './etcdctl.ts';
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
 import { codeFor, imageProgram } from './image-programs.ts';
 import { appendLog, filledIn } from './logs.ts';
 import { processTable } from './process-table.ts';
 import { neighboursOf, programsOf } from './processes.ts';
+import { programFileIn } from './program-files.ts';
 import {
   afterEntrypoint,
   environmentOf,
@@ -54,7 +56,7 @@ export interface ScriptContext {
 }
 
 /** What the programs of an image need beside what every world has. */
-export interface ContainerWorld extends ShellWorld {
+export interface ContainerWorld extends EtcdToolWorld {
   /** What a program does; a number or a script if that is over at once. */
   launch(argv: readonly string[], io: Started): Outcome | Behaviour;
   /** Fills in the lines that a program prints. */
@@ -93,6 +95,7 @@ export function worldOf(
     startedAt: container.upSince,
     pid,
     hasOpenInput,
+    hasOpenPipe: pid === 1 && container.config.isPipe === true,
     isBusybox,
     memoryMax: linux.memoryLimitBytes || undefined,
     user: userOf(container),
@@ -108,6 +111,7 @@ export function worldOf(
     },
     can: (capability) => userOf(container).uid === 0 && hasCapability(container.config.security, capability),
     has: (name) => hasProgram(files, launch, name),
+    programFile: (command, searchPath) => programFileIn(state, container, files, command, searchPath),
     processes: () => processTable(state, container),
     signal: (target, signal) => {
       const found = processTable(state, container).find((one) => one.pid === target);
@@ -124,6 +128,8 @@ export function worldOf(
       const listens = Object.hasOwn(smallServers, name) && smallServers[name]?.({ ...launch, argv }) !== undefined;
       if ((isTool(path) && !listens && !isNamesake(launch.image, path)) || !hasProgram(files, launch, path))
         return undefined;
+      const etcdTool = etcdToolNamed(name, container);
+      if (etcdTool) return etcdTool;
       if (isClient(name, argv)) return clientNamed(name);
       if (PACKAGE_MANAGER.test(argv.join(' '))) return install;
       const isSoftware = softwareOf(state, container, afterEntrypoint({ ...launch, argv })) !== undefined;
@@ -134,6 +140,7 @@ export function worldOf(
     launch: (argv, started) => launched(context, launch, argv, started, env.now),
     filled: (lines) => filledIn(state, container, lines, env.wallNow),
     neighbours: () => neighboursOf(state, container).flatMap((one) => programsOf(one).map(({ program }) => program)),
+    leadsToMachine: (host) => leadsToMachine(state, container, host),
     signalServer: (signal) => {
       const target = container.processes?.find(({ running }) => running?.program.sites)?.pid ?? 1;
       signals.push({ containerId: container.id, pid: target, signal });
@@ -201,6 +208,8 @@ function* runSoftware(argv: readonly string[], io: Io<ContainerWorld>): Run {
     world.launch(argv, { cwd: io.cwd, env: io.env(), input: io.isPiped ? io.input() : undefined, isLast: io.isLast() });
   const found = launch();
   if (typeof found === 'number' || !('kind' in found)) return found;
+  // The shell then starts it again, with all that the pipe has brought.
+  if (found.readsInput && world.hasOpenPipe) throw new InputPending();
   const program = yield* resolved(io, found);
   if (program === undefined) return 1;
   if (program.assumption) assumeOutput(io, program.assumption.unknown, program.assumption.outcome);

@@ -44,12 +44,12 @@ export class FaultScheduler {
   }
 
   /** Starts a fault, now or after `inMs`. Throws a `FaultError` that says what is wrong with it; nothing has happened then. */
-  start(asked: Fault): ActiveFault {
+  start(asked: Fault, cause?: number): ActiveFault {
     const id = `fault-${this.state.nextFault}`;
     const { inMs, ...rest } = examine(this.kernel, asked);
     const fault = rest as Fault;
     if (!inMs) {
-      const { started } = this.begin(id, fault);
+      const { started } = this.begin(id, fault, undefined, cause);
       this.state.nextFault++;
       return started;
     }
@@ -64,14 +64,14 @@ export class FaultScheduler {
     return planned;
   }
 
-  private begin(id: string, asked: Fault, by?: string, planId?: number): { message: Message; started: ActiveFault } {
+  private begin(id: string, asked: Fault, by?: string, cause?: number): { message: Message; started: ActiveFault } {
     const fault = examine(this.kernel, asked);
     let active: ActiveFault | undefined;
     const body: FaultBegun = { type: 'fault', fault };
     const start = (): void => {
       active = startFault(this.kernel, id, fault, by);
     };
-    const message = this.kernel.act(placeOf(this.kernel, fault), body, start, planId);
+    const message = this.kernel.act(placeOf(this.kernel, fault), body, start, cause);
     if (active !== undefined) {
       this.state.faults = [...this.state.faults, active];
       if (active.fault.kind === 'chaos') this.state.chaos = [...this.state.chaos, beginChaos(active, this.kernel)];
@@ -85,7 +85,7 @@ export class FaultScheduler {
    * Heals one fault, or all. Healing a chaos fault also heals the faults that it started. Throws a `FaultError` for an
    * id that is not active.
    */
-  heal(id?: string): Message | undefined {
+  heal(id?: string, cause?: number): Message | undefined {
     let last: Message | undefined;
     const isMeant = (one: ActiveFault): boolean => id === undefined || one.id === id || one.by === id;
     const healed = this.state.faults.filter(isMeant);
@@ -102,7 +102,7 @@ export class FaultScheduler {
       const body: FaultHealed = { type: 'heal', fault };
       // What was restored is known only afterwards, so it is added to the logged body.
       const heal = (): void => void Object.assign(body, healFault(this.kernel, active, this.state.faults));
-      last = this.kernel.act(placeOf(this.kernel, fault), body, heal);
+      last = this.kernel.act(placeOf(this.kernel, fault), body, heal, cause);
       const fact = factOfAct(body);
       this.listener.mark({ at: this.kernel.now, kind: 'heal', fact, messageId: last.id, fault: active.id });
       this.listener.tell(fact, last.id);

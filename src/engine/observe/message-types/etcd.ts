@@ -65,6 +65,8 @@ export const ETCD: MessageTypes = {
       return { type, requestId, reply, light: true, revision, events: few };
     },
   },
+  alarm: { traffic: 'etcd', label: () => 'Alarm disarm' },
+  alarmResponse: { traffic: 'etcd', label: () => 'disarmed' },
   etcdError: {
     traffic: 'etcd',
     label: ({ body }) => ({ label: body.error, failed: true }),

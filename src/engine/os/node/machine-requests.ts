@@ -37,6 +37,8 @@ export interface MachineRequest extends BaseBody {
   readonly type: 'machineRequest';
   readonly requestId: number;
   readonly query: MachineQuery;
+  /** The machine that answers, if the request gets there without the network, as it does through Docker. */
+  readonly host?: string;
   /** For whom the sender asks; it comes back with the answer. */
   readonly caller?: Address;
 }

@@ -8,7 +8,7 @@ import type { timing } from './timing.ts';
 import { basicTools } from './tools/basics.ts';
 import { baseName, print } from './tools/io.ts';
 import { runnerTools } from './tools/runners.ts';
-import type { Network, Program, Programs, ShellWorld } from './world.ts';
+import type { Io, Network, Program, ProgramFile, Programs, ShellWorld } from './world.ts';
 
 /** The container runtime adds what it needs of this part. */
 export interface ShellPart {
@@ -68,7 +68,7 @@ export const builtins: Programs = {
   ...programsIn(() => part('jq').tools, 'jq'),
   ...programsIn(() => part('administration').tools, 'openssl'),
   which: ([, ...names], io) => {
-    const found = names.filter((name) => findsProgram(io.world, name));
+    const found = names.filter((name) => findsProgram(io, name));
     print(
       io,
       found.map((name) => `${io.world.isBusybox ? '' : '/usr'}/bin/${name}`),
@@ -83,8 +83,20 @@ export const isTool = (path: string): boolean => isShell(path) || Object.hasOwn(
 /** Whether the world has a program of this name, be it a tool or its own. */
 export const hasProgram = (world: ShellWorld, path: string): boolean => world.has?.(path) ?? isTool(path);
 
-/** The same for a script that asks. */
-export function findsProgram(world: ShellWorld, path: string): boolean {
+/** The shell runs these itself, so it does not need their files. */
+const IN_SHELL = /^([%[:]|(echo|printf|test|true|false|pwd|kill|read|let)$)/;
+
+/** What has become of the file of a command. */
+export const programFileOf = (io: Io, command: string): ProgramFile | undefined =>
+  IN_SHELL.test(command)
+    ? undefined
+    : io.world.programFile?.(command.includes('/') ? io.path(command) : command, io.get('PATH') ?? '');
+
+/** Whether a script that asks finds a program of this name. */
+export function findsProgram(io: Io, path: string): boolean {
+  const { world } = io;
+  const file = programFileOf(io, path);
+  if (file) return file.is === 'program' || file.is === 'script';
   if (!hasProgram(world, path)) return false;
   if (world.isUnknownImage && !isTool(path)) assume(world, `the program ${path}`, 'it is assumed to be installed');
   return true;

@@ -1,6 +1,7 @@
 import { deepEqual } from '../../api/share.ts';
-import { builtins, hasTool } from './builtins.ts';
+import { builtins, hasTool, programFileOf } from './builtins.ts';
 import { expandFields, expandText } from './expand.ts';
+import { InputPending } from './failure.ts';
 import type { Command } from './instructions.ts';
 import { attempt, ioOf } from './io.ts';
 import type { Machine } from './machine.ts';
@@ -48,6 +49,10 @@ export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait
     m.set(key, value);
     m.export(key);
   }
+  if (wait.for === 'line' && wait.isWhole) {
+    m.s.inputs = [...m.s.inputs, String(answer?.reply ?? '')];
+    return proceed(m, argv, cleanup, (io) => call(m, argv, cleanup, io));
+  }
   const [name = '', ...args] = argv;
   const find = (): Program => programOf(m.world, argv) ?? (() => 127);
   return proceed(m, argv, cleanup, (io) =>
@@ -57,7 +62,7 @@ export function resumeCommand(m: Machine, answer: Answer | undefined): ShellWait
   );
 }
 
-type Step = (io: Io) => Outcome | Waiting | ShellWait | undefined;
+type Step = (io: Io) => Outcome | Waiting | ShellWait | { readonly asProgram: readonly string[] } | undefined;
 
 function proceed(
   m: Machine,
@@ -67,9 +72,11 @@ function proceed(
   carried?: unknown,
 ): ShellWait | undefined {
   const io = ioOf(m, cleanup, carried);
-  const outcome = attempt(baseName(argv[0] ?? ''), io, () => step(io));
+  const outcome = attempt(baseName(argv[0] ?? ''), io, () => orWaitForInput(step, io));
   if (outcome === undefined) return undefined;
   if (typeof outcome === 'number') m.finish(outcome, cleanup);
+  else if ('asProgram' in outcome)
+    return proceed(m, outcome.asProgram, cleanup, (next) => run(m, outcome.asProgram, next));
   else if ('again' in outcome) return proceed(m, argv, cleanup, (next) => run(m, argv, next), outcome.again);
   else if ('script' in outcome) startChild(m, outcome, cleanup);
   else {
@@ -85,6 +92,15 @@ function proceed(
   return m.s.pending?.wait;
 }
 
+function orWaitForInput(step: Step, io: Io): ReturnType<Step> {
+  try {
+    return step(io);
+  } catch (error) {
+    if (error instanceof InputPending) return { for: 'line', isWhole: true };
+    throw error;
+  }
+}
+
 /** Finds what a command's name stands for and runs it; undefined if that has led the shell elsewhere. */
 function call(m: Machine, argv: readonly string[], cleanup: Cleanup, io: Io): ReturnType<Step> {
   const { functions } = m.s;
@@ -94,14 +110,26 @@ function call(m: Machine, argv: readonly string[], cleanup: Cleanup, io: Io): Re
   if (own && (own.pc > 0 || m.frame?.source !== own.source))
     return void m.pushFrame({ ...own, args, kind: 'function', cleanup });
   if (Object.hasOwn(specials, first)) return specials[first]?.(m, args, cleanup, io);
+  const file = programFileOf(io, first);
+  if (file?.is === 'script') return runScriptFile([file.path, ...args], io);
+  // A copy runs, and waits, under the name of its original.
+  if (file?.is === 'program') return { asProgram: [file.name, ...args] };
+  if (file?.is === 'missing') return notFound(m, first);
+  if (file?.is === 'denied') {
+    m.complain(`${first}: Permission denied`);
+    return 126;
+  }
   // Most commands are tools, for which `$PATH` is not searched.
   return (Object.hasOwn(builtins, first) ? undefined : runScriptFile(argv, io)) ?? run(m, argv, io);
 }
 
 function run(m: Machine, argv: readonly string[], io: Io): Outcome | Waiting {
   const program = programOf(m.world, argv);
-  if (program) return startProgram(program, withShortName(argv), io);
-  m.complain(`${argv[0]}: ${m.get('0')?.endsWith('bash') ? 'command ' : ''}not found`);
+  return program ? startProgram(program, withShortName(argv), io) : notFound(m, argv[0] ?? '');
+}
+
+function notFound(m: Machine, name: string): number {
+  m.complain(`${name}: ${m.get('0')?.endsWith('bash') ? 'command ' : ''}not found`);
   return 127;
 }
 

@@ -8,6 +8,9 @@ export class Failure extends Error {
   }
 }
 
+/** A command wants all of an input that has not ended yet. It runs again once that has. */
+export class InputPending extends Error {}
+
 /** A script wants more memory than it may have. */
 export class OutOfMemory extends Error {}
 

@@ -1,5 +1,5 @@
 import { assumeOutput, complaintOf, NotModelled, SUCCEEDS } from './assumptions.ts';
-import { Failure } from './failure.ts';
+import { Failure, InputPending } from './failure.ts';
 import { signalJob } from './jobs.ts';
 import type { Machine } from './machine.ts';
 import { type Cleanup, nothingFollows } from './state.ts';
@@ -27,7 +27,10 @@ export function ioOf(m: Machine, cleanup?: Cleanup, carried?: unknown): Io {
     isPiped: s.inputs.length > 0,
     isCaptured: streams.outs[1] !== 'log',
     isDiscarded: streams.outs[1] === NOWHERE,
-    input: () => streams.input,
+    input: () => {
+      if (world.hasOpenPipe && s.inputs.length === 0 && s.pid === world.pid) throw new InputPending();
+      return streams.input;
+    },
     setInput: (text) => {
       streams.input = text;
     },

@@ -22,7 +22,7 @@ export function runShell(before: ShellState, world: ShellWorld, answer?: Answer)
   let lines: readonly string[] = [];
   let { lastPid } = before;
   const run = (state: ShellState): Job => {
-    const isMeant = state.pid === (answer?.for === 'line' || answer?.for === 'call' ? before.pid : before.asker);
+    const isMeant = state.pid === (answer?.for === 'line' ? before.pid : before.asker);
     const result = runSlice({ ...state, lastPid }, world, isMeant ? answer : undefined);
     lines = lines.concat(result.lines);
     lastPid = result.state.lastPid;
@@ -53,17 +53,19 @@ export function runShell(before: ShellState, world: ShellWorld, answer?: Answer)
   const isLate = next.wait.for === 'time' && next.wait.until <= world.now;
   const wait: ShellWait = isLate ? { for: 'time', until: world.now + JOB_END_MS } : next.wait;
   return {
-    state: { ...main.state, jobs, lastPid, asker: isQuestion(wait) ? next.state.pid : before.pid },
+    state: { ...main.state, jobs, lastPid, asker: isAsking(wait) ? next.state.pid : before.pid },
     wait,
     lines,
   };
 }
 
+const isAsking = (wait: ShellWait): boolean => isQuestion(wait) || wait.for === 'call';
+
 /** Whose wait is that of all: they ask the network in turns, and else wake with the first. */
 function firstOf(main: Job, jobs: readonly Job[], lastAsker: number): Job {
   const killed = jobs.find(({ wait }) => wait.for === 'exit' && wait.isOutOfMemory);
   if (killed || jobs.length === 0 || main.wait.for === 'exit' || main.wait.for === 'line') return killed ?? main;
-  const asking = [main, ...jobs].filter(({ wait }) => isQuestion(wait));
+  const asking = [main, ...jobs].filter(({ wait }) => isAsking(wait));
   const dueAt = ({ wait }: Job): number => (wait.for === 'time' ? wait.until : Infinity);
   const earliest = jobs.reduce((first, job) => (dueAt(job) < dueAt(first) ? job : first), main);
   return asking.find(({ state }) => state.pid > lastAsker) ?? asking[0] ?? earliest;

@@ -100,7 +100,7 @@ export const specials: Readonly<Record<string, Special>> = {
 
 function describe(m: Machine, name: string, io: Io, before = ''): number {
   if (Object.hasOwn(m.s.functions, name) || Object.hasOwn(specials, name)) return print(io, [before + name]);
-  return findsProgram(m.world, name) ? print(io, [`${before}/bin/${name}`]) : 127;
+  return findsProgram(io, name) ? print(io, [`${before}/bin/${name}`]) : 127;
 }
 
 function define(m: Machine, args: readonly string[], prepare: (name: string) => unknown): number {

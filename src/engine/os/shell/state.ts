@@ -15,8 +15,8 @@ export type ShellWait =
   | { readonly for: 'signal'; readonly running?: object; readonly isBusy?: true }
   | Question
   | { readonly for: 'call'; readonly call: SystemCall }
-  /** For the next command that somebody types. */
-  | { readonly for: 'line'; readonly prompt?: string }
+  /** For the next line of its input, or with `isWhole` for all of it. */
+  | { readonly for: 'line'; readonly prompt?: string; readonly isWhole?: true }
   /** `lacksLineEnd`: the last line of its output has none. */
   | { readonly for: 'exit'; readonly code: number; readonly isOutOfMemory?: true; readonly lacksLineEnd?: true };
 

@@ -20,6 +20,8 @@ export interface ShellWorld extends FileSystem {
   readonly slicesPerPause?: number;
   /** Whether there is a program of this name; without it there are all tools. */
   readonly has?: (program: string) => boolean;
+  /** What has become of a program's file, by its name or its absolute path. */
+  readonly programFile?: (command: string, searchPath: string) => ProgramFile | undefined;
   /** Its tools speak as those of BusyBox, not of GNU. */
   readonly isBusybox?: boolean;
   /** Its `nslookup` tries the search list only for names without a dot, as that of BusyBox since 1.29. */
@@ -30,6 +32,8 @@ export interface ShellWorld extends FileSystem {
   readonly assume?: (assumption: Assumption) => void;
   /** Somebody may type: who reads waits. */
   readonly hasOpenInput?: boolean;
+  /** That input is a pipe and no terminal, so programs do not prompt, and may read it to its end. */
+  readonly hasOpenPipe?: boolean;
   /** Bytes at which the kernel kills the script. */
   readonly memoryMax?: number;
   readonly pid?: number;
@@ -45,6 +49,13 @@ export interface ShellWorld extends FileSystem {
   readonly signal?: (pid: number, signal: string) => boolean;
 }
 
+/** What the name of a command leads to, where that is not simply the installed program of that name. */
+export type ProgramFile =
+  | { readonly is: 'missing' | 'denied' }
+  /** The file is a copy of this program, or a link to it. */
+  | { readonly is: 'program'; readonly name: string }
+  | { readonly is: 'script'; readonly path: string };
+
 /** Something that the model cannot run or does not know, and the outcome that it takes instead. */
 export interface Assumption {
   /** For example `the program nodetool`. */
@@ -58,6 +69,14 @@ export interface Process {
   readonly uid: number;
   /** Empty when nobody knows what an image runs: it may have any name. */
   readonly argv: readonly string[];
+  /** Absent for a process whose parent is outside the container. */
+  readonly parent?: number;
+  /** By the clock on the wall. */
+  readonly startedAt?: number;
+  readonly cpuMillis?: number;
+  readonly memoryBytes?: number;
+  /** Of the machine's memory, from 0 to 1. */
+  readonly memoryShare?: number;
 }
 
 /** A network device. */

@@ -153,7 +153,7 @@ function* textAt({ invocation }: Kubectl, url: string): Run<string> {
     url: address,
     request: { method: 'GET', path: address.path, headers: {} },
   });
-  if (!('status' in reply)) throw wrong(`Get ${JSON.stringify(url)}: ${NOT_FETCHED}`);
+  if (!('status' in reply)) throw wrong(`Get ${JSON.stringify(url)}: ${reply.why ?? NOT_FETCHED}`);
   const { status, text } = reply;
   if (status !== 200)
     throw wrong(

@@ -97,7 +97,7 @@ function* session(
   const stream = yield* open(call, yield* kubectl.reach());
   if (way === 'exec' && !takesInput) yield* type(stream, {});
   if (way === 'attach' && takesInput && input !== undefined) {
-    for (const text of input.replace(/\n$/, '').split('\n')) yield* type(stream, { text });
+    yield* type(stream, { text: input, isRaw: true });
     yield* type(stream, {});
   }
   // In a terminal the next line belongs behind the next prompt.

@@ -1,3 +1,4 @@
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { examples, standInFor } from './examples/index.ts';
 import { type Invocation, type Run, request } from './program.ts';
 
@@ -14,10 +15,12 @@ export function* download(invocation: Output, address: string): Run<{ status: nu
     .replace(/^https:\/\/(k8s|kubernetes)\.io\/examples\//, EXAMPLES_SOURCE);
   const standIn = standInFor(url);
   if (standIn) invocation.err(`A web page cannot fetch ${url}, so Orrery uses a shorter file of its own.\n`);
-  const text = standIn ?? examples().get(url.replace(EXAMPLES_SOURCE, ''));
+  const example = examples().get(url.replace(EXAMPLES_SOURCE, ''));
+  if (example) invocation.err(`${OWN_PREFIX}${address} is not fetched; a built-in version stands in for it.\n`);
+  const text = standIn ?? example;
   if (text !== undefined) return { status: 200, text };
-  invocation.err(`Your browser fetches ${url.replace(/#.*/, '')}, which is outside the model.\n`);
   const answer = yield* fetchByBrowser(url);
+  if (wasTried(answer)) invocation.err(`Your browser fetches ${url.replace(/#.*/, '')}, which is outside the model.\n`);
   return INGRESS_FOR_KIND.test(url) ? { ...answer, text: yield* onMappedNode(invocation, answer.text) } : answer;
 }
 
@@ -45,5 +48,10 @@ function* onMappedNode(invocation: Output, text: string): Run<string> {
   );
   return text.replace(SELECTOR, '$&$1ingress-ready: "true"\n');
 }
+
+/** A download has status 0 if it has failed, and then a text only if nobody has even tried it. */
+export const wasTried = ({ status, text }: { status: number; text: string }): boolean => status !== 0 || text === '';
+
+export const whyNotFetched = ({ text }: { text: string }): string => text || NOT_FETCHED;
 
 export const NOT_FETCHED = 'the server cannot be reached, does not let web pages read it, or sent more than 4 MB';

@@ -1,4 +1,4 @@
-import type { TerminalSize } from '../../../model/cluster.ts';
+import type { ActiveFault, Fault, TerminalSize } from '../../../model/cluster.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
 import type { Effect, Env, Message } from '../../kernel/types.ts';
@@ -30,6 +30,7 @@ export interface LaptopPart {
     site: Site,
     message: Message,
     send: (request: TypedRequest) => void,
+    faults: FaultControls,
     laptop: Laptop | undefined,
   ): void;
   /** Reads a file without a message, for somebody who only looks. */
@@ -38,6 +39,13 @@ export interface LaptopPart {
   take(step: LaptopContext, tag: unknown, answer: Answer): Effect[];
   /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */
   hear(step: LaptopContext, message: Message): Effect[] | undefined;
+}
+
+/** The cluster's faults, for the commands that stop a machine or take it off the network. */
+export interface FaultControls {
+  active(): readonly ActiveFault[];
+  start(fault: Fault): void;
+  heal(id: string): void;
 }
 
 /** A node, or a container on that node. */

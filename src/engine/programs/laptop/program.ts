@@ -1,4 +1,5 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
+import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import type { Answer, Call, WatchEvent } from '../../api/client/messages.ts';
 import type { MachineQueries, MachineQuery } from '../../os/node/machine-requests.ts';
 import type { HttpReply, HttpRequest, Url } from '../../os/shell/network.ts';
@@ -59,7 +60,7 @@ export type LaptopCall =
   /** A request whose answer comes in pieces; answered at once with the number of the stream. */
   | { readonly ask: 'open'; readonly call: Call; readonly as?: Identity }
   /** A line for a session in a container; without text nobody will type any more. */
-  | { readonly ask: 'send'; readonly stream: number; readonly data: { readonly text?: string } }
+  | { readonly ask: 'send'; readonly stream: number; readonly data: SessionInput }
   | { readonly ask: 'close'; readonly stream: number }
   /** The next thing that happens; `until` is a time of the laptop's clock. */
   | { readonly ask: 'next'; readonly until?: number; readonly line?: boolean; readonly keys?: boolean }
@@ -150,7 +151,9 @@ export function* nextInSession(line: boolean, keys: boolean): Run<ProcessEvent> 
   return (yield { ask: 'next', ...(line && { line }), ...(keys && { keys }) }) as ProcessEvent;
 }
 
-export function* type(stream: number, line: { readonly text?: string }): Run<void> {
+type SessionInput = Pick<StreamInput, 'text' | 'isRaw'>;
+
+export function* type(stream: number, line: SessionInput): Run<void> {
   yield { ask: 'send', stream, data: line };
 }
 
@@ -197,6 +200,9 @@ export function* askMachine<Kind extends keyof MachineQueries>(
 }
 
 const MACHINE_PATIENCE_MS = 15_000;
+
+/** The name of the note that says that Docker has found this node cut off, and reaches its tools and files all the same. */
+export const bypassesNetwork = (host: string): string => `bypass ${host}`;
 
 export function* recall(name: string): Run<unknown> {
   return yield { ask: 'recall', name };

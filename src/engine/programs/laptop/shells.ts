@@ -4,6 +4,7 @@ import { nodeDiskAt } from '../../os/node/node-files.ts';
 import { isTool } from '../../os/shell/builtins.ts';
 import { ROOT } from '../../os/shell/file-system.ts';
 import { INTERACT, isUnfinished } from '../../os/shell/interactive.ts';
+import { programFile } from '../../os/shell/program-files.ts';
 import { runShell } from '../../os/shell/run.ts';
 import { deadlineOf } from '../../os/shell/slice.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
@@ -181,15 +182,29 @@ function worldOf(step: LaptopStep, id: string): TerminalWorld {
   const { laptop, env } = step;
   const { host, terminal, owner } = laptop.shells.get(id) as Shell;
   const programs = step.programs[host === undefined ? 'laptop' : 'node'];
+  const files = filesAt(laptop, env, host);
+  const has = (path: string): boolean => Object.hasOwn(programs, baseName(path)) || isTool(path);
+  const disk = host === undefined ? undefined : nodeDiskAt(env, host)?.files;
   return {
-    ...filesAt(laptop, env, host),
-    ...{ now: env.now, wallNow: env.wallNow, host, hostname: host ?? 'laptop', isShown: owner === undefined },
+    ...files,
+    now: env.now,
+    wallNow: env.wallNow,
+    host,
+    hostname: host ?? 'laptop',
+    isShown: owner === undefined,
     size: (laptop.terminals.get(terminal) as Terminal).size,
     random: () => env.random(),
     captureMax: CAPTURE_MAX,
     slicesPerPause: 8,
     user: host === undefined ? USER : ROOT,
-    has: (path) => Object.hasOwn(programs, baseName(path)) || isTool(path),
+    has,
+    programFile: (command, searchPath) =>
+      disk &&
+      programFile(
+        { writtenAt: (path) => disk.get(path), realPath: files.realPath, isInstalled: has },
+        command,
+        searchPath,
+      ),
     noteApplied: (...outcome) => noteApplied(laptop, env.now, ...outcome),
     find: (words) => {
       const name = baseName(words[0] ?? '');

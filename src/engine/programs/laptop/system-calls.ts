@@ -9,7 +9,7 @@ import { filesAt } from './files.ts';
 import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
 import { hangUp, listenerAt, respond } from './ports.ts';
-import type { LaptopCall, ProcessEvent } from './program.ts';
+import { bypassesNetwork, type LaptopCall, type ProcessEvent } from './program.ts';
 import type { Process } from './state.ts';
 import { type LaptopStep, PROCESS_TIMER } from './step.ts';
 import { takeLine } from './typing.ts';
@@ -62,9 +62,14 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
     }
     case 'machine': {
       const requestId = newRequestId(client, env);
-      const request: MachineRequest = { type: 'machineRequest', requestId, query: ask.query };
+      const { host, query } = ask;
+      const isDirect =
+        host !== undefined &&
+        /^(tool|scp)$/.test(query.kind) &&
+        laptop.notes.get(bypassesNetwork(host))?.value === true;
+      const request: MachineRequest = { type: 'machineRequest', requestId, query, ...(isDirect && { host }) };
       laptop.streams.set(String(requestId), { process: id });
-      effects.push(send(ask.host === undefined ? env.self : `machine@${ask.host}`, request));
+      effects.push(send(host === undefined || isDirect ? env.self : `machine@${host}`, request));
       return { reply: requestId };
     }
     case 'send': {

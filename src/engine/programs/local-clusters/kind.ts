@@ -5,7 +5,8 @@ import { StartError } from '../../os/node/flags.ts';
 import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
-import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { OptionsError } from '../../setup/options.ts';
 import { type Run, readFile } from '../laptop/program.ts';
@@ -30,18 +31,38 @@ const USAGE = `Usage:
   kind export kubeconfig [--name NAME]
   kind delete cluster [--name NAME]`;
 
+export const KIND: Usage = {
+  options: 'h|help version',
+  ignored: 'v|verbosity= q|quiet',
+  commands: {
+    'help|': {},
+    version: {},
+    create: { commands: { cluster: { options: 'n|name= config= image= wait= kubeconfig=', implied: 'retain' } } },
+    get: {
+      commands: { clusters: {}, nodes: { options: 'n|name= A|all-clusters' }, kubeconfig: { options: 'n|name=' } },
+    },
+    export: { commands: { kubeconfig: { options: 'n|name= kubeconfig=' } } },
+    delete: {
+      commands: {
+        cluster: { options: 'n|name= kubeconfig=' },
+        clusters: { options: 'A|all kubeconfig=', operands: MANY },
+      },
+    },
+  },
+};
+
 export function* kind(argv: readonly string[], io: Io): Run {
-  const options = readOptions(argv, 'name n config image wait kubeconfig verbosity v');
-  const [verb, noun, ...names] = options.operands;
+  if (argv[1] === 'load' || argv[1] === 'build') throw new Failure(NO_BUILDS);
+  const options = readCommandLine(argv, io, KIND);
+  const { command, operands: names } = options;
   const given = options.value('name', 'n') || io.get('KIND_CLUSTER_NAME');
   const name = given || 'kind';
   const found = yield* currentCluster();
   const cluster = found?.tool === 'minikube' ? null : found;
-  const meant = cluster?.name === name ? cluster : null;
-  if (verb === 'version' || options.has('version')) return print(io, ['kind v0.31.0 go1.25.5 linux/amd64']);
-  if (verb === 'load' || verb === 'build') throw new Failure(NO_BUILDS);
-  if (verb === undefined || verb === 'help' || options.has('help', 'h')) return print(io, [USAGE]);
-  switch (`${verb} ${noun}`) {
+  const meant = cluster?.name === name || options.has('all-clusters') ? cluster : null;
+  if (command === 'version' || options.has('version')) return print(io, ['kind v0.31.0 go1.25.5 linux/amd64']);
+  if (command === 'help' || options.has('help')) return print(io, [USAGE]);
+  switch (command) {
     case 'create cluster':
       return yield* create(io, options, given);
     case 'get clusters':
@@ -52,18 +73,16 @@ export function* kind(argv: readonly string[], io: Io): Run {
     case 'get kubeconfig':
     case 'export kubeconfig':
       if (!meant) return fail(io, `ERROR: could not locate any control plane nodes for cluster named '${name}'.`);
-      if (verb === 'get') return print(io, [adminConfig(SERVER, contextOf(meant)).trimEnd()]);
+      if (command === 'get kubeconfig') return print(io, [adminConfig(SERVER, contextOf(meant)).trimEnd()]);
       yield* writeKubeconfig(io, meant, options.value('kubeconfig'));
       return fail(io, `Set kubectl context to "${contextOf(meant)}"`, 0);
     case 'delete cluster':
       io.err(`Deleting cluster "${name}" ...`);
       return meant ? yield* remove(io, options) : 0;
-    case 'delete clusters':
+    default:
       if (!cluster || !(options.has('all', 'A') || names.includes(cluster.name))) return 0;
       yield* remove(io, options);
       return fail(io, `Deleted clusters: ["${cluster.name}"]`, 0);
-    default:
-      return fail(io, `ERROR: unknown command "${options.operands.join(' ')}" for "kind"\n${USAGE}`);
   }
 }
 

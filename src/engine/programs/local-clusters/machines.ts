@@ -1,5 +1,5 @@
 /** What kind and minikube do to the machines: one cluster takes the place of another, and the laptop stays. */
-import type { ClusterOptions } from '../../../model/cluster.ts';
+import type { ActiveFault, ClusterOptions } from '../../../model/cluster.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
@@ -34,11 +34,12 @@ const KUBECTL = `kubectl@${LAPTOP}`;
 const SYSTEM_NAMESPACE = /^(kube-|local-path-storage$)/;
 
 export const ANSWERS: Answerers = {
-  machines: ({ power }, { site: { kernel } }) =>
+  machines: ({ power }, { site: { kernel }, faults }) =>
     namesIn(kernel).flatMap((name) => {
       const machine = kernel.machine(name);
       const { role, internalIP, isRemoved } = machine.config as MachineConfig;
       if (isRemoved) return [];
+      if (power) for (const { id } of powerFaultsOf(faults.active(), name)) faults.heal(id);
       if (power !== undefined) kernel[power ? 'powerOn' : 'powerOff'](name);
       return { name, role, internalIP, isOn: machine.powered };
     }),
@@ -51,6 +52,10 @@ export const ANSWERS: Answerers = {
     return true;
   },
 };
+
+/** The faults that keep just this machine without power. */
+export const powerFaultsOf = (faults: readonly ActiveFault[], name: string): ActiveFault[] =>
+  faults.filter(({ fault }) => /^node-(power-off|reboot)$/.test(fault.kind) && [fault.target].flat()[0] === name);
 
 const namesIn = (kernel: Kernel): string[] => [...kernel.machines.keys()].filter((name) => name !== LAPTOP);
 

@@ -25,7 +25,7 @@ function* services(): Run<readonly Service[]> {
 }
 
 export function* service(io: Io, options: Options, address: string): Run {
-  const [, ...names] = options.operands;
+  const names = options.operands;
   const isList = names[0] === 'list';
   const namespace = options.value('n', 'namespace') ?? (isList ? undefined : 'default');
   const all = (yield* services()).filter(({ metadata }) => (namespace ?? metadata.namespace) === metadata.namespace);

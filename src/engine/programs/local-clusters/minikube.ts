@@ -3,10 +3,12 @@ import type { MachineSpec } from '../../../model/cluster.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
 import { LOCAL_PATH, MINIKUBE_HOST_PATH } from '../../api/volumes.ts';
 import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { quoted } from '../../os/shell/state.ts';
 import { print } from '../../os/shell/tools/io.ts';
-import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io, Run } from '../../os/shell/world.ts';
 import { type Run as Calls, request } from '../laptop/program.ts';
 import { NO_BUILDS } from '../laptop/programs/ssh.ts';
@@ -31,20 +33,42 @@ const USAGE = `Usage:
   minikube ip | service NAME [--url] | service list | tunnel | dashboard
   minikube addons list | enable NAME | disable NAME
   minikube ssh [COMMAND] | kubectl -- ARGS`;
-const VALUED =
-  'p profile n namespace node nodes driver d vm-driver cpus memory addons kubernetes-version container-runtime c cni network-plugin extra-config disk-size port';
-/** What changes nothing that the model shows. */
-const HARMLESS = ['p', 'profile', 'n', 'nodes', 'addons', 'driver', 'd', 'vm-driver'];
+export const MINIKUBE: Usage = {
+  options: 'p|profile= h|help',
+  ignored: 'alsologtostderr logtostderr v=',
+  commands: {
+    'help|': {},
+    version: { options: 'short' },
+    start: {
+      options: 'n|nodes= addons= d|driver|vm-driver=',
+      implied: 'force interactive wait= install-addons',
+      ignored: `cpus= memory|m= disk-size= kubernetes-version= c|container-runtime= cni= network-plugin= extra-config=
+        feature-gates= insecure-registry= registry-mirror= image-repository= image-mirror-country= base-image= ports=
+        listen-address= apiserver-ips= apiserver-names= apiserver-port= mount mount-string= embed-certs ha vm
+        delete-on-failure no-vtx-check namespace= network= subnet= static-ip= service-cluster-ip-range= dns-domain=
+        docker-env= wait-timeout= gpus=`,
+    },
+    status: {},
+    stop: { options: 'all' },
+    delete: { options: 'all', implied: 'purge' },
+    ip: { options: 'n|node=' },
+    ssh: { options: 'n|node=', operands: MANY },
+    addons: { operands: 2 },
+    service: { options: 'n|namespace= all url https', operands: MANY },
+    dashboard: { options: 'port= url' },
+    tunnel: { implied: 'c|cleanup', ignored: 'bind-address=' },
+  },
+};
 const MOST_NODES = 100;
 
 export function* minikube(argv: readonly string[], io: Io): Run {
   if (argv[1] === 'kubectl') return { script: quoted(['kubectl', ...argv.slice(argv[2] === '--' ? 3 : 2)]) };
-  const options = readOptions(argv, VALUED);
-  const [verb = 'help', ...args] = options.operands;
+  if (/^(image|docker-env|podman-env|cache)$/.test(argv[1] ?? '')) throw new Failure(NO_BUILDS);
+  const options = readCommandLine(argv, io, MINIKUBE);
+  const { command: verb, operands: args } = options;
   const profile = options.value('p', 'profile') ?? 'minikube';
-  if (verb === 'version') return print(io, [`minikube version: ${VERSION}`]);
+  if (verb === 'version') return print(io, [options.has('short') ? VERSION : `minikube version: ${VERSION}`]);
   if (verb === 'help' || options.has('help', 'h')) return print(io, [USAGE]);
-  if (['image', 'docker-env', 'podman-env', 'cache'].includes(verb)) throw new Failure(NO_BUILDS);
   const found = yield* currentCluster();
   const isOwn = found?.tool === 'minikube' && (found.name === profile || options.has('all'));
   if (verb === 'start') return yield* start(io, options, profile, isOwn ? found : undefined);
@@ -74,22 +98,24 @@ export function* minikube(argv: readonly string[], io: Io): Run {
   }
   if (!first?.isOn)
     return fail(io, `🤷  The control-plane node ${first?.name} host is not running: state=Stopped\n${hint}`, 83);
-  const node = options.value('n', 'node') ?? first.name;
+  const node = options.value('node') ?? first.name;
+  const chosen = nodes.find(({ name }) => name === node || name.endsWith(`-${node}`));
+  if (chosen === undefined) return fail(io, `❌  Exiting due to GUEST_NODE_RETRIEVE: Could not find node ${node}`, 80);
   switch (verb) {
     case 'ip':
-      return print(io, [(nodes.find(({ name }) => name === node) ?? first).internalIP]);
+      return print(io, [chosen.internalIP]);
     case 'ssh':
-      return { script: quoted(['ssh', node, ...args]) };
+      return { script: quoted(['ssh', chosen.name, ...args]) };
     case 'addons':
+      if (args[0] === 'list' && args.length > 1)
+        throw new NotModelled(`the argument "${args[1]}" of minikube addons list`);
       return yield* addons(io, args, found, first.name);
     case 'service':
       return yield* service(io, options, first.internalIP);
     case 'dashboard':
       return yield* dashboard(io, options, first.name);
-    case 'tunnel':
-      return yield* tunnel(io, first);
     default:
-      throw new Failure(`${verb} is not part of this model.\n${USAGE}`);
+      return yield* tunnel(io, first);
   }
 }
 
@@ -99,8 +125,10 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
     return fail(io, `❌  Exiting due to MK_USAGE: Profile name '${name}' is not valid`, 14);
   if (!Number.isInteger(count) || count < 1 || count > MOST_NODES)
     return fail(io, `❌  Exiting due to MK_USAGE: --nodes has to be a number from 1 to ${MOST_NODES}`, 14);
-  const ignored = VALUED.split(' ').filter((flag) => options.has(flag) && !HARMLESS.includes(flag));
-  if (ignored.length > 0) io.err(`Orrery ignores ${ignored.map((flag) => `--${flag}`).join(', ')}.`);
+  const driver = options.value('driver') ?? 'docker';
+  if (driver !== 'docker') warn(io, `the driver ${driver}`, 'docker is used');
+  if (existing && options.has('nodes'))
+    io.err('❗  You cannot change the number of nodes for an existing minikube cluster.');
   const cluster = existing ?? { tool: 'minikube', name };
   if (existing) yield* writeKubeconfig(io, cluster);
   else yield* replaceCluster(io, cluster, { options: { machines: specsOf(name, count) }, publishedPorts: {} });

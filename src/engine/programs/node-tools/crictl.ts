@@ -1,39 +1,64 @@
-import { toRFC3339 } from '../../api/time.ts';
+import { goYaml } from '../../../model/api/go-yaml.ts';
+import { durationMs } from '../../api/go-duration.ts';
+import { timeOf, toRFC3339 } from '../../api/time.ts';
 import { readLog } from '../../components/runtime/logs.ts';
-import type { Container, ContainerdState } from '../../components/runtime/state.ts';
+import type { Container, ContainerdState, Sandbox } from '../../components/runtime/state.ts';
 import { pidOf } from '../../os/node/journal.ts';
+import { NotModelled } from '../../os/shell/assumptions.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { regex } from '../../os/shell/regex.ts';
 import { print } from '../../os/shell/tools/io.ts';
-import { type Options, readOptions } from '../../os/shell/tools/options.ts';
-import type { Process } from '../../os/shell/world.ts';
-import { networkOf } from '../../packets/machine-network.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { type CommandLine, MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
+import { filled } from '../docker/format.ts';
+import type { Dict } from '../go-template/values.ts';
 import { align } from '../kubectl/print/tab-writer.ts';
-import { startOf, UNITS } from './journalctl.ts';
-import { commandLineOf } from './systemd.ts';
-import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
+import { humanDuration } from './human-duration.ts';
+import { fail, type NodeIo, type NodeWorld, only, wholeNumber } from './tool.ts';
+
+const SOCKET = '/run/containerd/containerd.sock';
 
 const short = (id = ''): string => id.replace('sha256:', '').slice(0, 13);
 const titled = (state: string): string =>
   state === 'NOTREADY' ? 'NotReady' : state.charAt(0) + state.slice(1).toLowerCase();
 const fatal = (io: NodeIo, why: string): number => fail(io, `FATA[0000] ${why}`);
 
+const FILTERS = 'q|quiet id= name= namespace= s|state= label= l|latest n|last= no-trunc o|output=';
+const INSPECT: Usage = { options: 'o|output= template=', operands: MANY };
+
+export const CRICTL: Usage = {
+  options: 'r|runtime-endpoint= i|image-endpoint=',
+  ignored: 't|timeout= D|debug c|config=',
+  commands: {
+    ps: { options: `${FILTERS} a|all p|pod= image=` },
+    pods: { options: FILTERS },
+    'images|image|img': { options: 'q|quiet no-trunc o|output=', operands: 2 },
+    logs: { options: 'tail= t|timestamps since= p|previous', ignored: 'f|follow', operands: 1 },
+    inspect: INSPECT,
+    inspectp: INSPECT,
+    stop: { options: 't|timeout=', operands: MANY },
+    rm: { options: 'f|force', operands: MANY },
+  },
+};
+
 /** What containerd has on a node. Source: kubernetes-sigs/cri-tools cmd/crictl */
 export function crictl(argv: readonly string[], io: NodeIo): number {
   const node = io.world;
-  const options = readOptions(argv, 'name namespace p pod s state label tail r runtime-endpoint o output t timeout');
-  const [verb = '', ...ids] = options.operands;
+  const options = readCommandLine(argv, io, CRICTL);
+  const { command: verb, operands: ids } = options;
+  const other = options
+    .values('runtime-endpoint', 'image-endpoint')
+    .map((endpoint) => endpoint.replace('unix://', ''))
+    .find((path) => path.replace(/^\/var/, '') !== SOCKET);
+  if (other) return fatal(io, `validate service connection: dial unix ${other}: connect: no such file or directory`);
   const runtime = node.kernel.state<ContainerdState>(`containerd@${node.config.name}`);
   if (runtime === undefined)
-    return fatal(
-      io,
-      'validate service connection: dial unix /run/containerd/containerd.sock: connect: connection refused',
-    );
+    return fatal(io, `validate service connection: dial unix ${SOCKET}: connect: connection refused`);
   if (verb === 'ps') return containers(io, runtime, options, node.kernel.now);
   if (verb === 'pods') return pods(io, runtime, options, node.kernel.now);
-  if (['images', 'image', 'img'].includes(verb)) return images(io, runtime, options);
-  if (!['logs', 'inspect', 'inspectp', 'stop', 'rm'].includes(verb))
-    throw only('ps, pods, images, logs, inspect, inspectp, stop and rm');
+  if (verb === 'images') return images(io, runtime, options);
   if (!ids[0]) return fatal(io, 'ID cannot be empty');
-  if (verb === 'inspectp') return inspectPod(io, runtime, ids[0]);
+  if (verb === 'inspectp') return Math.max(...ids.map((id) => inspectPod(io, runtime, id, options)));
   const found = ids.map((id) => [...runtime.containers.values()].find((one) => one.id.startsWith(id)));
   const missing = ids[found.indexOf(undefined)];
   if (missing !== undefined)
@@ -42,13 +67,37 @@ export function crictl(argv: readonly string[], io: NodeIo): number {
       `rpc error: code = NotFound desc = an error occurred when try to find container "${missing}": not found`,
     );
   const busy = found.find((one) => one?.state === 'RUNNING');
-  if (verb === 'rm' && busy && !options.has('f', 'force'))
+  if (verb === 'rm' && busy && !options.has('force'))
     return fatal(io, `container "${busy.id}" is running, please stop it first`);
   for (const one of found) io.out(withContainer(node, runtime, one as Container, options));
   return 0;
 }
 
-function inspectPod(io: NodeIo, runtime: ContainerdState, wanted: string): number {
+/** What `inspect` prints, in the format that `--output` names. */
+function described(value: object, options: Options): string {
+  const format = options.value('output') ?? 'json';
+  if (options.has('template') !== (format === 'go-template'))
+    throw new Failure('--template and --output go-template need each other');
+  if (format === 'go-template') return `${filled(options.value('template') ?? '', value as Dict)}\n`;
+  if (format === 'yaml') return goYaml(JSON.parse(JSON.stringify(value)));
+  if (format !== 'json') throw only('the formats json, yaml and go-template for this command');
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+function logOf(node: NodeWorld, runtime: ContainerdState, named: Container, { has, value }: Options): string {
+  const isEarlier = ({ podUid, config }: Container): boolean =>
+    podUid === named.podUid && config.name === named.config.name && config.attempt === named.config.attempt - 1;
+  const container = has('previous') ? [...runtime.containers.values()].find(isEarlier) : named;
+  if (container === undefined) throw new Failure(`previous terminated container ${named.config.name} not found`);
+  const tail = wholeNumber(value('tail') ?? '-1', '--tail');
+  const since = value('since');
+  const agoMs = since === undefined ? undefined : durationMs(since);
+  const from = agoMs === undefined ? timeOf(since) : node.wallNow - agoMs;
+  if (since !== undefined && from === undefined) throw new Failure(`invalid value "${since}" for --since`);
+  return readLog(runtime, container, node.kernel.now, tail < 0 ? undefined : tail, has('timestamps'), from);
+}
+
+function inspectPod(io: NodeIo, runtime: ContainerdState, wanted: string, options: Options): number {
   const found = [...runtime.sandboxes.values()].find(({ id }) => id.startsWith(wanted));
   if (found === undefined) return fatal(io, `getting the pod sandbox status for "${wanted}": not found`);
   const { id, ip, state, createdAt } = found;
@@ -61,26 +110,20 @@ function inspectPod(io: NodeIo, runtime: ContainerdState, wanted: string): numbe
     network: { ip },
     state: `SANDBOX_${state}`,
   };
-  return print(io, [JSON.stringify({ status }, null, 2)]);
+  io.out(described({ status }, options));
+  return 0;
 }
 
-function withContainer(node: NodeWorld, runtime: ContainerdState, container: Container, options: Options): string {
+function withContainer(node: NodeWorld, runtime: ContainerdState, container: Container, options: CommandLine): string {
   const { id, config, state, startedAt, exitCode, reason, image, imageRef } = container;
-  const [verb] = options.operands;
-  if (verb === 'logs')
-    return readLog(
-      runtime,
-      container,
-      node.kernel.now,
-      Number(options.value('tail')) || undefined,
-      options.has('timestamps'),
-    );
+  const verb = options.command;
+  if (verb === 'logs') return logOf(node, runtime, container, options);
   if (verb === 'stop' || verb === 'rm') {
     node.tell('containerd', {
       type: 'stopContainer',
       requestId: 0,
       containerId: id,
-      timeoutSeconds: 0,
+      timeoutSeconds: verb === 'stop' ? wholeNumber(options.value('timeout') ?? '0', '--timeout') : 0,
     });
     if (verb === 'rm') node.tell('containerd', { type: 'removeContainer', requestId: 0, containerId: id });
     return `${short(id)}\n`;
@@ -97,12 +140,13 @@ function withContainer(node: NodeWorld, runtime: ContainerdState, container: Con
     imageRef,
   };
   const info = { sandboxID: container.podSandboxId, pid: pidOf(id, startedAt), config: { command, args, envs } };
-  return `${JSON.stringify({ info, status }, null, 2)}\n`;
+  return described({ info, status }, options);
 }
 
 /** Each row begins with its whole id, which is all that `-q` prints. */
 function table(io: NodeIo, options: Options, titles: string, rows: readonly (readonly (string | number)[])[]): number {
-  if (options.has('q', 'quiet'))
+  if ((options.value('output') ?? 'table') !== 'table') throw only('the format table for this command');
+  if (options.has('quiet'))
     return print(
       io,
       rows.map(([id]) => String(id)),
@@ -111,96 +155,94 @@ function table(io: NodeIo, options: Options, titles: string, rows: readonly (rea
   return 0;
 }
 
-const isWanted = ({ value }: Options, name: string, namespace: string, state: string): boolean =>
-  `^${name}$`.includes(value('name') ?? '') &&
-  namespace.includes(value('namespace') ?? '') &&
-  (value('s', 'state') ?? state).toUpperCase() === state;
+const shown = ({ has }: Options, id = ''): string => (has('no-trunc') ? id : short(id));
 
-const newestFirst = <Row extends { readonly createdAt: number }>(rows: Iterable<Row>): Row[] =>
-  [...rows].sort((a, b) => b.createdAt - a.createdAt);
+/** What the filters of `ps` and `pods` look at. */
+interface Listed {
+  readonly id: string;
+  readonly name: string;
+  readonly namespace: string;
+  readonly state: string;
+  readonly createdAt: number;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** The rows that the filters let through, the newest first. */
+function selected<Row extends Listed>({ has, value, values }: Options, rows: readonly Row[]): Row[] {
+  const count = has('latest') ? 1 : wholeNumber(value('last') ?? '0', '--last');
+  const isWanted = ({ id, name, namespace, state, labels }: Row): boolean =>
+    id.startsWith(value('id') ?? '') &&
+    regex(value('name') ?? '').test(name) &&
+    regex(value('namespace') ?? '').test(namespace) &&
+    (value('state') ?? state).toUpperCase() === state &&
+    values('label').every((pair) => labels[pair.replace(/=.*/, '')] === pair.replace(/.*=/, ''));
+  return rows
+    .filter(isWanted)
+    .sort((a, b) => b.createdAt - a.createdAt)
+    .slice(0, count > 0 ? count : undefined);
+}
+
+const podLabels = ({ name, namespace, uid }: Sandbox['config']): Record<string, string> => ({
+  'io.kubernetes.pod.name': name,
+  'io.kubernetes.pod.namespace': namespace,
+  'io.kubernetes.pod.uid': uid,
+});
 
 function containers(io: NodeIo, runtime: ContainerdState, options: Options, now: number): number {
-  const rows = newestFirst(runtime.containers.values()).flatMap(
-    ({ id, image, createdAt, state, config, podSandboxId }) => {
-      const { name = '', namespace = '' } = runtime.sandboxes.get(podSandboxId)?.config ?? {};
-      if (state !== 'RUNNING' && !options.has('a', 'all', 's', 'state')) return [];
-      if (
-        !isWanted(options, config.name, namespace, state) ||
-        !podSandboxId.startsWith(options.value('p', 'pod') ?? '')
-      )
-        return [];
-      return [
-        [
-          id,
-          short(id),
-          short(runtime.images.get(image)?.id),
-          ago(now - createdAt),
-          titled(state),
-          config.name,
-          config.attempt,
-          short(podSandboxId),
-          name,
-          namespace,
-        ],
-      ];
-    },
-  );
+  const all = [...runtime.containers.values()].flatMap(({ id, image, createdAt, state, config, podSandboxId }) => {
+    const pod = runtime.sandboxes.get(podSandboxId)?.config;
+    const imageId = runtime.images.get(image)?.id ?? '';
+    if (state !== 'RUNNING' && !options.has('all', 'state', 'latest', 'last')) return [];
+    if (!podSandboxId.startsWith(options.value('pod') ?? '')) return [];
+    if (!`${image} ${imageId}`.includes(options.value('image') ?? '')) return [];
+    const { name, attempt } = config;
+    const labels = { ...(pod && podLabels(pod)), 'io.kubernetes.container.name': name };
+    return { id, name, namespace: pod?.namespace ?? '', state, createdAt, labels, imageId, attempt, podSandboxId, pod };
+  });
+  const rows = selected(options, all).map((row) => [
+    row.id,
+    shown(options, row.id),
+    shown(options, row.imageId),
+    `${humanDuration(now - row.createdAt)} ago`,
+    titled(row.state),
+    row.name,
+    row.attempt,
+    shown(options, row.podSandboxId),
+    row.pod?.name ?? '',
+    row.namespace,
+  ]);
   return table(io, options, 'CONTAINER\tIMAGE\tCREATED\tSTATE\tNAME\tATTEMPT\tPOD ID\tPOD\tNAMESPACE', rows);
 }
 
 function pods(io: NodeIo, runtime: ContainerdState, options: Options, now: number): number {
-  const rows = newestFirst(runtime.sandboxes.values())
-    .filter(({ config, state }) => isWanted(options, config.name, config.namespace, state))
-    .filter(({ config }) =>
-      options.values('label').every((pair) => config.labels[pair.replace(/=.*/, '')] === pair.replace(/.*=/, '')),
-    )
-    .map(({ id, createdAt, state, config }) => [
-      id,
-      short(id),
-      ago(now - createdAt),
-      titled(state),
-      config.name,
-      config.namespace,
-      config.attempt,
-      '(default)',
-    ]);
+  const all = [...runtime.sandboxes.values()].map(({ id, createdAt, state, config }) => {
+    const { name, namespace, attempt } = config;
+    return { id, name, namespace, state, createdAt, attempt, labels: { ...config.labels, ...podLabels(config) } };
+  });
+  const rows = selected(options, all).map(({ id, createdAt, state, name, namespace, attempt }) => [
+    id,
+    shown(options, id),
+    `${humanDuration(now - createdAt)} ago`,
+    titled(state),
+    name,
+    namespace,
+    attempt,
+    '(default)',
+  ]);
   return table(io, options, 'POD ID\tCREATED\tSTATE\tNAME\tNAMESPACE\tATTEMPT\tRUNTIME', rows);
 }
 
 function images(io: NodeIo, runtime: ContainerdState, options: Options): number {
-  const wanted = options.operands.slice(1).find((word) => word !== 'ls') ?? '';
+  const [wanted = '', surplus] = options.operands.filter((word) => word !== 'ls');
+  if (surplus) throw new NotModelled(`the argument "${surplus}" of crictl images`);
   const rows = [...runtime.images.entries()]
     .filter(([name]) => name.includes(wanted))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, { id, sizeBytes }]) => [
       id,
       ...name.split(/:(?=[^:]*$)/),
-      short(id),
+      shown(options, id),
       `${Number((sizeBytes / 1e6).toPrecision(3))}MB`,
     ]);
   return table(io, options, 'IMAGE\tTAG\tIMAGE ID\tSIZE', rows);
-}
-
-/** Source: docker/go-units duration.go */
-function ago(ms: number): string {
-  const seconds = Math.floor(ms / 1000);
-  if (seconds < 2) return seconds < 1 ? 'Less than a second ago' : '1 second ago';
-  if (seconds < 120) return seconds < 60 ? `${seconds} seconds ago` : 'About a minute ago';
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} minutes ago`;
-  return seconds < 5400 ? 'About an hour ago' : `${Math.round(seconds / 3600)} hours ago`;
-}
-
-/** The node's services, and the first process of each container. */
-export function processesOn(node: NodeWorld): Process[] {
-  const services = UNITS.flatMap((unit) => {
-    const since = startOf(node, unit);
-    return since === undefined ? [] : [{ pid: pidOf(unit, since), uid: 0, argv: commandLineOf(node, unit) }];
-  });
-  const running = networkOf(node.kernel, node.config.name).runtime?.containers.by('running', 'yes') ?? [];
-  const others = running.map(({ id, startedAt, config, program }) => ({
-    pid: pidOf(id, startedAt),
-    uid: config.security?.uid ?? 0,
-    argv: program.argv.length > 0 ? program.argv : [config.name],
-  }));
-  return [{ pid: 1, uid: 0, argv: ['/sbin/init'] }, ...services, ...others].sort((a, b) => a.pid - b.pid);
 }

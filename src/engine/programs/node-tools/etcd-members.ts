@@ -1,50 +1,41 @@
-/** `etcdctl member` and `move-leader`, which go to the member as messages and end when it has answered. */
+/** `etcdctl member` and `move-leader`. */
 
 import type { MemberRequest } from '../../components/etcd/messages.ts';
-import type { Raft } from '../../components/etcd/raft/state.ts';
-import type { EtcdState } from '../../components/etcd/state.ts';
-import type { BaseBody, Message } from '../../kernel/types.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
-import type { MachineRequest } from '../../os/node/machine-requests.ts';
-import type { Options } from '../../os/shell/tools/options.ts';
-import type { Site } from '../../packets/site.ts';
-import { CLUSTER_ID, hexOf, urlOf } from './etcd-output.ts';
-import { respondTo } from './index.ts';
+import type { CommandLine } from '../../os/shell/tools/usage.ts';
+import type { Reached } from './etcd-connection.ts';
+import { CLUSTER_ID, headerOf, hexOf, numberOf, rows, urlOf } from './etcd-output.ts';
+import { askMember } from './etcd-requests.ts';
 import { machineNamed } from './network.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 
-/** It arrives if no answer has come in time, and holds what is needed for the answer until then. */
-interface EtcdctlTimeout extends BaseBody {
-  readonly type: 'etcdctlTimeout';
-  readonly command: Message<MachineRequest>;
-  readonly asked: MemberRequest;
-  /** What is printed on success; the new member's id is not known before. */
-  readonly success?: string;
+export function listMembers(io: NodeIo, line: CommandLine, reached: Reached): number {
+  const all = Object.values(reached.raft.members);
+  const cells = all.map((member) => [
+    hexOf(member.id),
+    member.started ? 'started' : 'unstarted',
+    member.started ? member.name : '',
+    urlOf(io.world, member, 2380),
+    member.started ? urlOf(io.world, member, 2379) : '',
+    String(member.learner),
+  ]);
+  const members = all.map((member) => ({
+    ID: numberOf(member.id),
+    name: member.started ? member.name : undefined,
+    peerURLs: [urlOf(io.world, member, 2380)],
+    clientURLs: member.started ? [urlOf(io.world, member, 2379)] : undefined,
+    isLearner: member.learner || undefined,
+  }));
+  const header = { ...headerOf(reached), revision: undefined };
+  return rows(io, line, 'ID, STATUS, NAME, PEER ADDRS, CLIENT ADDRS, IS LEARNER', cells, { header, members });
 }
 
-declare module '../../kernel/types.ts' {
-  interface Bodies {
-    etcdctlTimeout: EtcdctlTimeout;
-  }
-}
-
-const COMMAND_TIMEOUT_MS = 5_000;
-
-export function changeMembers(io: NodeIo, options: Options, { host, raft }: { host: string; raft: Raft }): number {
-  const { kernel, site, request: command } = io.world;
-  const [verb = '', given] = options.operands.slice(options.operands[0] === 'member' ? 1 : 0);
-  const requestId = command.id;
-  const ask = (asked: MemberRequest, success?: string): number => {
-    const [machine, member] = [command.to, `etcd@${host}`];
-    kernel.post(machine, member, asked, kernel.arrival(machine, member, kernel.now), command.id, false);
-    io.world.tell(
-      'machine',
-      { type: 'etcdctlTimeout', command, asked, ...(success && { success }) },
-      COMMAND_TIMEOUT_MS,
-    );
-    io.world.defer();
-    return 0;
-  };
+export function changeMembers(io: NodeIo, options: CommandLine, { host, raft }: Reached): number {
+  const { site, request } = io.world;
+  const verb = options.command.replace('member ', '');
+  const [given] = options.operands;
+  const requestId = request.id;
+  const ask = (asked: MemberRequest, success?: string): number => askMember(io, options, host, asked, success);
   if (given === undefined)
     return fail(io, verb === 'add' ? 'Error: member name not provided' : 'Error: member ID is not provided', 128);
   if (verb === 'add') {
@@ -85,29 +76,4 @@ export function changeMembers(io: NodeIo, options: Options, { host, raft }: { ho
     { type: 'moveLeader', requestId, to: member.name },
     `Leadership transferred from ${hexOf(raft.id)} to ${given}`,
   );
-}
-
-/** Ends the command that a message to a machine is the answer to, or the time-out of. */
-export function endMemberCommand(site: Site, { from, to, body }: Message): void {
-  const { kernel } = site;
-  const isIt = (one: Message): boolean =>
-    one.to === to && one.body.type === 'etcdctlTimeout' && one.body.asked.requestId === body.requestId;
-  const waiting = body.type === 'etcdctlTimeout' ? body : kernel.agenda.takeBack(isIt)[0]?.body;
-  if (waiting?.type !== 'etcdctlTimeout') return;
-  const { command, asked, success } = waiting;
-  const error = body.type === 'memberResponse' || body.type === 'etcdError' ? body.error : 'context deadline exceeded';
-  const out = error ? '' : `${success ?? added(site, asked, kernel.state<EtcdState>(from)?.raft)}\n`;
-  respondTo(kernel, command, { out, err: error ? `Error: ${error}\n` : '', code: error ? 1 : 0 });
-}
-
-function added(site: Site, asked: MemberRequest, raft: Raft | null | undefined): string {
-  const members = Object.values(raft?.members ?? {});
-  const member = members.find(({ name }) => asked.type === 'memberAdd' && name === asked.name);
-  if (member === undefined) return '';
-  return `Member ${hexOf(member.id)} added${member.learner ? ' as learner' : ''} to cluster ${CLUSTER_ID}
-
-ETCD_NAME="${member.name}"
-ETCD_INITIAL_CLUSTER="${members.map((one) => `${one.name}=${urlOf({ site }, one, 2380)}`).join()}"
-ETCD_INITIAL_ADVERTISE_PEER_URLS="${urlOf({ site }, member, 2380)}"
-ETCD_INITIAL_CLUSTER_STATE="existing"`;
 }

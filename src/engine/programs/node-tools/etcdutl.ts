@@ -7,25 +7,44 @@ import { databasePath, dataFiles } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { install } from '../../os/shell/file-system.ts';
 import { print } from '../../os/shell/tools/io.ts';
-import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { type CommandLine, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import { ETCD_VERSION, rows, sizeText } from './etcd-output.ts';
 import { machineNamed } from './network.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 
-export const UTL_OPTIONS =
-  'data-dir wal-dir name initial-cluster initial-cluster-token initial-advertise-peer-urls bump-revision';
+export const SNAPSHOT_COMMANDS: Usage['commands'] = {
+  status: { operands: 1 },
+  restore: {
+    options: `data-dir= name= initial-cluster= initial-cluster-token= initial-advertise-peer-urls= bump-revision=
+      mark-compacted skip-hash-check`,
+    ignored: 'wal-dir= initial-memory-map-size=',
+    operands: 1,
+  },
+};
+
+export const ETCDUTL: Usage = {
+  options: 'w|write-out=',
+  commands: { snapshot: { commands: SNAPSHOT_COMMANDS }, version: {} },
+};
 
 /** Works on files, without a running member. */
 export function etcdutl(argv: readonly string[], io: NodeIo): number {
-  const options = readOptions(argv, `${UTL_OPTIONS} w write-out cacert cert key endpoints`);
-  const [group, verb, file, ...more] = options.operands;
-  if (group === 'version') return print(io, [`etcdutl version: ${ETCD_VERSION}`, 'API version: 3.6']);
-  if (group !== 'snapshot' || (verb !== 'status' && verb !== 'restore'))
-    throw only('snapshot status and snapshot restore');
-  const foreign = ['cacert', 'cert', 'key', 'endpoints'].find((name) => argv[0] === 'etcdutl' && options.has(name));
-  if (foreign) return fail(io, `Error: unknown flag: --${foreign}`);
-  if (file === undefined || more.length > 0)
-    return fail(io, `Error: snapshot ${verb} requires exactly one argument`, 128);
+  // People often give it the options of etcdctl.
+  const foreign = argv
+    .map((word) => word.split('=')[0])
+    .find((name) => /^--(cacert|cert|key|endpoints)$/.test(name ?? ''));
+  if (foreign) return fail(io, `Error: unknown flag: ${foreign}`);
+  const line = readCommandLine(argv, io, ETCDUTL);
+  if (line.command === 'version') return print(io, [`etcdutl version: ${ETCD_VERSION}`, 'API version: 3.6']);
+  return onSnapshot(io, line);
+}
+
+/** Runs `snapshot status` or `snapshot restore`. */
+export function onSnapshot(io: NodeIo, options: CommandLine): number {
+  const verb = options.command.replace('snapshot ', '');
+  const [file] = options.operands;
+  if (file === undefined) return fail(io, `Error: snapshot ${verb} requires exactly one argument`, 128);
   const text = io.world.readFile(io.path(file));
   if (text === undefined)
     return fail(io, `Error: ${verb === 'status' ? 'stat' : 'open'} ${file}: no such file or directory`);
@@ -41,7 +60,8 @@ export function etcdutl(argv: readonly string[], io: NodeIo): number {
       `Error: ${text.startsWith('etcd snapshot') ? 'snapshot file integrity check failed' : 'invalid database'}`,
     );
   if (verb === 'restore') return restore(io, options, file, snapshot);
-  const [hash, { revision, keys }] = [hashOf(text), snapshot];
+  const hash = hashOf(text);
+  const { revision, keys } = snapshot;
   const json = {
     hash: Number.parseInt(hash, 16),
     revision,

@@ -12,7 +12,7 @@ import { networkOf } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
 import type { TypedRequest } from '../../packets/target.ts';
 import { laptopFiles } from '../laptop/files.ts';
-import type { FilePlace, Installer } from '../laptop/part.ts';
+import type { FaultControls, FilePlace, Installer } from '../laptop/part.ts';
 import { type Laptop, newLaptop } from '../laptop/state.ts';
 import { askFrom, machineNamed } from './network.ts';
 
@@ -21,6 +21,7 @@ export interface Arrival {
   readonly site: Site;
   readonly message: Message<MachineRequest>;
   readonly laptop: Laptop;
+  readonly faults: FaultControls;
   /** Hands a request to the network, which answers the message when that is over. */
   readonly send: (request: TypedRequest) => void;
 }
@@ -48,7 +49,7 @@ declare module '../../kernel/parts.ts' {
 
 function answerersOf(kind: MachineQuery['kind']): Answerers {
   if (kind in ANSWERERS) return ANSWERERS;
-  return part(kind === 'machines' || kind === 'replaceCluster' ? 'local-clusters' : 'administration').answerers;
+  return part(['machines', 'replaceCluster', 'docker'].includes(kind) ? 'local-clusters' : 'administration').answerers;
 }
 
 const ANSWERERS: Answerers = {
@@ -75,22 +76,25 @@ export function answerMachineRequest(
   site: Site,
   delivered: Message,
   send: Arrival['send'],
+  faults: FaultControls,
   laptop = newLaptop(),
 ): void {
-  const message = delivered as Message<MachineRequest>;
+  const { host } = delivered.body as MachineRequest;
+  const message = (host ? { ...delivered, to: `machine@${host}` } : delivered) as Message<MachineRequest>;
   if (!site.kernel.processes.has(message.to)) return;
   const { query } = message.body;
   const answer = answerersOf(query.kind)[query.kind] as
     | ((query: MachineQuery, arrival: Arrival) => unknown)
     | undefined;
-  const result = answer?.(query, { site, message, laptop, send });
+  const result = answer?.(query, { site, message, laptop, faults, send });
   if (result !== undefined) respondTo(site.kernel, message, result);
 }
 
 export function respondTo(kernel: Kernel, { from, to, body }: Message<MachineRequest>, result: unknown): void {
   const { requestId, caller } = body;
   const done: MachineResponse = { type: 'machineResponse', reply: true, requestId, result, ...(caller && { caller }) };
-  kernel.post(to, from, done, kernel.arrival(to, from, kernel.now), kernel.current, false);
+  const sender = body.host ? from : to;
+  kernel.post(sender, from, done, kernel.arrival(sender, from, kernel.now), kernel.current, false);
 }
 
 /** A machine without containers keeps its files on the laptop's disk. */

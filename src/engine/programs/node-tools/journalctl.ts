@@ -4,10 +4,12 @@ import type { KubeletState } from '../../components/kubelet/state.ts';
 import type { Service } from '../../components/machine/messages.ts';
 import { pidOf, readJournal } from '../../os/node/journal.ts';
 import { formatDate } from '../../os/shell/date.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { regex } from '../../os/shell/regex.ts';
 import { print } from '../../os/shell/tools/io.ts';
-import { readOptions } from '../../os/shell/tools/options.ts';
+import { readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import { networkOf } from '../../packets/machine-network.ts';
-import type { NodeIo, NodeWorld } from './tool.ts';
+import { type NodeIo, type NodeWorld, only, wholeNumber } from './tool.ts';
 
 type Unit = Service | 'kernel';
 
@@ -21,25 +23,77 @@ export const startOf = ({ kernel, config }: NodeWorld, unit: string): number | u
 export const unitNamed = (name: string): Service | undefined =>
   /^(kubelet|containerd)(\.service)?$/.exec(name)?.[1] as Service | undefined;
 
+export const JOURNALCTL: Usage = {
+  options: `u|unit= t|identifier= k|dmesg n|lines= r|reverse S|since= U|until= b|boot g|grep= o|output= f|follow
+    q|quiet`,
+  implied: 'x|catalog e|pager-end l|full a|all no-pager utc system',
+  ignored: 'p|priority=',
+};
+
+interface Entry {
+  readonly at: number;
+  readonly text: string;
+}
+
+const FORMATS: Readonly<Record<string, (entry: Entry, host: string) => string>> = {
+  short: ({ at, text }, host) => `${formatDate(at, '%b %d %H:%M:%S')} ${host} ${text}`,
+  'short-iso': ({ at, text }, host) => `${formatDate(at, '%Y-%m-%dT%H:%M:%S')}+0000 ${host} ${text}`,
+  cat: ({ text }) => text.replace(/^\S+: /, ''),
+};
+
 /** The last start of each unit, the errors that the node has recorded, and the events that the kubelet has reported. */
 export function journalctl(argv: readonly string[], io: NodeIo): number {
   const node = io.world;
-  const options = readOptions(argv, 'u unit n lines S since o output p');
-  const units: readonly Unit[] = options.has('k', 'dmesg')
-    ? ['kernel']
-    : options.has('u', 'unit')
-      ? options.values('u', 'unit').flatMap((name) => unitNamed(name) ?? [])
-      : [...UNITS, 'kernel'];
-  const isFollowed = options.has('f', 'follow');
-  const found = journalOf(node, units).slice(-Number(options.value('n', 'lines') ?? (isFollowed ? 10 : 0)));
-  print(io, found.length === 0 ? ['-- No entries --'] : options.has('r') ? found.reverse() : found);
-  if (isFollowed) io.err('journalctl: this model cannot follow the journal; kubectl events -w shows the same.');
+  const { has, value, values } = readCommandLine(argv, io, JOURNALCTL);
+  const format = value('output') ?? 'short';
+  if (!Object.hasOwn(FORMATS, format)) throw only(`the formats ${Object.keys(FORMATS).join(', ')}`);
+  const named = values('unit').flatMap((name) => unitNamed(name) ?? []);
+  const units: readonly Unit[] = has('dmesg') ? ['kernel'] : has('unit') ? named : [...UNITS, 'kernel'];
+  const bootedAt = has('boot') ? startOf(node, 'machine') : undefined;
+  const since = Math.max(bootedAt ?? -Infinity, momentOf(value('since'), node.wallNow) ?? -Infinity);
+  const until = momentOf(value('until'), node.wallNow) ?? Number.POSITIVE_INFINITY;
+  const pattern = value('grep') ?? '';
+  const wanted = regex(pattern, 'extended', pattern === pattern.toLowerCase());
+  const all = entriesOf(node, units)
+    .filter(({ at, text }) => at >= since && at <= until && wanted.test(text))
+    .filter(({ text }) => !has('identifier') || values('identifier').includes(text.replace(/[[:].*/s, '')));
+  const lines = value('lines') ?? (has('follow') ? '10' : 'all');
+  const shown = all.slice(lines === 'all' ? 0 : Math.max(0, all.length - wholeNumber(lines, '--lines')));
+  if (has('reverse')) shown.reverse();
+  print(
+    io,
+    shown.map((entry) => FORMATS[format]?.(entry, node.config.name) ?? ''),
+  );
+  if (all.length === 0 && !has('quiet')) print(io, ['-- No entries --']);
+  if (has('follow')) io.err('journalctl: this model cannot follow the journal; kubectl events -w shows the same.');
   return 0;
 }
 
+const DAY_MS = 86_400_000;
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: DAY_MS };
+
+/** Reads a time such as `5 min ago`, `-1h`, `today` or `2026-01-01 00:05`. Source: systemd.time(7) */
+function momentOf(text: string | undefined, now: number): number | undefined {
+  if (text === undefined) return undefined;
+  const today = Math.floor(now / DAY_MS) * DAY_MS;
+  const named = new Map(Object.entries({ now, today, yesterday: today - DAY_MS })).get(text);
+  if (named !== undefined) return named;
+  const [, count, unit = ''] =
+    /^(?=-|.* ago$)-?(\d+) ?(s|sec|second|m|min|minute|h|hr|hour|d|day)s?( ago)?$/.exec(text) ?? [];
+  if (count !== undefined) return now - Number(count) * (UNIT_MS[unit.charAt(0)] as number);
+  const [whole, date = formatDate(now, '%Y-%m-%d'), time = '00:00', seconds = ':00'] =
+    /^(\d{4}-\d\d-\d\d)? ?(?:(\d\d:\d\d)(:\d\d)?)?$/.exec(text) ?? [];
+  const at = whole ? timeOf(`${date}T${time}${seconds}Z`) : undefined;
+  if (at === undefined) throw new Failure(`Failed to parse timestamp: ${text}`);
+  return at;
+}
+
+export const journalOf = (node: NodeWorld, units: readonly Unit[]): string[] =>
+  entriesOf(node, units).map((entry) => FORMATS.short?.(entry, node.config.name) ?? '');
+
 const START_PLACES = ['server.go:525', 'server.go:1257', 'kubelet.go:2501'];
 
-export function journalOf(node: NodeWorld, units: readonly Unit[]): string[] {
+function entriesOf(node: NodeWorld, units: readonly Unit[]): Entry[] {
   const host = node.config.name;
   const entries = units.flatMap((unit) => {
     const at = startOf(node, unit);
@@ -75,7 +129,5 @@ export function journalOf(node: NodeWorld, units: readonly Unit[]): string[] {
   }
   const recorded = readJournal(networkOf(node.kernel, host).runtime?.files);
   entries.push(...recorded.filter(({ unit }) => units.includes(unit as Unit)));
-  return entries
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, text }) => `${formatDate(at, '%b %d %H:%M:%S')} ${host} ${text}`);
+  return entries.sort((a, b) => a.at - b.at);
 }

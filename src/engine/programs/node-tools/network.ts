@@ -1,3 +1,5 @@
+import { failedHealth } from '../../components/etcd/quota.ts';
+import type { EtcdState } from '../../components/etcd/state.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { ANY_API_SERVER } from '../../os/shell/benchmark.ts';
@@ -19,6 +21,7 @@ import { OUTSIDE } from '../../packets/wires.ts';
 
 const LOOPBACK = /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/;
 const DNS_TIMEOUT_MS = 5_000;
+const ETCD_METRICS_PORT = 2381;
 
 /** The machine of the cluster that has this name or address. */
 export const machineNamed = ({ kernel }: Site, wanted: string): MachineConfig | undefined =>
@@ -32,6 +35,12 @@ export function askFrom(site: Site, from: string | undefined, question: Question
   if (question.for === 'http' && question.url.host === ANY_API_SERVER) {
     const host = [...site.kernel.machines.keys()].find((name) => site.kernel.processes.has(`apiserver@${name}`));
     return host ? requestFrom(site, host, { ...question, url: { ...question.url, host } }) : { failure: 'refused' };
+  }
+  if (question.for === 'http' && question.url.port === ETCD_METRICS_PORT && LOOPBACK.test(question.url.host)) {
+    // The container's image describes only a healthy member.
+    const member = site.kernel.state<EtcdState>(`etcd@${from}`);
+    const text = member && failedHealth(member.store, question.url.path);
+    if (text) return { status: 503, text };
   }
   if (question.for === 'http')
     return from === undefined && LOOPBACK.test(question.url.host)

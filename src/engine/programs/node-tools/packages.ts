@@ -1,9 +1,11 @@
 /** apt and its relatives on a node. The repository has the patch releases of one minor version. */
 import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../os/node/given-files.ts';
-import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';
 import { install } from '../../os/shell/file-system.ts';
+import { matchesPattern } from '../../os/shell/regex.ts';
 import { linesOf, print } from '../../os/shell/tools/io.ts';
-import { type Options, readOptions } from '../../os/shell/tools/options.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io, Programs } from '../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
 import { confirm } from './confirm.ts';
@@ -39,10 +41,35 @@ export const packageTools: Programs<TerminalWorld> = {
   dpkg,
 };
 
+const CHANGE = 'allow-downgrades allow-change-held-packages s|simulate|dry-run';
+
+export const APT: Usage = {
+  options: 'y|yes|assume-yes',
+  implied: 'q|quiet no-install-recommends allow-unauthenticated f|fix-broken',
+  ignored: 'o|option=',
+  commands: {
+    update: {},
+    'install|reinstall': { options: `${CHANGE} only-upgrade`, ignored: 'reinstall', operands: MANY },
+    'upgrade|dist-upgrade|full-upgrade': { options: CHANGE, operands: MANY },
+    madison: { operands: MANY },
+    policy: { operands: MANY },
+    show: { options: 'a|all-versions', operands: MANY },
+    list: { options: 'a|all-versions installed upgradable|upgradeable', operands: MANY },
+  },
+};
+
+/** The packages that these names or patterns stand for; all if there are none. */
+function packagesNamed(io: Io, patterns: readonly string[]): readonly string[] {
+  const fitting = (pattern: string): string[] => PACKAGES.filter((name) => matchesPattern(name, pattern));
+  for (const pattern of patterns)
+    if (fitting(pattern).length === 0) warn(io, `the package ${pattern}`, 'it is left out');
+  return patterns.length > 0 ? [...new Set(patterns.flatMap(fitting))] : PACKAGES;
+}
+
 function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
-  const options = readOptions(argv, 'o');
-  const [verb = '', ...names] = options.operands;
-  const wanted = names.length > 0 ? names.filter(isOurs) : PACKAGES;
+  const options = readCommandLine(argv, io, APT);
+  const { command: verb, operands: names } = options;
+  const wanted = verb === 'install' || verb === 'upgrade' ? [] : packagesNamed(io, names);
   switch (verb) {
     case 'update':
       return print(io, [
@@ -51,14 +78,19 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
         READING[0] as string,
       ]);
     case 'install':
-    case 'reinstall':
       return yield* installPackages(io, names, options);
     case 'upgrade':
-    case 'dist-upgrade':
-    case 'full-upgrade':
       return yield* installPackages(
         io,
-        PACKAGES.filter((name) => !held(io).includes(name) && installed(io, name) !== NEWEST),
+        [
+          ...names,
+          ...PACKAGES.filter(
+            (name) =>
+              !names.some((word) => word.startsWith(name)) &&
+              !held(io).includes(name) &&
+              installed(io, name) !== NEWEST,
+          ),
+        ],
         options,
       );
     case 'madison':
@@ -82,10 +114,8 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
           ),
         ),
       );
-    case 'list':
-      return print(io, ['Listing... Done', ...wanted.flatMap((name) => listed(name, installed(io, name), options))]);
     default:
-      throw only('update, install, upgrade, list, show, policy and madison');
+      return print(io, ['Listing... Done', ...wanted.flatMap((name) => listed(name, installed(io, name), options))]);
   }
 }
 
@@ -134,6 +164,8 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
       );
     const from = installed(io, name);
     if (from === to) print(io, [`${name} is already the newest version (${debian(to)}).`]);
+    else if (!from && options.has('only-upgrade'))
+      print(io, [`Skipping ${name}, it is not installed and only upgrades are requested.`]);
     else changes.push({ name, from, to });
   }
   const namesOf = (which: (change: (typeof changes)[0]) => unknown): string[] =>
@@ -160,6 +192,11 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
   print(io, [
     `${raised.length} upgraded, ${added.length} newly installed, ${down}0 to remove and ${behind} not upgraded.`,
   ]);
+  if (options.has('simulate'))
+    return print(
+      io,
+      changes.map(({ name, to }) => `Inst ${name} (${debian(to)})`),
+    );
   if (options.has('y', 'yes', 'assume-yes')) {
     if (lowered.length > 0 && !options.has('allow-downgrades'))
       return fail(io, 'E: Packages were downgraded and -y was used without --allow-downgrades.', 100);
@@ -174,6 +211,7 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
     ),
   );
   install(io.world, Object.fromEntries(changes.map(({ name, to }) => [`/usr/bin/${name}`, programText(name, to)])));
+  for (const { name } of changes) io.world.change(`/usr/bin/${name}`, { mode: 0o755 });
   return print(
     io,
     changes.map(({ name, to }) => `Setting up ${name} (${debian(to)}) ...`),
@@ -181,9 +219,9 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
 }
 
 function aptMark(argv: readonly string[], io: Io): number {
-  const [verb, ...names] = readOptions(argv).operands;
+  const commands = { hold: { operands: MANY }, unhold: { operands: MANY }, showhold: {} };
+  const { command: verb, operands: names } = readCommandLine(argv, io, { commands });
   if (verb === 'showhold') return print(io, held(io).sort());
-  if (verb !== 'hold' && verb !== 'unhold') throw only('hold, unhold and showhold');
   const unknown = names.find((name) => !isOurs(name) && !PRESENT.includes(name));
   if (unknown || names.length === 0)
     return fail(io, `${unknown ? `E: Unable to locate package ${unknown}\n` : ''}E: No packages found`, 100);
@@ -200,11 +238,10 @@ function aptMark(argv: readonly string[], io: Io): number {
 }
 
 function dpkg(argv: readonly string[], io: Io): number {
-  if (argv[1] === '--print-architecture') return print(io, ['amd64']);
-  if (argv[1] !== '-l' && argv[1] !== '--list') throw only('dpkg -l');
-  const names = PACKAGES.filter(
-    (name) => argv.length === 2 || argv.some((word) => name.startsWith(word.replace(/\*/g, ''))),
-  );
+  const { has, operands } = readCommandLine(argv, io, { options: 'l|list print-architecture', operands: MANY });
+  if (has('print-architecture')) return print(io, ['amd64']);
+  if (!has('list')) throw only('dpkg -l');
+  const names = packagesNamed(io, operands);
   return print(
     io,
     names.flatMap((name) => {

@@ -1,48 +1,17 @@
 import { hostOf } from '../../kernel/types.ts';
-import type { MachineQueries } from '../../os/node/machine-requests.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { above, type FileSystem, install } from '../../os/shell/file-system.ts';
 import { absolute } from '../../os/shell/streams.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
-import { readOptions } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
+import { type Copied, type CopyRequest, transfer } from './copied-files.ts';
 import { type Arrival, filesOn } from './index.ts';
 import { tellOfChanges } from './tools.ts';
 
-/** A file, or a directory's files by their paths below it: `''` for the file itself. */
-type Copied = Readonly<Record<string, string>>;
+export const SCP: Usage = { options: 'r', implied: 'q C 3 4', ignored: 'i= o= P= F= p v', operands: MANY };
 
-declare module '../../os/node/machine-requests.ts' {
-  interface MachineQueries {
-    /** Reads a path, or with `put` writes to it. A text is an error. */
-    readonly scp: {
-      readonly asked: { readonly path: string; readonly put?: { readonly name: string; readonly files: Copied } };
-      readonly result: Copied | string;
-    };
-  }
-}
-
-function filesBelow(files: FileSystem, path: string, below = ''): [string, string][] {
-  const text = files.readFile(path + below);
-  return text === undefined
-    ? (files.list(path + below) ?? []).flatMap((name) => filesBelow(files, path, `${below}/${name}`))
-    : [[below, text]];
-}
-
-function transfer(files: FileSystem, { path, put }: MachineQueries['scp']['asked']): Copied | string {
-  const missing = `${path}: No such file or directory`;
-  if (put === undefined)
-    return files.list(path) || files.readFile(path) !== undefined
-      ? Object.fromEntries(filesBelow(files, path))
-      : missing;
-  const target = files.list(path) ? absolute(path, put.name) : path;
-  if (!files.list(above(target))) return missing;
-  install(files, Object.fromEntries(Object.entries(put.files).map(([below, text]) => [target + below, text])));
-  return {};
-}
-
-export function answerScp(asked: MachineQueries['scp']['asked'], arrival: Arrival): Copied | string {
+export function answerScp(asked: CopyRequest, arrival: Arrival): Copied | string {
   const result = transfer(filesOn(arrival.site, hostOf(arrival.message.to), arrival.laptop.files), asked);
   tellOfChanges(arrival);
   return result;
@@ -50,7 +19,7 @@ export function answerScp(asked: MachineQueries['scp']['asked'], arrival: Arriva
 
 /** Copies files between the laptop and the nodes. */
 export function* scp(argv: readonly string[], io: Io<TerminalWorld>): Run {
-  const { operands, has } = readOptions(argv, 'i o P');
+  const { operands, has } = readCommandLine(argv, io, SCP);
   const target = operands.pop();
   if (target === undefined || operands.length === 0)
     throw new Failure('usage: scp [-r] [NODE:]SOURCE ... [NODE:]TARGET');
@@ -62,7 +31,7 @@ export function* scp(argv: readonly string[], io: Io<TerminalWorld>): Run {
   return 0;
 }
 
-function* at(io: Io<TerminalWorld>, place: string, put?: MachineQueries['scp']['asked']['put']): Run<Copied> {
+function* at(io: Io<TerminalWorld>, place: string, put?: CopyRequest['put']): Run<Copied> {
   const { world } = io;
   const [, name, there = ''] = /^(?:[^/@]+@)?([^/:]+):(.*)/.exec(place) ?? [];
   const host = name && (yield* askMachine(world.wallNow, { kind: 'find', name }));

@@ -1,10 +1,10 @@
 /** The commands with which guides prepare a machine for kubeadm. */
 import { applySettings, settingFiles, settingPath } from '../../os/node/kernel-settings.ts';
-import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { NotModelled, OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { install } from '../../os/shell/file-system.ts';
 import { linesOf, print, read, tree, write } from '../../os/shell/tools/io.ts';
-import { readOptions } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine } from '../../os/shell/tools/usage.ts';
 import type { Io, Programs } from '../../os/shell/world.ts';
 import { only } from './tool.ts';
 
@@ -23,17 +23,28 @@ version = 3
 export const systemTools: Programs = {
   sysctl,
   // A node has no swap.
-  swapoff: () => 0,
-  swapon: () => 0,
+  swapoff: swap,
+  swapon: swap,
   modprobe: (argv, io) => {
-    const { operands, has } = readOptions(argv);
+    const { operands, has } = readCommandLine(argv, io, {
+      options: 'r|remove',
+      implied: 'a|all q|quiet',
+      operands: MANY,
+    });
+    for (const setting of operands.filter((word) => word.includes('=')))
+      warn(io, `the parameter ${setting}`, 'it has no effect');
     const others = modulesOf(io).filter((name) => !operands.includes(name));
-    install(io.world, { [MODULES]: [...others, ...(has('r') ? [] : operands), ''].join('\n') });
+    install(io.world, {
+      [MODULES]: [...others, ...(has('r') ? [] : operands.filter((word) => !word.includes('='))), ''].join('\n'),
+    });
     return 0;
   },
-  lsmod: (_argv, io) => print(io, ['Module', ...modulesOf(io)]),
+  lsmod: (argv, io) => {
+    readCommandLine(argv, io, {});
+    return print(io, ['Module', ...modulesOf(io)]);
+  },
   lsb_release: (argv, io) => {
-    const { has } = readOptions(argv);
+    const { has } = readCommandLine(argv, io, { options: 'a|all i|id d|description r|release c|codename s|short' });
     const fields = {
       i: ['Distributor ID', 'Debian'],
       d: ['Description', 'Debian GNU/Linux 12 (bookworm)'],
@@ -48,7 +59,11 @@ export const systemTools: Programs = {
     );
   },
   gpg: (argv, io) => {
-    const { has, value, operands } = readOptions(argv, 'o output');
+    const { has, value, operands } = readCommandLine(argv, io, {
+      options: 'dearmor o|output=',
+      implied: 'yes batch no-tty',
+      operands: 1,
+    });
     if (!has('dearmor')) throw only('gpg --dearmor');
     const path = value('o', 'output') ?? '/dev/stdout';
     if (path.startsWith('/usr/share/keyrings/')) io.world.makeDirectory('/usr/share/keyrings');
@@ -56,20 +71,32 @@ export const systemTools: Programs = {
     return 0;
   },
   'apt-key': (argv, io) => {
-    if (argv[1] !== 'add') throw only('apt-key add');
-    read(io, argv[2]);
+    read(io, readCommandLine(argv, io, { commands: { add: { operands: 1 } } }).operands[0]);
     return print(io, ['OK']);
   },
   containerd: (argv, io) => {
-    if (argv[1] === '--version') return print(io, ['containerd github.com/containerd/containerd/v2 v2.2.0']);
-    if (argv[1] !== 'config') throw only('containerd config default and --version; systemctl starts it');
+    const commands = { '': { options: 'v|version' }, config: { commands: { 'default|dump': {} } } };
+    const { command, has } = readCommandLine(argv, io, { commands });
+    if (has('version')) return print(io, ['containerd github.com/containerd/containerd/v2 v2.2.0']);
+    if (command === '') throw only('containerd config default and --version; systemctl starts it');
     return print(io, [CONTAINERD_CONFIG]);
   },
 };
 
+function swap(argv: readonly string[], io: Io): number {
+  const [device] = readCommandLine(argv, io, { implied: 'a|all s|summary show v|verbose', operands: 1 }).operands;
+  if (device !== undefined) throw new NotModelled(`swap on ${device}`);
+  return 0;
+}
+
 function sysctl(argv: readonly string[], io: Io): number {
   const { world } = io;
-  const { operands, has } = readOptions(argv);
+  const { operands, has } = readCommandLine(argv, io, {
+    options: 'a|A|all n|values q|quiet p|f|load system',
+    implied: 'w|write',
+    ignored: 'e|ignore',
+    operands: MANY,
+  });
   const set = (text: string): void => {
     const lines = applySettings(world, text);
     print(io, has('q') ? [] : lines);

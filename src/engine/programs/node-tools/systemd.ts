@@ -13,15 +13,38 @@ import {
 import { UNIT_FILE, wantedLink } from '../../os/node/given-files.ts';
 import { pidOf, readJournal } from '../../os/node/journal.ts';
 import { formatDate } from '../../os/shell/date.ts';
-import { print } from '../../os/shell/tools/io.ts';
-import { readOptions } from '../../os/shell/tools/options.ts';
+import { matchesPattern } from '../../os/shell/regex.ts';
+import { print, wordsOf } from '../../os/shell/tools/io.ts';
+import { type CommandLine, MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { journalOf, startOf, TITLES, UNITS, unitNamed } from './journalctl.ts';
-import { fail, type NodeIo, type NodeWorld, only } from './tool.ts';
+import { fail, type NodeIo, type NodeWorld, only, wholeNumber } from './tool.ts';
 
 /** The old process is gone before the new one starts. */
 const RESTART_MS = 10;
-const VERBS = 'status is-active is-enabled start stop restart enable disable cat'.split(' ');
+
+const OF_UNITS: Usage = { operands: MANY };
+const LIST: Usage = { options: 't|type= state= failed a|all no-legend', operands: MANY };
+
+export const SYSTEMCTL: Usage = {
+  options: 'q|quiet',
+  implied: 'l|full no-pager no-block no-ask-password plain system',
+  commands: {
+    'list-units|': LIST,
+    'list-unit-files': LIST,
+    'daemon-reload|daemon-reexec': {},
+    status: { options: 'n|lines=', operands: MANY },
+    'is-active': OF_UNITS,
+    'is-enabled': OF_UNITS,
+    start: OF_UNITS,
+    stop: OF_UNITS,
+    restart: OF_UNITS,
+    enable: { options: 'now', operands: MANY },
+    disable: { options: 'now', operands: MANY },
+    cat: OF_UNITS,
+  },
+};
+
 const CHANGED =
   "Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. Run 'systemctl daemon-reload' to reload units.";
 
@@ -45,12 +68,11 @@ export function commandLineOf(node: NodeWorld, unit: Service): readonly string[]
 /** Shows, stops and starts the kubelet and containerd. */
 export function systemctl(argv: readonly string[], io: NodeIo): number {
   const node = io.world;
-  const options = readOptions(argv, 'n lines t type');
-  const [verb = 'list-units', ...names] = options.operands;
-  if (verb === 'daemon-reload' || verb === 'daemon-reexec') return reload(node);
-  if (verb === 'list-units' || verb === 'list-unit-files') return list(io, verb);
-  if (!VERBS.includes(verb) || names.length === 0)
-    throw only(`daemon-reload, list-units, ${VERBS.join(', ')}, for kubelet and containerd`);
+  const line = readCommandLine(argv, io, SYSTEMCTL);
+  const { command: verb, operands: names } = line;
+  if (verb === 'daemon-reload') return reload(node);
+  if (verb.startsWith('list-')) return list(io, line);
+  if (names.length === 0) throw only(`systemctl ${verb} kubelet and systemctl ${verb} containerd`);
   let status = 0;
   for (const name of names) {
     const unit = unitNamed(name);
@@ -61,7 +83,7 @@ export function systemctl(argv: readonly string[], io: NodeIo): number {
     status =
       (isMissing
         ? fail(io, `Unit ${name.replace(/\.service$/, '')}.service could not be found.`, 4)
-        : act(io, verb, unit, options.has('now'))) || status;
+        : act(io, line, unit)) || status;
   }
   return status;
 }
@@ -75,9 +97,9 @@ function reload(node: NodeWorld): number {
   return 0;
 }
 
-function list(io: NodeIo, verb: string): number {
+function list(io: NodeIo, { command: verb, operands, has, values }: CommandLine): number {
   const node = io.world;
-  const rows = UNITS.toSorted().map((unit) => {
+  const rows = UNITS.toSorted().flatMap((unit) => {
     const state = stateOf(node, unit);
     const detail = { active: 'running', activating: 'auto-restart', inactive: 'dead' }[state];
     const cells =
@@ -86,27 +108,35 @@ function list(io: NodeIo, verb: string): number {
         : isEnabled(node, unit)
           ? 'enabled'
           : 'disabled';
-    return `${`${unit}.service`.padEnd(19)}${cells}`;
+    const states = [...values('state').flatMap((list) => list.split(',')), ...(has('failed') ? ['failed'] : [])];
+    const isShown =
+      (states.length > 0
+        ? wordsOf(cells).some((word) => states.includes(word))
+        : has('all') || verb !== 'list-units' || state !== 'inactive') &&
+      values('type').every((list) => list.split(',').includes('service')) &&
+      (operands.length === 0 || operands.some((pattern) => matchesPattern(`${unit}.service`, pattern)));
+    return isShown ? `${`${unit}.service`.padEnd(19)}${cells}` : [];
   });
-  return print(io, [
+  const title =
     verb === 'list-units'
       ? 'UNIT               LOAD   ACTIVE     SUB          DESCRIPTION'
-      : 'UNIT FILE          STATE',
-    ...rows,
-  ]);
+      : 'UNIT FILE          STATE';
+  return print(io, has('no-legend', 'quiet') ? rows : [title, ...rows]);
 }
 
-function act(io: NodeIo, verb: string, unit: Service, isNow: boolean): number {
+function act(io: NodeIo, { command: verb, has, value }: CommandLine, unit: Service): number {
   const node = io.world;
+  const isNow = has('now');
+  const say = (line: string): number => print(io, has('quiet') ? [] : [line]);
   const isKubelet = unit === 'kubelet';
   const code = stateOf(node, unit) === 'active' ? 0 : 3;
-  if (verb === 'is-active') return print(io, [stateOf(node, unit)]) || code;
+  if (verb === 'is-active') return say(stateOf(node, unit)) || code;
   if (verb === 'is-enabled')
-    return print(io, [isEnabled(node, unit) ? 'enabled' : 'disabled']) || Number(!isEnabled(node, unit));
+    return say(isEnabled(node, unit) ? 'enabled' : 'disabled') || Number(!isEnabled(node, unit));
   if (!isKubelet && (verb === 'cat' || verb === 'disable')) throw only('the unit file of the kubelet');
   if (verb === 'enable' || verb === 'disable') setEnabled(io, unit, verb === 'enable');
   if (isKubelet && !deepEqual(readUnitFiles(node), loaded(node))) io.err(CHANGED);
-  if (verb === 'status') return print(io, statusOf(node, unit)) || code;
+  if (verb === 'status') return print(io, statusOf(node, unit, wholeNumber(value('lines') ?? '10', '--lines'))) || code;
   if (verb === 'cat')
     return print(io, [
       Object.entries(readUnitFiles(node))
@@ -139,7 +169,7 @@ function setEnabled(io: NodeIo, unit: Service, isOn: boolean): void {
   io.err(isOn ? `Created symlink ${link} → ${UNIT_FILE}.` : `Removed "${link}".`);
 }
 
-function statusOf(node: NodeWorld, unit: Service): string[] {
+function statusOf(node: NodeWorld, unit: Service, lines: number): string[] {
   const since = startOf(node, unit);
   const state = stateOf(node, unit);
   const files = unit === 'kubelet' ? loaded(node) : {};
@@ -159,7 +189,7 @@ function statusOf(node: NodeWorld, unit: Service): string[] {
     const seconds = Math.max(0, Math.floor((node.kernel.now - at) / 1000));
     return `since ${formatDate(at, '%a %Y-%m-%d %H:%M:%S %Z')}; ${seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}min`} ago`;
   };
-  const journal = ['', ...journalOf(node, [unit]).slice(-10)];
+  const journal = lines > 0 ? ['', ...journalOf(node, [unit]).slice(-lines)] : [];
   if (since !== undefined)
     return [
       ...head,

@@ -28,3 +28,9 @@ export function fail(io: Io, why: string, code = 1): number {
 
 /** For the rest of a tool. */
 export const only = (what: string): Failure => new Failure(`this model has only ${what}.`);
+
+/** The value of an option that takes a number. */
+export function wholeNumber(text: string, option: string): number {
+  if (!/^[-+]?\d{1,9}$/.test(text)) throw new Failure(`invalid value "${text}" for ${option}`);
+  return Number(text);
+}

@@ -9,17 +9,18 @@ import { reportChanges } from '../../os/node/administration.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { versionIn } from '../../os/node/given-files.ts';
 import type { MachineQueries, ToolResult } from '../../os/node/machine-requests.ts';
-import { NotModelled } from '../../os/shell/assumptions.ts';
+import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { ROOT } from '../../os/shell/file-system.ts';
 import { runShell } from '../../os/shell/run.ts';
 import { startShell } from '../../os/shell/state.ts';
 import { APART, ERROR_MARK } from '../../os/shell/streams.ts';
 import { print, read } from '../../os/shell/tools/io.ts';
+import { readCommandLine } from '../../os/shell/tools/usage.ts';
 import type { Io, Programs } from '../../os/shell/world.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
-import { crictl, processesOn } from './crictl.ts';
+import { crictl } from './crictl.ts';
 import { devicesOf, routesOf } from './devices.ts';
 import { etcd, etcdctl } from './etcdctl.ts';
 import { etcdutl } from './etcdutl.ts';
@@ -27,6 +28,7 @@ import { type Arrival, filesOn } from './index.ts';
 import { iptables, iptablesRestore, iptablesSaved } from './iptables.ts';
 import { journalctl } from './journalctl.ts';
 import { nft } from './nft.ts';
+import { processesOn } from './processes.ts';
 import { systemctl } from './systemd.ts';
 import { type NodeIo, type NodeWorld, only } from './tool.ts';
 
@@ -44,20 +46,35 @@ declare module '../../kernel/types.ts' {
 const SHUTDOWN_MS = 500;
 
 const PROGRAMS: Programs<NodeWorld> = {
-  ...{ crictl, etcd, etcdctl, etcdutl, iptables, 'iptables-save': iptablesSaved, journalctl, nft, systemctl },
-  ...{ conntrack: report, df: report, dmesg: report, free: report, nproc: report },
+  crictl,
+  etcd,
+  etcdctl,
+  etcdutl,
+  iptables,
+  'iptables-save': iptablesSaved,
   'iptables-restore': iptablesRestore,
+  journalctl,
+  nft,
+  systemctl,
+  conntrack: report,
+  df: report,
+  dmesg: report,
+  free: report,
+  nproc: report,
   kubelet: (argv, io) => {
     const version = versionIn(io.world.readFile('/usr/bin/kubelet'), 'kubelet');
     if (version === undefined) throw new Failure('command not found', 127);
-    if (argv[1] !== '--version') throw only('--version; systemctl starts it');
+    if (argv.slice(1).join(' ') !== '--version') throw only('--version; systemctl starts it');
     return print(io, [`Kubernetes ${version}`]);
   },
   reboot: (_argv, { world }) => {
     world.tell('machine', { type: 'reboot' }, SHUTDOWN_MS);
     return 0;
   },
-  service: ([, unit = '', verb = ''], io) => systemctl(['systemctl', verb, unit], io),
+  service: (argv, io) => {
+    const [unit = '', verb = ''] = readCommandLine(argv, io, { operands: 2 }).operands;
+    return systemctl(['systemctl', verb, unit], io);
+  },
 };
 
 export function restartMachine(kernel: Kernel, { to }: Message): void {
@@ -80,11 +97,13 @@ export const RUN_ON_NODE: Programs<TerminalWorld> = {
   ...Object.fromEntries(
     [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'].map((name) => [name, onNode]),
   ),
-  ...{ reboot, shutdown: reboot },
+  reboot,
+  shutdown: reboot,
 };
 
 function readsInput([program = '', ...args]: readonly string[]): boolean {
   if (program.endsWith('iptables-restore')) return true;
+  if (program.endsWith('etcdctl')) return args.includes('put');
   return program.endsWith('nft') && args.some((word) => word === '-' || word === '/dev/stdin');
 }
 
@@ -101,7 +120,11 @@ function* onNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
 }
 
 function* reboot(argv: readonly string[], io: Io<TerminalWorld>): Run {
-  if (argv[0] === 'shutdown' && !argv.includes('-r')) throw only("shutdown -r; the node's menu cuts its power");
+  const { has, operands } = readCommandLine(argv, io, { options: 'r|reboot', implied: 'f|force', operands: 1 });
+  const [when = argv[0] === 'shutdown' ? '+1' : 'now'] = operands;
+  if (argv[0] === 'shutdown' && !has('reboot'))
+    throw only("shutdown -r; docker stop and the node's menu cut its power");
+  if (when !== 'now' && when !== '+0') warn(io, `waiting until ${when}`, 'the node reboots at once');
   yield* onNode(['reboot'], io);
   io.err(`Connection to ${io.world.host} closed by remote host.`);
   yield { ask: 'logout' };
@@ -110,7 +133,7 @@ function* reboot(argv: readonly string[], io: Io<TerminalWorld>): Run {
 
 /** None of these programs waits, so one slice of a shell is all that they need. */
 export function runTool(
-  { argv, cwd, env = {}, containerId }: MachineQueries['tool']['asked'],
+  { argv, cwd, env = {}, input, containerId }: MachineQueries['tool']['asked'],
   arrival: Arrival,
 ): ToolResult | undefined {
   let isDeferred = false;
@@ -119,7 +142,12 @@ export function runTool(
   });
   const [program = '', ...args] = argv;
   const { lines, state } = runShell(
-    { ...startShell([program.replace(/.*\//, ''), ...args], env), cwd, outs: [APART] },
+    {
+      ...startShell([program.replace(/.*\//, ''), ...args], env),
+      cwd,
+      outs: [APART],
+      inputs: input === undefined ? [] : [input],
+    },
     world,
   );
   tellOfChanges(arrival);
@@ -145,8 +173,15 @@ function worldOf({ site, message, laptop }: Arrival, containerId: string | undef
   const container = runtime?.containers.get(containerId ?? '');
   const world: NodeWorld = {
     ...(runtime && container ? filesOf(runtime, container, kernel.now) : filesOn(site, host, laptop.files)),
-    ...{ site, kernel, defer, request: message },
-    ...{ now: kernel.now, wallNow: kernel.wallNow(host), hostname: host, user: ROOT, captureMax: Infinity },
+    site,
+    kernel,
+    defer,
+    request: message,
+    now: kernel.now,
+    wallNow: kernel.wallNow(host),
+    hostname: host,
+    user: ROOT,
+    captureMax: Infinity,
     config: kernel.machine(host).config as MachineConfig,
     random: () => kernel.randomOf(to),
     find: ([name = '']) => (Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined),

@@ -1,17 +1,22 @@
 import { hostOf } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { install } from '../../os/shell/file-system.ts';
+import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { askMachine, type Run, type TerminalWorld } from '../laptop/program.ts';
 import { ssh } from '../laptop/programs/ssh.ts';
 import { type Arrival, filesOn } from './index.ts';
 import { only } from './tool.ts';
 
+export const VAGRANT: Usage = { commands: { ssh: { options: 'c|command=', operands: MANY } } };
+
 /** Courses that use virtual machines reach them with `vagrant ssh NODE`. */
-export function* vagrant([, verb, node = '', ...rest]: readonly string[], io: Io<TerminalWorld>): Run {
-  if (verb !== 'ssh') throw only('vagrant ssh NODE; the machines are running already');
+export function* vagrant(argv: readonly string[], io: Io<TerminalWorld>): Run {
+  if (argv[1] !== 'ssh') throw only('vagrant ssh NODE; the machines are running already');
+  const { operands, values } = readCommandLine(argv, io, VAGRANT);
+  const [node = '', ...words] = operands;
   yield* shareKubeconfig(io, node);
-  return yield* ssh(['ssh', node, ...rest.filter((word) => !/^(-c|--command|--)$/.test(word))], io);
+  return yield* ssh(['ssh', node, ...values('command'), ...words], io);
 }
 
 /** The Vagrantfiles of such courses give kubectl the administrator's credentials on the workers too. */

@@ -15,13 +15,21 @@ import {
 } from '../../os/node/certificates.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { print, read, write } from '../../os/shell/tools/io.ts';
+import { print, read, wordsOf, write } from '../../os/shell/tools/io.ts';
 import { amountOf } from '../../os/shell/tools/options.ts';
+import { announceIgnored } from '../../os/shell/tools/usage.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { describe, spaced } from './describe.ts';
 import { clockOf } from './faketime.ts';
 
 const RANDOM_MAX = 4096;
+
+/** The options that take effect, and after them those that only choose among what is the same without cryptography. */
+const OPTIONS =
+  wordsOf(`CA CAfile CAkey addext base64 check checkend config copy_extensions dates days enddate ext extfile
+  fingerprint hex in issuer key keyout modulus new newkey noout out pubin pubkey pubout req serial signkey startdate subj
+  subject text x509 x509toreq
+  CAcreateserial algorithm batch extensions genkey name nodes noenc pkeyopt reqexts sha256 sha384 sha512`);
 
 interface Command {
   readonly argv: readonly string[];
@@ -32,7 +40,14 @@ interface Command {
 }
 
 const VERBS: Readonly<Record<string, (command: Command) => number>> = {
-  ...{ genrsa: newKey, genpkey: newKey, ecparam: newKey, req, x509, verify, rsa: publicKey, pkey: publicKey },
+  genrsa: newKey,
+  genpkey: newKey,
+  ecparam: newKey,
+  req,
+  x509,
+  verify,
+  rsa: publicKey,
+  pkey: publicKey,
   rand: ({ argv, io, put }) => put(`${randomText(io, amountOf(argv.at(-1) ?? ''), argv.includes('-hex'))}\n`),
   dgst: ({ argv, io }) => {
     if (!argv.includes('-sha256') || argv.includes('-sign'))
@@ -52,6 +67,11 @@ export function openssl(argv: readonly string[], io: Io): number {
     return 0;
   };
   if (!Object.hasOwn(VERBS, verb)) throw new NotModelled(`the cryptography of openssl ${verb}`);
+  announceIgnored(
+    io,
+    `openssl ${verb}`,
+    argv.filter((word) => /^-[a-z]/i.test(word) && !OPTIONS.includes(word.slice(1))),
+  );
   return VERBS[verb]?.({ argv, io, option, put }) ?? 0;
 }
 

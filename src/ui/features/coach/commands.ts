@@ -26,6 +26,9 @@ const VERBS: Readonly<Record<Habit, RegExp>> = {
 
 const CALL = /^\s*(?:sudo +)?(docker|podman|kubectl|k)\b[ -]*(container +(?=\w))?(\S*)/;
 
+/** Docker has only the nodes. It has refused the command, has not found the container, or has listed the nodes. */
+const NOT_AN_APP = /^(bash: )?(docker\S*|podman): |no such (container|object)|^CONTAINER ID/im;
+
 /** The kubectl equivalent of a Docker command, or of a Docker verb that was given to kubectl. */
 export function habitOf(line: string, output: string): string | undefined {
   const [, program, group, verb = ''] = CALL.exec(line) ?? [];
@@ -35,8 +38,7 @@ export function habitOf(line: string, output: string): string | undefined {
     return habit !== 'other' && output.includes(`unknown command "${group?.trim() ?? verb}"`)
       ? TEXT.habits[habit]
       : undefined;
-  // `docker exec` does work on a node.
-  return /^(bash: )?(docker\S*|podman): |^ssh: Could not resolve/m.test(output) ? TEXT.habits[habit] : undefined;
+  return NOT_AN_APP.test(output) ? TEXT.habits[habit] : undefined;
 }
 
 /** kubectl's error for one of these flags. It names the first that it does not know. */

@@ -28,6 +28,8 @@ export interface Snapshot {
   readonly nextLease: number;
   readonly keys: readonly KeyValue[];
   readonly leases: readonly (readonly [id: string, ttlMs: number])[];
+  /** An alarm is part of the data, so it is raised in a restored cluster too. */
+  readonly alarms?: readonly string[];
   /** Of a snapshot that has been restored: what makes its group another than all before, and who is in it. */
   readonly group?: {
     readonly id: string;
@@ -43,8 +45,9 @@ export function snapshotText(snapshot: Snapshot): string {
   return `etcd snapshot ${hashOf(content)}\n${content}\n`;
 }
 
-export function snapshotOf({ revision, nextLease, keys, leases }: Store): Snapshot {
+export function snapshotOf({ revision, nextLease, keys, leases, alarms = [] }: Store): Snapshot {
   return {
+    ...(alarms.length > 0 && { alarms }),
     revision,
     nextLease,
     keys: [...keys.values()],
@@ -83,8 +86,12 @@ export function openData({ data, ...config }: EtcdConfig, disk: EtcdDisk | undef
 }
 
 /** Source: etcd-io/etcd etcdutl/snapshot/v3_snapshot.go */
-function diskOf({ revision, nextLease, keys, leases, group }: Snapshot, name: string, host: string): EtcdDisk {
-  const store = { ...newStore(), revision, compactRevision: revision, nextLease };
+function diskOf(
+  { revision, nextLease, keys, leases, alarms = [], group }: Snapshot,
+  name: string,
+  host: string,
+): EtcdDisk {
+  const store = { ...newStore(), revision, compactRevision: revision, nextLease, alarms };
   for (const kv of keys) store.keys.set(kv.key, kv);
   for (const [id, ttlMs] of leases) store.leases.set(id, { ttlMs });
   const isGroup = group !== undefined && group.members.length > 1;

@@ -13,6 +13,7 @@ export function etcd(start: Start): Settings {
   const { flags, files, machine } = start;
   if (flags.operands.length > 0) throw new StartError(`"${flags.operands[0]}" is not a valid flag`);
   const name = flags.text('name') ?? 'default';
+  const quotaBytes = quotaOf(start);
   const serving = servingOf(start);
   const listening = [...serving.urls, ...urlsOf(start, 'listen-peer-urls'), ...urlsOf(start, 'listen-metrics-urls')];
   for (const { host, port } of listening.map((url) => addressIn(url))) {
@@ -39,8 +40,14 @@ export function etcd(start: Start): Settings {
     throw new StartError(
       `cannot access data directory: mkdir ${directory}: ${files.refusal(directory)?.toLowerCase() ?? 'not a directory'}`,
     );
-  const config: EtcdConfig = { name, peers, data, serving };
+  const config: EtcdConfig = { name, peers, data, serving, ...(quotaBytes !== 0 && { quotaBytes }) };
   return { ports: listening.map((url) => addressIn(url).port), config };
+}
+
+function quotaOf({ flags }: Start): number {
+  const text = flags.text('quota-backend-bytes') ?? '0';
+  if (/^[-+]?(\d{1,18}|0x[\da-f]{1,15})$/i.test(text)) return Number(text);
+  throw new StartError(`invalid value "${text}" for flag -quota-backend-bytes: parse error`, true);
 }
 
 function urlsOf({ flags }: Start, flag: string): string[] {

@@ -1,5 +1,5 @@
 import { bytes, cpuMillis } from '../../../../model/api/quantity.ts';
-import { NotModelled } from '../../../os/shell/assumptions.ts';
+import { NotModelled, warn } from '../../../os/shell/assumptions.ts';
 import { bytesBelow, usedBytes } from '../../../os/shell/disk.ts';
 import { format } from '../../../os/shell/tools/format.ts';
 import { baseName, print } from '../../../os/shell/tools/io.ts';
@@ -20,14 +20,15 @@ type Report = (
 ) => readonly (string | number)[] | undefined;
 
 const size = (count: number, { has }: Options): string | number =>
-  has('h') ? forHumans(count) : Math.ceil(count / 1024 ** (has('m') ? 2 : 1));
+  has('h', 'human', 'human-readable') ? forHumans(count) : Math.ceil(count / 1024 ** (has('g') ? 3 : has('m') ? 2 : 1));
 
 /** The tools with which people look around in a container. Like the real ones they see the whole node. */
 const REPORTS: Readonly<Record<string, Report>> = {
   clear: () => [],
   nproc: ({ config }) => [Math.ceil(cpuMillis(config.cpu) / 1000)],
   free: (state, _container, options) => {
-    const [{ config }, used] = [state, usedMemoryBytes(state)];
+    const { config } = state;
+    const used = usedMemoryBytes(state);
     const figures = [bytes(config.memory), used, bytes(config.memory) - used].map((count) => size(count, options));
     return [format('%19s%12s%12s', ['total', 'used', 'free']), format('Mem:%15s%12s%12s', figures)];
   },
@@ -55,7 +56,7 @@ const REPORTS: Readonly<Record<string, Report>> = {
       );
     const title = format(columns, [
       'Filesystem',
-      options.has('h', 'm') ? 'Size' : '1K-blocks',
+      options.has('h', 'human-readable', 'm') ? 'Size' : '1K-blocks',
       'Used',
       'Available',
       'Use%',
@@ -90,7 +91,10 @@ export function inspect(
   if (name === 'sysctl' && container) return sysctl(argv, io);
   const tool = Object.hasOwn(KERNEL_TOOLS, name) ? KERNEL_TOOLS[name] : undefined;
   if (tool) return tool(state, container, argv, io);
-  const lines = REPORTS[name]?.(state, container, readOptions(argv, name === 'mount' ? 't o' : ''));
+  const options = readOptions(argv, name === 'mount' ? 't o' : '');
+  const [surplus] = options.operands.slice(name === 'df' ? 1 : 0);
+  if (surplus && /^(df|free|nproc)$/.test(name)) warn(io, `the argument "${surplus}" of ${name}`, 'it has no effect');
+  const lines = REPORTS[name]?.(state, container, options);
   if (lines === undefined) throw new NotModelled(Object.hasOwn(REPORTS, name) ? argv.join(' ') : `the program ${name}`);
   return print(io, lines);
 }

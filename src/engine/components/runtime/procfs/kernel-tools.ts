@@ -38,10 +38,11 @@ const conntrack: KernelTool = (state, container, argv, io) => {
 
 /** The kernel's log has only what went wrong. */
 const dmesg: KernelTool = (state, container, argv, io) => {
-  const { has } = readOptions(argv, 'l level');
+  const { has, operands } = readOptions(argv, 'l level');
   if (container && !io.world.can?.('SYSLOG'))
     throw new Failure(`${io.world.isBusybox ? 'klogctl' : 'read kernel buffer failed'}: Operation not permitted`);
-  if (has('w', 'follow', 'W', 'c', 'C', 'clear', 'l', 'level')) throw new NotModelled(argv.join(' '));
+  if (operands.length > 0 || has('w', 'follow', 'W', 'c', 'C', 'clear', 'l', 'level'))
+    throw new NotModelled(argv.join(' '));
   const timeOf = (at: number): string =>
     has('T', 'ctime') ? formatDate(at, '%a %b %e %H:%M:%S %Y') : (at / 1000).toFixed(6).padStart(12);
   return print(

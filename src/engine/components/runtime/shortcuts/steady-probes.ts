@@ -130,6 +130,7 @@ function follow(state: ContainerdState, row: Container, effects: readonly Effect
     const answer = bodies.find(({ reply, requestId }) => reply && requestId === probe.pending);
     const asksOthers = (body: Body): boolean =>
       body.type === 'apiRequest' ||
+      body.type === 'machineRequest' ||
       (body.type === 'connect' &&
         (body.address !== body.source || state.meters !== undefined || !isPredictable(state, row, 'http', now)));
     if (answer === undefined ? lines > 0 || bodies.some(asksOthers) : lines > 1 || !hasPassed(answer))

@@ -50,6 +50,8 @@ export interface Behaviour {
   readonly env?: Readonly<Record<string, string>>;
   /** CoreDNS's configuration, where it is not that of kubeadm. */
   readonly corefile?: string;
+  /** It is an interpreter that waits for a script on its standard input. */
+  readonly readsInput?: true;
   /** It goes into the background, and the command ends at once. */
   readonly isDaemon?: boolean;
   readonly startMs: number;

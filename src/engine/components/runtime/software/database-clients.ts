@@ -2,12 +2,34 @@ import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
 import { baseName, linesOf, print, read } from '../../../os/shell/tools/io.ts';
 import { hostsEntry } from '../../../os/shell/tools/name-lookups.ts';
 import { connect, directly } from '../../../os/shell/tools/network.ts';
-import { readOptions } from '../../../os/shell/tools/options.ts';
+import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io, Network, Run } from '../../../os/shell/world.ts';
 import { option, portOf } from './behaviour.ts';
 import type { Client } from './clients.ts';
 import type { Command, Result } from './database-command.ts';
 import { COMMAND } from './database-command.ts';
+
+/** `runClient` has read the host and the port already. */
+const REDIS_CLI: Usage = {
+  options: 'a|pass= raw',
+  implied: 'h= p= u= no-auth-warning',
+  ignored: 'n= user=',
+  ignoresOthers: true,
+  endsAtOperand: true,
+};
+const MYSQL: Usage = {
+  options: 'u|user= password= e|execute= D|database= B|batch s|silent N|skip-column-names',
+  implied: 'h|host= P|port= protocol=',
+  ignoresOthers: true,
+  operands: 1,
+};
+const PSQL: Usage = {
+  options: 'U|username= d|dbname= c|command= f|file= l|list t|tuples-only A|no-align',
+  implied: 'h|host= p|port= w|no-password X|no-psqlrc',
+  ignored: 'v|set|variable=',
+  ignoresOthers: true,
+  operands: 2,
+};
 
 /** Where a client has found its server. */
 export interface Server {
@@ -36,14 +58,22 @@ function* eachLine(
   given: string | undefined,
   prompt: string,
   run: (line: string, isTyped: boolean) => Run<number>,
+  isComplete: (text: string) => boolean = () => true,
 ): Run<number> {
   if (given !== undefined || io.isPiped || !io.world.hasOpenInput) return yield* run(given ?? read(io), false);
-  for (;;) {
+  for (let text = ''; ; ) {
     const line = (yield { for: 'line', prompt }) as string | undefined;
-    if (line === undefined || /^(exit|quit|\\q);?$/i.test(line.trim())) return 0;
-    yield* run(line, true);
+    if (line === undefined || /^(exit|quit|\\q);?$/i.test(line.trim())) return yield* run(text, true);
+    text += `${line}\n`;
+    if (io.world.hasOpenPipe && !isComplete(text)) continue;
+    const code = yield* run(text, true);
+    // An error ends a script, but not a person's session.
+    if (code !== 0 && io.world.hasOpenPipe) return code;
+    text = '';
   }
 }
+
+const hasTerminal = ({ world }: Io): boolean => world.hasOpenInput === true && !world.hasOpenPipe;
 
 function notModelled(io: Io, what: string, isTyped: boolean): number {
   if (isTyped) io.err(`orrery: ${what} is not modelled`);
@@ -52,9 +82,9 @@ function notModelled(io: Io, what: string, isTyped: boolean): number {
 }
 
 function* redisCli(argv: readonly string[], io: Io, server: Server): Run<number> {
-  const { operands, value, has } = readOptions(argv, 'h p a n u user pass', true);
+  const { operands, value, has } = readCommandLine(argv, io, REDIS_CLI);
   let password = value('a', 'pass') ?? io.get('REDISCLI_AUTH');
-  const isForPeople = io.world.hasOpenInput === true && !io.isCaptured && !has('raw');
+  const isForPeople = hasTerminal(io) && !io.isCaptured && !has('raw');
   function* run(words: readonly string[], isTyped: boolean): Run<number> {
     const result = yield* ask(io, server, { speaks: 'redis', words, password });
     if (result === undefined)
@@ -86,9 +116,10 @@ function redisLines(result: Result, isForPeople: boolean): readonly string[] {
 
 function* mysql(argv: readonly string[], io: Io, server: Server): Run<number> {
   const attached = argv.find((word) => word.startsWith('-p'));
-  const { operands, value, has } = readOptions(
-    argv.filter((word) => word !== attached),
-    'h P u e D host port user execute database',
+  const { operands, value, has } = readCommandLine(
+    argv.filter((word) => word !== attached && word !== '--password'),
+    io,
+    MYSQL,
   );
   const typed =
     attached === '-p' && io.world.hasOpenInput
@@ -102,22 +133,23 @@ function* mysql(argv: readonly string[], io: Io, server: Server): Run<number> {
     database: value('D', 'database') ?? operands[0],
   } as const;
   return yield* statements(io, server, login, value('e', 'execute'), 'mysql> ', ([title = '', ...rows]) => {
-    if (!io.world.hasOpenInput || io.isCaptured || has('B', 's')) return has('N', 's') ? rows : [title, ...rows];
+    if (!hasTerminal(io) || io.isCaptured || has('B', 's')) return has('N', 's') ? rows : [title, ...rows];
     const width = Math.max(...[title, ...rows].map(({ length }) => length));
-    const [rule, cell] = [`+${'-'.repeat(width + 2)}+`, (text: string): string => `| ${text.padEnd(width)} |`];
+    const rule = `+${'-'.repeat(width + 2)}+`;
+    const cell = (text: string): string => `| ${text.padEnd(width)} |`;
     return [rule, cell(title), rule, ...rows.map(cell), rule];
   });
 }
 
 function* psql(argv: readonly string[], io: Io, server: Server): Run<number> {
-  const { operands, value, has } = readOptions(argv, 'h p U d c f v host port username dbname command');
+  const { operands, value, values, has } = readCommandLine(argv, io, PSQL);
   const [, urlUser, urlPassword, urlDatabase] =
     /postgres\w*:\/\/(?:([^:@]+)(?::([^@]*))?@)?[^/ ]*(?:\/(\w+))?/.exec(argv.join(' ')) ?? [];
   const user = urlUser ?? value('U', 'username') ?? io.get('PGUSER') ?? (io.world.user.uid === 0 ? 'root' : 'postgres');
   const named = [value('d', 'dbname'), operands[0]].find((word) => /^[\w-]+$/.test(word ?? ''));
   const database = urlDatabase ?? named ?? io.get('PGDATABASE') ?? (has('l') ? 'postgres' : user);
   const login = { speaks: 'postgres', user, password: urlPassword ?? io.get('PGPASSWORD'), database } as const;
-  const given = has('l') ? '\\l' : has('f') ? read(io, value('f')) : value('c', 'command');
+  const given = has('l') ? '\\l' : has('f') ? read(io, value('f')) : values('command').join(';') || undefined;
   return yield* statements(io, server, login, given, `${database}=# `, ([title = '', ...rows]) => {
     if (has('t')) return rows.map((row) => (has('A') ? row : ` ${row}`));
     const width = Math.max(...[title, ...rows].map(({ length }) => length));
@@ -159,16 +191,22 @@ function* statements(
   }
   return (
     (yield* run('', false)) ||
-    (yield* eachLine(io, given, prompt, function* (text, isTyped) {
-      for (const statement of text
-        .split(';')
-        .map((part) => part.trim())
-        .filter(Boolean)) {
-        const code = yield* run(statement, isTyped);
-        if (code !== 0) return code;
-      }
-      return 0;
-    }))
+    (yield* eachLine(
+      io,
+      given,
+      prompt,
+      function* (text, isTyped) {
+        for (const statement of text
+          .split(';')
+          .map((part) => part.trim())
+          .filter(Boolean)) {
+          const code = yield* run(statement, isTyped);
+          if (code !== 0) return code;
+        }
+        return 0;
+      },
+      (text) => /;\s*$|^\s*\\/.test(text),
+    ))
   );
 }
 

@@ -49,7 +49,7 @@ function scripted(launch: Launch, inline: string | undefined, toPython: (source:
   const readsInput = argv.slice(1).every((word) => /^-u?$/.test(word));
   if (readsInput && launch.hasOpenInput && launch.input === undefined) {
     const assumption = { unknown: `the prompt of ${argv[0]}`, outcome: 'it is assumed to run until it gets a signal' };
-    return { ...serves(launch), onTerm: 0, assumption };
+    return { ...serves(launch), onTerm: 0, assumption, readsInput: true };
   }
   const source = inline ?? (readsInput ? input : file && launch.read(absolute(cwd, file)));
   const path = absolute(cwd, file ?? '');

@@ -76,8 +76,9 @@ function bracket(argv: readonly string[], io: Io, close: string): number {
 
 function* read(argv: readonly string[], io: Io): Run {
   const { operands, value } = readOptions(argv, 'a d n p t u');
-  const typed = !io.isPiped && io.world.hasOpenInput ? ((yield { for: 'line' }) as string | undefined) : undefined;
-  const text = typed === undefined ? io.input() : `${typed}\n`;
+  const waits = !io.isPiped && io.world.hasOpenInput;
+  const typed = waits ? ((yield { for: 'line' }) as string | undefined) : undefined;
+  const text = waits ? (typed?.concat('\n') ?? '') : io.input();
   const end = text.indexOf(value('d') === '' ? '\0' : (value('d') ?? '\n'));
   io.setInput(end < 0 ? '' : text.slice(end + 1));
   const marks = io.get('IFS') ?? ' \t\n';

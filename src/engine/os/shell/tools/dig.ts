@@ -1,10 +1,16 @@
 import type { Io, Network, Run } from '../world.ts';
 import { print } from './io.ts';
 import { NO_SERVER, queryOf, recordsIn, serverOf } from './name-lookups.ts';
+import { announceIgnored } from './usage.ts';
 
 const IS_TYPE = /^(A|AAAA|SRV|PTR|CNAME|ANY|MX|NS|SOA|TXT)$/i;
 
 export function* dig([, ...words]: readonly string[], io: Io, network: Network): Run {
+  announceIgnored(
+    io,
+    'dig',
+    words.filter((word) => /^[-+](?!(short|search|nosearch|noall|answer|t|4)$)/.test(word)),
+  );
   const server = words.find((word) => word.startsWith('@'))?.slice(1);
   const given = words.find((word) => /^[^-+@]/.test(word) && !IS_TYPE.test(word));
   const query = queryOf(

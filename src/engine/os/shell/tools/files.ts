@@ -1,6 +1,7 @@
 import { isAssumed, warn } from '../assumptions.ts';
 import { bulk, ENDLESS_BYTES, firstBytes, sizeOf } from '../bulk.ts';
 import { Failure } from '../failure.ts';
+import { binaryText } from '../program-files.ts';
 import type { Io, Programs, Run } from '../world.ts';
 import { find } from './find.ts';
 import {
@@ -23,8 +24,22 @@ import { changedMode } from './owners.ts';
 
 /** The tools for files and directories. A hard link is a copy. */
 export const fileTools: Programs = {
-  ...{ dd, du, find, ls, mkdir, mktemp, rm, stat, cp: copy, mv: copy, ln: copy },
-  ...{ readlink: realpath, realpath, fallocate: resize, truncate: resize, unlink: rm },
+  dd,
+  du,
+  find,
+  ls,
+  mkdir,
+  mktemp,
+  rm,
+  stat,
+  cp: copy,
+  mv: copy,
+  ln: copy,
+  readlink: realpath,
+  realpath,
+  fallocate: resize,
+  truncate: resize,
+  unlink: rm,
   install: (argv, io) => (argv.includes('-d') ? mkdir([...argv, '-p'], io) : copy(argv, io)),
   touch: (argv, io) =>
     each(io, 'touch', readOptions(argv, 'd t r').operands, (path) => {
@@ -140,7 +155,8 @@ function copyTree(io: Io, from: string, to: string, keepsLinks: boolean): void {
     if (link) makeLink(io, into, link, true);
     else if (isDirectory(io, path)) makeDirectory(io, into);
     else {
-      write(io, into, read(io, path), false, cannot(io, 'create', into));
+      const isProgram = io.world.isPlaceholder(path) && (io.world.stat(path).mode & 0o111) !== 0;
+      write(io, into, isProgram ? binaryText(baseName(path)) : read(io, path), false, cannot(io, 'create', into));
       io.world.change(into, { mode: modeOf(io, path) });
     }
   }

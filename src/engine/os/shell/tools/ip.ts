@@ -70,6 +70,7 @@ function described(
 }
 
 export function ifconfig([, wanted = '', ...more]: readonly string[], io: Io): number {
+  if (/^-(?!a$)/.test(wanted)) throw new NotModelled(`the option ${wanted} of ifconfig`);
   if (more.length > 0) throw new NotModelled('changing a network device');
   const shown = devicesOf(io).filter(({ name }) => /^(-a)?$/.test(wanted) || name === wanted);
   const blocks = shown.toReversed().flatMap(({ name, address, mac }) => {

@@ -1,3 +1,5 @@
+const NETCAT = 'z v n k l t u 4 C N send-only recv-only listen keep-open';
+
 /**
  * The options without a value that each tool follows, or that change nothing here. Any other would be ignored, and the
  * result would look true although it is not, so `readOptions` refuses it. Tools without a row take any option.
@@ -12,9 +14,12 @@ const FLAGS: Readonly<Record<string, string>> = {
   curl: 'f s S k L i I v O N g 4 q # fail silent show-error insecure location include head verbose remote-name compressed no-buffer no-progress-meter ipv4 http1.1 http2 retry-connrefused retry-all-errors no-keepalive globoff',
   cut: 's n complement',
   date: 'u R utc',
+  df: 'h k m P a human-readable',
   diff: 'q u s a brief unified color',
+  dmesg: 'T t ctime notime w W c C follow clear',
   du: 'a h k m s x',
   fold: 'b',
+  free: 'h k m g human',
   grep: 'c h H i l L n o q r R s v w x a I E F G P color colour line-buffered count ignore-case invert-match only-matching quiet silent fixed-strings extended-regexp perl-regexp text',
   head: 'q',
   hexdump: 'C v',
@@ -27,7 +32,10 @@ const FLAGS: Readonly<Record<string, string>> = {
   mkdir: 'p v parents',
   mktemp: 'd t q',
   mv: 'f i n T v',
-  nc: 'z v n k l t u 4 C N',
+  nc: NETCAT,
+  ncat: NETCAT,
+  netcat: NETCAT,
+  nproc: 'all',
   paste: 's',
   rev: '',
   rm: 'f r R v i force recursive',
@@ -36,11 +44,11 @@ const FLAGS: Readonly<Record<string, string>> = {
   sha256sum: '',
   shuf: 'e',
   sort: 'b f g h n r s u V numeric numeric-sort reverse unique version-sort',
-  'ssh-keygen': 'q',
   stat: 'L',
   tac: '',
   tail: 'f F q follow retry',
   tee: 'a i append',
+  telnet: 'v 4',
   touch: 'a m',
   tr: 'c C d s',
   uname: 'a m n o r s',

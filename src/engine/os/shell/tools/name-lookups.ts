@@ -3,7 +3,7 @@ import { Failure } from '../failure.ts';
 import { isAddress, type LookupQuestion, type LookupReply } from '../network.ts';
 import type { Io, Network, Run } from '../world.ts';
 import { linesOf, print, wordsOf } from './io.ts';
-import { readOptions } from './options.ts';
+import { announceIgnored, readCommandLine } from './usage.ts';
 
 export const NO_SERVER = ';; connection timed out; no servers could be reached';
 const TYPES = ['A', 'AAAA', 'SRV', 'PTR', 'CNAME'] as const;
@@ -88,6 +88,11 @@ const WORDS = { SRV: 'service', PTR: 'name', CNAME: 'canonical name' };
 export function* nslookup([, ...words]: readonly string[], io: Io, network: Network): Run {
   const { isBusybox, searchesShortNamesOnly: isRecent } = io.world;
   const [given, server] = words.filter((word) => !word.startsWith('-'));
+  announceIgnored(
+    io,
+    'nslookup',
+    words.filter((word) => /^-(?!(type|q\w*)=)/.test(word)),
+  );
   const type = words.find((word) => /^-(type|q\w*)=/.test(word))?.split('=')[1];
   const query = queryOf(given, type, server, Boolean(isRecent && given?.includes('.')));
   const reply = yield* network(io, query);
@@ -121,7 +126,13 @@ const HAS = {
 };
 
 export function* host(argv: readonly string[], io: Io, network: Network): Run {
-  const { operands, value } = readOptions(argv, 't');
+  const { operands, value } = readCommandLine(argv, io, {
+    options: 't=',
+    implied: '4',
+    ignored: 'W= R=',
+    ignoresOthers: true,
+    operands: 2,
+  });
   const query = queryOf(operands[0], value('t'), operands[1], false);
   const reply = yield* network(io, query);
   if (reply.name === undefined)

@@ -21,7 +21,8 @@ function* nc(argv: readonly string[], io: Io, network: Network): Run {
   const { operands, has, value } = readOptions(argv, 'w i p s q');
   const [name, port] = operands.flatMap((word) => word.split(':'));
   if (name === undefined || !/^\d+$/.test(port ?? '')) throw new Failure('a host and a port are needed');
-  const [isUdp, isScan] = [has('u'), has('z')];
+  const isUdp = has('u');
+  const isScan = has('z');
   const text = io.isPiped && !isScan ? io.input() : '';
   const raw = { method: isScan ? CONNECT_ONLY : RAW, path: '/', headers: {}, body: text };
   const request: HttpRequest = isUdp ? { ...raw, transport: 'udp' } : (httpRequestIn(text) ?? raw);

@@ -6,7 +6,8 @@ import { curl, wget } from './http-clients.ts';
 import { print } from './io.ts';
 import { ifconfig, ip } from './ip.ts';
 import { addressOf, getent, host, hostsEntry, nslookup } from './name-lookups.ts';
-import { amountOf, millisecondsOf, readOptions, within } from './options.ts';
+import { amountOf, millisecondsOf, within } from './options.ts';
+import { readCommandLine, type Usage } from './usage.ts';
 
 /** The way of a container: its script waits, and the runtime sends the packets. */
 export const directly: Network = function* (_io, question) {
@@ -67,9 +68,21 @@ interface Pings {
   readonly times: readonly [least: number, sum: number, most: number];
 }
 
+const PING: Usage = {
+  options: 'c= w= W= i= q',
+  implied: '4 n',
+  ignored: 's= t= I= M=',
+  ignoresOthers: true,
+  operands: 1,
+};
+
 /** One packet in each run. Source: busybox networking/ping.c */
 function* ping(argv: readonly string[], io: Io, network: Network): Run {
-  const { operands, value, has } = readOptions(argv, 'c w W i s t I');
+  const { operands, value, has } = readCommandLine(
+    argv,
+    io.carried ? Object.create(io, { err: { value: () => {} } }) : io,
+    PING,
+  );
   const [name] = operands;
   if (name === undefined) throw new Failure('a host is needed');
   const before = io.carried as Pings | undefined;

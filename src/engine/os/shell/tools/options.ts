@@ -18,32 +18,52 @@ export interface Options {
  */
 export function readOptions(argv: readonly string[], valued = '', endsAtOperand = false): Options {
   const takesValue = valued.split(' ');
+  const [tool = '', ...words] = argv;
+  const { given, operands } = splitWords(words, (name) => name !== '' && takesValue.includes(name), endsAtOperand);
+  const [unknown] = given.find(([name]) => !takesValue.includes(name) && !isKnownFlag(tool, name)) ?? [];
+  if (unknown) throw new NotModelled(`the option ${dashed(unknown)} of ${tool}`);
+  return optionsOf(given, operands);
+}
+
+type Given = readonly (readonly [name: string, value: string])[];
+
+export const dashed = (name: string): string => `${name.length > 1 ? '--' : '-'}${name}`;
+
+/** Sorts words into options and operands. */
+export function splitWords(
+  words: readonly string[],
+  takesValue: (name: string) => boolean,
+  endsAtOperand: boolean,
+): { given: Given; operands: string[] } {
   const given: [name: string, value: string][] = [];
   const operands: string[] = [];
-  let at = 1;
+  let at = 0;
   const next = (name: string): string => {
-    if (at === argv.length) throw new Failure(`option requires an argument -- '${name}'`);
-    return argv[at++] as string;
+    if (at === words.length) throw new Failure(`option requires an argument -- '${name}'`);
+    return words[at++] as string;
   };
-  while (at < argv.length) {
-    const word = argv[at++] as string;
+  while (at < words.length) {
+    const word = words[at++] as string;
     if (word === '--') break;
     if (word.startsWith('--')) {
       const [name = '', value] = word.slice(2).split(/=(.*)/s);
-      given.push([name, value ?? (name !== '' && takesValue.includes(name) ? next(name) : '')]);
+      given.push([name, value ?? (takesValue(name) ? next(name) : '')]);
     } else if (/^-./.test(word)) {
       for (const [i, name] of [...word.slice(1)].entries()) {
-        given.push([name, takesValue.includes(name) ? word.slice(i + 2) || next(name) : '']);
-        if (takesValue.includes(name)) break;
+        given.push([name, takesValue(name) ? word.slice(i + 2) || next(name) : '']);
+        if (takesValue(name)) break;
       }
     } else if (operands.push(word) && endsAtOperand) break;
   }
-  const [tool = ''] = argv;
-  const [unknown] = given.find(([name]) => !takesValue.includes(name) && !isKnownFlag(tool, name)) ?? [];
-  if (unknown) throw new NotModelled(`the option ${unknown.length > 1 ? '--' : '-'}${unknown} of ${tool}`);
-  const values = (...names: string[]): string[] => given.filter(([name]) => names.includes(name)).map(([, v]) => v);
+  return { given, operands: operands.concat(words.slice(at)) };
+}
+
+/** `mainName` gives the name under which an option with several names is in `given`. */
+export function optionsOf(given: Given, operands: string[], mainName = (name: string): string => name): Options {
+  const values = (...names: string[]): string[] =>
+    given.filter(([name]) => names.some((one) => mainName(one) === name)).map(([, value]) => value);
   return {
-    operands: operands.concat(argv.slice(at)),
+    operands,
     has: (...names) => values(...names).length > 0,
     value: (...names) => values(...names).at(-1),
     values,

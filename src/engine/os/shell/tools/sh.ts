@@ -1,5 +1,6 @@
 import { Failure } from '../failure.ts';
 import { INTERACT } from '../interactive.ts';
+import { isBinary } from '../program-files.ts';
 import { isShell } from '../shells.ts';
 import { quoted } from '../state.ts';
 import type { Io, Outcome } from '../world.ts';
@@ -54,7 +55,7 @@ export const interpreterOf = (text: string): string[] | undefined => /^#! *([^\n
 /** Runs the file that a command names; undefined if there is none. */
 export function runScriptFile([name = '', ...args]: readonly string[], io: Io): Outcome | undefined {
   const file = scriptFile(name, io.get('PATH') ?? '', (path) => io.world.readFile(io.path(path)));
-  if (file === undefined || io.world.readFile(io.path(file))?.startsWith('\x7fELF')) return undefined;
+  if (file === undefined || isBinary(io.world.readFile(io.path(file)))) return undefined;
   const [program = 'sh', ...options] = interpreterOf(read(io, file)) ?? [];
   const refuse = (why: string, code: number): number => {
     io.err(`${io.get('0')}: ${name}: ${why}`);

@@ -2,16 +2,22 @@ import { Failure } from '../failure.ts';
 import { signalNamed } from '../jobs.ts';
 import { regex } from '../regex.ts';
 import type { Io, Process, Programs } from '../world.ts';
-import { format } from './format.ts';
 import { baseName, each, print } from './io.ts';
-import { readOptions } from './options.ts';
+import { type Options, optionsOf, readOptions } from './options.ts';
 import { nameOf } from './owners.ts';
+import { processesOf, processName, ps } from './ps.ts';
+import { MANY, readCommandLine, type Usage } from './usage.ts';
 
 const KERNEL = '6.8.0-52-generic';
 
 /** The tools that tell of the machine and its processes. */
 export const systemTools: Programs = {
-  ...{ ps, kill, pkill: kill, killall: kill, pgrep, pidof: pgrep },
+  ps,
+  kill,
+  pkill: kill,
+  killall: kill,
+  pgrep,
+  pidof,
   hostname: (argv, io) => {
     const { has } = readOptions(argv);
     const { hostname } = io.world;
@@ -27,56 +33,52 @@ export const systemTools: Programs = {
   },
 };
 
-const processesOf = (io: Io): readonly Process[] =>
-  io.world.processes?.() ?? [{ pid: 1, uid: 0, argv: [io.get('0') ?? 'sh'] }];
-
-function ps(argv: readonly string[], io: Io): number {
-  const others = processesOf(io);
-  const own = { pid: Math.max(0, ...others.map(({ pid }) => pid)) + 6, uid: io.world.user.uid, argv };
-  const isListed = others.some((one) => one.argv.join() === argv.join());
-  const all = (isListed ? others : [...others, own]).map(({ pid, uid, argv: words }) => ({
-    pid,
-    user: nameOf(io, 'passwd', uid) ?? uid,
-    command: words.join(' ').replaceAll('\n', ' ') || '[not modelled]',
-  }));
-  if (io.world.isBusybox)
-    return print(io, [
-      'PID   USER     TIME  COMMAND',
-      ...all.map(({ pid, user, command }) => format('%5d %-8s  0:00 %s', [pid, user, command])),
-    ]);
-  return print(io, [
-    'USER         PID COMMAND',
-    ...all.map(({ pid, user, command }) => format('%-8s %7d %s', [user, pid, command])),
-  ]);
-}
-
-function pidsOf(tool: string, pattern: string, isWholeLine: boolean, io: Io): number[] {
-  const fits = ({ argv }: Process): boolean => {
-    const name = baseName(argv[0] ?? '').replace(/:.*/, '');
-    return tool === 'pgrep' || tool === 'pkill'
-      ? regex(pattern).test(isWholeLine ? argv.join(' ') : name)
-      : name === pattern;
-  };
-  return processesOf(io)
+/** The processes that `pgrep` or `pkill` finds by a pattern, or `pidof` or `killall` by their name. */
+function found(tool: string, pattern: string, { has, values }: Options, io: Io): Process[] {
+  const isSearch = tool === 'pgrep' || tool === 'pkill';
+  const fits = (one: Process): boolean =>
+    isSearch
+      ? regex(has('x') ? `^(${pattern})$` : pattern).test(has('f') ? one.argv.join(' ') : processName(one))
+      : processName(one) === baseName(pattern);
+  const isAmong = (option: string, ...names: unknown[]): boolean =>
+    values(option).every((list) => list.split(',').some((one) => names.map(String).includes(one)));
+  const all = processesOf(io)
     .filter((one) => one.argv.length === 0 || fits(one))
-    .map(({ pid }) => pid);
+    .filter(({ uid, parent = 0 }) => isAmong('u', uid, nameOf(io, 'passwd', uid)) && isAmong('P', parent));
+  return has('n') ? all.slice(-1) : has('o') ? all.slice(0, 1) : all;
 }
+
+const SEARCH = 'f|full x|exact n|newest o|oldest u|U|euid|uid= P|parent=';
+export const PGREP: Usage = { options: `${SEARCH} c|count l|list-name a|list-full d|delimiter=`, operands: 1 };
 
 function pgrep(argv: readonly string[], io: Io): number {
-  const { operands, has } = readOptions(argv, 'u P');
-  const pids = pidsOf(argv[0] ?? '', operands[0] ?? '', has('f'), io);
-  return pids.length === 0 ? 1 : print(io, [pids.join(argv[0] === 'pidof' ? ' ' : '\n')]);
+  const options = readCommandLine(argv, io, PGREP);
+  const { operands, has, value } = options;
+  const all = found('pgrep', operands[0] ?? '', options, io);
+  const lines = all.map((one) => [one.pid, ...(has('a') ? one.argv : has('l') ? [processName(one)] : [])].join(' '));
+  if (has('count')) print(io, [all.length]);
+  else if (all.length > 0) print(io, [lines.join(value('delimiter') ?? '\n')]);
+  return Number(all.length === 0);
+}
+
+function pidof(argv: readonly string[], io: Io): number {
+  const { operands, has } = readCommandLine(argv, io, { options: 's q', implied: 'x', operands: MANY });
+  const pids = operands.flatMap((name) => found('pidof', name, optionsOf([], []), io).map(({ pid }) => pid));
+  if (pids.length > 0 && !has('q')) print(io, [pids.slice(0, has('s') ? 1 : undefined).join(' ')]);
+  return Number(pids.length === 0);
 }
 
 function kill([tool = '', ...words]: readonly string[], io: Io): number {
-  const given = /^-[A-Z\d]/.test(words[0] ?? '') ? words.shift()?.slice(1) : undefined;
-  const { operands, has, value } = readOptions([tool, ...words], 's');
+  const given = /^-(\d|[A-Z]{2})/.test(words[0] ?? '') ? words.shift()?.slice(1) : undefined;
+  const usage = { options: `s|signal= ${tool === 'pkill' ? SEARCH : ''}`, ignored: 'q w', operands: MANY };
+  const options = readCommandLine([tool, ...words], io, usage);
+  const { operands, value } = options;
   const signal = signalNamed(given ?? value('s') ?? 'TERM');
   const send = (target: string | number): boolean =>
     io.signalJob(String(target), signal) || io.world.signal?.(Number(target), signal) === true;
   return each(tool === 'pkill' ? { ...io, err: () => {} } : io, tool, operands, (target) => {
     if (tool === 'kill' && !send(target)) throw new Failure(`can't kill pid ${target}: No such process`);
-    if (tool !== 'kill' && pidsOf(tool, target, has('f'), io).filter(send).length === 0)
+    if (tool !== 'kill' && found(tool, target, options, io).filter(({ pid }) => send(pid)).length === 0)
       throw new Failure(`${target}: no process killed`);
   });
 }

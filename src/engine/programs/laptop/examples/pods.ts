@@ -4,6 +4,7 @@ import { type Examples, listens, mounts, needs, object, pod, runs, script, varia
 const HTML = '/usr/share/nginx/html';
 const BUSYBOX = 'registry.k8s.io/busybox:1.27.2';
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost';
+const IF_NOT_PRESENT = { imagePullPolicy: 'IfNotPresent' };
 const ONCE = { restartPolicy: 'Never' };
 const LIVENESS = { labels: { test: 'liveness' } };
 const SPECIAL = { name: 'special-config' };
@@ -36,17 +37,16 @@ const reader = (command: string, container: object, spec?: object): readonly obj
 export const PODS: Examples = {
   'pods/simple-pod': [pod('nginx', runs('nginx', 'nginx:1.14.2', listens(80)))],
   'pods/pod-nginx': [
-    pod('nginx', runs('nginx', 'nginx', {}, { nodeSelector: { disktype: 'ssd' } }), { labels: { env: 'test' } }),
+    pod('nginx', runs('nginx', 'nginx', IF_NOT_PRESENT, { nodeSelector: { disktype: 'ssd' } }), {
+      labels: { env: 'test' },
+    }),
   ],
   'pods/pod-nginx-required-affinity': [
     pod(
       'nginx',
-      runs(
-        'nginx',
-        'nginx',
-        {},
-        { affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ON_SSD } } },
-      ),
+      runs('nginx', 'nginx', IF_NOT_PRESENT, {
+        affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: ON_SSD } },
+      }),
     ),
   ],
   'pods/commands': [
@@ -71,7 +71,8 @@ export const PODS: Examples = {
           name: 'debian-container',
           image: 'debian',
           ...mounts('shared-data', '/pod-data'),
-          command: script('echo Hello from the debian container > /pod-data/index.html'),
+          command: ['/bin/sh'],
+          args: ['-c', 'echo Hello from the debian container > /pod-data/index.html'],
         },
       ],
     }),
@@ -91,7 +92,10 @@ export const PODS: Examples = {
       'liveness-http',
       runs('liveness', `${AGNHOST}:2.40`, {
         args: ['liveness'],
-        livenessProbe: { httpGet: { path: '/healthz', port: 8080 }, ...every(3) },
+        livenessProbe: {
+          httpGet: { path: '/healthz', port: 8080, httpHeaders: [{ name: 'Custom-Header', value: 'Awesome' }] },
+          ...every(3),
+        },
       }),
       LIVENESS,
     ),
@@ -144,7 +148,7 @@ export const PODS: Examples = {
   ],
   'pods/inject/secret': [
     object('v1', 'Secret', 'test-secret', {
-      data: { username: encodeBase64('my-app'), password: encodeBase64('only-an-example') },
+      data: { username: encodeBase64('my-app'), password: encodeBase64('39528$vdg7Jb') },
     }),
   ],
   'pods/inject/secret-pod': [
@@ -153,7 +157,7 @@ export const PODS: Examples = {
       runs(
         'test-container',
         'nginx',
-        mounts('secret-volume', '/etc/secret-volume'),
+        { volumeMounts: [{ name: 'secret-volume', mountPath: '/etc/secret-volume', readOnly: true }] },
         volume('secret-volume', { secret: { secretName: 'test-secret' } }),
       ),
     ),
@@ -165,7 +169,7 @@ export const PODS: Examples = {
         'sec-ctx-demo',
         'busybox:1.28',
         {
-          command: script('sleep 1h'),
+          command: ['sh', '-c', 'sleep 1h'],
           ...mounts('sec-ctx-vol', '/data/demo'),
           securityContext: { allowPrivilegeEscalation: false },
         },

@@ -2,9 +2,9 @@ import { parseJson } from '../../../api/json.ts';
 import { OWN_PREFIX } from '../../../os/shell/assumptions.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { install } from '../../../os/shell/file-system.ts';
-import { readOptions } from '../../../os/shell/tools/options.ts';
+import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io } from '../../../os/shell/world.ts';
-import { fetchByBrowser, NOT_FETCHED } from '../http.ts';
+import { fetchByBrowser, wasTried, whyNotFetched } from '../http.ts';
 import type { Run } from '../program.ts';
 import {
   canFetch,
@@ -23,11 +23,22 @@ const MOST_NAMED = 8;
 
 const BRING_IT = 'Fetch single files with curl -O, or clone it on your own computer and drop the folder on this page.';
 
+export const GIT: Usage = {
+  commands: {
+    clone: {
+      options: 'b|branch=',
+      implied: 'depth= single-branch no-tags',
+      ignored: 'q|quiet recursive|recurse-submodules filter=',
+      operands: 2,
+    },
+  },
+};
+
 /** `git clone` of a public repository on GitHub, whose API and raw files web pages may read. */
 export function* git(argv: readonly string[], io: Io): Run {
-  const { operands, value } = readOptions(argv, 'b branch depth');
-  const [verb, address = '', given] = operands;
-  if (verb !== 'clone') throw new Failure('this model has only git clone, of public repositories on GitHub.');
+  if (argv[1] !== 'clone') throw new Failure('this model has only git clone, of public repositories on GitHub.');
+  const { operands, value } = readCommandLine(argv, io, GIT);
+  const [address = '', given] = operands;
   const fatal = (why: string): number => {
     io.err(`fatal: ${why}`);
     return 128;
@@ -35,13 +46,15 @@ export function* git(argv: readonly string[], io: Io): Run {
   const [, repository, name = ''] = REPOSITORY.exec(address) ?? [];
   if (repository === undefined)
     return fatal(`cannot clone '${address}': this model can read only https://github.com/OWNER/NAME`);
-  const [folder, branch] = [given ?? name, value('b', 'branch') ?? 'HEAD'];
+  const folder = given ?? name;
+  const branch = value('branch') ?? 'HEAD';
   if (io.world.list(io.path(folder))?.length || io.world.readFile(io.path(folder)) !== undefined)
     return fatal(`destination path '${folder}' already exists and is not an empty directory.`);
-  io.err(`Cloning into '${folder}'...\nYour browser fetches ${repository} from GitHub, which is outside the model.`);
+  io.err(`Cloning into '${folder}'...`);
   const listing = yield* fetchByBrowser(
     `https://api.github.com/repos/${repository}/git/trees/${encodeURIComponent(branch)}?recursive=1`,
   );
+  if (wasTried(listing)) io.err(`Your browser fetches ${repository} from GitHub, which is outside the model.`);
   if (listing.status === 404)
     return fatal(`repository '${address}'${branch === 'HEAD' ? '' : ` or its branch ${branch}`} not found`);
   if (listing.status === 403 || listing.status === 429)
@@ -52,7 +65,7 @@ export function* git(argv: readonly string[], io: Io): Run {
   const { tree, truncated } = Object('value' in json ? json.value : undefined) as Record<string, unknown>;
   if (!Array.isArray(tree))
     return fatal(
-      `unable to access '${address}': ${listing.status === 0 ? NOT_FETCHED : `GitHub's API has answered with status ${listing.status}, and no list of files`}`,
+      `unable to access '${address}': ${listing.status === 0 ? whyNotFetched(listing) : `GitHub's API has answered with status ${listing.status}, and no list of files`}`,
     );
   if (truncated) return fatal(`${repository} has more files than GitHub's API lists in one answer. ${BRING_IT}`);
   const entries = (tree as (Entry | null)[]).filter(
@@ -94,7 +107,8 @@ function* fetchFiles(source: string, entries: readonly Entry[], isOfEarlyRun: bo
     const { status, text } = yield* fetchByBrowser(`https://raw.githubusercontent.com/${encoded}`);
     if (status === 403 || status === 429)
       return `GitHub has refused ${entry.path} (${status}), because too many requests came from your address. ${BRING_IT}`;
-    if (status !== 200) return `${entry.path} could not be fetched: ${status === 0 ? NOT_FETCHED : `status ${status}`}`;
+    if (status !== 200)
+      return `${entry.path} could not be fetched: ${status === 0 ? whyNotFetched({ text }) : `status ${status}`}`;
     files.push({ ...entry, text });
     if (isLink(entry)) add(entries.filter(({ path }) => isAt(path, targetOf(entry.path, text))));
   }

@@ -1,15 +1,17 @@
 import { clientNamed } from '../../../components/runtime/software/clients.ts';
 import { part } from '../../../kernel/parts.ts';
+import { NotModelled } from '../../../os/shell/assumptions.ts';
 import { BENCHMARK_TOOLS, programsIn } from '../../../os/shell/builtins.ts';
 import { Failure } from '../../../os/shell/failure.ts';
 import { quoted } from '../../../os/shell/state.ts';
 import { diagnosticTools } from '../../../os/shell/tools/netcat.ts';
 import { networkTools } from '../../../os/shell/tools/network.ts';
+import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import { CLEAR } from '../../../os/shell/tools/watch.ts';
 import type { Program, Programs } from '../../../os/shell/world.ts';
 import { editor } from './editor.ts';
 import { git } from './git.ts';
-import { docker, NO_BUILDS, ssh } from './ssh.ts';
+import { NO_BUILDS, ssh } from './ssh.ts';
 import { fromTerminal, withinModel } from './transfer.ts';
 
 const HELP = `A shell on a laptop beside the cluster. Try:
@@ -27,26 +29,39 @@ Pipes, loops, curl, jq, grep and watch work.
 Tab completes, ↑ recalls a line, Ctrl-C stops.
 `;
 
-const says =
-  (text: string, code = 0): Program =>
-  (_argv, io) => {
-    if (code !== 0) throw new Failure(text, code);
+const fails =
+  (why: string, code: number): Program =>
+  () => {
+    throw new Failure(why, code);
+  };
+
+export const SUDO: Usage = {
+  options: 'u|user=',
+  implied: 'i|login s|shell E|preserve-env H|set-home n|non-interactive v|validate',
+  endsAtOperand: true,
+};
+
+/** Everybody here may do everything: what follows `sudo` just runs. */
+const sudo: Program = (argv, io) => {
+  const { operands, value } = readCommandLine(argv, io, SUDO);
+  if ((value('user') ?? 'root') !== 'root') throw new NotModelled('sudo as a user other than root');
+  if (/^(su( -l?| --login)?( root)?)?$/.test(operands.join(' '))) return 0;
+  return { script: quoted(/^\w+=/.test(operands[0] ?? '') ? ['env', ...operands] : operands) };
+};
+
+/** A program without arguments that prints a text. */
+const prints =
+  (text: string): Program =>
+  (argv, io) => {
+    readCommandLine(argv, io, {});
     io.out(text);
     return 0;
   };
 
-/** Everybody here may do everything: what follows `sudo` just runs. */
-const sudo: Program = ([, ...args]) => {
-  const at = args.findIndex((arg) => !/^-|^\w+=/.test(arg));
-  const variables = args.slice(0, at).filter((arg) => /^\w+=/.test(arg));
-  const command = variables.length > 0 ? ['env', ...variables, ...args.slice(at)] : args.slice(at);
-  return (args[at] ?? 'su') === 'su' ? 0 : { script: quoted(command) };
-};
-
 const DATABASE_CLIENTS = ['psql', 'pg_isready', 'mysql', 'mysqladmin', 'redis-cli'];
 
-const onLaptop = says('it is installed only on the laptop.', 127);
-const noNames = says("the cluster's names are known only inside pods: try kubectl exec POD -- nslookup NAME.", 1);
+const onLaptop = fails('it is installed only on the laptop.', 127);
+const noNames = fails("the cluster's names are known only inside pods: try kubectl exec POD -- nslookup NAME.", 1);
 
 /** What the laptop has in the place of a node's programs. */
 export const LAPTOP_PROGRAMS: Programs = { dig: noNames, host: noNames, nslookup: noNames };
@@ -57,23 +72,22 @@ export const PROGRAMS: Programs = {
   ...diagnosticTools(fromTerminal),
   ...programsIn(() => part('benchmarks').toolsOver(withinModel), BENCHMARK_TOOLS),
   ...Object.fromEntries(DATABASE_CLIENTS.map((name) => [name, clientNamed(name, fromTerminal)])),
-  clear: says(`${CLEAR}\x1b[3J`),
+  clear: prints(`${CLEAR}\x1b[3J`),
   // Tab works without it, also for aliases.
-  complete: says(''),
-  docker,
+  complete: () => 0,
   emacs: editor,
-  help: says(HELP),
+  help: prints(HELP),
   git,
   k: ([, ...args]) => ({ script: quoted(['kubectl', ...args]) }),
   kind: onLaptop,
   minikube: onLaptop,
   nano: editor,
-  podman: says(NO_BUILDS, 127),
+  podman: fails(NO_BUILDS, 127),
   ssh,
   sudo,
   vi: editor,
   vim: editor,
-  yq: says(
+  yq: fails(
     'not part of this model: kubectl prints any file as JSON for jq with create --dry-run=client -o json -f FILE.',
     127,
   ),

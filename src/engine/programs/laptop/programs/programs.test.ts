@@ -39,13 +39,13 @@ describe('addresses', () => {
         "kubectl create -R -f examples --dry-run=server 2>&1 | grep -vE 'created \\(server|namespaces .* already exists'",
       ),
     ).toBe('');
-    expect(run('kubectl apply -f https://k8s.io/examples/pods/inject/secret.yaml')).toBe('secret/test-secret created');
+    expect(run('kubectl apply -f https://k8s.io/examples/pods/inject/secret.yaml')).toMatch(
+      /built-in version.*\nsecret\/test-secret created$/,
+    );
   });
 
   it('others are left to whoever shows the terminal, to be read only, and never private ones', () => {
-    expect(run('kubectl apply -f https://files.invalid/a.yaml')).toMatch(
-      /^Your browser fetches.*\nerror: Get .*cannot be reached/,
-    );
+    expect(run('kubectl apply -f https://files.invalid/a.yaml')).toMatch(/^error: Get .*a program fetches nothing/);
     expect(run('curl -d a=b https://files.invalid/')).toContain('can only be read');
     expect(run('curl -m 1 192.0.2.1; curl printer.local')).toBe(
       'curl: (28) Connection timed out after 1000 milliseconds\ncurl: (6) Could not resolve host: printer.local',

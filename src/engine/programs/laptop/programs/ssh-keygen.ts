@@ -1,13 +1,17 @@
 import { encodeBase64 } from '../../../api/base64.ts';
 import { NO_KEY, pem } from '../../../os/node/credentials.ts';
+import { warn } from '../../../os/shell/assumptions.ts';
 import { print, write } from '../../../os/shell/tools/io.ts';
-import { readOptions } from '../../../os/shell/tools/options.ts';
+import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io } from '../../../os/shell/world.ts';
 import { nextOrLine, type Run } from '../program.ts';
 
+export const SSH_KEYGEN: Usage = { options: 't= f= N|P= C= q', ignored: 'b= m=' };
+
 /** Makes the two files of a key pair, which people put into Secrets. They hold no key. */
 export function* sshKeygen(argv: readonly string[], io: Io): Run {
-  const { value, has } = readOptions(argv, 'b t f N C m');
+  const { value, has } = readCommandLine(argv, io, SSH_KEYGEN);
+  if (value('N')) warn(io, 'a passphrase', 'it has no effect');
   const say = (...lines: string[]): number => print(io, has('q') ? [] : lines);
   function* ask(question: string): Run<string> {
     if (io.isPiped || !io.world.hasOpenInput) return '';

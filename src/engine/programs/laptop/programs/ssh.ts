@@ -1,41 +1,42 @@
-import { Failure } from '../../../os/shell/failure.ts';
+import { warn } from '../../../os/shell/assumptions.ts';
 import { quoted } from '../../../os/shell/state.ts';
+import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io } from '../../../os/shell/world.ts';
 import { askMachine, type Run, runCommand } from '../program.ts';
 
+export const SSH: Usage = { options: 'l= n', implied: 't T q 4', ignored: 'i= o= p= F= A v', endsAtOperand: true };
+
 /** `ssh NODE [COMMAND]`: a shell as root on one of the cluster's machines. */
-export function* ssh([, ...args]: readonly string[], io: Io): Run {
-  const at = args.findIndex((arg, i) => !arg.startsWith('-') && !/^-[ilop]$/.test(args[i - 1] ?? ''));
-  const name = args[at]?.replace(/.*@/, '');
+export function* ssh(argv: readonly string[], io: Io): Run {
+  const { operands, has, value } = readCommandLine(argv, io, SSH);
+  const [destination, ...words] = operands;
   const fail = (why: string): number => {
     io.err(why);
     return 255;
   };
-  if (name === undefined) return fail('usage: ssh NODE [command]');
+  if (destination === undefined) return fail('usage: ssh NODE [command]');
+  const [, user = value('l') ?? 'root', name = ''] = /^(?:(.*)@)?(.*)$/s.exec(destination) ?? [];
   const host = yield* askMachine(io.world.wallNow, { kind: 'find', name });
   if (!host) return fail(`ssh: Could not resolve hostname ${name}: Name or service not known`);
   if (!(yield* askMachine(io.world.wallNow, { kind: 'find', name }, host)))
     return fail(`ssh: connect to host ${name} port 22: Connection timed out`);
-  const command = args
-    .slice(at + 1)
-    .join(' ')
-    .replace(/^-- |^(\/bin\/)?(ba)?sh$/, '');
-  if (command === '' && !io.isPiped) return (yield { ask: 'login', host }) as number;
-  const input = io.isPiped ? io.input() : '';
-  const fed = input === '' ? command : `${quoted(['printf', '%s', input])} | {\n${command}\n}`;
-  const { out, code } = yield* runCommand(command ? fed : input, host);
+  if (user !== 'root') warn(io, `the user ${user} on a node`, 'you are root there');
+  const command = words.join(' ').replace(/^-- /, '');
+  const input = has('n') ? '' : io.isPiped ? io.input() : undefined;
+  return yield* runOnMachine(io, host, isLogin(command) ? '' : command, input);
+}
+
+/** Whether a command line only asks for a shell. */
+export const isLogin = (command: string): boolean => /^((\/bin\/)?(ba)?sh)?$/.test(command);
+
+/** Without a command, the shell there reads its commands from the input, or else from the terminal. */
+export function* runOnMachine(io: Io, host: string, command: string, input: string | undefined): Run {
+  if (command === '' && input === undefined) return (yield { ask: 'login', host }) as number;
+  const fed = input ? `${quoted(['printf', '%s', input])} | {\n${command}\n}` : command;
+  const { out, code } = yield* runCommand(command ? fed : (input ?? ''), host);
   io.out(out);
   return code;
 }
 
 export const NO_BUILDS =
   'building and running images is not part of this model, but the ConfigMap orrery-images can describe what an image does.';
-
-/** `docker exec` is how people get on a node of kind. */
-export function* docker([, verb = '', ...args]: readonly string[], io: Io): Run {
-  const [node = '', ...command] = args.slice(args.findIndex((arg) => !arg.startsWith('-')));
-  if (verb === 'exec') return yield* ssh(['ssh', node, command.length > 1 ? quoted(command) : command.join()], io);
-  if (verb === 'run') throw new Failure('the cluster runs your containers. Use `kubectl run NAME --image=IMAGE`.');
-  if (/^(build|buildx|tag|push|pull|login|images?)$/.test(verb)) throw new Failure(NO_BUILDS);
-  throw new Failure('your containers run in the cluster, so ask kubectl. `kubectl get pods` lists them.');
-}

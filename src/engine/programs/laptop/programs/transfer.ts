@@ -17,7 +17,7 @@ import {
 } from '../../../os/shell/network.ts';
 import { pause } from '../../../os/shell/tools/basics.ts';
 import type { Io, Network, Run as Waiting } from '../../../os/shell/world.ts';
-import { download, NOT_FETCHED, type Output } from '../http.ts';
+import { download, type Output, whyNotFetched } from '../http.ts';
 import { TUNNEL_PORT, type TunnelRoute } from '../ports.ts';
 import {
   askMachine,
@@ -75,7 +75,7 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
   if (isOutside(url)) {
     const place = port === 80 || port === 443 ? address : `${address}:${port}`;
     const answer = yield* download(invocation, `https://${place}${url.path}`);
-    return answer.status === 0 ? { failure: 'empty', why: NOT_FETCHED } : answer;
+    return answer.status === 0 ? { failure: 'empty', why: whyNotFetched(answer) } : answer;
   }
   const { patienceMs: timeoutMs } = patienceOf(question);
   const isLocal = /^(localhost|127\.[\d.]+|0\.0\.0\.0)$/.test(address);

@@ -114,7 +114,7 @@ it.each([
 });
 
 it('lets the next command outdate a tip about Docker, but not a hint about the cluster', () => {
-  const output = 'docker: your containers run in the cluster, so ask kubectl.';
+  const output = 'CONTAINER ID   IMAGE   COMMAND   CREATED   STATUS   PORTS   NAMES';
   expect(adviceOn(TASK, MARK, { line: 'docker ps', output }, {}).isReply).toBe(true);
   expect(adviceOn(TASK, MARK, { line: 'ls', output: '' }, {}).isReply).toBeUndefined();
 });

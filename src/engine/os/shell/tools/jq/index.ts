@@ -15,7 +15,7 @@ export function jq(words: readonly string[], io: Io): number {
   const argv = [...words];
   const $ENV = Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2)));
   const variables: Record<string, unknown> = { $ENV, $__now: EPOCH_SECONDS + io.world.wallNow / 1000 };
-  const input = io.input();
+  const input = io.isPiped ? io.input() : '';
   let filter: Filter | undefined;
   try {
     for (let at = argv.length - 1; at >= 0; at--) {
