@@ -20,6 +20,7 @@ import type { Message as KernelMessage, MessageOf } from './kernel/types.ts';
 import { concernsAdministration } from './nodes/host.ts';
 import { FrameBuilder, type Inspected } from './observe/frames.ts';
 import { lightBody } from './observe/light-body.ts';
+import type { InstanceChange } from './os/node/administration.ts';
 import { forgetNetworks } from './packets/machine-network.ts';
 import type { Site } from './packets/site.ts';
 import { resumeProbesOn } from './packets/steady-probes.ts';
@@ -238,6 +239,7 @@ export class ClusterClock extends ClusterQueries {
       );
     }
     if (type === 'machineNews' && body.replaced) this.forgetMachines(body.replaced);
+    else if (type === 'machineNews' && body.instance) this.followCloud(body.instance);
     else if (concernsAdministration(this.kernel, message)) part('administration').delivered(this.site, message);
     if (this.kernel.visited.size > 0) {
       for (const node of this.kernel.visited) resumeProbesOn(this.kernel, node);
@@ -265,6 +267,11 @@ export class ClusterClock extends ClusterQueries {
       if (isFailure !== undefined) this.commands.delete(mark);
       if (isFailure) for (const { failed } of this.observers) failed.push({ ...mark, failedAt: this.now });
     }
+  }
+
+  private followCloud(change: InstanceChange): void {
+    part('optional-components').followCloud(this.kernel, change);
+    if (change.launched === undefined) this.faultScheduler.forgetMachine(change.name);
   }
 
   /** Faults, users and deferred Events end with the machines that they were about. */

@@ -13,8 +13,10 @@ import { definition as loadBalancer } from './components/load-balancer/index.ts'
 import { definition as machine } from './components/machine/index.ts';
 import { definition as containerd } from './components/runtime/index.ts';
 import { definition as scheduler } from './components/scheduler/index.ts';
+import type { Kernel } from './kernel/kernel.ts';
 import { part } from './kernel/parts.ts';
 import type { Definitions } from './kernel/types.ts';
+import type { InstanceChange } from './os/node/administration.ts';
 import { definition as kubectl } from './programs/api-client/index.ts';
 import { definition as outsideProgram } from './programs/api-client/outside-program.ts';
 
@@ -46,7 +48,7 @@ export const definitions = Object.fromEntries(
 /** The components that few clusters run, by the part that has them. */
 const IN_PARTS = {
   routing: 'gateway-controller envoy-gateway nginx-gateway ingress-nginx metallb-controller metallb-speaker',
-  'optional-components': 'cloud cloud-controller-manager metrics-server',
+  'optional-components': 'cloud cloud-controller-manager cluster-autoscaler metrics-server',
   operators: 'operator',
 } as const;
 
@@ -56,8 +58,13 @@ for (const [where, names] of Object.entries(IN_PARTS))
       get: () => part(where as keyof typeof IN_PARTS).definitions.find(({ component }) => component === name),
     });
 
+interface OptionalComponents {
+  readonly definitions: readonly { readonly component: string }[];
+  followCloud(kernel: Kernel, change: InstanceChange): void;
+}
+
 declare module './kernel/parts.ts' {
   interface Parts {
-    'optional-components': { readonly definitions: readonly { readonly component: string }[] };
+    'optional-components': OptionalComponents;
   }
 }

@@ -32,6 +32,7 @@ export const COURSE = {
     'quotas',
     'graceful-shutdown',
     'drains',
+    'node-autoscaling',
     'storage-classes',
     'security-contexts',
     'canary',

@@ -1,6 +1,9 @@
 /** What the cloud can be asked for. */
 export type CloudOperation =
   | 'GetInstance'
+  | 'DeleteInstance'
+  | 'ListNodeGroups'
+  | 'GrowNodeGroup'
   | 'GetLoadBalancer'
   | 'EnsureLoadBalancer'
   | 'UpdateLoadBalancer'
@@ -41,11 +44,39 @@ export interface CloudMessageFacts {
   'backend-changed': { service: string; node: string; isHealthy: boolean };
 }
 
+/** Why Cluster Autoscaler keeps a node, or that it does not. */
+export interface NodeVerdict {
+  readonly because:
+    | 'minimum'
+    | 'disabled'
+    | 'busy'
+    | 'not-replicated'
+    | 'system-pod'
+    | 'not-safe-to-evict'
+    | 'local-storage'
+    | 'budget'
+    | 'no-place'
+    | 'unneeded'
+    | 'leaving';
+  /** The node's group, and the size below which it may not shrink. */
+  readonly group?: string;
+  readonly min?: number;
+  /** The resource of which pods request most, with that share and the threshold in percent. */
+  readonly resource?: 'cpu' | 'memory';
+  readonly percent?: number;
+  readonly threshold?: number;
+  /** The pod that cannot be moved, as `namespace/name`, and the name of its PodDisruptionBudget. */
+  readonly pod?: string;
+  readonly budget?: string;
+  /** The virtual time from which an unneeded node may be removed. */
+  readonly dueAt?: number;
+}
+
 interface OfNodes {
   nodes: readonly string[];
 }
 
-/** Beats of the cloud and its controllers, of MetalLB and of Gateways. */
+/** Beats of the cloud, its controllers and its node autoscaler, of MetalLB and of Gateways. */
 export interface CloudBeatFacts {
   'address-wanted': { service: string; hasCloud: boolean; hasPool: boolean };
   'address-from-pool': { service: string; address: string };
@@ -73,4 +104,11 @@ export interface CloudBeatFacts {
   'nodes-initialized': OfNodes;
   'routes-missing': OfNodes;
   'routes-made': OfNodes;
+  'nodes-ordered': { group: string; nodes: number; pods: number };
+  'no-node-added': { because: 'full' | 'backoff' | 'other' };
+  'machine-launched': { node: string };
+  'node-unneeded': { node: string; waitMs: number };
+  'node-stays': { node: string; verdict: NodeVerdict };
+  'node-removal-begins': { node: string; pods: number };
+  'machine-terminated': { node: string };
 }

@@ -79,6 +79,19 @@ export function sentencesIn(
     'selector-meets-none': ({ selector, near }) => text['selector-meets-none']({ selector, ...near }),
     'job-given-up': ({ reason }) => jobFailure(reason),
     'autoscaler-cannot': (_, { because }) => text['autoscaler-cannot'][because](),
+    'node-verdict': (
+      _,
+      { because, pod = '', group = '', budget = '', resource = '', min = 0, percent = 0, threshold = 0 },
+    ) =>
+      text['node-verdict'][because]({
+        pod: pod.slice(pod.indexOf('/') + 1),
+        group,
+        budget,
+        resource,
+        min,
+        percent,
+        threshold,
+      }),
 
     'users-ask': ({ users, to, from, perSecond }) =>
       text['users-ask']({

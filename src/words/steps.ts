@@ -158,6 +158,8 @@ export function stepsIn(
     'nodes-initialized': nodeCount,
     'routes-missing': nodeCount,
     'routes-made': nodeCount,
+    'node-unneeded': ({ waitMs }) => ({ wait: names.duration(waitMs) }),
+    'node-stays': ({ verdict }) => ({ why: sentence({ ...verdict, say: 'node-verdict' }) }),
   } satisfies Partial<MessagesOf<BeatFacts, object>>;
 
   type Prepared<Key> = Key extends keyof typeof prepare ? ReturnType<(typeof prepare)[Key]> : unknown;

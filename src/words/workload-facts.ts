@@ -1,3 +1,5 @@
+import type { NodeVerdict } from './cloud-facts.ts';
+
 /** Why an autoscaler cannot calculate. */
 export type Blindness =
   | 'no-server'
@@ -26,6 +28,7 @@ export interface WorkloadAppFacts {
   'member-held': { pod: string; node: string };
   'autoscaler-stuck': { app: string };
   'autoscaler-cannot': { because: Blindness };
+  'node-verdict': NodeVerdict;
 }
 
 export interface WorkloadBeatFacts {

@@ -8,7 +8,7 @@ import type { Parts } from '../kernel/parts.ts';
 import { keepRules } from '../nodes/keep-rules.ts';
 import { launch } from '../nodes/launch.ts';
 import { checkProxyFile } from '../nodes/launch-proxy.ts';
-import { changeMachines } from '../nodes/machines.ts';
+import { changeMachines } from '../nodes/machine-commands.ts';
 import { startKubelet } from '../nodes/start-kubelet.ts';
 import { delivered } from '../nodes/watch.ts';
 import { editedIptablesText, editedNftText } from '../packets/edited/current.ts';

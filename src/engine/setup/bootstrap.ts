@@ -15,6 +15,7 @@ import { dnsAddress } from '../os/network/machine-names.ts';
 import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
 import { LAPTOP, type MachineLayout } from './machines.ts';
+import { autoscalerAddon } from './node-autoscaler.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -104,13 +105,14 @@ export function takeShortcuts(kernel: Kernel, interruptedAt: number | null = ker
 }
 
 /** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */
-function installed({ server, podSubnet, serviceSubnet }: MachineLayout, options: ClusterOptions): KubernetesObject[] {
+function installed(layout: MachineLayout, options: ClusterOptions): KubernetesObject[] {
+  const { server, podSubnet, serviceSubnet, machines } = layout;
   const dnsIP = dnsAddress(serviceSubnet);
   const endpoint = `${server.split('@')[1]}:6443`;
   return [
     ...addons(podSubnet, dnsIP, { endpoint, config: options.proxyConfig }),
     ...configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }),
-    ...(options.profile === 'cloud' ? [] : localPathAddon()),
+    ...(options.profile === 'cloud' ? autoscalerAddon(machines, options) : localPathAddon()),
   ];
 }
 

@@ -1,14 +1,13 @@
 import { bytes } from '../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { Instance } from '../../model/views/cloud.ts';
-import { CLOUD_HOST, UNINITIALIZED } from '../api/client/cloud-api.ts';
+import { CLOUD_HOST, publicAddressOf, UNINITIALIZED } from '../api/client/cloud-api.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { cloudControllerManifest } from '../os/node/manifests.ts';
+import { nodeGroupsOf } from './node-autoscaler.ts';
 
 export const CLOUD_ZONES: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 const REGION = 'region-1';
-/** So many machines get a public address, of a range that is set aside for documentation (RFC 5737). */
-const PUBLIC_ADDRESSES = 250;
 const GIB = 2 ** 30;
 
 /** The same machines as virtual ones, with a cloud controller manager on each control plane, and the cloud itself. */
@@ -35,7 +34,7 @@ export function inCloud(
   });
   const { cpu, memory, ephemeralStorage, pods, apiServer, podSubnet, serviceSubnet } = machines[0] as MachineConfig;
   const common = { cpu, memory, ephemeralStorage, pods, apiServer, podSubnet, serviceSubnet, kubeletVersion: '' };
-  const agents = [{ component: 'cloud', config: { instances } }];
+  const agents = [{ component: 'cloud', config: { instances, groups: nodeGroupsOf(moved, instances) } }];
   return [
     ...moved,
     { ...common, name: CLOUD_HOST, role: 'outside', internalIP: '198.51.100.1', manifests: [], agents },
@@ -56,6 +55,6 @@ const instanceFor = ({ name, cpu, memory, internalIP }: MachineConfig, zone: str
   region: REGION,
   zone,
   privateIP: internalIP,
-  ...(i < PUBLIC_ADDRESSES && { publicIP: `203.0.113.${i + 2}` }),
+  ...publicAddressOf(i),
   state: 'running',
 });

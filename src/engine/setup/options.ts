@@ -1,6 +1,7 @@
 import { checkSubdomain } from '../../model/api/names.ts';
 import { parseQuantity } from '../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
+import type { NodeAutoscalerOptions } from '../../model/runs/options.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { isCIDR } from '../api/ip.ts';
 import { conntrackConfigOf } from '../os/network/conntrack.ts';
@@ -46,6 +47,7 @@ export function checkOptions(options: ClusterOptions): void {
     if (gate !== 'MaxUnavailableStatefulSet' || typeof isOn !== 'boolean')
       throw new OptionsError(`featureGates.${gate}: only MaxUnavailableStatefulSet can be set, to true or false`);
   checkSizes('nodeResources', nodeResources);
+  if (options.nodeAutoscaler) checkNodeAutoscaler(options);
   const names = new Set<string>();
   for (const [i, machine] of machines.entries()) {
     const [complaint] = checkSubdomain(machine.name);
@@ -67,6 +69,24 @@ export function checkOptions(options: ClusterOptions): void {
   if (etcdMembers !== undefined && etcdMembers !== 1) {
     throw new OptionsError(`a control plane outside the cluster's nodes has one etcd member, not ${etcdMembers}`);
   }
+}
+
+/** The cloud's quota allows no more. */
+const MOST_IN_GROUP = 250;
+
+function checkNodeAutoscaler({ nodeAutoscaler, profile, addons, workers, machines }: ClusterOptions): void {
+  if (profile !== 'cloud') throw new OptionsError("nodeAutoscaler needs a cloud: use profile 'cloud'");
+  if (addons === false) throw new OptionsError('nodeAutoscaler cannot be combined with addons: false');
+  if (machines ? !machines.some(({ role }) => role === 'worker') : workers === 0)
+    throw new OptionsError('nodeAutoscaler needs a worker, because new nodes are like those that the cluster has');
+  if (nodeAutoscaler === true) return;
+  const { min, max, flags = [], ...others } = nodeAutoscaler as NodeAutoscalerOptions;
+  if (typeof nodeAutoscaler !== 'object' || Object.keys(others).length > 0)
+    throw new OptionsError('nodeAutoscaler has to be true, or an object with min, max or flags');
+  checkCount('nodeAutoscaler.min', min, 0, MOST_IN_GROUP);
+  checkCount('nodeAutoscaler.max', max, Math.max(1, min ?? 0), MOST_IN_GROUP);
+  if (!Array.isArray(flags) || flags.some((flag) => typeof flag !== 'string'))
+    throw new OptionsError('nodeAutoscaler.flags has to be a list of texts, such as --expander=most-pods');
 }
 
 /** How kube-proxy is asked to write its rules. */

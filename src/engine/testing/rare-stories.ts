@@ -31,6 +31,24 @@ const POD = (more: string): string =>
   `{ apiVersion: v1, kind: Pod, metadata: { name: one }, spec: { ${more} restartPolicy: Never, containers: [{ name: main, image: busybox, command: [sleep, '5'] }] } }`;
 
 /** What was done before, and last the act of the story. */
+const GROWING: ClusterOptions = { ...CLOUD, workers: 1, nodeAutoscaler: { max: 2 } };
+const WAIT = [type('true'), type('true')];
+
+/** Each of its pods needs a node of its own. */
+const large = (replicas: number): object => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'large' },
+  spec: {
+    replicas,
+    selector: { matchLabels: { app: 'large' } },
+    template: {
+      metadata: { labels: { app: 'large' } },
+      spec: { containers: [{ name: 'large', image: 'nginx', resources: { requests: { cpu: '3' } } }] },
+    },
+  },
+});
+
 const PLANS: Readonly<Record<string, readonly [ClusterOptions, ...Act[]]>> = {
   'a pod runs to its end': [{}, apply(POD(''))],
   'a pod lacks its claim': [{}, apply(POD('volumes: [{ name: data, persistentVolumeClaim: { claimName: none } }],'))],
@@ -102,6 +120,19 @@ const PLANS: Readonly<Record<string, readonly [ClusterOptions, ...Act[]]>> = {
   ],
   'a zone fails': [CLOUD, apply(web), inject({ kind: 'zone-outage', target: 'zone-a' })],
   'a load balancer is deleted': [CLOUD, apply(balanced), type('kubectl delete service web')],
+  'more pods are wanted than the largest cluster holds': [GROWING, apply(large(4))],
+  'a node is no longer needed': [
+    GROWING,
+    apply(large(2)),
+    ...WAIT,
+    type('kubectl scale deployment large --replicas=0'),
+  ],
+  'a budget keeps an idle node': [
+    { ...CLOUD, workers: 2, zones: ['a'], nodeAutoscaler: { min: 1 } },
+    type(
+      'kubectl create deployment web --image=nginx --replicas=4; kubectl create pdb web --selector=app=web --min-available=3; sleep 2; kubectl scale deployment web --replicas=3',
+    ),
+  ],
   'the cloud refuses': [CLOUD, inject({ kind: 'cloud-api-error' }), apply(balanced)],
   'a machine in the cloud is off': [CLOUD, apply(balanced), inject({ kind: 'node-power-off', target: 'kind-worker' })],
 };

@@ -105,6 +105,11 @@ export const CLUSTER = fields('The cluster to begin with. The default has one co
     pods: text("The most pods, in quotes: `'110'`."),
   }),
   cloudController: { type: 'boolean', description: 'False: a cloud without its controller manager.' },
+  nodeAutoscaler: fields('In a cloud, Cluster Autoscaler runs. The limits hold for the workers of each zone.', {
+    min: whole('The fewest workers. The default is as many as at the start.', 0, 250),
+    max: whole('The most workers. The default is three more.', 1, 250),
+    flags: list('Further flags of Cluster Autoscaler.', { type: 'string' }),
+  }),
   podSubnet: text('Addresses for pods.'),
   serviceSubnet: text('Addresses for Services.'),
   schedulerConfig: map('A KubeSchedulerConfiguration.', true),

@@ -27,6 +27,16 @@ export interface CopiedNode {
   readonly staticPods: readonly Pod[];
 }
 
+/** Workers that are alike and in the same zone form a node group. The limits hold for each group. */
+export interface NodeAutoscalerOptions {
+  /** Default: the size that the group begins with. */
+  readonly min?: number;
+  /** Default: three more than that. */
+  readonly max?: number;
+  /** Further flags of Cluster Autoscaler, such as `--scale-down-unneeded-time=1m`. */
+  readonly flags?: readonly string[];
+}
+
 export interface ClusterOptions {
   readonly seed?: number;
   // `large` is the same as `kind`; programs that name it keep working.
@@ -39,6 +49,8 @@ export interface ClusterOptions {
   readonly zones?: readonly string[];
   /** False, in profile `cloud`: nobody has installed a cloud controller manager, so nodes keep their taint. */
   readonly cloudController?: boolean;
+  /** In profile `cloud`: Cluster Autoscaler runs, and adds and removes workers. */
+  readonly nodeAutoscaler?: boolean | NodeAutoscalerOptions;
   /** CoreDNS, kube-proxy and kindnet pods; default true. */
   readonly addons?: boolean;
   readonly machines?: readonly MachineSpec[];

@@ -1,3 +1,5 @@
+import type { Taint } from '../api/generated/types.ts';
+
 /** What the cloud's console shows: of long lists the first rows, and in `counts` how many there are. */
 export interface CloudView {
   readonly api: 'works' | 'failing' | 'quota' | 'slow';
@@ -29,6 +31,19 @@ export interface Instance {
   readonly privateIP: string;
   readonly publicIP?: string;
   readonly state: 'running' | 'stopped' | 'gone';
+}
+
+/** Alike machines in one zone, of which the cloud adds or removes some on request. */
+export interface NodeGroup {
+  readonly name: string;
+  /** With those that have been ordered and do not run yet. */
+  readonly machines: readonly string[];
+  /** What the Node of a new machine will have. */
+  readonly template: {
+    readonly labels: Readonly<Record<string, string>>;
+    readonly taints: readonly Taint[];
+    readonly allocatable: Readonly<Record<string, string>>;
+  };
 }
 
 /** What a load balancer is ordered with. */

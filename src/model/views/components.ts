@@ -14,6 +14,7 @@ export interface ComponentViews {
   readonly apiserver: ApiServerView;
   readonly cloud: CloudView;
   readonly 'cloud-controller-manager': ControllerManagerView;
+  readonly 'cluster-autoscaler': ControllerManagerView;
   readonly cni: CniView;
   readonly containerd: ContainerdView;
   readonly 'controller-manager': ControllerManagerView;

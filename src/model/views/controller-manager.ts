@@ -1,3 +1,4 @@
+import type { NodeVerdict } from '../../words/cloud-facts.ts';
 import type { Scaling } from '../api/autoscalers.ts';
 
 /** A process that runs controllers: kube-controller-manager, cloud-controller-manager or a provisioner. */
@@ -23,6 +24,8 @@ export interface ControllerView extends ControllerDetails {
 export interface ControllerDetails {
   /** HorizontalPodAutoscalers: the last calculation, by `namespace/name`. */
   readonly scalings?: Readonly<Record<string, Scaling | null | undefined>>;
+  /** Cluster Autoscaler: why each node of its groups stays or goes. */
+  readonly verdicts?: Readonly<Record<string, NodeVerdict>>;
   /** CronJobs: the time of the next run, by `namespace/name`. */
   readonly nextRuns?: Readonly<Record<string, number>>;
   /** DaemonSets. */

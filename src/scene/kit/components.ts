@@ -65,6 +65,7 @@ export const COMPONENTS: Readonly<Record<string, Component>> = {
     name: NAMES.coredns,
     canCrash: true,
   },
+  'cluster-autoscaler': { name: 'Cluster Autoscaler' },
   'metrics-server': {
     name: 'metrics-server',
   },

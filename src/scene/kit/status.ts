@@ -2,6 +2,7 @@
 
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { componentOf } from '../../model/machines/address.ts';
+import { DELETION_CANDIDATE, TO_BE_DELETED } from '../../model/machines/autoscaler-taints.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { type ComponentView, isLeader, viewOf } from '../../model/views/components.ts';
@@ -31,6 +32,8 @@ export interface NodeStatus {
 }
 
 const TAINT_WORDS: Readonly<Partial<Record<string, string>>> = {
+  [TO_BE_DELETED]: TEXT.node.leaving,
+  [DELETION_CANDIDATE]: TEXT.node.unneeded,
   'node.cloudprovider.kubernetes.io/uninitialized': TEXT.node.tainted,
   'node.kubernetes.io/network-unavailable': TEXT.node.noRoute,
   'node.kubernetes.io/disk-pressure': 'DiskPressure',

@@ -16,6 +16,7 @@ export interface NewClusterForm {
   readonly bare: boolean;
   readonly cloud: boolean;
   readonly cloudController: boolean;
+  readonly nodeAutoscaler: boolean;
   readonly nftables: boolean;
 }
 
@@ -33,6 +34,7 @@ export const DEFAULT_FORM: NewClusterForm = {
   bare: false,
   cloud: false,
   cloudController: true,
+  nodeAutoscaler: false,
   nftables: false,
 };
 

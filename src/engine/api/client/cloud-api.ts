@@ -1,4 +1,4 @@
-import type { BalancerSpec } from '../../../model/views/cloud.ts';
+import type { BalancerSpec, Instance } from '../../../model/views/cloud.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 import type { Answer, Call } from './messages.ts';
 
@@ -8,8 +8,9 @@ export const CLOUD = 'cloud@cloud';
 
 /** What the cloud can be asked for. Each is answered when it is done, and may be asked for twice. */
 export type CloudOperation =
-  | { readonly action: 'GetInstance' | 'DeleteRoute' | 'DeleteDisk'; readonly name: string }
-  | { readonly action: 'ListRoutes'; readonly name: string }
+  | { readonly action: 'GetInstance' | 'DeleteRoute' | 'DeleteDisk' | 'DeleteInstance'; readonly name: string }
+  | { readonly action: 'ListRoutes' | 'ListNodeGroups'; readonly name: string }
+  | { readonly action: 'GrowNodeGroup'; readonly name: string; readonly size: number }
   | { readonly action: 'CreateRoute' | 'AttachDisk' | 'DetachDisk'; readonly name: string; readonly machine: string }
   | { readonly action: 'CreateDisk'; readonly name: string; readonly zone: string; readonly sizeGiB: number }
   | { readonly action: 'ResizeDisk'; readonly name: string; readonly sizeGiB: number }
@@ -61,6 +62,12 @@ export const cloudCall = (operation: CloudOperation): Call => ({
 export const errorOf = ({ body, error }: Answer): string =>
   (body as { message?: string } | undefined)?.message ??
   (error === 'timeout' ? 'context deadline exceeded' : `connection ${error}`);
+
+/** So many machines get a public address, of a range that is set aside for documentation (RFC 5737). */
+const PUBLIC_ADDRESSES = 250;
+
+export const publicAddressOf = (index: number): Pick<Instance, 'publicIP'> =>
+  index < PUBLIC_ADDRESSES ? { publicIP: `203.0.113.${index + 2}` } : {};
 
 /** Taints of a node: the cloud has not been asked about it yet, and its machine is off. */
 export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';

@@ -1,15 +1,16 @@
-import type { Instance } from '../../../model/views/cloud.ts';
+import type { Instance, NodeGroup } from '../../../model/views/cloud.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 
 /** What a quota limits. */
-export type Limited = 'load-balancers' | 'routes' | 'disks';
+export type Limited = 'load-balancers' | 'routes' | 'disks' | 'machines';
 
 /** One thing that is wrong in the cloud. */
 export type Trouble =
   | { readonly is: 'failing'; readonly rate: number }
   | { readonly is: 'slow'; readonly ms: number }
   | { readonly is: 'quota'; readonly of?: Limited }
-  | { readonly is: 'stopped' | 'gone'; readonly machine: string }
+  /** With `zone`, that whole zone is down. */
+  | { readonly is: 'stopped' | 'gone'; readonly machine: string; readonly zone?: string }
   | { readonly is: 'balancer-down'; readonly service?: string };
 
 /** A fault begins, or without `trouble` ends. */
@@ -35,8 +36,14 @@ export interface BackendChanged extends BaseBody {
   readonly isFirst: boolean;
 }
 
+export interface GroupConfig extends NodeGroup {
+  /** The machine that new ones are like. */
+  readonly model: string;
+}
+
 export interface CloudConfig {
   readonly instances: readonly Instance[];
+  readonly groups?: readonly GroupConfig[];
 }
 
 declare module '../../kernel/types.ts' {

@@ -1,7 +1,17 @@
 import type { CloudRoute } from '../../../model/views/cloud.ts';
 import type { CloudAction, CloudOperation } from '../../api/client/cloud-api.ts';
 import { DISKS_PER_MACHINE } from '../../api/volumes.ts';
+import type { Effect } from '../../kernel/types.ts';
 import type { Limited } from './messages.ts';
+import {
+  listGroups,
+  machinesOf,
+  newsOfTermination,
+  orderMachines,
+  outageOfGroup,
+  planLaunches,
+  terminate,
+} from './node-groups.ts';
 import { type CloudState, instanceOf, QUOTAS, type Refused, troublesOf } from './state.ts';
 
 type Asked<Action extends CloudAction> = CloudOperation & { readonly action: Action };
@@ -10,6 +20,8 @@ type Asked<Action extends CloudAction> = CloudOperation & { readonly action: Act
 export interface Operation<Request> {
   /** Checks it and reserves what it needs; says how many ms the work takes. Reads have none. */
   begin?(state: CloudState, request: Request): number | Refused;
+  /** What else follows at once from a request that was accepted. */
+  begun?(state: CloudState, request: Request): Effect[];
   /** The work is done: the answer; undefined when what it is about does not exist. */
   finish(state: CloudState, request: Request): object | undefined;
 }
@@ -49,6 +61,32 @@ const balancing: Operation<Asked<'EnsureLoadBalancer' | 'UpdateLoadBalancer'>> =
 
 export const OPERATIONS: { readonly [Action in CloudAction]: Operation<Asked<Action>> } = {
   GetInstance: { finish: (state, { name }) => (exists(state, name) ? instanceOf(state, name) : undefined) },
+  ListNodeGroups: { finish: (state) => ({ groups: listGroups(state) }) },
+  GrowNodeGroup: {
+    begin(state, { name, size }) {
+      const group = state.groups.get(name);
+      if (group === undefined) return notFound(name);
+      const outage = outageOfGroup(state, group);
+      if (outage) return { status: 503, error: 'ZoneUnavailable: its zone is down', fault: outage.since };
+      const more = size - machinesOf(state, group).length;
+      const used = state.launches.size + [...state.instances.keys()].filter((one) => exists(state, one)).length;
+      const refused = more > 0 ? overQuota(state, 'machines', used + more - 1) : undefined;
+      if (refused === undefined) orderMachines(state, group, more);
+      return refused ?? 0;
+    },
+    begun: (state) => planLaunches(state),
+    finish: () => ({}),
+  },
+  DeleteInstance: {
+    begin(state, { name }) {
+      if (state.groups.by('machine', name).length === 0) return notFound(name);
+      terminate(state, name);
+      for (const disk of state.disks.by('machine', name)) detach(state, disk.name, name);
+      return 0;
+    },
+    begun: ({ instances }, { name }) => (instances.has(name) ? [newsOfTermination(name)] : []),
+    finish: () => ({}),
+  },
   GetLoadBalancer: { finish: ({ balancers }, { name }) => balancers.get(name) },
   EnsureLoadBalancer: balancing,
   UpdateLoadBalancer: balancing,

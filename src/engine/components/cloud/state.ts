@@ -5,7 +5,7 @@ import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
 import type { DiskContent } from '../../os/cri/disks.ts';
 import { prefixOf } from '../../os/network/routes.ts';
-import type { CloudConfig, Trouble } from './messages.ts';
+import type { CloudConfig, GroupConfig, Trouble } from './messages.ts';
 
 export interface Balancer {
   readonly name: string;
@@ -52,8 +52,16 @@ interface Stored {
   readonly machine: string;
 }
 
+/** A machine that has been ordered. `isPlanned` says that the timer for its launch is set. */
+interface Launch {
+  readonly group: string;
+  readonly isPlanned: boolean;
+}
+
 export interface CloudState {
   readonly instances: Table<Instance>;
+  readonly groups: Table<GroupConfig>;
+  readonly launches: Table<Launch>;
   readonly balancers: Table<Balancer>;
   readonly routes: Table<CloudRoute & { readonly isReady: boolean }>;
   readonly disks: Table<Disk>;
@@ -70,11 +78,13 @@ export interface CloudState {
 }
 
 /** How many of each an account may have. */
-export const QUOTAS = { 'load-balancers': 50, routes: 1_000, disks: 1_000 } as const;
+export const QUOTAS = { 'load-balancers': 50, routes: 1_000, disks: 1_000, machines: 250 } as const;
 const CALLS_PER_SECOND = 100;
 const CALLS_AT_ONCE = 400;
 
 const newInstances = defineTable<Instance>('cloud/instances', { address: ({ publicIP }) => publicIP });
+const newGroups = defineTable<GroupConfig>('cloud/groups', { machine: ({ machines }) => machines });
+const newLaunches = defineTable<Launch>('cloud/launches');
 const newBalancers = defineTable<Balancer>('cloud/balancers', { address: ({ address }) => address });
 const newRoutes = defineTable<CloudRoute & { readonly isReady: boolean }>('cloud/routes', {
   prefix: ({ name }) => prefixOf(name),
@@ -89,11 +99,16 @@ const newTroubles = defineTable<KnownTrouble>('cloud/troubles');
 /** A cloud with the cluster's machines and nothing else; after a crash, with all that it had. */
 export function createCloud(config: CloudConfig, disk: unknown): CloudState {
   const fresh = { work: newWork(), troubles: newTroubles(), isChecking: false };
-  if (disk !== undefined) return { ...(disk as CloudState), ...fresh };
+  const groups = newGroups();
+  for (const group of config.groups ?? []) groups.set(group.name, group);
+  // The disk of an older snapshot has no groups.
+  const ofGroups = { groups, launches: newLaunches() };
+  if (disk !== undefined) return { ...ofGroups, ...(disk as CloudState), ...fresh };
   const instances = newInstances();
   for (const instance of config.instances) instances.set(instance.name, instance);
   return {
     ...fresh,
+    ...ofGroups,
     instances,
     balancers: newBalancers(),
     routes: newRoutes(),

@@ -16,6 +16,7 @@ import type { HealthChecked } from '../../os/network/messages.ts';
 import { accessDisk } from './disk-contents.ts';
 import { CHECK_TIMER, checkAll, checked, planChecks } from './health-checks.ts';
 import type { FaultCloud, FaultRoute } from './messages.ts';
+import { LAUNCH_TIMER, launch, planLaunches } from './node-groups.ts';
 import { detach, notFound, OPERATIONS, type Operation } from './operations.ts';
 import { type CloudState, type Refused, troublesOf, type Work } from './state.ts';
 
@@ -29,10 +30,11 @@ const WORK = 'operation/';
 export const step: Step<CloudState, CloudBody> = (state, { body, from, cause }, env) => {
   switch (body.type) {
     case 'start':
-      return planChecks(state);
+      return [...planChecks(state), ...planLaunches(state, true)];
     case 'cloudRequest':
       return begin(state, body, from, env);
     case 'timer':
+      if (body.key.startsWith(LAUNCH_TIMER)) return launch(state, body.key.slice(LAUNCH_TIMER.length));
       return body.key === CHECK_TIMER ? checkAll(state, env) : finish(state, body.key, env);
     case 'healthChecked':
       return checked(state, hostOf(from), body, env);
@@ -62,7 +64,8 @@ function begin(state: CloudState, request: CloudRequest, from: Address, env: Env
   const ms = LATENCY_MS * (1 + env.random()) + (isTaken ? begun : 0);
   state.work.set(key, { from, request, doneAt: env.now + ms, ...(!isTaken && { refused: begun }) });
   const lateMs = Math.max(0, ...troublesOf(state, 'slow').map(({ ms }) => ms));
-  return [timer(key, ms + lateMs)];
+  const more = isTaken ? operationOf(request).begun?.(state, request) : undefined;
+  return [timer(key, ms + lateMs), ...(more ?? [])];
 }
 
 /** An API that is slow no longer answers what it has kept waiting. */

@@ -6,7 +6,9 @@ const ROWS = 50;
 
 /** The cloud as the stage and the inspector show it. */
 export function view(state: CloudState): CloudView {
-  const instances = [...state.instances.keys()].map((name) => instanceOf(state, name) as Instance);
+  // A machine that was terminated on request is no trouble, unlike one that a fault has destroyed.
+  const kept = [...state.instances.values()].filter((instance) => instance.state !== 'gone');
+  const instances = kept.map(({ name }) => instanceOf(state, name) as Instance);
   const down = instances.filter((instance) => instance.state !== 'running');
   const stopped = down.filter((instance) => instance.state === 'stopped').length;
   const routes = routesOf(state);

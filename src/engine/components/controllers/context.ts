@@ -1,11 +1,12 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { BeatFact } from '../../../words/beat-facts.ts';
 import { type Involved, involvedOf, recordEvent } from '../../api/client/events.ts';
 import { call } from '../../api/client/index.ts';
 import { klog } from '../../api/client/log-lines.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { add, addAfter, moveToFront, type Queued } from '../../api/client/workqueue.ts';
 import type { Table } from '../../kernel/table.ts';
-import { cancel, type Effect, type Env, timer } from '../../kernel/types.ts';
+import { cancel, type Effect, type Env, log, send, timer } from '../../kernel/types.ts';
 import type { Controller, ControllerContext, ControllerManagerConfig, Progress } from './controller.ts';
 import type { InformerName } from './informers.ts';
 import type { ControllerManager, ControllerState } from './state.ts';
@@ -87,6 +88,14 @@ export class Context implements ControllerContext {
 
   log(place: string, message: string, values?: Record<string, string>): void {
     this.effects.push(klog('Info', place, message, values));
+  }
+
+  print(line: string): void {
+    this.effects.push(log(line));
+  }
+
+  announce(fact: BeatFact): void {
+    this.effects.push(send(this.env.self, { type: 'machineNews', fact }, { periodic: false, cause: this.cause.cause }));
   }
 
   event(about: KubernetesObject | Involved, type: 'Normal' | 'Warning', reason: string, message: string): void {

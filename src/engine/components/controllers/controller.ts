@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ControllerDetails } from '../../../model/views/controller-manager.ts';
+import type { BeatFact } from '../../../words/beat-facts.ts';
 import type { Involved } from '../../api/client/events.ts';
 import type { Answer, Call, Credentials } from '../../api/client/messages.ts';
 import type { ClientState, Delta } from '../../api/client/state.ts';
@@ -14,6 +15,8 @@ export interface ControllerManagerConfig {
   readonly identity: string;
   /** For an add-on with a single replica: the user that it sends all requests as. It holds no leader election. */
   readonly account?: string;
+  /** The command line of an add-on that reads its flags itself. */
+  readonly args?: readonly string[];
   readonly clusterCIDR?: string;
   readonly serviceCIDR?: string;
   /** Names of controllers that are switched off, as `--controllers=-name`. */
@@ -74,6 +77,10 @@ export interface ControllerContext {
   cancelTimer(name: string): void;
   /** Writes a line to the log of the controller manager. `place` is the file and line in upstream's source. */
   log(place: string, message: string, values?: Record<string, string>): void;
+  /** Writes a line that is not in klog's structured format. */
+  print(line: string): void;
+  /** Lets stories tell of a decision that leaves no object behind. */
+  announce(fact: BeatFact): void;
   event(about: KubernetesObject | Involved, type: 'Normal' | 'Warning', reason: string, message: string): void;
   /** A call outside any key's sync (periodic work); `answered` gets the tag. `periodic: false` for real changes. */
   call(what: Call, tag: Progress, options?: { periodic?: boolean; delayMs?: number }): void;

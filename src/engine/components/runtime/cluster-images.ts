@@ -66,6 +66,18 @@ const ROWS: Record<string, Row> = {
     routes: HEALTH,
     component: 'cloud-controller-manager',
   },
+  'registry.k8s.io/autoscaling/cluster-autoscaler': {
+    ...CONTROL_PLANE,
+    versions: '',
+    sizeMB: 45,
+    memoryMiB: 60,
+    cpuMillis: 5,
+    entrypoint: ['/cluster-autoscaler'],
+    programs: ['cluster-autoscaler'],
+    ports: [8085],
+    component: 'cluster-autoscaler',
+    logs: ['{klog} main.go:393] Cluster Autoscaler {version}'],
+  },
   'registry.k8s.io/kube-proxy': {
     ...CONTROL_PLANE,
     sizeMB: 25.8,

@@ -81,6 +81,12 @@ export function componentProcess(
       const account = `system:serviceaccount:${LOCAL_PATH_NAMESPACE}:${LOCAL_PATH_ACCOUNT}`;
       return { component: image, config: { server: machine.apiServer, identity, account } };
     }
+    case 'cluster-autoscaler': {
+      const account = 'system:serviceaccount:kube-system:cluster-autoscaler';
+      const config = { server: machine.apiServer, identity, account, args: argv.slice(1) };
+      // The providers of real clouds are not modelled.
+      return machine.isInCloud && flag('cloud-provider', '') === 'cloud' ? { component: image, config } : undefined;
+    }
     case 'metrics-server': {
       const resolution = flag('metric-resolution', '60s');
       const resolutionMs = Math.max(

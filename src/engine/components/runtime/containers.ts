@@ -229,7 +229,8 @@ const TOGETHER_MS = 10_000;
 function startsAnew(state: ContainerdState, { id, program: { component = '' }, upSince }: Container): boolean {
   const others = state.containers.by('component', component).filter((row) => row.id !== id);
   const isRollout = component === 'coredns' && others.every((row) => upSince - row.upSince > TOGETHER_MS);
-  return others.length === 0 || isRollout || component === 'metrics-server' || isAddOn(component);
+  const hasFlags = component === 'metrics-server' || component === 'cluster-autoscaler';
+  return others.length === 0 || isRollout || hasFlags || isAddOn(component);
 }
 
 function componentOf(state: ContainerdState, row: Container) {

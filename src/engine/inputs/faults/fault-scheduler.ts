@@ -2,7 +2,7 @@ import type { ActiveFault, Fault, Mark } from '../../../model/cluster.ts';
 import type { Fact } from '../../../words/facts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { nearestTick } from '../../kernel/time.ts';
-import type { Message } from '../../kernel/types.ts';
+import { hostOf, type Message } from '../../kernel/types.ts';
 import { type FaultBegun, type FaultHealed, type FaultPlanned, factOfAct } from './acts.ts';
 import { FaultError } from './catalogue.ts';
 import { beginChaos, type Chaos, strike } from './chaos.ts';
@@ -108,6 +108,14 @@ export class FaultScheduler {
       this.listener.tell(fact, last.id);
     }
     return last;
+  }
+
+  /** The faults of a machine end with it. Healing them would switch it on again. */
+  forgetMachine(name: string): void {
+    const isOnIt = ({ fault: { target } }: ActiveFault): boolean =>
+      typeof target === 'string' && hostOf(target) === name;
+    for (const { id } of this.state.faults.filter(isOnIt)) this.kernel.undisturb(id);
+    this.state.faults = this.state.faults.filter((one) => !isOnIt(one));
   }
 
   /** The next scheduled event; undefined when nothing is planned. */

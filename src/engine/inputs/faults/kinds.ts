@@ -40,16 +40,18 @@ const FAULTS: Readonly<Record<string, Kind>> = {
   'zone-outage': {
     holds: (fault, kernel) => machinesOfOutage(fault, kernel).map(powerOf),
     start: (fault, kernel, id) => {
+      const ofZone = (fault.percent ?? 100) === 100 && { zone: targetOf(fault) };
       for (const machine of machinesOfOutage(fault, kernel)) {
         kernel.powerOff(machine);
-        beginTrouble(kernel, `${id}/${machine}`, { is: 'stopped', machine });
+        beginTrouble(kernel, `${id}/${machine}`, { is: 'stopped', machine, ...ofZone });
       }
     },
     heal: (fault, kernel, id, others) => {
       const held = new Set(others.flatMap((other) => kindOf(other).holds?.(other, kernel)));
-      for (const machine of machinesOfOutage(fault, kernel)) {
+      const left = new Set(machinesOfOutage(fault, kernel));
+      for (const machine of machinesOfOutage(fault, kernel, true)) {
         endTrouble(kernel, `${id}/${machine}`);
-        if (!held.has(powerOf(machine))) kernel.powerOn(machine);
+        if (left.has(machine) && !held.has(powerOf(machine))) kernel.powerOn(machine);
       }
     },
   },

@@ -55,13 +55,14 @@ export function zoneOf(fault: Fault, kernel: Kernel): string {
 }
 
 /** The machines of a `zone-outage`. Removed ones keep their places in the count, so it is the same when it heals. */
-export function machinesOfOutage(fault: Fault, { machines }: Kernel): string[] {
+export function machinesOfOutage(fault: Fault, { machines }: Kernel, withRemoved = false): string[] {
   const configs = [...machines.values()].map(({ config }) => config as MachineConfig);
-  return hitByOutage(fault, configs).flatMap(({ name, isRemoved }) => (isRemoved ? [] : name));
+  return hitByOutage(fault, configs).flatMap(({ name, isRemoved }) => (isRemoved && !withRemoved ? [] : name));
 }
 
 function machineNamed(name: string, kernel: Kernel): string {
   if (!kernel.machines.has(name)) throw new FaultError(`there is no machine named ${name}`);
+  if ((kernel.machine(name).config as MachineConfig).isRemoved) throw new FaultError(`${name} has been removed`);
   return name;
 }
 

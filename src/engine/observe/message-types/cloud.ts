@@ -60,6 +60,6 @@ export const CLOUD: MessageTypes = {
 
 /** Keys of the objects that a message of the cloud is about. */
 export function cloudObjects(about: Partial<About>): string[] {
-  const { action, name, service, machine = action === 'GetInstance' ? name : undefined } = about;
+  const { action, name, service, machine = action?.endsWith('Instance') ? name : undefined } = about;
   return [...(service ? [`Service/${service}`] : []), ...(machine ? [`Node//${machine}`] : [])];
 }

@@ -45,7 +45,9 @@ export function onMachine(message: Message, past: Past): Partial<Observation>[] 
     case 'cloudRequest':
     case 'cloudResponse':
     case 'backendChanged': {
-      const shown = { component: 'cloud-controller-manager', objects: cloudObjects(body) };
+      const isOfAutoscaler = [from, to].some((address) => componentOf(address) === 'cluster-autoscaler');
+      const component = isOfAutoscaler ? 'cluster-autoscaler' : 'cloud-controller-manager';
+      const shown = { component, objects: cloudObjects(body) };
       return [{ what: 'cloud', key: shown.objects.at(-1), caption: meaningOf(message), shown }];
     }
     default:

@@ -7,6 +7,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   'scheduler',
   'controller-manager',
   'cloud-controller-manager',
+  'cluster-autoscaler',
   'cloud',
   'etcd',
   'kubectl',

@@ -40,9 +40,12 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
   // --- from the desired state to a pod that answers ---
   made: ({ list }, scene) => podsMade(list, scene),
   placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
-  unplaced: ({ list }) => {
-    const { short } = refusalsIn(list.at(-1)?.detail ?? '');
-    return { say: 'pods-unplaced', pods: distinct(list, ({ key }) => key).length, short };
+  unplaced: ({ list }, scene) => {
+    // A node that is just becoming ready may take a pod a moment after the scheduler has found none for it.
+    const waiting = list.filter(({ key = '' }) => !(scene.find(key) as Pod | undefined)?.spec.nodeName);
+    const { short } = refusalsIn(waiting.at(-1)?.detail ?? '');
+    const pods = distinct(waiting, ({ key }) => key).length;
+    return pods > 0 ? { say: 'pods-unplaced', pods, short } : undefined;
   },
   containers: ({ list }, scene) => {
     const started = of(list, 'container-started');

@@ -40,6 +40,16 @@ const TROUBLES: ReadonlySet<Say> = new Set([
 const PASSING: ReadonlySet<Say> = new Set(['probe-failed', 'rollout-stuck', 'again']);
 /** Told at the very end, whatever came before. */
 const CLOSING: ReadonlySet<Say> = new Set(['objects-refused', 'calls-broken']);
+/** A node that comes or goes is always worth a step of its own. */
+const OF_NODE_AUTOSCALER: ReadonlySet<Say> = new Set([
+  'nodes-ordered',
+  'no-node-added',
+  'machine-launched',
+  'node-unneeded',
+  'node-stays',
+  'node-removal-begins',
+  'machine-terminated',
+]);
 const OUTAGES: ReadonlySet<string> = new Set([
   'node-power-off',
   'node-reboot',
@@ -149,6 +159,15 @@ export class Outline {
     if (this.hasOverlap) this.makeRoomFor(fact, group, steps);
     const { plan } = this;
     if (plan === undefined) return fact;
+    if (OF_NODE_AUTOSCALER.has(fact.say)) {
+      // The pods that move to another node are scheduled and started like the first ones.
+      const movesPods = fact.say === 'machine-launched' || fact.say === 'node-removal-begins';
+      if (movesPods) this.told.clear();
+      this.plan = movesPods
+        ? { ...plan, limit: steps + MOST_STEPS.deployment, reserved: [] }
+        : { ...plan, limit: plan.limit + 1 };
+      return fact;
+    }
     if (TROUBLES.has(fact.say)) this.readyAt = undefined;
     if (READINESS.has(fact.say) && areReady(plan.apps, this.scene)) {
       const isNews = this.readyAt === undefined && !this.told.has('pods-ready');

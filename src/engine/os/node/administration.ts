@@ -55,6 +55,13 @@ export interface MachineNews extends BaseBody {
   readonly isNewData?: true;
   /** kind or minikube has removed all machines, and with them somebody's work or nothing of interest. */
   readonly replaced?: 'work' | 'nothing';
+  readonly instance?: InstanceChange;
+}
+
+/** The cloud has launched a machine that is like the one called `model`. Without `launched`, it has terminated one. */
+export interface InstanceChange {
+  readonly name: string;
+  readonly launched?: { readonly model: string; readonly privateIP: string };
 }
 
 declare module '../../kernel/types.ts' {

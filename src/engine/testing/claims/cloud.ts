@@ -1,15 +1,25 @@
 /** What steps say of the cloud, of MetalLB and of Gateways. */
+
 import type { Gateway, HTTPRoute } from '../../../model/api/gateway.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
+import { TO_BE_DELETED } from '../../../model/machines/autoscaler-taints.ts';
 import { routeConditions } from '../../../model/network/gateways.ts';
 import type { BalancerView, CloudView } from '../../../model/views/cloud.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import type { CloudBeatFacts } from '../../../words/cloud-facts.ts';
+import type { CloudBeatFacts, NodeVerdict } from '../../../words/cloud-facts.ts';
 import { type Checks, type Claim, conditionIn, type Observer } from './observer.ts';
 
 function cloudOf(seen: Observer): CloudView | undefined {
   const address = [...seen.cluster.kernel.processes.keys()].find((one) => one.startsWith('cloud@'));
   return viewOf(seen.process(address ?? ''), 'cloud');
+}
+
+const hasMachine = (name: string, seen: Observer): boolean | undefined =>
+  cloudOf(seen)?.instances.some((instance) => instance.name === name);
+
+function verdictOn(node: string, seen: Observer): NodeVerdict | undefined {
+  const address = [...seen.cluster.kernel.processes.keys()].find((one) => one.startsWith('cluster-autoscaler@'));
+  return viewOf(seen.process(address ?? ''), 'cluster-autoscaler')?.controllers[0]?.verdicts?.[node];
 }
 
 const balancers = (seen: Observer): readonly BalancerView[] => cloudOf(seen)?.balancers ?? [];
@@ -75,6 +85,13 @@ export const CLOUD: Checks<CloudBeatFacts> = {
   'cloud-says-no': ({ error }, seen) => [[error, cloudOf(seen)?.lastRefusal?.error]],
   'machines-gone': ({ nodes }, seen) => nodes.map((node) => seen.exists('Node', node, false)),
   'pods-collected': ({ node }, seen) => [seen.exists('Node', node, false)],
+  'nodes-ordered': ({ pods }, seen) => [[true, seen.pods.filter(({ spec }) => !spec.nodeName).length >= pods]],
+  'no-node-added': (_, seen) => [[true, seen.pods.some(({ spec }) => !spec.nodeName)]],
+  'machine-launched': ({ node }, seen) => [[true, hasMachine(node, seen)]],
+  'node-unneeded': ({ node }, seen) => [['unneeded', verdictOn(node, seen)?.because]],
+  'node-stays': ({ node, verdict }, seen) => [[verdict.pod, verdictOn(node, seen)?.pod]],
+  'node-removal-begins': ({ node }, seen) => haveTaint(TO_BE_DELETED)({ nodes: [node] }, seen),
+  'machine-terminated': ({ node }, seen) => [[false, hasMachine(node, seen)]],
   'machines-off': haveTaint('/shutdown'),
   'nodes-uninitialized': haveTaint('/uninitialized'),
   'nodes-initialized': haveTaint('/uninitialized', false),

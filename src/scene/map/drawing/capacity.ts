@@ -34,12 +34,13 @@ export function addCapacity({ sheet, layout }: MapDrawing): void {
       ...new Set(nodes.flatMap(({ spec }) => spec?.taints ?? []).map(({ key }) => key.replace(/.*\//, ''))),
     ];
     const tainted = taints.length === 0 ? '' : TEXT.capacity.taints(taints.length, taints.join(', '));
+    const short = taints.length > 1 ? TEXT.capacity.taintCount(taints.length) : undefined;
     const label = [...meters.map(({ words }) => words), tainted].filter(Boolean).join(', ');
     sheet.add(
       `capacity/${column.id}`,
       [
         meters.map(({ drawing }) => drawing),
-        noteText(shifted(area, 2, 2 * METER_PITCH + 12), { words: tainted, colour: WARN }, area.width - 2),
+        noteText(shifted(area, 2, 2 * METER_PITCH + 12), { words: tainted, short, colour: WARN }, area.width - 2),
       ],
       {
         area,

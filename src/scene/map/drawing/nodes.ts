@@ -9,13 +9,14 @@ import { BAD, BAD_SURFACE, BRAND, CANVAS, FAINT, mix, OUTLINE, SOFT, WARN } from
 import { textWidth } from '../../kit/drawing/measure.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
+import { verdictOnNode } from '../../kit/node-verdicts.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
 import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
 import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
-import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
+import { foremost, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
@@ -155,6 +156,9 @@ export function headNotes(
   const own = contents.nodeNotes?.get(column.node ?? '');
   if (own !== undefined) notes.push(own);
   if (verdict !== undefined) notes.push({ ...verdict, colour: SCHEDULER });
+  const keptBy = verdictOnNode(foremost(replicasOf(sheet.state, 'cluster-autoscaler')), column.node ?? '')?.pod;
+  if (keptBy !== undefined)
+    notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
   // During an upgrade, its kubelet has another version than that of the first node.
   const version = versionOf(sheet.state, column.node);
   if (version !== undefined && version !== (versionOf(sheet.state, sheet.state.machineNames()[0]) ?? version))

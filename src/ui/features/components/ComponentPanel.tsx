@@ -10,6 +10,7 @@ import { useSession } from '../../session/context.ts';
 import { useSlowComponent, useSlowMirror } from '../../session/use-slow.ts';
 import { BreakIt } from '../actions/BreakIt.tsx';
 import { CloudPanel } from '../cloud/CloudPanel.tsx';
+import { AutoscaledNodes } from '../cloud/NodeAutoscaling.tsx';
 import { whenText } from '../panel/numbers.ts';
 import { Facts, Head, Lead, Note, ObjectLink, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
@@ -34,6 +35,7 @@ const INTERNALS: InternalsOf = {
   scheduler: Scheduler,
   'controller-manager': ControllerManager,
   'cloud-controller-manager': ControllerManager,
+  'cluster-autoscaler': AutoscaledNodes,
   cloud: CloudPanel,
   kubelet: Kubelet,
   containerd: Containerd,

@@ -8,6 +8,7 @@ import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
 import { useMachine, useObject, usePodsOnNode } from '../../session/selectors.ts';
+import { AutoscalingOfNode } from '../cloud/NodeAutoscaling.tsx';
 import { LeaseAge } from '../components/kubelet.tsx';
 import { Conditions } from '../panel/Conditions.tsx';
 import { cpuText, spaced } from '../panel/numbers.ts';
@@ -69,6 +70,7 @@ function Body({ of }: { readonly of: string }) {
           <Chips of={Object.fromEntries(taints)} />
         </Section>
       )}
+      <AutoscalingOfNode name={name} />
       <Room node={node} name={name} />
     </>
   );

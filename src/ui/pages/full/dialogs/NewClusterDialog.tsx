@@ -16,7 +16,7 @@ const close = (session: Session): void => session.view.setState({ dialog: null }
 
 const PROFILES = ['kind', 'ha'] as const;
 
-type Switch = 'addons' | 'bare' | 'cloud' | 'cloudController' | 'nftables';
+type Switch = 'addons' | 'bare' | 'cloud' | 'cloudController' | 'nodeAutoscaler' | 'nftables';
 
 /** Options of another cluster; making it throws the current one away. */
 export default function NewClusterDialog({ isLarge = false }: { readonly isLarge?: boolean }) {
@@ -103,6 +103,7 @@ export default function NewClusterDialog({ isLarge = false }: { readonly isLarge
         />
         {check('cloud')}
         {form.cloud && check('cloudController')}
+        {form.cloud && form.addons && check('nodeAutoscaler')}
         <Field
           {...field('controlPlanes')}
           label={TEXT.controlPlanes}

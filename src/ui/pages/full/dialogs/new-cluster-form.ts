@@ -70,6 +70,7 @@ export function readForm(
       profile: form.cloud ? 'cloud' : form.profile === 'kind' ? undefined : form.profile,
       controlPlanes: numberOf(form.controlPlanes) ?? (form.cloud && form.profile === 'ha' ? 3 : undefined),
       ...(form.cloud && !form.cloudController && { cloudController: false }),
+      ...(form.cloud && form.addons && form.nodeAutoscaler && { nodeAutoscaler: true }),
       ...(form.nftables && { proxyConfig: { mode: 'nftables' } }),
       etcdMembers: numberOf(form.etcdMembers),
       zones: zones.length > 0 ? zones : undefined,
