@@ -15,7 +15,7 @@ import type { LoadBalancerState } from '../components/load-balancer/state.ts';
 import type { ContainerdState } from '../components/runtime/state.ts';
 import type { SchedulerState } from '../components/scheduler/state.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { hostOf } from '../kernel/types.ts';
+import { hostOf, type Machine } from '../kernel/types.ts';
 import type { MachineConfig } from '../os/node/config.ts';
 import { overloadOf } from './overload.ts';
 
@@ -150,7 +150,12 @@ const isFollowing = ({ informers }: ClientState): boolean =>
 export function health(kernel: Kernel): HealthLine[] {
   const found = new Findings(kernel);
   const { now } = kernel;
-  const nodes = [...kernel.machines.values()].filter(({ config }) => isNode(config as MachineConfig)).length;
+  // A machine that the cloud has just added to a working cluster is not silent, but still booting.
+  const isNew = ({ config, ran }: Machine): boolean =>
+    found.reporting > 0 && (config as MachineConfig).isInCloud === true && !ran.has('kubelet');
+  const nodes = [...kernel.machines.values()].filter(
+    (one) => isNode(one.config as MachineConfig) && !isNew(one),
+  ).length;
   return [
     { id: 'etcd', ...members(found, now) },
     { id: 'writes', ...writes(found, now) },

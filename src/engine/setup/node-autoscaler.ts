@@ -86,16 +86,20 @@ export function autoscalerAddon(
       roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: NAME },
       subjects: [{ kind: 'ServiceAccount', ...metadata }],
     },
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: deploymentSpec([...nodes, ...(limits.flags ?? [])]) },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: deploymentSpec([...nodes, ...(limits.flags ?? [])], machines),
+    },
   ];
   return objects as KubernetesObject[];
 }
 
-/** It prefers the control plane's node, where it keeps no worker from being removed. */
-function deploymentSpec(flags: readonly string[]): object {
+/** It runs on a control-plane node if there is one, because there it keeps no worker from being removed. */
+function deploymentSpec(flags: readonly string[], machines: readonly MachineConfig[]): object {
   const labels = { app: NAME };
   const key = 'node-role.kubernetes.io/control-plane';
-  const preferred = { weight: 100, preference: { matchExpressions: [{ key, operator: 'Exists' }] } };
   const container = {
     name: NAME,
     image: `registry.k8s.io/autoscaling/${NAME}:v1.35.0`,
@@ -106,7 +110,7 @@ function deploymentSpec(flags: readonly string[]): object {
     serviceAccountName: NAME,
     priorityClassName: 'system-cluster-critical',
     tolerations: [{ key, effect: 'NoSchedule' }],
-    affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [preferred] } },
+    ...(machines.some(({ role }) => role === 'control-plane') && { nodeSelector: { [key]: '' } }),
     containers: [container],
   };
   return {

@@ -13,7 +13,7 @@ learned:
   - Find out why it keeps an idle node, and let that node go.
 commands:
   - run: kubectl describe pod NAME
-    text: Show the autoscaler's Events about a waiting pod
+    text: Show the Cluster Autoscaler's Events about a waiting pod
   - run: kubectl logs -n kube-system deploy/cluster-autoscaler
     text: Show why each node stays
 cluster:
@@ -101,7 +101,7 @@ stops:
         until: { output: NotTriggerScaleUp }
         mark: NotTriggerScaleUp
         solution: [kubectl describe pod report]
-    say: The autoscaler first tries a waiting pod on an imagined new node. If the pod would not fit there either, it rents nothing.
+    say: The Cluster Autoscaler first tries a waiting pod on an imagined new node. If the pod would not fit there either, it rents nothing.
 
   - name: A crowd arrives
     speed: 10
@@ -126,6 +126,7 @@ stops:
       evidence: { text: The new pods waited until the cloud had started a machine for them. }
     tasks:
       - text: Run `kubectl autoscale deployment shop --min=2 --max=4 --cpu=50%`, and watch where the new pods go.
+        target: false
         until:
           - { objects: HorizontalPodAutoscaler/shop, where: { spec.minReplicas: 2, spec.maxReplicas: 4, spec.metrics.0.resource.target.averageUtilization: 50 } }
           - { pods: app=shop, node: kind-worker2, are: ready, count: 1.. }
@@ -148,10 +149,10 @@ stops:
       - kubectl scale deployment shop --replicas=2
       - sleep 90
     prepareReason: The sale is over, and a smaller report has been written.
-    intro: The crowd has gone, yet you still pay for the second worker. This autoscaler removes a node after one idle minute, instead of the usual ten.
+    intro: The crowd has gone, yet you still pay for the second worker. This Cluster Autoscaler removes a node after one idle minute, instead of the usual ten.
     example: kubectl logs -n kube-system deploy/cluster-autoscaler
     tasks:
-      - text: Find out why `kind-worker2` stays, and get the autoscaler to remove it. Keep both shop pods.
+      - text: Find out why `kind-worker2` stays, and get the Cluster Autoscaler to remove it. Keep both shop pods.
         target: false
         until:
           - { objects: Event, where: { message: nodes removed by cluster autoscaler } }
@@ -162,10 +163,10 @@ stops:
           - when: [{ objects: Node, count: 2 }, { objects: Event, where: { message: nodes removed by cluster autoscaler }, count: 0 }]
             text: Deleting a Node does not delete its machine, so you still pay for it. Start this step again.
           - when: { objects: Pod/report, count: 0 }
-            text: Nothing holds the node now. The autoscaler waits for a minute, in case it is needed again.
+            text: Nothing holds the node now. The Cluster Autoscaler waits for a minute, in case it is needed again.
           - when: { output: is not replicated }
-            text: No controller would replace that pod, so the autoscaler does not evict it. The report is finished, and you may delete it.
-          - text: The autoscaler gives its reasons in its log.
+            text: No controller would replace that pod, so the Cluster Autoscaler does not evict it. The report is finished, and you may delete it.
+          - text: The Cluster Autoscaler gives its reasons in its log.
         solution:
           - kubectl logs -n kube-system deploy/cluster-autoscaler
           - kubectl delete pod report

@@ -40,6 +40,12 @@ const TAINT_WORDS: Readonly<Partial<Record<string, string>>> = {
   'node.kubernetes.io/memory-pressure': 'MemoryPressure',
 };
 
+/** It has been switched on for the first time, and has not started its services yet. */
+export function isBooting(state: ClusterState, name: string): boolean {
+  const { powered, boots, running = [] } = state.machine(name) ?? {};
+  return powered === true && boots === 1 && running.every((one) => one === 'machine') && !state.object(`Node//${name}`);
+}
+
 export function nodeStatus(state: ClusterState, name: string): NodeStatus {
   const node = state.object<Node>(`Node//${name}`);
   const { powered, role } = state.machine(name) ?? {};
@@ -53,6 +59,7 @@ export function nodeStatus(state: ClusterState, name: string): NodeStatus {
     return { word: isGone ? TEXT.node.gone : TEXT.node.noPower, belief, colour: BAD, icon: 'power', isReady };
   }
   if (!isNode) return { word: TEXT.running, colour: FAINT, icon: 'check', isReady };
+  if (isBooting(state, name)) return { word: TEXT.node.booting, colour: WARN, icon: 'power', isReady };
   if (!isReady) return { word, colour: BAD, icon: 'warning', isReady };
   const taints = node?.spec?.taints ?? [];
   const held = taints.map(({ key }) => TAINT_WORDS[key]).find(Boolean);

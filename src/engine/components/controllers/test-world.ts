@@ -184,6 +184,8 @@ export class World {
         ),
       cancelTimer: (name) => void this.timers.delete(`${prefix}/${name}`),
       log: () => {},
+      print: () => {},
+      announce: () => {},
       event: (about, _type, reason, message) => {
         const on: Involved = 'metadata' in about ? involvedOf(about) : about;
         this.events.push(`${reason} ${on.kind}/${on.name} ${message}`);

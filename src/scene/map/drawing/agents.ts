@@ -7,6 +7,7 @@ import { centre, columns, inset, type Rect, rect } from '../../kit/geometry.ts';
 import { box, faded } from '../../kit/sheet/marks.ts';
 import { partColours } from '../../kit/sheet/shapes.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
+import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
 import { PLAIN } from '../plain/text.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -38,8 +39,8 @@ function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): voi
     !sheet.state.machine(node)?.running.includes(agent) ||
     (isPlugin && viewOf(sheet.state.component(`containerd@${node}`), 'containerd')?.network === 'not ready');
   const acts = contents.roles.agentActs(address, sheet.focus);
-  // On a node without power, a newcomer needs no further alarms.
-  const isDark = contents.isPlain && isOff(sheet.state, node);
+  // On a node without power, a newcomer needs no further alarms. On one that is booting, nothing is wrong.
+  const isDark = (contents.isPlain && isOff(sheet.state, node)) || isBooting(sheet.state, node);
   const mode = isDown && !isDark ? 'down' : acts && !isDark ? 'acting' : 'idle';
   const { ink, paint } = partColours(hueOf(agent), mode);
   const term = isPlugin ? 'CNI' : agent;

@@ -16,7 +16,7 @@ import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/mark
 import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
-import { foremost, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
+import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
@@ -185,7 +185,8 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   const machine = state.machine(node);
   if (machine === undefined) return [{ words: TEXT.node.missing, colour: BAD }];
   const { word, belief, colour, isReady } = nodeStatus(state, node);
-  const stopped = AGENTS.find((agent) => machine.powered && !machine.running.includes(agent));
+  const isUp = machine.powered && !isBooting(state, node);
+  const stopped = AGENTS.find((agent) => isUp && !machine.running.includes(agent));
   const notes: Note[] = [];
   const ofNetwork = state.faults.flatMap(({ fault }) =>
     machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault.kind : [],

@@ -9,7 +9,7 @@ import type { Controller, ControllerContext } from '../controller.ts';
 import { controllerManager, type ManagerDefinition } from '../manager.ts';
 import { groupsOf } from './groups.ts';
 import { resumeNode, syncNode } from './removal.ts';
-import { statusEvent, warn } from './report.ts';
+import { statusEvent, warn, writeFirstStatus } from './report.ts';
 import { type Order, orderAnswered } from './scale-up.ts';
 import { runScan } from './scan.ts';
 import { type Settings, settingsOf } from './settings.ts';
@@ -43,6 +43,7 @@ const autoscaler: Controller<AutoscalerState> = {
   create: newState,
   start(state, context) {
     state.settings = settingsOf(context.config.args ?? []);
+    if (state.settings.writesStatus) writeFirstStatus(state, context);
     // A new cluster has the size that was asked for, so the first scan waits until its boot is over.
     planScan(state, context, Math.max(context.now, state.settings.scanMs));
   },

@@ -131,6 +131,9 @@ export function resumeNode(
     return { calls: [{ method: 'DELETE', path: `/api/v1/nodes/${name}` }] };
   }
   if (answer.status === 409) return { retry: errorOf(answer) };
+  const dueAt = state.judged.get(name)?.verdict.dueAt;
+  if (progress === DELETION_CANDIDATE && isSuccess(answer) && dueAt !== undefined)
+    context.announce({ say: 'node-unneeded', node: name, waitMs: Math.ceil((dueAt - context.now) / 1000) * 1000 });
   if (progress !== TO_BE_DELETED || removal === undefined) return DONE;
   if (!isSuccess(answer))
     return giveUp(state, name, `failed to mark the node as toBeDeleted/unschedulable: ${errorOf(answer)}`, context);

@@ -1,10 +1,12 @@
 /** How the autoscaler explains itself: its log, and the ConfigMap with its status. */
+
 import { goYaml } from '../../../../model/api/go-yaml.ts';
 import type { NodeVerdict } from '../../../../words/cloud-facts.ts';
 import { creating, replacing } from '../../../api/client/writes.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import type { ControllerContext } from '../controller.ts';
 import { type Group, isBackedOff, isHealthy, type Scan, upcomingIn } from './groups.ts';
+import type { AutoscalerState } from './state.ts';
 
 const STATUS = { name: 'cluster-autoscaler-status', namespace: 'kube-system' };
 
@@ -29,9 +31,7 @@ export function statusEvent(
 export function reportVerdict(context: ControllerContext, node: string, verdict: NodeVerdict): void {
   const line = lineOf(node, verdict);
   if (line) info(context, ...line);
-  const { because, pod, dueAt = 0 } = verdict;
-  if (pod !== undefined) context.announce({ say: 'node-stays', node, verdict });
-  else if (because === 'unneeded') context.announce({ say: 'node-unneeded', node, waitMs: dueAt - context.now });
+  if (verdict.pod !== undefined) context.announce({ say: 'node-stays', node, verdict });
 }
 
 function lineOf(node: string, verdict: NodeVerdict): [place: string, text: string] | undefined {
@@ -82,6 +82,13 @@ export function writeStatus(scan: Scan, isClusterHealthy: boolean): void {
       return { name, health: { status: health, nodeCounts, ...sizes }, ...conditions };
     }),
   };
+  publish(state, status, context);
+}
+
+export const writeFirstStatus = (state: AutoscalerState, context: ControllerContext): void =>
+  publish(state, { autoscalerStatus: 'Initializing' }, context);
+
+function publish(state: AutoscalerState, status: object, context: ControllerContext): void {
   const text = JSON.stringify(status);
   const exists = context.store('configmaps').has(`${STATUS.namespace}/${STATUS.name}`);
   if (text === state.status && exists) return;
