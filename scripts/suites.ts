@@ -88,6 +88,7 @@ export const CI: readonly string[] = [
   'src/engine/programs/workshop-images/workshop-images.test.ts',
   'src/engine/testing/benchmarks.test.ts',
   'src/engine/testing/cloud.test.ts',
+  'src/engine/components/controllers/cluster-autoscaler/',
   'src/engine/testing/cluster.test.ts',
   'src/engine/testing/disks.test.ts',
   'src/engine/testing/routing.test.ts',
