@@ -84,6 +84,9 @@ describe('kubeadm on bare machines', () => {
     run('ssh kind-worker2 $JOIN --control-plane --certificate-key $KEY; sleep 30');
     expect(nodes()).toMatch(/kind-worker +Ready +<none>.*\nkind-worker2 +Ready +control-plane/);
     expect(run(`${ETCDCTL} member list | grep -c started`)).toBe('2');
+    // Each kube-proxy has reached the endpoint that its kubeconfig names.
+    for (const node of ['kind-control-plane', 'kind-worker', 'kind-worker2'])
+      expect(cluster.iptablesSave(node)).toContain('default/kubernetes:https');
   });
 
   it('resets a node, and takes its member out of etcd', () => {
