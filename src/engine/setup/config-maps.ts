@@ -15,7 +15,7 @@ export interface ClusterFacts {
 }
 
 /**
- * What kubeadm leaves for nodes that join later, with the roles that let them read it. The model does not read it.
+ * What kubeadm leaves for nodes that join later, with the roles that let them read it.
  * Source: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken/clusterinfo}
  */
 export function configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }: ClusterFacts): KubernetesObject[] {

@@ -1,6 +1,7 @@
 /** Source: cmd/kubeadm/app/phases/{certs,kubeconfig} and cmd/certs.go */
 
 import { decodeBase64, encodeBase64 } from '../../api/base64.ts';
+import { durationMs } from '../../api/go-duration.ts';
 import { type Certificate, certificatePem, certificatesIn, keyPem, newKeyId } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { PKI } from '../../os/node/manifests.ts';
@@ -17,7 +18,7 @@ import {
 import { formatDate } from '../../os/shell/date.ts';
 import { clockOf } from '../openssl/faketime.ts';
 import type { Session, Work } from './session.ts';
-import { endpointOf, type Settings } from './settings.ts';
+import { endpointOf, givenSettings, type Settings, storedSettings } from './settings.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -48,20 +49,29 @@ export function issued(
   });
 }
 
+const validityOf = (settings: Settings | undefined, isAuthority = false): number | undefined =>
+  durationMs((isAuthority ? settings?.caCertificateValidityPeriod : settings?.certificateValidityPeriod) ?? '');
+
 /** Writes those that are missing; `only` is the name of one, or `all`. */
 export function* writeCertificates(session: Session, settings: Settings, only = 'all'): Work {
   yield* session.announce('certs');
   const { node, io } = session;
   const extraNames = [endpointOf(session, settings).replace(/:\d+$/, ''), ...(settings.apiServer?.certSANs ?? [])];
+  const { dnsDomain } = settings.networking;
+  if (dnsDomain) extraNames.push(`kubernetes.default.svc.${dnsDomain}`);
+  const { serverCertSANs = [], peerCertSANs = [] } = settings.etcd?.local ?? {};
+  const etcdNames: Record<string, readonly string[]> = { 'etcd/server': serverCertSANs, 'etcd/peer': peerCertSANs };
   const holder = { ...node, serviceSubnet: settings.networking.serviceSubnet, extraNames };
-  session.say(`[certs] Using certificateDir folder "${PKI}"`);
+  session.sayOnce(`[certs] Using certificateDir folder "${PKI}"`);
   for (const kind of CERTIFICATES.filter(({ name }) => only === 'all' || only === name)) {
     const { file, ca } = kind;
     if (certificateAt(session, file)) {
       session.say(`[certs] Using existing ${file} certificate ${ca ? 'and key on disk' : 'authority'}`);
       continue;
     }
-    const certificate = issued(session, contentOf(kind, holder), file, ca ? authority(session, ca) : undefined);
+    const names = () => [...(kind.names?.(holder) ?? []), ...(etcdNames[file] ?? [])];
+    const signer = ca ? authority(session, ca) : undefined;
+    const certificate = issued(session, contentOf({ ...kind, names }, holder), file, signer, validityOf(settings, !ca));
     session.write(pairFiles(file, certificate));
     session.say(`[certs] Generating "${file}" certificate and key`);
     const named = (type: string): string =>
@@ -77,13 +87,19 @@ export function* writeCertificates(session: Session, settings: Settings, only = 
 export function* writeKubeconfigs(session: Session, settings: Settings, only = 'all'): Work {
   yield* session.announce('kubeconfig');
   const ca = authority(session);
-  session.say(`[kubeconfig] Using kubeconfig folder "${KUBERNETES_DIRECTORY}"`);
+  session.sayOnce(`[kubeconfig] Using kubeconfig folder "${KUBERNETES_DIRECTORY}"`);
   for (const { name, subject, isLocal } of KUBECONFIGS.filter((one) => only === 'all' || one.name === `${only}.conf`)) {
     const path = `${KUBERNETES_DIRECTORY}/${name}`;
     const server = `https://${isLocal ? `${session.node.ip}:6443` : endpointOf(session, settings)}`;
     const exists = session.read(path) !== undefined;
     if (!exists)
-      session.write({ [path]: kubeconfigText(server, ca, issued(session, { subject, usages: ['client'] }, name, ca)) });
+      session.write({
+        [path]: kubeconfigText(
+          server,
+          ca,
+          issued(session, { subject, usages: ['client'] }, name, ca, validityOf(settings)),
+        ),
+      });
     session.say(
       exists
         ? `[kubeconfig] Using existing kubeconfig file: "${path}"`
@@ -134,19 +150,33 @@ function renewables(session: Session): Renewable[] {
 }
 
 /** Gives a line for each. */
-export function renew(session: Session, which: string): string[] {
+export function renew(session: Session, which: string, settings: Settings | undefined): string[] {
   const chosen = renewables(session).filter(({ name }) => which === 'all' || which === name);
   if (chosen.length === 0) throw new StartError(`invalid subcommand ${JSON.stringify(which)}`);
   return chosen.map(({ name, description, ca, certificate, files }) => {
     if (certificate === undefined) return `MISSING! ${description}`;
-    session.write(files(issued(session, certificate, name, authority(session, ca))));
+    session.write(files(issued(session, certificate, name, authority(session, ca), validityOf(settings))));
     return `${description} renewed`;
   });
 }
 
-export function* renewCommand(session: Session, [which = '']: readonly string[]): Work {
+/** Certificates are often renewed because the cluster cannot be reached, and then they get the default lifetime. */
+function* reachableSettings(session: Session): Work<Settings | undefined> {
+  if (session.documents.ClusterConfiguration) return givenSettings(session);
+  try {
+    session.connect();
+    return yield* storedSettings(session);
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    return undefined;
+  }
+}
+
+export function* renewCommand(session: Session): Work {
+  const [which = ''] = session.operands;
+  const settings = yield* reachableSettings(session);
   yield* session.announce('renew');
-  session.say(renew(session, which).join('\n'));
+  session.say(renew(session, which, settings).join('\n'));
   if (which === 'all')
     session.say(
       '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.',

@@ -1,8 +1,10 @@
 /** What a ClusterConfiguration adds to the control plane's manifests. Source: cmd/kubeadm/app/phases/controlplane */
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { EnvVar, Pod } from '../../../model/api/generated/types.ts';
+import { isRecord } from '../../api/scalars.ts';
 
 export interface ComponentExtras {
   readonly extraArgs?: readonly { readonly name: string; readonly value: string }[];
+  readonly extraEnvs?: readonly EnvVar[];
   readonly extraVolumes?: readonly {
     readonly name: string;
     readonly hostPath: string;
@@ -14,6 +16,7 @@ export interface ComponentExtras {
 
 export const EXTRAS_SHAPE = {
   extraArgs: [{ name: 'string', value: 'string' }],
+  extraEnvs: [{ name: 'string', value: 'string', valueFrom: 'any' }],
   extraVolumes: [{ name: 'string', hostPath: 'string', mountPath: 'string', readOnly: 'bool', pathType: 'string' }],
 } as const;
 
@@ -23,9 +26,21 @@ export const SECTIONS = {
   'kube-scheduler': 'scheduler',
 } as const;
 
-export function withExtras(pod: Pod, { extraArgs = [], extraVolumes = [] }: ComponentExtras): Pod {
+/** Before v1beta4, `extraArgs` and `kubeletExtraArgs` were maps. */
+export function withListedArguments(value: unknown): unknown {
+  if (!isRecord(value)) return value;
+  const entries = Object.entries(value).map(([field, inner]) =>
+    /^(kubeletE|e)xtraArgs$/.test(field) && isRecord(inner)
+      ? [field, Object.entries(inner).map(([name, text]) => ({ name, value: String(text) }))]
+      : [field, withListedArguments(inner)],
+  );
+  return Object.fromEntries(entries);
+}
+
+export function withExtras(pod: Pod, { extraArgs = [], extraEnvs, extraVolumes = [] }: ComponentExtras): Pod {
   const containers = pod.spec.containers.map(({ command = [], volumeMounts = [], ...container }) => ({
     ...container,
+    ...(extraEnvs && { env: extraEnvs }),
     command: [
       ...command.filter((flag) => !extraArgs.some(({ name }) => flag.startsWith(`--${name}=`))),
       ...extraArgs.map(({ name, value }) => `--${name}=${value}`),

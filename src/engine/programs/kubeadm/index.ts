@@ -1,64 +1,17 @@
-import { Flags, ignoredLine, StartError } from '../../os/node/flags.ts';
-import { versionIn } from '../../os/node/given-files.ts';
-import { COREDNS_IMAGE, ETCD_IMAGE } from '../../os/node/manifests.ts';
+import { ignoredLine, readOrFail, StartError, wrapped } from '../../os/node/flags.ts';
+import { CONTAINERD_SOCKET, versionIn } from '../../os/node/given-files.ts';
+import { PKI } from '../../os/node/manifests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import type { Io } from '../../os/shell/world.ts';
 import type { TerminalWorld } from '../laptop/program.ts';
-import { only } from '../node-tools/tool.ts';
-import { checkExpiration, renewCommand } from './certs.ts';
-import { init, initPhase } from './init.ts';
-import { join, reset } from './join.ts';
-import { userKubeconfig } from './kubeconfig.ts';
-import { COMPONENTS } from './node.ts';
+import { parseFlags } from './arguments.ts';
+import { COMMANDS } from './commands.ts';
+import { type ConfigFile, readConfig } from './config-file.ts';
+import type { NodeFacts } from './orders.ts';
 import { askNode, Session, type Work } from './session.ts';
-import { givenSettings, settingsText } from './settings.ts';
-import { createToken, deleteTokens, listTokens, newToken } from './tokens.ts';
-import { apply, plan, upgradeNode } from './upgrade.ts';
+import type { Command } from './workflow.ts';
 
-type Command = (session: Session, operands: readonly string[]) => unknown;
-
-const imagesOf = (session: Session): string[] => [
-  ...[...COMPONENTS, 'kube-proxy'].map((name) => `registry.k8s.io/${name}:${givenSettings(session).kubernetesVersion}`),
-  ...[COREDNS_IMAGE, 'registry.k8s.io/pause:3.10.1', ETCD_IMAGE],
-];
-
-/** Longer names come first. */
-const COMMANDS: Readonly<Record<string, Command>> = {
-  'init phase': initPhase,
-  ...{ init, join, reset },
-  'token create': createToken,
-  'token list': listTokens,
-  'token delete': deleteTokens,
-  'token generate': (session) => session.say(newToken(session)),
-  'upgrade plan': plan,
-  'upgrade apply': apply,
-  'upgrade node': upgradeNode,
-  'certs check-expiration': checkExpiration,
-  'certs renew': renewCommand,
-  'kubeconfig user': userKubeconfig,
-  'config images list': (session) => session.say(imagesOf(session).join('\n')),
-  'config images pull': (session) =>
-    session.say(
-      imagesOf(session)
-        .map((image) => `[config/images] Pulled ${image}`)
-        .join('\n'),
-    ),
-  'config print init-defaults': (session) => session.io.out(settingsText(givenSettings(session))),
-  version: (session) =>
-    session.say(
-      session.flags.text('output') === 'short'
-        ? session.version
-        : `kubeadm version: &version.Info{Major:"1", Minor:"35", GitVersion:"${session.version}", Platform:"linux/amd64"}`,
-    ),
-};
-
-const FLAGS = `v help? config kubeconfig output force? yes? ignore-preflight-errors skip-phases cri-socket node-name token
-  token-ttl~ ttl~ description print-join-command? certificate-key certificate-renewal? etcd-upgrade? upload-certs?
-  kubernetes-version pod-network-cidr service-cidr service-dns-domain control-plane? control-plane-endpoint
-  apiserver-advertise-address apiserver-bind-port# apiserver-cert-extra-sans image-repository cert-dir patches dry-run?
-  discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification? skip-token-print?
-  client-name org validity-period~`;
-const SHORT = { v: 'v', o: 'output', f: 'force', y: 'yes', h: 'help' };
+const ALL_FLAGS = [...new Set(Object.values(COMMANDS).flatMap(({ flags }) => flags.split(/\s+/)))].join(' ');
 
 export function* kubeadm(argv: readonly string[], io: Io<TerminalWorld>): Work<number> {
   if (io.world.host === undefined)
@@ -66,33 +19,88 @@ export function* kubeadm(argv: readonly string[], io: Io<TerminalWorld>): Work<n
   const version = versionIn(io.world.readFile('/usr/bin/kubeadm'), 'kubeadm');
   if (version === undefined) throw new Failure('command not found', 127);
   try {
-    // A subcommand that is not modelled is named as such, whatever flags it has.
-    const words = argv.slice(1).join(' ');
-    const isKnown = (one: string): boolean =>
-      `${words} `.startsWith(`${one} `) || words.startsWith(`${one.split(' ')[0]} -`);
-    if (/^\w/.test(words) && !/ (-h|--help)\b/.test(words) && !Object.keys(COMMANDS).some(isKnown))
-      throw only(Object.keys(COMMANDS).join(', '));
-    const flags = new Flags(argv.slice(1), FLAGS, SHORT);
-    const name = Object.keys(COMMANDS).find((one) => `${flags.operands.join(' ')} `.startsWith(`${one} `));
-    if (flags.operands.length === 0 || flags.isOn('help')) {
-      io.out(
-        `Usage:\n${Object.keys(COMMANDS)
-          .map((one) => `  kubeadm ${one}\n`)
-          .join('')}`,
-      );
-      return 0;
+    const words = argv.slice(1);
+    const all = parseFlags(words, ALL_FLAGS);
+    const wantsHelp = all.isOn('help') || all.operands.length === 0 || all.operands[0] === 'help';
+    const { name, operands } = commandIn(all.operands.slice(all.operands[0] === 'help' ? 1 : 0));
+    const command = COMMANDS[name];
+    if (operands.length > (command?.operands ?? 0))
+      throw new StartError(`unknown command "${operands[command?.operands ?? 0]}" for "${`kubeadm ${name}`.trim()}"`);
+    if (wantsHelp || command === undefined) {
+      io.out(usageOf(name));
+      if (wantsHelp) return 0;
+      throw new StartError('subcommand is required');
     }
-    if (name === undefined) throw only(Object.keys(COMMANDS).join(', '));
-    if (flags.isOn('dry-run')) throw only('real runs, without --dry-run; the timeline can take you back');
-    const session = new Session(io, flags, version, yield* askNode(io, {}));
-    const work = COMMANDS[name]?.(session, flags.operands.slice(name.split(' ').length));
-    if (work) yield* work as Work;
-    for (const flag of flags.unasked())
-      if (!/^--(v|cri-socket|force|yes|ignore-preflight-errors)$/.test(flag)) io.err(ignoredLine(flag));
+    const typed = parseFlags(words, command.flags).unasked();
+    const node = yield* askNode(io, {});
+    const file = configOf(io, name, command, all.text('config'), typed, node);
+    // A flag that has been typed takes the place of the field that says the same.
+    const implied = file.flags.filter((flag) => !typed.includes(flag.replace(/=.*/s, '')));
+    const flags = parseFlags([...implied, ...words], ALL_FLAGS);
+    const session = new Session(io, flags, operands, file.documents, version, node);
+    const work = command.run(session);
+    if (work) yield* work;
+    const usual = [...implied, ...usualFlags(node), ...(command.reads ? [`--config=${all.text('config')}`] : [])];
+    for (const flag of flags.unasked(usual)) io.err(ignoredLine(flag));
     return 0;
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     io.err(`error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher`);
     return 1;
   }
+}
+
+const commandsBelow = (name: string): string[] =>
+  Object.keys(COMMANDS).filter((one) => name === '' || `${one} `.startsWith(`${name} `));
+
+/** The longest run of words that names a command or a group of commands, and the words after it. */
+function commandIn(words: readonly string[]): { name: string; operands: readonly string[] } {
+  let count = 0;
+  while (count < words.length && commandsBelow(words.slice(0, count + 1).join(' ')).length > 0) count++;
+  return { name: words.slice(0, count).join(' '), operands: words.slice(count) };
+}
+
+function usageOf(name: string): string {
+  const showsPhases = Object.hasOwn(COMMANDS, name) || name.includes(' phase');
+  const commands = commandsBelow(name).filter((one) => showsPhases || !one.includes(' phase '));
+  const flags = new Set(COMMANDS[name]?.flags.match(/[\w-]+/g)?.sort());
+  const usage = `Usage:\n${commands.map((one) => `  kubeadm ${one}\n`).join('')}`;
+  return flags.size === 0 ? usage : `${usage}\nFlags:\n${[...flags].map((flag) => `  --${flag}\n`).join('')}`;
+}
+
+/** These say what the model does anyway. */
+const usualFlags = ({ name }: NodeFacts): string[] => [
+  `--node-name=${name}`,
+  `--cert-dir=${PKI}`,
+  `--cri-socket=${CONTAINERD_SOCKET}`,
+  '--apiserver-bind-port=6443',
+  '--image-repository=registry.k8s.io',
+];
+
+/** Source: cmd/kubeadm/app/apis/kubeadm/validation/validation.go (ValidateMixedArguments) */
+const GOES_WITH_CONFIG =
+  /^--(config|dry-run|ignore-preflight-errors|kubeconfig(-dir)?|node-name|output|print-(join-command|manifest)|rootfs|skip-.*|upload-certs|v|yes)$/;
+
+function configOf(
+  io: Io<TerminalWorld>,
+  name: string,
+  { reads }: Command,
+  path: string | undefined,
+  typed: readonly string[],
+  node: NodeFacts,
+): Pick<ConfigFile, 'documents' | 'flags'> {
+  if (path === undefined || reads === undefined) return { documents: {}, flags: [] };
+  const mixed = typed.filter((flag) => !GOES_WITH_CONFIG.test(flag)).map((flag) => flag.slice(2));
+  if (mixed.length > 0 && /^(init|join|reset|upgrade|token)/.test(name))
+    throw new StartError(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`);
+  const text = wrapped(`unable to read config from "${path}"`, () => readOrFail(io.world, io.path(path)));
+  const file = readConfig(text, {
+    kinds: reads,
+    section: name.split(' ')[1],
+    nodeName: node.name,
+    warn: (line) => io.err(line),
+  });
+  if (name === 'config validate' && file.unknownFields.length > 0)
+    throw new StartError(`strict decoding error: unknown field "${file.unknownFields[0]}"`);
+  return file;
 }

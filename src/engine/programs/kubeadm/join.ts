@@ -1,71 +1,182 @@
-/** Source: cmd/kubeadm/app/cmd/{join,reset}.go, cmd/phases/{join,reset} and discovery/token */
+/** Source: cmd/kubeadm/app/cmd/join.go, cmd/phases/join and discovery/token */
 import type { CertificateSigningRequest, Node, Secret } from '../../../model/api/generated/types.ts';
 import { encodeBase64 } from '../../api/base64.ts';
 import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
-import { MANIFESTS, manifestPath } from '../../os/node/given-files.ts';
+import { manifestPath } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { PKI } from '../../os/node/manifests.ts';
-import { KUBECONFIGS, KUBERNETES_DIRECTORY, nodeSubject } from '../../os/node/pki.ts';
-import { pause } from '../../os/shell/tools/basics.ts';
-import { confirm } from '../node-tools/confirm.ts';
+import { nodeSubject } from '../../os/node/pki.ts';
+import { only } from '../node-tools/tool.ts';
+import { ADDRESS_FLAGS, DISCOVERY_FLAGS } from './arguments.ts';
 import { writeCertificates, writeKubeconfigs } from './certs.ts';
-import { checkAddress } from './init.ts';
+import { joinEtcd } from './etcd-members.ts';
+import { startKubelet, storedKubeletFields } from './kubelet-config.ts';
 import {
   COMPONENTS,
+  checkAddress,
   markControlPlane,
   PATIENCE_SECONDS,
   preflight,
-  startKubelet,
   waitForComponents,
+  waitForKubelet,
   writeKubeletCredentials,
   writeManifests,
 } from './node.ts';
-import { ADMIN_CONF, KUBELET_CONF, type Session, type Work } from './session.ts';
+import { KUBELET_CONF, type Session, type Work } from './session.ts';
 import { type Settings, storedSettings } from './settings.ts';
 import { checkToken, downloadCertificates, fieldsOf, isExpired, SECRETS, SHARED_FILES, TOKEN_GROUP } from './tokens.ts';
+import type { Phase, Workflow } from './workflow.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 /** The model's kubeadm also does what the cluster does for it: checking the token, and approving the request. */
 const AS_CLUSTER = { user: 'system:serviceaccount:kube-system:certificate-controller\nsystem:masters' };
 
-export function* join(session: Session, [endpoint]: readonly string[]): Work {
-  const { flags } = session;
-  const token = flags.text('token') ?? flags.text('discovery-token');
-  const hashes = flags.list('discovery-token-ca-cert-hash');
-  const isControlPlane = flags.isOn('control-plane');
-  if (endpoint === undefined || token === undefined)
-    throw new StartError('discovery: Invalid value: "": bootstrapToken or file must be set');
-  if (hashes.length === 0 && !flags.isOn('discovery-token-unsafe-skip-ca-verification'))
-    throw new StartError(
-      'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
-    );
-  checkToken(token);
-  checkAddress(session);
-  yield* session.phase(
-    'preflight',
-    preflight(session, isControlPlane ? [KUBELET_CONF] : [KUBELET_CONF, `${PKI}/ca.crt`], isControlPlane),
-  );
-  const ca = yield* session.phase('preflight', discover(session, endpoint, token, hashes));
-  const settings = yield* storedSettings(session, 'preflight');
-  if (isControlPlane) yield* session.phase('control-plane-prepare', prepareControlPlane(session, settings));
-  yield* session.phase('kubelet-start', askForCertificate(session, token));
-  writeKubeletCredentials(session, settings.controlPlaneEndpoint ?? endpoint, ca);
-  yield* session.ask({ role: isControlPlane ? 'control-plane' : 'worker' });
-  yield* session.phase('kubelet-start', startKubelet(session, settings));
-  if (isControlPlane) {
-    session.connectWith(ADMIN_CONF);
-    yield* session.phase('etcd-join', joinEtcd(session, settings));
-    writeManifests(session, settings, COMPONENTS);
-    yield* waitForComponents(session, COMPONENTS, settings.kubernetesVersion);
-    yield* markControlPlane(session);
-  }
-  session.say(`
+interface Join {
+  readonly isControlPlane: boolean;
+  readonly endpoint: string | undefined;
+  readonly token: string | undefined;
+  /** What discovery has found. */
+  ca?: Certificate;
+  settings?: Settings;
+}
+
+const COMMON = 'config dry-run?';
+const MEMBER = `${COMMON} control-plane? node-name`;
+const PREPARE = `${MEMBER} ${DISCOVERY_FLAGS}`;
+
+/** A phase that a worker leaves out. */
+const ofControlPlane = (
+  name: string,
+  flags: string | undefined,
+  run: (session: Session, data: Join) => Work,
+): Phase<Join> => ({
+  name,
+  flags,
+  run: (session, data) => (data.isControlPlane ? run(session, data) : undefined),
+});
+
+const PHASES: readonly Phase<Join>[] = [
+  {
+    name: 'preflight',
+    flags: `${PREPARE} ${ADDRESS_FLAGS} certificate-key cri-socket ignore-preflight-errors`,
+    run: check,
+  },
+  ofControlPlane('control-plane-prepare/download-certs', `${PREPARE} certificate-key`, function* (session, data) {
+    const key = session.flags.text('certificate-key');
+    yield* settingsOf(session, data);
+    if (key !== undefined) yield* downloadCertificates(session, key);
+  }),
+  ofControlPlane('control-plane-prepare/certs', `${PREPARE} apiserver-advertise-address`, function* (session, data) {
+    const missing = SHARED_FILES.find((file) => session.read(`${PKI}/${file}`) === undefined);
+    if (missing) throw unfit(`failure loading certificate: open ${PKI}/${missing}: no such file or directory`);
+    yield* writeCertificates(session, yield* settingsOf(session, data));
+  }),
+  ofControlPlane('control-plane-prepare/kubeconfig', `${PREPARE} certificate-key`, function* (session, data) {
+    yield* writeKubeconfigs(session, yield* settingsOf(session, data));
+  }),
+  ofControlPlane(
+    'control-plane-prepare/control-plane',
+    `${MEMBER} ${ADDRESS_FLAGS} patches`,
+    function* (session, data) {
+      // The model's components start only after their etcd member, if that is to come.
+      if (!session.plan.phases.includes('etcd-join'))
+        writeManifests(session, yield* settingsOf(session, data), COMPONENTS);
+    },
+  ),
+  // Adding the member checks the others.
+  { name: 'check-etcd', run: () => undefined },
+  {
+    name: 'kubelet-start',
+    flags: `${COMMON} ${DISCOVERY_FLAGS} cri-socket node-name patches`,
+    run: startJoiningKubelet,
+  },
+  ofControlPlane('etcd-join', `${MEMBER} apiserver-advertise-address patches`, function* (session, data) {
+    const settings = yield* settingsOf(session, data);
+    yield* joinEtcd(session, settings);
+    if (session.plan.phases.includes('control-plane-prepare/control-plane'))
+      writeManifests(session, settings, COMPONENTS);
+  }),
+  { name: 'kubelet-wait-bootstrap', flags: `${COMMON} cri-socket`, run: waitForKubelet },
+  ofControlPlane('control-plane-join/mark-control-plane', MEMBER, markControlPlane),
+  ofControlPlane('wait-control-plane', '', function* (session) {
+    if (!session.wouldOnly('wait for the control plane')) yield* waitForComponents(session, COMPONENTS);
+  }),
+];
+
+export const JOIN: Workflow<Join> = {
+  flags: `${PREPARE} ${ADDRESS_FLAGS} certificate-key cri-socket ignore-preflight-errors patches`,
+  operands: 1,
+  reads: ['JoinConfiguration'],
+  phases: PHASES,
+  prepare,
+  finish: (session, { isControlPlane }) =>
+    session.say(`
 This node has joined the cluster${isControlPlane ? ' and a new control plane instance was created' : ''}:
 * Certificate signing request was sent to apiserver and a response was received.
 * The Kubelet was informed of the new secure connection details.
 
-Run 'kubectl get nodes' on the control-plane to see this node join the cluster.`);
+Run 'kubectl get nodes' on the control-plane to see this node join the cluster.`),
+};
+
+const NO_TOKEN = 'discovery: Invalid value: "": bootstrapToken or file must be set';
+
+function prepare(session: Session): Join {
+  const { flags, operands, plan } = session;
+  const file: { controlPlane?: object; discovery?: { bootstrapToken?: { apiServerEndpoint?: string } } } =
+    session.documents.JoinConfiguration ?? {};
+  if (flags.text('config') !== undefined && session.documents.JoinConfiguration === undefined)
+    throw new StartError('no JoinConfiguration found in the supplied config');
+  if (flags.text('discovery-file')) throw only('discovery with a token');
+  const endpoint = operands[0] ?? file.discovery?.bootstrapToken?.apiServerEndpoint;
+  const token = flags.text('discovery-token') ?? flags.text('token');
+  if ((flags.text('tls-bootstrap-token') ?? flags.text('token') ?? token) !== token)
+    throw only('one token for both discovery and the TLS bootstrap');
+  if (plan.isWhole && (endpoint === undefined || token === undefined)) throw new StartError(NO_TOKEN);
+  const isUnsafe = flags.isOn('discovery-token-unsafe-skip-ca-verification');
+  if (token !== undefined && flags.list('discovery-token-ca-cert-hash').length === 0 && !isUnsafe)
+    throw new StartError(
+      'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
+    );
+  if (token !== undefined) checkToken(token);
+  checkAddress(session);
+  return { isControlPlane: flags.isOn('control-plane', file.controlPlane !== undefined), endpoint, token };
+}
+
+/** Finds the cluster when the first phase needs it. A phase without a token uses the node's admin.conf. */
+function* settingsOf(session: Session, data: Join): Work<Settings> {
+  const { endpoint, token } = data;
+  if (data.settings) return data.settings;
+  if (endpoint === undefined || token === undefined) session.connect();
+  else data.ca = yield* discover(session, endpoint, token, session.flags.list('discovery-token-ca-cert-hash'));
+  data.settings = yield* storedSettings(session, 'preflight');
+  return data.settings;
+}
+
+const unfit = (why: string): StartError =>
+  new StartError(`One or more conditions for hosting a new control plane instance is not satisfied.\n\n${why}`);
+
+function* check(session: Session, data: Join): Work {
+  const { isControlPlane } = data;
+  yield* preflight(session, isControlPlane ? [KUBELET_CONF] : [KUBELET_CONF, `${PKI}/ca.crt`], isControlPlane);
+  const { controlPlaneEndpoint } = yield* settingsOf(session, data);
+  if (isControlPlane && !controlPlaneEndpoint)
+    throw unfit(
+      "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address",
+    );
+}
+
+function* startJoiningKubelet(session: Session, data: Join): Work {
+  const { endpoint, token, isControlPlane } = data;
+  if (endpoint === undefined || token === undefined) throw new StartError(NO_TOKEN);
+  const settings = yield* settingsOf(session, data);
+  const fields = yield* storedKubeletFields(session);
+  if (!session.wouldOnly("request the kubelet's certificate")) yield* askForCertificate(session, token);
+  writeKubeletCredentials(session, settings.controlPlaneEndpoint ?? endpoint, data.ca as Certificate);
+  // Run by itself, this phase has no --control-plane, but the manifests are there by then.
+  const hasServer = isControlPlane || session.read(manifestPath('kube-apiserver')) !== undefined;
+  if (!session.isDryRun) yield* session.ask({ role: hasServer ? 'control-plane' : 'worker' });
+  yield* startKubelet(session, settings, fields, !hasServer);
 }
 
 /** Gives the cluster's authority. A real kubeadm tries for five minutes before it gives up. */
@@ -131,73 +242,4 @@ function* askForCertificate(session: Session, token: string): Work {
     return Boolean((yield* session.call<CertificateSigningRequest>({ method: 'GET', path })).status?.certificate);
   });
   if (!isSigned) throw new StartError('timed out waiting for the TLS bootstrap: is kube-controller-manager running?');
-}
-
-function* prepareControlPlane(session: Session, settings: Settings): Work {
-  const key = session.flags.text('certificate-key');
-  const unfit = (why: string): StartError =>
-    new StartError(`One or more conditions for hosting a new control plane instance is not satisfied.\n\n${why}`);
-  if (!settings.controlPlaneEndpoint)
-    throw unfit(
-      "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address",
-    );
-  if (key !== undefined) yield* downloadCertificates(session, key);
-  const missing = SHARED_FILES.find((file) => session.read(`${PKI}/${file}`) === undefined);
-  if (missing) throw unfit(`failure loading certificate: open ${PKI}/${missing}: no such file or directory`);
-  yield* writeCertificates(session, settings);
-  yield* writeKubeconfigs(session, settings);
-}
-
-const etcdctl = (session: Session, command: string): Work<{ out: string; code: number }> =>
-  session.shell(
-    `cd ${PKI}/etcd; etcdctl --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key --endpoints ${session.node.controlPlanes.map((name) => `https://${name}:2379`).join()} ${command} 2>&1`,
-  );
-
-function* membersOf(session: Session): Work<{ id: string; name: string; ip: string }[]> {
-  const { out } = yield* etcdctl(session, 'member list');
-  return [...out.matchAll(/^(\w+), \w+, ([^,]*), https:\/\/([\d.]+)/gm)].map(([, id = '', name = '', ip = '']) => ({
-    id,
-    name,
-    ip,
-  }));
-}
-
-function* joinEtcd(session: Session, settings: Settings): Work {
-  const { name, ip } = session.node;
-  yield* session.announce('member');
-  const peers = yield* membersOf(session);
-  const added = yield* etcdctl(session, `member add ${name} --peer-urls=https://${ip}:2380 --learner`);
-  if (added.code !== 0) throw new StartError(`error creating local etcd static pod manifest file: ${added.out.trim()}`);
-  session.say('[etcd] Announced new etcd member joining to the existing etcd cluster');
-  writeManifests(session, settings, ['etcd'], peers);
-  session.say('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s');
-  const isVoter = yield* session.until(40, function* () {
-    return (yield* etcdctl(session, `member promote ${/Member +(\w+)/.exec(added.out)?.[1]}`)).code === 0;
-  });
-  if (!isVoter) throw new StartError('etcdserver: can only promote a learner member which is in sync with leader');
-}
-
-export function* reset(session: Session): Work {
-  const { io, flags, node } = session;
-  const question =
-    "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n[reset] Are you sure you want to proceed? [y/N]: ";
-  if (!flags.isOn('force') && !(yield* confirm(io, question))) throw new StartError('aborted reset operation');
-  yield* session.announce('reset');
-  const hasEtcd = session.read(manifestPath('etcd')) !== undefined;
-  const own = hasEtcd && node.controlPlanes.length > 0 && (yield* membersOf(session)).find(({ ip }) => ip === node.ip);
-  if (own) yield* etcdctl(session, `member remove ${own.id}`);
-  session.say('[reset] Stopping the kubelet service');
-  yield* session.shell('systemctl stop kubelet; sleep 1; crictl rm -f $(crictl ps -aq)');
-  yield* pause(io, 2_000);
-  yield* session.ask({ forgetsEtcd: true });
-  const directories = [MANIFESTS, '/var/lib/kubelet', PKI, ...(hasEtcd ? ['/var/lib/etcd'] : [])];
-  const files = [KUBELET_CONF, ...KUBECONFIGS.map(({ name }) => `${KUBERNETES_DIRECTORY}/${name}`)];
-  for (const directory of directories)
-    for (const name of io.world.list(directory) ?? []) io.world.remove(`${directory}/${name}`);
-  for (const path of files) io.world.remove(path);
-  session.say(`[reset] Deleting contents of directories: [${directories.join(' ')}]
-[reset] Deleting files: [${files.join(' ')}]
-
-The reset process does not perform cleanup of CNI plugin configuration,
-network filtering rules and kubeconfig files.`);
 }

@@ -10,7 +10,7 @@ export function* userKubeconfig(session: Session): Work {
   const name = flags.text('client-name');
   if (name === undefined) throw new StartError('required flag(s) "client-name" not set');
   const isStored = flags.text('config') === undefined;
-  if (isStored) session.connectWith();
+  if (isStored) session.connect();
   const settings = isStored ? yield* storedSettings(session) : givenSettings(session);
   const ca = authority(session);
   const subject = [...flags.list('org').map((group) => `O=${group}`), `CN=${name}`].join(',');

@@ -2,43 +2,59 @@
 
 import type { Certificate } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
-import { kubeletFiles, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../os/node/given-files.ts';
+import { CONTAINERD_SOCKET, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../os/node/given-files.ts';
 import { type EtcdFlags, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
 import { kubeletCredentialFiles, nodeSubject } from '../../os/node/pki.ts';
 import { usualManifests } from '../../os/node/usual-manifests.ts';
+import { only } from '../node-tools/tool.ts';
 import { issued } from './certs.ts';
 import { SECTIONS, withExtras } from './component-extras.ts';
+import { registrationOf, taintText } from './kubelet-config.ts';
+import { patched } from './patches.ts';
 import type { Session, Work } from './session.ts';
-import type { Settings } from './settings.ts';
+import { type Settings, withDomain } from './settings.ts';
 
 export const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const PORTS = { 'kube-apiserver': 6443, 'kube-scheduler': 10259, 'kube-controller-manager': 10257, etcd: 2379 };
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane';
 const IP_FORWARD = '/proc/sys/net/ipv4/ip_forward';
+export const ETCD_DATA = '/var/lib/etcd';
 export const PATIENCE_SECONDS = 240;
+
+export function checkAddress({ flags, node }: Session): void {
+  const address = flags.text('apiserver-advertise-address') ?? node.ip;
+  if (address !== node.ip && address !== '0.0.0.0')
+    throw only(`the address of this machine, ${node.ip}, as --apiserver-advertise-address`);
+}
 
 /** `absent` are files that must not exist yet. */
 export function* preflight(session: Session, absent: readonly string[], isControlPlane: boolean): Work {
   const { node, flags, io, read } = session;
+  const socket = flags.text('cri-socket') ?? CONTAINERD_SOCKET;
   session.say('[preflight] Running pre-flight checks');
   yield* session.announce('preflight');
   const found = new Map<string, string>();
   const ofPath = (check: string, path: string): string => `${check}-${path.replaceAll('/', '-')}`;
-  if (!node.hasRuntime)
+  if (!node.hasRuntime || !/^(unix:\/\/)?(\/var)?\/run\/containerd\/containerd\.sock$/.test(socket))
     found.set('CRI', 'could not connect to the container runtime: failed to create new CRI runtime service');
   if (read(IP_FORWARD)?.trim() !== '1')
     found.set(ofPath('FileContent', IP_FORWARD), `${IP_FORWARD} contents are not set to 1`);
   for (const [component, port] of Object.entries(PORTS))
-    if (isControlPlane && component in node.images) found.set(`Port-${port}`, `Port ${port} is in use`);
+    if (isControlPlane && component in node.containers) found.set(`Port-${port}`, `Port ${port} is in use`);
   for (const path of absent)
     if (read(path) !== undefined) found.set(ofPath('FileAvailable', path), `${path} already exists`);
   if (node.hasKubelet) found.set('Port-10250', 'Port 10250 is in use');
-  if (isControlPlane && io.world.list('/var/lib/etcd')?.length)
-    found.set(ofPath('DirAvailable', '/var/lib/etcd'), '/var/lib/etcd is not empty');
+  if (isControlPlane && io.world.list(ETCD_DATA)?.length)
+    found.set(ofPath('DirAvailable', ETCD_DATA), `${ETCD_DATA} is not empty`);
   if (read(wantedLink('kubelet')) === undefined)
     io.err(
       "\t[WARNING Service-Kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'",
     );
+  reportChecks(session, found);
+}
+
+/** Fails unless all problems are among those of `--ignore-preflight-errors`. They are given by the name of their check. */
+export function reportChecks({ flags, io }: Session, found: ReadonlyMap<string, string>): void {
   const ignored = flags.list('ignore-preflight-errors').map((name) => name.toLowerCase());
   let fatal = '';
   for (const [check, why] of found)
@@ -52,28 +68,42 @@ export function* preflight(session: Session, absent: readonly string[], isContro
 }
 
 /** `peers` are the members that etcd has already. */
+export function manifestOf(
+  session: Session,
+  settings: Settings,
+  component: string,
+  peers?: EtcdFlags['members'],
+): string {
+  const { name, ip: internalIP } = session.node;
+  const { podSubnet = '', serviceSubnet } = settings.networking;
+  const usual = usualManifests({ name, internalIP, podSubnet, serviceSubnet }, peers).find(
+    ({ metadata }) => metadata.name === component,
+  );
+  const { dataDir = ETCD_DATA, extraArgs = [], extraEnvs } = settings.etcd?.local ?? {};
+  const text = withDomain(JSON.stringify(usual), settings)
+    .replace(`:${KUBERNETES_VERSION}`, `:${settings.kubernetesVersion}`)
+    .replaceAll(ETCD_DATA, () => JSON.stringify(dataDir).slice(1, -1));
+  const joining = peers ? [{ name: 'initial-cluster-state', value: 'existing' }] : [];
+  const extras =
+    component === 'etcd'
+      ? { extraArgs: [...joining, ...extraArgs], extraEnvs }
+      : settings[SECTIONS[component as keyof typeof SECTIONS]];
+  return manifestText(patched(session, component, withExtras(JSON.parse(text), extras ?? {})));
+}
+
 export function writeManifests(
   session: Session,
   settings: Settings,
   components: readonly string[],
   peers?: EtcdFlags['members'],
 ): void {
-  const { name, ip: internalIP } = session.node;
-  const { podSubnet = '', serviceSubnet } = settings.networking;
-  for (const pod of usualManifests({ name, internalIP, podSubnet, serviceSubnet }, peers)) {
-    const component = pod.metadata.name as keyof typeof SECTIONS | 'etcd';
-    if (!components.includes(component)) continue;
-    const joining = peers ? [{ name: 'initial-cluster-state', value: 'existing' }] : [];
-    const extras = component === 'etcd' ? { extraArgs: joining } : (settings[SECTIONS[component]] ?? {});
-    const text = manifestText(withExtras(pod, extras));
-    session.write({
-      [manifestPath(component)]: text.replace(`:${KUBERNETES_VERSION}`, `:${settings.kubernetesVersion}`),
-    });
+  for (const component of components) {
     session.say(
       component === 'etcd'
         ? `[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS}"`
         : `[control-plane] Creating static Pod manifest for "${component}"`,
     );
+    session.write({ [manifestPath(component)]: manifestOf(session, settings, component, peers) });
   }
 }
 
@@ -82,14 +112,11 @@ export function writeKubeletCredentials(session: Session, endpoint: string, ca: 
   session.write(kubeletCredentialFiles(`https://${endpoint}`, ca, client));
 }
 
-export function* startKubelet(session: Session, { networking }: Settings): Work {
-  yield* session.announce('kubelet');
-  session.write(kubeletFiles(networking.serviceSubnet));
-  session.say(`[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"
-[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"
-[kubelet-start] Starting the kubelet
-[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s`);
-  yield* session.shell('systemctl daemon-reload; systemctl restart kubelet');
+export function* waitForKubelet(session: Session): Work {
+  if (session.wouldOnly("make sure the kubelet returns 'ok' at http://127.0.0.1:10248/healthz")) return;
+  session.say(
+    '[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s',
+  );
   const isHealthy = yield* session.until(PATIENCE_SECONDS, function* () {
     return (yield* session.ask({})).hasKubelet;
   });
@@ -100,11 +127,19 @@ export function* startKubelet(session: Session, { networking }: Settings): Work 
   session.say('[kubelet-check] The kubelet is healthy');
 }
 
-/** Until these run in this version, and the API server answers. */
-export function* waitForComponents(session: Session, components: readonly string[], version: string): Work {
+export function* waitForControlPlane(session: Session): Work {
+  if (session.wouldOnly('wait for the control plane')) return;
+  session.connect();
+  session.say('[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s');
+  yield* waitForComponents(session, COMPONENTS);
+  for (const component of COMPONENTS) session.say(`[control-plane-check] ${component} is healthy`);
+}
+
+/** Until these run, in another container than `replaced`, and the API server answers. */
+export function* waitForComponents(session: Session, components: readonly string[], replaced?: string): Work {
   const isHealthy = yield* session.until(PATIENCE_SECONDS, function* () {
-    const { images } = yield* session.ask({});
-    if (!components.every((component) => images[component]?.endsWith(version))) return false;
+    const { containers } = yield* session.ask({});
+    if (components.some((component) => [undefined, replaced].includes(containers[component]))) return false;
     return (yield* session.attempt({ method: 'GET', path: '/api/v1/namespaces/kube-public' })).status === 200;
   });
   if (!isHealthy)
@@ -116,17 +151,25 @@ export function* waitForComponents(session: Session, components: readonly string
 export function* markControlPlane(session: Session): Work {
   const { name } = session.node;
   const path = `/api/v1/nodes/${name}`;
+  session.connect();
   yield* session.announce('mark');
+  const { taints = [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }] } = registrationOf(session);
   const labels = { [CONTROL_PLANE_ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' };
-  session.say(`[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [${Object.keys(labels).join(' ')}]
-[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [${CONTROL_PLANE_ROLE}:NoSchedule]`);
+  session.say(
+    `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: [${Object.keys(labels).join(' ')}]`,
+  );
+  if (taints.length > 0)
+    session.say(
+      `[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [${taints.map(taintText).join(' ')}]`,
+    );
+  if (session.wouldOnly(`patch the Node "${name}"`)) return;
   yield* session.until(PATIENCE_SECONDS, function* () {
     return (yield* session.attempt({ method: 'GET', path })).status === 200;
   });
   const { spec } = yield* session.call<{ spec: { taints?: { key: string }[] } }>({ method: 'GET', path });
-  const others = (spec.taints ?? []).filter(({ key }) => key !== CONTROL_PLANE_ROLE);
+  const others = (spec.taints ?? []).filter(({ key }) => !taints.some((one) => one.key === key));
   yield* session.patch(path, {
     metadata: { labels },
-    spec: { taints: [{ key: CONTROL_PLANE_ROLE, effect: 'NoSchedule' }, ...others] },
+    spec: { taints: [...taints, ...others] },
   });
 }

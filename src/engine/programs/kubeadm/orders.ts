@@ -30,8 +30,9 @@ export interface NodeFacts {
   readonly ip: string;
   readonly hasRuntime: boolean;
   readonly hasKubelet: boolean;
-  /** The image of each component whose container runs. */
-  readonly images: Readonly<Record<string, string>>;
+  readonly isBare?: true;
+  /** The id of each component's container that runs. */
+  readonly containers: Readonly<Record<string, string>>;
   /** The other nodes that have the manifest of an API server. */
   readonly controlPlanes: readonly string[];
   /** The certificate of the authority of the server that was asked for, if it answers. */
@@ -61,12 +62,15 @@ export function answerKubeadm(order: Order, { site: { kernel }, message }: Arriv
   }
   const authority = server && authorityAt(host, server);
   const running = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].flatMap((component) =>
-    [...runtime.containers.by('component', component)].map(({ config }) => [component, config.image]),
+    [...runtime.containers.by('component', component)].map(({ id }) => [component, id]),
   );
   const hasServer = (other: string): boolean =>
     other !== name && Host.named(kernel, other)?.files.readFile(manifestPath('kube-apiserver')) !== undefined;
   return {
-    ...{ name, ip: host.config.internalIP, images: Object.fromEntries(running) },
+    name,
+    ip: host.config.internalIP,
+    ...(host.config.isBare && { isBare: true }),
+    containers: Object.fromEntries(running),
     hasRuntime: kernel.processes.has(`containerd@${name}`),
     hasKubelet: kernel.processes.has(`kubelet@${name}`),
     controlPlanes: [...kernel.machines.keys()].filter(hasServer),

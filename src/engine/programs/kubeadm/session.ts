@@ -3,6 +3,7 @@ import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
 import { userIn } from '../../os/node/credentials.ts';
+import type { Fields } from '../../os/node/documents.ts';
 import { type Flags, StartError } from '../../os/node/flags.ts';
 import { readKubeconfig } from '../../os/node/kubeconfig.ts';
 import { KUBERNETES_DIRECTORY } from '../../os/node/pki.ts';
@@ -21,25 +22,56 @@ const PHASE_MS = 1_500;
 
 export class Session {
   /** Who its requests come from. */
-  identity: Identity = {};
+  identity: Identity | undefined;
+  /** The phases that run, and whether that is the whole command. */
+  plan: { readonly isWhole: boolean; readonly phases: readonly string[] } = { isWhole: true, phases: [] };
+  readonly isDryRun: boolean;
+  /** The files that a dry run has kept to itself. */
+  private readonly unwritten = new Map<string, string>();
+  private readonly told = new Set<string>();
 
   constructor(
     readonly io: Io<TerminalWorld>,
+    /** With those that the file of `--config` stands for. */
     readonly flags: Flags,
+    readonly operands: readonly string[],
+    /** Those of `--config`, by their kind. */
+    readonly documents: Readonly<Record<string, Fields>>,
     /** Of kubeadm itself. */
     readonly version: string,
     /** As the node was when the command began. */
     readonly node: NodeFacts,
-  ) {}
+  ) {
+    this.isDryRun = flags.isOn('dry-run');
+  }
 
   say(text: string): void {
     this.io.out(`${text}\n`);
   }
 
-  read = (path: string): string | undefined => this.io.world.readFile(path);
+  /** For a heading that several phases share. */
+  sayOnce(text: string): void {
+    if (!this.told.has(text)) this.say(text);
+    this.told.add(text);
+  }
+
+  /** True in a dry run, which only says what it would do. */
+  wouldOnly(action: string): boolean {
+    if (this.isDryRun) this.say(`[dryrun] Would ${action}`);
+    return this.isDryRun;
+  }
+
+  read = (path: string): string | undefined => this.unwritten.get(path) ?? this.io.world.readFile(path);
 
   write(files: Readonly<Record<string, string>>): void {
-    install(this.io.world, files);
+    if (!this.isDryRun) {
+      install(this.io.world, files);
+      return;
+    }
+    for (const [path, text] of Object.entries(files)) {
+      this.unwritten.set(path, text);
+      if (/\.(yaml|env)$/.test(path)) this.wouldOnly(`write file "${path}" with content:\n${text.trimEnd()}`);
+    }
   }
 
   *ask(order: Order): Work<NodeFacts> {
@@ -53,17 +85,10 @@ export class Session {
 
   /** Lets the story tell what the next steps are for. */
   *announce(phase: string): Work {
+    if (this.isDryRun || this.told.has(phase)) return;
+    this.told.add(phase);
     yield* pause(this.io, PHASE_MS);
     yield* this.ask({ phase });
-  }
-
-  /** Runs a phase, and names it in its errors. */
-  *phase<Result>(name: string, work: Work<Result>): Work<Result> {
-    try {
-      return yield* work;
-    } catch (error) {
-      throw error instanceof StartError ? new StartError(`error execution phase ${name}: ${error.message}`) : error;
-    }
   }
 
   /** Asks once a second; false if the time runs out. */
@@ -73,12 +98,17 @@ export class Session {
     return false;
   }
 
-  connectWith(path = this.flags.text('kubeconfig') ?? ADMIN_CONF): void {
-    const credentials = readKubeconfig(this.io.world, this.io.path(path));
+  /** Takes its identity from a kubeconfig, unless it has one already. */
+  connect(usual = ADMIN_CONF): void {
+    const path = this.io.path(this.flags.text('kubeconfig') ?? usual);
+    if (this.identity !== undefined || this.unwritten.has(path)) return;
+    const credentials = readKubeconfig(this.io.world, path);
     this.identity = { user: userIn(undefined, credentials.certificate), credentials };
   }
 
   *attempt(call: Call, as = this.identity): Work<Answer> {
+    if (call.method !== 'GET' && this.wouldOnly(`perform ${call.method} on ${call.path}`))
+      return { status: 200, body: call.body } as Answer;
     return yield* request({ ...call, agent: 'kubeadm' }, as, 10_000);
   }
 
@@ -86,14 +116,16 @@ export class Session {
     return bodyOf(yield* this.attempt(call, as), call) as Body;
   }
 
-  /** Leaves an object that exists as it is. */
-  *create(object: KubernetesObject): Work {
+  /** Leaves an object that exists as it is, unless it `replaces` it. */
+  *create(object: KubernetesObject, replaces = false): Work {
     const { apiVersion, kind, metadata } = object;
     const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
     const path = `${group}${metadata.namespace ? `/namespaces/${metadata.namespace}` : ''}/${kind.toLowerCase()}s`;
+    if (this.wouldOnly(`create or update the ${kind} "${metadata.name}"`)) return;
     const call = { method: 'POST', path, body: object } as const;
     const answer = yield* this.attempt(call);
     if (answer.status !== 409) bodyOf(answer, call);
+    else if (replaces) yield* this.call({ method: 'PUT', path: `${path}/${metadata.name}`, body: object });
   }
 
   *patch(path: string, body: object): Work {

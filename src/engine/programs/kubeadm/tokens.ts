@@ -16,7 +16,7 @@ export const TOKEN_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 const TYPE = 'bootstrap.kubernetes.io/token';
 const RBAC = 'rbac.authorization.k8s.io';
 
-const randomText = ({ io }: Session, length: number, base: number): string =>
+export const randomText = ({ io }: Session, length: number, base: number): string =>
   Array.from({ length }, () => Math.floor(io.world.random() * base).toString(base)).join('');
 
 export const newToken = (session: Session): string => `${randomText(session, 6, 36)}.${randomText(session, 16, 36)}`;
@@ -48,18 +48,27 @@ export function checkToken(token: string): void {
 export function* storeToken(session: Session, token: string, ttlMs = 86_400_000): Work {
   checkToken(token);
   const [id = '', proof = ''] = token.split('.');
+  const description = session.flags.text('description');
   const fields = {
-    ...{ 'token-id': id, 'token-secret': proof, 'auth-extra-groups': TOKEN_GROUP },
-    ...{ 'usage-bootstrap-authentication': 'true', 'usage-bootstrap-signing': 'true' },
+    'token-id': id,
+    'token-secret': proof,
+    'auth-extra-groups': TOKEN_GROUP,
+    'usage-bootstrap-authentication': 'true',
+    'usage-bootstrap-signing': 'true',
+    ...(description && { description }),
     ...(ttlMs > 0 && { expiration: toRFC3339(session.io.world.wallNow + ttlMs) }),
   };
   yield* session.create(secret(`bootstrap-token-${id}`, fields, TYPE));
   yield* session.create({
-    ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: { name: 'system:node-bootstrapper' } },
+    apiVersion: `${RBAC}/v1`,
+    kind: 'ClusterRole',
+    metadata: { name: 'system:node-bootstrapper' },
     rules: rulesFrom('cglw certificates.k8s.io/certificatesigningrequests'),
   } as KubernetesObject);
   yield* session.create({
-    ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRoleBinding', metadata: { name: 'kubeadm:kubelet-bootstrap' } },
+    apiVersion: `${RBAC}/v1`,
+    kind: 'ClusterRoleBinding',
+    metadata: { name: 'kubeadm:kubelet-bootstrap' },
     roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: 'system:node-bootstrapper' },
     subjects: [{ apiGroup: RBAC, kind: 'Group', name: TOKEN_GROUP }],
   } as KubernetesObject);
@@ -68,10 +77,11 @@ export function* storeToken(session: Session, token: string, ttlMs = 86_400_000)
 export const joinCommand = (endpoint: string, token: string, ca: Certificate, gap = ' '): string =>
   `kubeadm join ${endpoint} --token ${token}${gap}--discovery-token-ca-cert-hash sha256:${publicKeyHash(ca)}`;
 
-export function* createToken(session: Session, [token = newToken(session)]: readonly string[]): Work {
-  const { flags } = session;
-  session.connectWith();
-  yield* storeToken(session, token, flags.ms('ttl'));
+export function* createToken(session: Session): Work {
+  const { flags, operands } = session;
+  const token = operands[0] ?? flags.text('token') ?? newToken(session);
+  session.connect();
+  yield* storeToken(session, token, flags.ms('ttl') ?? flags.ms('token-ttl'));
   if (!flags.isOn('print-join-command')) return session.say(token);
   const { data } = yield* session.call<ConfigMap>({
     method: 'GET',
@@ -87,7 +97,7 @@ export function* createToken(session: Session, [token = newToken(session)]: read
 }
 
 export function* listTokens(session: Session): Work {
-  session.connectWith();
+  session.connect();
   const { items } = yield* session.call<{ items: Secret[] }>({ method: 'GET', path: SECRETS });
   const rows = items
     .filter(({ type }) => type === TYPE)
@@ -100,7 +110,7 @@ export function* listTokens(session: Session): Work {
         left,
         expiration ?? '<never>',
         'authentication,signing',
-        '<none>',
+        fields.description ?? '<none>',
         TOKEN_GROUP,
       ];
     });
@@ -108,8 +118,11 @@ export function* listTokens(session: Session): Work {
     session.say(columns([['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS'], ...rows]));
 }
 
-export function* deleteTokens(session: Session, tokens: readonly string[]): Work {
-  session.connectWith();
+export function* deleteTokens(session: Session): Work {
+  const { operands: tokens } = session;
+  if (tokens.length === 0)
+    throw new StartError('missing argument; \'token delete\' is missing token of form "[a-z0-9]{6}"');
+  session.connect();
   for (const id of tokens.map((token) => token.slice(0, 6))) {
     yield* session.call({ method: 'DELETE', path: `${SECRETS}/bootstrap-token-${id}` });
     session.say(`bootstrap token "${id}" deleted`);
@@ -129,6 +142,7 @@ export const SHARED_FILES = [
 
 /** Gives the key. The model does not encrypt: each file is stored behind the start of the key. */
 export function* uploadCertificates(session: Session): Work<string> {
+  session.connect();
   const key = session.flags.text('certificate-key') ?? randomText(session, 64, 16);
   const files = SHARED_FILES.map((file) => [
     file.replace('/', '-'),
@@ -136,9 +150,8 @@ export function* uploadCertificates(session: Session): Work<string> {
   ]);
   yield* session.attempt({ method: 'DELETE', path: `${SECRETS}/kubeadm-certs` });
   yield* session.create(secret('kubeadm-certs', Object.fromEntries(files)));
-  session.say(
-    `[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n[upload-certs] Using certificate key:\n${key}`,
-  );
+  session.say('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  if (!session.flags.isOn('skip-certificate-key-print')) session.say(`[upload-certs] Using certificate key:\n${key}`);
   return key;
 }
 

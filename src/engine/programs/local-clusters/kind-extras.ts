@@ -1,12 +1,18 @@
 /** What kind's `extraMounts` and `kubeadmConfigPatches` put on the nodes. */
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { ConfigMap, Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
-import { isRecord } from '../../api/scalars.ts';
-import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
+import { checkShape, documentsIn } from '../../os/node/documents.ts';
 import { tree } from '../../os/shell/tools/io.ts';
 import type { Io } from '../../os/shell/world.ts';
-import { type ComponentExtras, EXTRAS_SHAPE, SECTIONS, withExtras } from '../kubeadm/component-extras.ts';
-import { askMachine, type Run } from '../laptop/program.ts';
+import {
+  type ComponentExtras,
+  EXTRAS_SHAPE,
+  SECTIONS,
+  withExtras,
+  withListedArguments,
+} from '../kubeadm/component-extras.ts';
+import { SETTINGS_PATH } from '../kubeadm/settings.ts';
+import { askMachine, type Run, request } from '../laptop/program.ts';
 import { waitFor } from './cluster.ts';
 
 export interface NodeExtras {
@@ -36,14 +42,6 @@ export function componentsIn(patches: readonly string[], ignored: Set<string>): 
   return components;
 }
 
-/** Before kubeadm's v1beta4, `extraArgs` was a map. */
-function withListedArguments(section: unknown): unknown {
-  const { extraArgs } = Object(section) as Fields;
-  if (!isRecord(extraArgs)) return section;
-  const listed = Object.entries(extraArgs).map(([name, value]) => ({ name, value: String(value) }));
-  return { ...(section as Fields), extraArgs: listed };
-}
-
 /** Copies the mounts and rewrites the manifests. False if a part of the control plane does not come back. */
 export function* applyExtras(io: Io, { host, mounts, components }: NodeExtras): Run<boolean> {
   const files: Record<string, string> = {};
@@ -71,5 +69,17 @@ export function* applyExtras(io: Io, { host, mounts, components }: NodeExtras): 
       extraArgs.every(({ name, value }) => spec.containers[0]?.command?.includes(`--${name}=${value}`));
     if (!(yield* waitFor(io, `/api/v1/namespaces/kube-system/pods/${component}-${host}`, isBack))) return false;
   }
+  if (Object.keys(components).length > 0) yield* storeExtras(components);
   return true;
+}
+
+/** `kubeadm upgrade` writes the manifests anew from this ConfigMap. */
+function* storeExtras(components: NodeExtras['components']): Run<void> {
+  const { body } = yield* request({ method: 'GET', path: SETTINGS_PATH });
+  const [settings] = documentsIn((body as ConfigMap | undefined)?.data?.ClusterConfiguration ?? '');
+  if (settings === undefined) return;
+  for (const [component, section] of Object.entries(SECTIONS))
+    if (component in components) settings[section] = components[component];
+  const changed = { ...(body as ConfigMap), data: { ClusterConfiguration: goYaml(settings) } };
+  yield* request({ method: 'PUT', path: SETTINGS_PATH, body: changed });
 }

@@ -1,0 +1,162 @@
+/** All commands of kubeadm. Source: cmd/kubeadm/app/cmd */
+import { goYaml } from '../../../model/api/go-yaml.ts';
+import { ignoredLine, StartError } from '../../os/node/flags.ts';
+import { CONTAINERD_SOCKET } from '../../os/node/given-files.ts';
+import { COREDNS_IMAGE, ETCD_IMAGE, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { Failure } from '../../os/shell/failure.ts';
+import { isDisabled } from './addons.ts';
+import { OUTPUT_FLAGS } from './arguments.ts';
+import { checkExpiration, renewCommand } from './certs.ts';
+import { API_VERSION } from './config-file.ts';
+import { CONFIG_KINDS } from './config-kinds.ts';
+import { INIT } from './init.ts';
+import { JOIN } from './join.ts';
+import { userKubeconfig } from './kubeconfig.ts';
+import { kubeletConfigText } from './kubelet-config.ts';
+import { COMPONENTS } from './node.ts';
+import { RESET } from './reset.ts';
+import type { Session, Work } from './session.ts';
+import { givenSettings, SETTINGS_KINDS, settingsText, storedSettings, versionOf } from './settings.ts';
+import { createToken, deleteTokens, listTokens, newToken, randomText } from './tokens.ts';
+import { PLAN_FLAGS, plan, UPGRADE_APPLY, UPGRADE_NODE, wantedVersion } from './upgrade.ts';
+import { printDifferences } from './upgrade-manifests.ts';
+import { type Command, commandsOf } from './workflow.ts';
+
+const TOKEN_FLAGS = 'kubeconfig dry-run?';
+const IMAGE_FLAGS = 'config kubeconfig feature-gates image-repository kubernetes-version';
+const ANY_NUMBER = Number.POSITIVE_INFINITY;
+
+const notModelled = (flags: string, operands = 0): Command => ({
+  flags,
+  operands,
+  run() {
+    throw new Failure('this command is not modelled.');
+  },
+});
+
+export const COMMANDS: Readonly<Record<string, Command>> = {
+  'certs certificate-key': { flags: '', run: (session) => session.say(randomText(session, 64, 16)) },
+  'certs check-expiration': { flags: `cert-dir config kubeconfig ${OUTPUT_FLAGS}`, run: checkExpiration },
+  'certs generate-csr': notModelled('cert-dir config kubeconfig-dir'),
+  'certs renew': { flags: 'cert-dir config kubeconfig', operands: 1, reads: SETTINGS_KINDS, run: renewCommand },
+  completion: notModelled('', 1),
+  'config images list': {
+    flags: `${IMAGE_FLAGS} ${OUTPUT_FLAGS}`,
+    reads: SETTINGS_KINDS,
+    run: (session) => session.say(imagesOf(session).join('\n')),
+  },
+  'config images pull': { flags: `${IMAGE_FLAGS} cri-socket`, reads: SETTINGS_KINDS, run: pullImages },
+  'config migrate': notModelled('allow-experimental-api? kubeconfig new-config old-config'),
+  'config print init-defaults': { flags: 'component-configs kubeconfig', run: printInitDefaults },
+  'config print join-defaults': { flags: 'kubeconfig', run: printJoinDefaults },
+  'config print reset-defaults': notModelled('kubeconfig'),
+  'config print upgrade-defaults': notModelled('kubeconfig'),
+  'config validate': {
+    flags: 'allow-experimental-api? config kubeconfig',
+    reads: [...Object.keys(CONFIG_KINDS), ...SETTINGS_KINDS],
+    run: validate,
+  },
+  ...commandsOf('init', INIT),
+  ...commandsOf('join', JOIN),
+  'kubeconfig user': {
+    flags: 'client-name config org token validity-period~',
+    reads: SETTINGS_KINDS,
+    run: userKubeconfig,
+  },
+  ...commandsOf('reset', RESET),
+  'token create': {
+    flags: `${TOKEN_FLAGS} certificate-key config description groups print-join-command? ttl~ usages`,
+    operands: 1,
+    reads: SETTINGS_KINDS,
+    run: createToken,
+  },
+  'token delete': { flags: TOKEN_FLAGS, operands: ANY_NUMBER, run: deleteTokens },
+  'token generate': { flags: TOKEN_FLAGS, run: (session) => session.say(newToken(session)) },
+  'token list': { flags: `${TOKEN_FLAGS} ${OUTPUT_FLAGS}`, run: listTokens },
+  ...commandsOf('upgrade apply', UPGRADE_APPLY),
+  'upgrade diff': {
+    flags: 'config context-lines# kubeconfig',
+    operands: 1,
+    reads: ['UpgradeConfiguration'],
+    run: diff,
+  },
+  ...commandsOf('upgrade node', UPGRADE_NODE),
+  'upgrade plan': { flags: `${PLAN_FLAGS} ${OUTPUT_FLAGS}`, operands: 1, reads: ['UpgradeConfiguration'], run: plan },
+  version: { flags: 'output', run: printVersion },
+};
+
+function imagesOf(session: Session): string[] {
+  const settings = givenSettings(session);
+  const own = isDisabled('kube-proxy', settings) ? COMPONENTS : [...COMPONENTS, 'kube-proxy'];
+  return [
+    ...own.map((name) => `registry.k8s.io/${name}:${settings.kubernetesVersion}`),
+    ...(isDisabled('coredns', settings) ? [] : [COREDNS_IMAGE]),
+    'registry.k8s.io/pause:3.10.1',
+    ETCD_IMAGE,
+  ];
+}
+
+/** A node has the images of the usual version from the beginning. */
+function pullImages(session: Session): void {
+  if (givenSettings(session).kubernetesVersion !== KUBERNETES_VERSION)
+    session.io.err(ignoredLine('pulling the images of another version in advance'));
+  for (const image of imagesOf(session)) session.say(`[config/images] Pulled ${image}`);
+}
+
+function printInitDefaults(session: Session): void {
+  const { flags, node, io } = session;
+  const settings = givenSettings(session);
+  const init = {
+    apiVersion: API_VERSION,
+    kind: 'InitConfiguration',
+    localAPIEndpoint: { advertiseAddress: node.ip, bindPort: 6443 },
+    nodeRegistration: { criSocket: CONTAINERD_SOCKET, name: node.name },
+  };
+  const components = flags.list('component-configs').map((kind) => {
+    if (kind === 'KubeletConfiguration') return kubeletConfigText(session, settings, {});
+    if (kind === 'KubeProxyConfiguration')
+      return goYaml({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind, mode: '' });
+    throw new StartError(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
+  });
+  io.out([goYaml(init), settingsText(settings), ...components].join('---\n'));
+}
+
+function printJoinDefaults({ io, node }: Session): void {
+  const bootstrapToken = {
+    apiServerEndpoint: 'kube-apiserver:6443',
+    token: 'abcdef.0123456789abcdef',
+    unsafeSkipCAVerification: true,
+  };
+  const nodeRegistration = { criSocket: CONTAINERD_SOCKET, name: node.name };
+  io.out(
+    goYaml({ apiVersion: API_VERSION, kind: 'JoinConfiguration', discovery: { bootstrapToken }, nodeRegistration }),
+  );
+}
+
+/** The file has been read by now, and strictly. */
+function validate(session: Session): void {
+  if (session.flags.text('config') === undefined) throw new StartError('the --config flag is mandatory');
+  givenSettings(session);
+  session.say('ok');
+}
+
+function* diff(session: Session): Work {
+  session.connect();
+  const settings = yield* storedSettings(session, 'upgrade/diff');
+  const kubernetesVersion = versionOf(wantedVersion(session) ?? settings.kubernetesVersion);
+  printDifferences(session, { ...settings, kubernetesVersion });
+}
+
+function printVersion(session: Session): void {
+  const { version, flags, io } = session;
+  const format = flags.text('output') ?? '';
+  const info = { clientVersion: { major: '1', minor: '35', gitVersion: version, platform: 'linux/amd64' } };
+  const texts: Readonly<Record<string, string>> = {
+    '': `kubeadm version: &version.Info{Major:"1", Minor:"35", GitVersion:"${version}", Platform:"linux/amd64"}\n`,
+    short: `${version}\n`,
+    json: `${JSON.stringify(info, undefined, 2)}\n`,
+    yaml: goYaml(info),
+  };
+  if (!Object.hasOwn(texts, format)) throw new StartError(`invalid output format: ${format}`);
+  io.out(texts[format] as string);
+}
