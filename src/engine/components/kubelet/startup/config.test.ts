@@ -7,15 +7,21 @@ import { givenText, KUBELET_CONFIG, kubeletConfiguration } from '../../../os/nod
 import { KUBELET_FLAGS } from '../../../os/node/known-flags.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
 import { planMachines } from '../../../setup/machines.ts';
-import { machineResources } from '../allocatable.ts';
+import { machineResources, type NodeResources } from '../allocatable.ts';
 import { DEFAULT_SETTINGS } from '../settings.ts';
-import { readKubeletConfig } from './config.ts';
+import { readKubeletConfig, type StartedConfig } from './config.ts';
 import { KUBELET_FIELDS } from './fields.ts';
 
 const machine = planMachines({ workers: 1 }).machines[1] as MachineConfig;
 
+interface Started extends Partial<NodeResources> {
+  readonly config?: StartedConfig;
+  readonly log: readonly string[];
+  readonly error?: string;
+}
+
 /** Starts a kubelet whose file has these fields in addition to kubeadm's. */
-function start(fields: object, flags: readonly string[] = [], dropIn?: object) {
+function start(fields: object, flags: readonly string[] = [], dropIn?: object): Started {
   const usual = kubeletConfiguration(machine.serviceSubnet);
   const own: Record<string, string | undefined> = {
     [KUBELET_CONFIG]: goYaml({ ...usual, ...fields }),
@@ -54,8 +60,7 @@ function samplesOf(shape: Shape): unknown[] {
 }
 
 describe('no setting is dropped without a word', () => {
-  const isNoticed = (result: ReturnType<typeof start>, before = untouched): boolean =>
-    JSON.stringify(result) !== JSON.stringify(before);
+  const isNoticed = (result: Started, before = untouched): boolean => JSON.stringify(result) !== JSON.stringify(before);
   // It only matters together with evictionHard.
   const context = { mergeDefaultEvictionSettings: { evictionHard: {} } } as Record<string, object>;
 
