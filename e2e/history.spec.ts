@@ -175,6 +175,7 @@ test('an old run that ends differently says how, above the diagram', async ({ pa
   await page.goto(await linkTo('dcb86e3/example-image'));
   const said = page.getByRole('alert').filter({ hasText: 'pull registry.example.com/shop:1.0' });
   await expect(said).toContainText('kubectl wait --for=condition=ready pod/own');
-  const [above, diagram] = [await said.boundingBox(), await page.locator('.react-flow').boundingBox()];
+  const above = await said.boundingBox();
+  const diagram = await page.locator('.react-flow').boundingBox();
   expect((above?.y ?? 0) + (above?.height ?? Number.NaN)).toBeLessThanOrEqual(diagram?.y ?? 0);
 });

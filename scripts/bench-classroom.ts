@@ -88,6 +88,8 @@ async function measure(size: number): Promise<object> {
   const lateMs = await msUntil('a late one has caught up', () => late.state === 'live');
   for (const student of [...students, late]) student.leave();
   teacher.end();
-  const [p50Ms, p99Ms, bytesPerAct] = [quantile(delays, 0.5), quantile(delays, 0.99), quantile(sizes, 0.5)];
+  const p50Ms = quantile(delays, 0.5);
+  const p99Ms = quantile(delays, 0.99);
+  const bytesPerAct = quantile(sizes, 0.5);
   return { students: size, delivered: delays.length, p50Ms, p99Ms, bytesPerAct, joinMs, votesMs, lateMs };
 }

@@ -16,7 +16,8 @@ export interface Workload {
 
 /** For each component: the time that drafts add to its steps, in percent of the whole workload without any draft. */
 export function draftCosts(workload: Workload): Record<string, number> {
-  const [inPlace, drafted] = [new Steps(), new Steps()];
+  const inPlace = new Steps();
+  const drafted = new Steps();
   for (let run = 0; run < RUNS; run++) {
     inPlace.measure(workload, true);
     drafted.measure(workload, false);

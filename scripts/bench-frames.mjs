@@ -46,7 +46,8 @@ async function toucher(page) {
   const isDragged = (await handles.count()) > 0;
   const control = isDragged ? handles.first() : page.locator('[data-view] button[data-part]').last();
   const { x, y, width, height } = await control.boundingBox();
-  const [left, top] = [x + width / 2, y + height / 2];
+  const left = x + width / 2;
+  const top = y + height / 2;
   return async () => {
     await page.mouse.move(left, top);
     await page.mouse.down();

@@ -7,7 +7,8 @@ import { planImport } from '../src/own-app/import/plan.ts';
 import { importOf } from '../src/server/commands/repository.ts';
 
 function manifestOf(i: number): string {
-  const [name, labels] = [`app-${i >> 2}`, `{app: app-${i >> 2}}`];
+  const name = `app-${i >> 2}`;
+  const labels = `{app: app-${i >> 2}}`;
   const env = Array.from({ length: 20 }, (_, n) => `        - {name: SETTING_${n}, value: "${n}"}\n`).join('');
   return [
     `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  selector: {matchLabels: ${labels}}\n  template:\n    metadata: {labels: ${labels}}\n    spec:\n      containers:\n      - name: main\n        image: nginx:1.27\n        envFrom: [{secretRef: {name: ${name}}}]\n        env:\n${env}`,

@@ -25,7 +25,9 @@ metadata: { name: web }
 spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
 `;
 const USERS = { to: 'Service/default/web', perSecond: 1_000, retries: 4, patienceMs: 1_000 };
-const [DEPLOYED_AT, ASKED_AT, OPENED_AT] = [1_000, 20_000, 26_000];
+const DEPLOYED_AT = 1_000;
+const ASKED_AT = 20_000;
+const OPENED_AT = 26_000;
 
 export const OVERLOADED_VIEWS = ['machines', 'apps', 'idea/load'];
 

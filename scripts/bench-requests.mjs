@@ -6,7 +6,8 @@ import { median } from './bench-visits.mjs';
 /** One pair of pages for each. Every seed tells the rollout a little differently. */
 const SEEDS = (process.env.SEEDS ?? '1,2,3,4,5').split(',').map(Number);
 /** Virtual times at which the app is deployed and its users arrive. */
-const [DEPLOYED_AT, ASKED_AT] = [10_000, 57_500];
+const DEPLOYED_AT = 10_000;
+const ASKED_AT = 57_500;
 /** After a step, pods travel to their places for so long at most. */
 const SETTLING_MS = 1_200;
 const APP = readFileSync('src/ui/features/examples/web.yaml', 'utf8');
@@ -77,10 +78,8 @@ function linkTo(seed, perSecond, at) {
 
 /** Adds up the processor seconds that the page's thread and the whole browser use during each call of `count`. */
 async function meter(page) {
-  const [ofPage, ofBrowser] = [
-    await page.context().newCDPSession(page),
-    await page.context().browser().newBrowserCDPSession(),
-  ];
+  const ofPage = await page.context().newCDPSession(page);
+  const ofBrowser = await page.context().browser().newBrowserCDPSession();
   await ofPage.send('Performance.enable', { timeDomain: 'threadTicks' });
   const read = async () => ({
     page: (await ofPage.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value,
@@ -102,7 +101,8 @@ function tellNext(settlingMs) {
   const key = document.querySelector('[data-stage] button[data-label]');
   const band = key.parentElement.parentElement;
   const read = () => band.querySelector('p[data-long]').textContent;
-  const [place, before] = [key.nextElementSibling, key.nextElementSibling.textContent];
+  const place = key.nextElementSibling;
+  const before = key.nextElementSibling.textContent;
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
       // While a step's messages are on their way, it only says where to look.

@@ -71,7 +71,8 @@ function difference(ours: unknown, theirs: unknown, again: unknown, at = ''): st
     return undefined;
   }
   if (ours === theirs || (theirs !== again && typeof ours === typeof theirs)) return undefined;
-  const [a, b] = [String(JSON.stringify(ours)), String(JSON.stringify(theirs))];
+  const a = String(JSON.stringify(ours));
+  const b = String(JSON.stringify(theirs));
   const from = Math.max(0, [...a].findIndex((character, i) => character !== b[i]) - 40);
   return `${at}: ${a.slice(from, from + 200)} instead of ${b.slice(from, from + 200)}`;
 }
@@ -87,7 +88,8 @@ for (const name of names.length > 0 ? names : readdirSync(folder).sort()) {
   ];
   for (const [i, values] of cases.entries()) {
     const title = i === 0 ? name : `${name} ${values?.slice(chart.length + 1)}`;
-    const [theirs, ours] = [real(chart, values), modelled(chart, values)];
+    const theirs = real(chart, values);
+    const ours = modelled(chart, values);
     if (!theirs.isOk && !ours.isOk) {
       counts.refused++;
       console.log(`refused    ${title}, by both: ${theirs.err.trim().split('\n')[0]}`);

@@ -6,7 +6,8 @@ import { serve } from '../bin/serve.mjs';
 import { launchOptions } from './browser.mjs';
 
 /** The size that Open Graph asks for. */
-const [WIDTH, HEIGHT] = [1200, 630];
+const WIDTH = 1200;
+const HEIGHT = 630;
 const MARGIN = 28;
 const INTER = 'node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 

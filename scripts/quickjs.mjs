@@ -76,7 +76,8 @@ function withDepth(functions, table) {
   const reachesPointer = new Set([...texts.keys()].filter((name) => bodyOf(name).includes('](')));
   for (const callee of reachesPointer) for (const [name, all] of callees) if (all.has(callee)) reachesPointer.add(name);
   const counted = new Set(table.filter((name) => reachesPointer.has(name)));
-  const [open, seen] = [new Set(), new Set(counted)];
+  const open = new Set();
+  const seen = new Set(counted);
   const visit = (name) => {
     if (open.has(name)) counted.add(name);
     if (seen.has(name)) return;

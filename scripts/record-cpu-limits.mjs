@@ -20,7 +20,9 @@ const counter = (name) => Number(new RegExp(`${name} (\\d+)`).exec(readFileSync(
 
 function record({ limitMillis, cpuMs, everyMs }) {
   writeFileSync(`${group}/cpu.cfs_quota_us`, String(limitMillis * 100));
-  const [began, periods, nanos] = [performance.now(), counter('nr_throttled'), counter('throttled_time')];
+  const began = performance.now();
+  const periods = counter('nr_throttled');
+  const nanos = counter('throttled_time');
   const requests = Math.floor((SECONDS * 1000) / everyMs);
   let tookMs = 0;
   for (let n = 1; n <= requests; n++) {
@@ -30,7 +32,11 @@ function record({ limitMillis, cpuMs, everyMs }) {
     tookMs += performance.now() - arrival;
   }
   return {
-    ...{ limitMillis, cpuMs, everyMs, requests, meanMs: Math.round(tookMs / requests) },
+    limitMillis,
+    cpuMs,
+    everyMs,
+    requests,
+    meanMs: Math.round(tookMs / requests),
     throttledPeriods: counter('nr_throttled') - periods,
     throttledMs: Math.round((counter('throttled_time') - nanos) / 1e6),
   };

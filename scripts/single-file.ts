@@ -17,7 +17,8 @@ const BINARY: Readonly<Record<string, string>> = { '.woff2': 'font/woff2', '.gif
 export async function writeSingleFile(outDir: string): Promise<void> {
   const paths = filesForOffline(outDir).sort();
   const read = (path: string): string => {
-    const [bytes, type] = [readFileSync(join(outDir, path)), BINARY[posix.extname(path)]];
+    const bytes = readFileSync(join(outDir, path));
+    const type = BINARY[posix.extname(path)];
     return type === undefined ? bytes.toString() : `data:${type};base64,${bytes.toString('base64')}`;
   };
   const files = Object.fromEntries(paths.map((path) => [path, relocated(path, read(path), new Set(paths), read)]));

@@ -74,7 +74,8 @@ const REPOSITORY = {
 
 /** Relative paths among the arguments are those of `files`. */
 async function expectToRun(calls: readonly string[][], files: Readonly<Record<string, string>>): Promise<void> {
-  const [inFolder, before] = [folderWith(files), process.cwd()];
+  const inFolder = folderWith(files);
+  const before = process.cwd();
   onTestFinished(() => process.chdir(before));
   process.chdir(inFolder());
   for (const call of calls) {

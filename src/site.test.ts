@@ -66,7 +66,10 @@ it('a lesson gets its own picture, and with an address the site gets a sitemap',
   }));
   const head = '<title>"A" $&amp; B</title><meta name="description" content="About it"/></head>';
   const at = folderWith({
-    ...{ 'index.html': head, 'embed.html': head, 'previews/pod.png': '', 'previews/jobs.png': '' },
+    'index.html': head,
+    'embed.html': head,
+    'previews/pod.png': '',
+    'previews/jobs.png': '',
     'learn/a.html': `${head}<script id="page-data">${JSON.stringify({ lesson: { stops } })}</script>`,
   });
   const read = (path: string): string => readFileSync(at(path), 'utf8');

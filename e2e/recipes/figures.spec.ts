@@ -25,24 +25,37 @@ interface Site {
 
 const SITES: Readonly<Record<string, Site>> = {
   Docusaurus: {
-    ...{ folder: 'docs', config: 'docusaurus.config.js', address: 'updating/', files: { 'docs/index.md': '# Home' } },
+    folder: 'docs',
+    config: 'docusaurus.config.js',
+    address: 'updating/',
+    files: { 'docs/index.md': '# Home' },
     packages: { '@docusaurus/core': '3.9.2', '@docusaurus/preset-classic': '3.9.2', react: '19', 'react-dom': '19' },
     build: 'npx kube-orrery copy static/orrery && npx docusaurus build --no-minify --out-dir out',
   },
   Astro: {
-    ...{ folder: 'src/pages', config: 'astro.config.mjs', address: 'updating/', packages: { astro: '5' } },
+    folder: 'src/pages',
+    config: 'astro.config.mjs',
+    address: 'updating/',
+    packages: { astro: '5' },
     build: 'npx kube-orrery copy public/orrery && npx astro build --outDir out',
   },
   VitePress: {
-    ...{ folder: '.', config: '.vitepress/config.mjs', address: 'updating.html', packages: { vitepress: '1.6.3' } },
+    folder: '.',
+    config: '.vitepress/config.mjs',
+    address: 'updating.html',
+    packages: { vitepress: '1.6.3' },
     build: 'npx kube-orrery copy public/orrery && npx vitepress build --outDir out',
   },
   MkDocs: {
-    ...{ folder: 'docs', config: 'mkdocs.yml', address: 'updating/' },
+    folder: 'docs',
+    config: 'mkdocs.yml',
+    address: 'updating/',
     build: 'mkdocs build --site-dir out && npx kube-orrery figures out --source docs',
   },
   Hugo: {
-    ...{ folder: 'content', config: 'hugo.toml', address: 'updating/' },
+    folder: 'content',
+    config: 'hugo.toml',
+    address: 'updating/',
     files: {
       'layouts/_default/single.html':
         '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Docs</title></head><body>{{ .Content }}</body></html>',

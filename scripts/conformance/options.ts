@@ -32,8 +32,20 @@ export function readOptions(args: string[]) {
     args,
     allowPositionals: true,
     options: {
-      ...{ focus: text, skip: text, group: text, failed: text, sample: text, seed: text, others: flag, list: flag },
-      ...{ out: text, clients: text, serial: text, timeout: text, kubectl: text, help: flag },
+      focus: text,
+      skip: text,
+      group: text,
+      failed: text,
+      sample: text,
+      seed: text,
+      others: flag,
+      list: flag,
+      out: text,
+      clients: text,
+      serial: text,
+      timeout: text,
+      kubectl: text,
+      help: flag,
     },
   });
   if (values.help) {

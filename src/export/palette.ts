@@ -93,7 +93,8 @@ function argumentsOf(list: string): string[] {
 
 /** As `color-mix(in srgb)` does it: each colour counts by its share and its opacity. */
 function mixed(one: Channels, other: Channels, share: number): Channels {
-  const [first, second] = [one[3] * share, other[3] * (1 - share)];
+  const first = one[3] * share;
+  const second = other[3] * (1 - share);
   const channel = (i: 0 | 1 | 2): number => (one[i] * first + other[i] * second) / (first + second || 1);
   return [channel(0), channel(1), channel(2), first + second];
 }

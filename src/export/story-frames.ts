@@ -32,7 +32,8 @@ export async function* storyFrames(
   { view, focus, size, frameMs, readingMs }: Filming,
 ): AsyncGenerator<MovieFrame> {
   const { state } = replay;
-  const [beads, glides] = [new Beads(), new Glides()];
+  const beads = new Beads();
+  const glides = new Glides();
   let done: number | undefined;
   for await (const step of steps) {
     const { beat, caption, captionOnTheWay } = step;

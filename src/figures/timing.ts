@@ -12,7 +12,8 @@ const ALL_STEPS_MS = 10_000;
 const REQUESTS_MS = 16_000;
 /** No more requests are drawn than the eye can follow. */
 const REQUESTS_APART_MS = 260;
-const [MANY_BEADS, RECENT_BEADS] = [8, 12];
+const MANY_BEADS = 8;
+const RECENT_BEADS = 12;
 
 /** Without its captions and its messages, a film is no longer than this. */
 const LONGEST_MS = 24_000;

@@ -19,7 +19,9 @@ export interface Framing {
 }
 
 const WIDTH = 1200;
-const [LOWEST, HIGHEST, HEIGHT_STEP] = [300, 780, 20];
+const LOWEST = 300;
+const HIGHEST = 780;
+const HEIGHT_STEP = 20;
 
 /** The replay as it is now, in the wanted view or else in `view`. */
 export async function drawn(replay: Replay, wanted: Framing, view: string, focus?: Focus): Promise<Scene> {

@@ -12,7 +12,8 @@ import {
 import { answerOf } from '../worker/answers.ts';
 
 const FRAME_MS = 400;
-const [CALM_MS, CUT_MS] = [6_000, 6_000];
+const CALM_MS = 6_000;
+const CUT_MS = 6_000;
 const DRAWN = /^(Node\/|(Pod|Deployment|ReplicaSet|Service|EndpointSlice)\/default\/)/;
 
 export function record(): RecordedVisit {
@@ -56,9 +57,19 @@ function opened(): { cluster: SimulatedCluster; moments: RecordedMoment[]; film(
 function drawnOf(frames: readonly Frame[]): Frame {
   const { now, machines, faults, users, etcdRevision, settled } = frames.at(-1) as Frame;
   return {
-    ...{ now, machines, faults, etcdRevision, settled, full: frames.some(({ full }) => full) },
+    now,
+    machines,
+    faults,
+    etcdRevision,
+    settled,
+    full: frames.some(({ full }) => full),
     objects: frames.flatMap(({ objects }) => objects).filter(([key]) => DRAWN.test(key)),
     users: users?.map((one) => ({ ...one, inFlight: [], ended: [], latency: undefined, nodes: undefined })),
-    ...{ components: [], inFlight: [], happened: [], captions: [], marks: [], planned: [] },
+    components: [],
+    inFlight: [],
+    happened: [],
+    captions: [],
+    marks: [],
+    planned: [],
   };
 }

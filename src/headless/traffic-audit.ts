@@ -56,7 +56,12 @@ export class TrafficAudit {
     for (const view of cluster.users().filter(({ isScript }) => !isScript)) {
       const key = `${view.name} ${view.since}`;
       const flow = this.#flows.get(key) ?? {
-        ...{ view, hasSender: false, hasTarget: false, lost: 0, lastLostId: -1, losses: [] },
+        view,
+        hasSender: false,
+        hasTarget: false,
+        lost: 0,
+        lastLostId: -1,
+        losses: [],
       };
       this.#flows.set(key, Object.assign(flow, { view }));
       const { from = '', to } = view.spec;

@@ -63,7 +63,8 @@ export function upTo(record: BranchRecord, now: number, newest: number): BranchR
 }
 
 function until<T>(all: readonly T[], now: number, timeOf: (item: T) => number): readonly T[] {
-  let [low, high] = [0, all.length];
+  let low = 0;
+  let high = all.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (timeOf(all[middle] as T) <= now) low = middle + 1;

@@ -50,7 +50,8 @@ async function unpacked(base64: string): Promise<Files> {
 async function show(page: Document): Promise<void> {
   const taken = (selector: string): Element[] => [...page.querySelectorAll(selector)].map((one) => page.adoptNode(one));
   taken('link[rel$=preload]');
-  const [links, scripts] = [taken('link').map(recreated), taken('script[src]').map(recreated)];
+  const links = taken('link').map(recreated);
+  const scripts = taken('script[src]').map(recreated);
   // The page keeps its own policy. Its files are blobs here, and the import map is in place already.
   for (const policy of page.querySelectorAll<HTMLMetaElement>('meta[http-equiv=Content-Security-Policy]'))
     policy.content = policy.content.replaceAll("'self'", 'blob:').replace('connect-src', 'connect-src data:');

@@ -63,7 +63,8 @@ export function catalogue<English extends Catalogue>(
   const group = (source: Catalogue, translated: Catalogue | undefined): object => {
     const messages: Record<string, unknown> = {};
     for (const key in source) {
-      const [own, other] = [source[key] as string | Catalogue, translated?.[key]];
+      const own = source[key] as string | Catalogue;
+      const other = translated?.[key];
       const end = key.indexOf('(');
       // Translation tools write an empty string for what is not translated yet.
       const message = (other || own) as string;

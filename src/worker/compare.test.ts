@@ -139,7 +139,8 @@ describe('the same run with one difference', { timeout: 60_000 }, () => {
 });
 
 it('takes pods for each other that differ in their random names only', { timeout: 60_000 }, () => {
-  const [one, other] = [createCluster({ seed: 4, workers: 2 }), createCluster({ seed: 4, workers: 2, etcdMembers: 3 })];
+  const one = createCluster({ seed: 4, workers: 2 });
+  const other = createCluster({ seed: 4, workers: 2, etcdMembers: 3 });
   for (const cluster of [one, other]) {
     cluster.apply([
       {
@@ -170,7 +171,8 @@ it('takes pods for each other that differ in their random names only', { timeout
 });
 
 it('names at most so many differences, and counts the rest', () => {
-  const [one, other] = [createCluster({ workers: 0, addons: false }), createCluster({ workers: 0, addons: false })];
+  const one = createCluster({ workers: 0, addons: false });
+  const other = createCluster({ workers: 0, addons: false });
   one.apply(
     Array.from({ length: MAX_DIFFERENCES + 5 }, (_, i) => ({
       apiVersion: 'v1',

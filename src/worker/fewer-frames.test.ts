@@ -51,7 +51,8 @@ describe('while users send requests', () => {
     frames.flatMap(({ users = [] }) => users.flatMap(({ ended }) => ended.map(({ id }) => id)));
 
   it('passes on the requests of a frame that it leaves out', () => {
-    const [all, few] = [framesIn(host.said), framesIn(thinned(host.said, 16))];
+    const all = framesIn(host.said);
+    const few = framesIn(thinned(host.said, 16));
     expect(few.length).toBeLessThan(all.length * 0.75);
     expect(endedIn(all).length).toBeGreaterThan(150);
     expect(endedIn(few)).toEqual(endedIn(all));

@@ -189,7 +189,8 @@ export class History {
     if (branch === undefined) return undefined;
     if (!this.isPast) this.keep();
     const head = this.keptBefore(branch, at);
-    const [from, to] = [head.cluster.now, Math.min(at, branch.end.at)];
+    const from = head.cluster.now;
+    const to = Math.min(at, branch.end.at);
     return (stop) => {
       let isStopped = false;
       const stops = (): boolean => {

@@ -73,7 +73,10 @@ export class Host {
       decorate: (frame) => this.bridgeClients.slowReplay.over(frame),
     });
     this.opening = new Opening({
-      ...{ clock, post, outlives, longTasks: this.longTasks },
+      clock,
+      post,
+      outlives,
+      longTasks: this.longTasks,
       speed: () => player.speed,
       begin: (history, start, record) => this.begin(history, start, record),
     });

@@ -86,7 +86,8 @@ describe('a large cluster', () => {
   });
 
   it('sends only the objects that differ after a jump in time', () => {
-    const [then, before] = [page.mirror.now, page.pods];
+    const then = page.mirror.now;
+    const before = page.pods;
     page.pass(70_000);
     const after = page.pods;
     expect(page.mirror.podCounts.at(-1)).toMatchObject({ ready: 68, unready: 34 });

@@ -34,7 +34,9 @@ const OBJECT_IDENTIFIER = 6;
 const CONSTRUCTED = 0x20;
 const MAX_DEPTH = 10;
 /** The encoded identifiers 2.5.4.3, 2.5.4.10 and 2.5.29.17. */
-const [COMMON_NAME, ORGANIZATION, ALTERNATIVE_NAMES] = ['85,4,3', '85,4,10', '85,29,17'];
+const COMMON_NAME = '85,4,3';
+const ORGANIZATION = '85,4,10';
+const ALTERNATIVE_NAMES = '85,29,17';
 /** The tags of GeneralName in RFC 5280. */
 const NAME_TAGS: Readonly<Record<number, keyof CertificateSubject['names']>> = {
   129: 'email',

@@ -66,7 +66,8 @@ export function nextTime(schedule: Schedule, after: number, zone?: string): numb
 /** When both the day of the month and of the week are given, either will do. */
 function isOnDay([, , days, months, weekdays]: Fields, daysFrom1970: number): boolean {
   const { month, day } = dateOf(daysFrom1970);
-  const [isDay, isWeekday] = [days.values.has(day), weekdays.values.has((daysFrom1970 + 4) % 7)];
+  const isDay = days.values.has(day);
+  const isWeekday = weekdays.values.has((daysFrom1970 + 4) % 7);
   return months.values.has(month) && (days.isStar || weekdays.isStar ? isDay && isWeekday : isDay || isWeekday);
 }
 

@@ -31,7 +31,8 @@ export const isCIDR = (text: string): boolean => PLAIN_24.test(text) || parseNet
 
 /** Whether a network is a part of another one, and not all of it; both have to be networks. */
 export function isStrictSubset(inner: string, outer: string): boolean {
-  const [part, whole] = [parseNetwork(inner), parseNetwork(outer)];
+  const part = parseNetwork(inner);
+  const whole = parseNetwork(outer);
   if (part === undefined || whole === undefined || part.address.isV6 !== whole.address.isV6) return false;
   const rest = BigInt((whole.address.isV6 ? 128 : 32) - whole.length);
   return part.length > whole.length && part.address.bits >> rest === whole.address.bits >> rest;

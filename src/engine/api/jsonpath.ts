@@ -129,7 +129,9 @@ class ActionParser {
     const [, from = '', to, step] = slice;
     const numberOf = (text: string | undefined): { value?: number } =>
       text === undefined || text === '' || text === ':' ? {} : { value: Number(text.replace(':', '')) };
-    const [first, last, every] = [numberOf(from).value, numberOf(to).value, numberOf(step).value];
+    const first = numberOf(from).value;
+    const last = numberOf(to).value;
+    const every = numberOf(step).value;
     return [
       {
         type: 'array',
@@ -286,7 +288,8 @@ class Finder {
 
 function isSo(left: unknown, operator: string, right: unknown): boolean {
   if (typeof left !== typeof right) throw new JsonPathError('incompatible types for comparison');
-  const [a, b] = [left as number, right as number];
+  const a = left as number;
+  const b = right as number;
   switch (operator) {
     case '==':
       return a === b;

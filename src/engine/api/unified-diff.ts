@@ -39,9 +39,12 @@ export function normalDiff(before: readonly string[], after: readonly string[]):
     .join('');
   const span = (done: number, count: number): string => (count > 1 ? `${done + 1},` : '') + (done + count);
   const marked = (mark: string, lines: readonly string[]): string => lines.map((line) => `${mark} ${line}\n`).join('');
-  let [out, oldDone, newDone] = ['', 0, 0];
+  let out = '';
+  let oldDone = 0;
+  let newDone = 0;
   for (const run of signs.match(/ +|[-+]+/g) ?? []) {
-    const [gone, come] = [run.replaceAll('+', '').length, run.replaceAll('-', '').length];
+    const gone = run.replaceAll('+', '').length;
+    const come = run.replaceAll('-', '').length;
     if (run[0] !== ' ') {
       out += `${span(oldDone, gone)}${gone === 0 ? 'a' : come === 0 ? 'd' : 'c'}${span(newDone, come)}\n`;
       const sides = [

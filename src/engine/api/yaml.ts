@@ -132,7 +132,8 @@ export function linesOfItems({ text, line }: YamlDocument): number[] {
   const items = childOfMapping(text, events, 1, 'items');
   if (items === undefined || events[items.index]?.type !== EVENT_ID.SEQUENCE) return [];
   const lines: number[] = [];
-  let [row, counted] = [line, 0];
+  let row = line;
+  let counted = 0;
   for (
     let index = items.index + 1;
     (events[index]?.type ?? EVENT_ID.POP) !== EVENT_ID.POP;

@@ -182,7 +182,8 @@ export class CutWires {
       processes,
       wires: { links },
     } = this.traffic;
-    const [one, other] = [processes.get(a), processes.get(b)];
+    const one = processes.get(a);
+    const other = processes.get(b);
     if (one === undefined || other === undefined) return false;
     const lastAt = (from: Address, to: Address): number =>
       links.get(from)?.get(to)?.lastDueAt ?? Number.NEGATIVE_INFINITY;

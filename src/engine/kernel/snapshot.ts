@@ -346,7 +346,8 @@ class Digest {
     let lanes = this.texts.get(value);
     if (lanes === undefined) {
       const text = `${typeof value} ${String(value)}`;
-      let [a, b] = [0x811c9dc5, 0x9e3779b9];
+      let a = 0x811c9dc5;
+      let b = 0x9e3779b9;
       for (let i = 0; i < text.length; i++) {
         const code = text.charCodeAt(i);
         a = Math.imul(a ^ code, 0x01000193);

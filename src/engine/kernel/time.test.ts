@@ -8,7 +8,8 @@ const ms = fc.double({ min: 0, max: MAX_MS, noNaN: true });
 
 it('sums and differences of times agree', () => {
   const agree = (since: number, wait: number): boolean => {
-    const [from, forMs] = [nearestTick(since), nearestTick(wait)];
+    const from = nearestTick(since);
+    const forMs = nearestTick(wait);
     return from + forMs - from === forMs && from + forMs - forMs === from;
   };
   fc.assert(fc.property(ms, ms, agree), { seed: 1 });

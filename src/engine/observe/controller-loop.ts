@@ -75,7 +75,11 @@ export function controllerLoop(
   const isOfAll = main === 'nodes';
   const { comparison, related = [] } = ((subject || isOfAll) && compare?.(subject as never, cached)) || {};
   return {
-    ...{ name, account, comparison, queue, queueLength },
+    name,
+    account,
+    comparison,
+    queue,
+    queueLength,
     caches: watches.map((one) => ({ kind: kinds[one].kind, count: informers[one]?.objects.size ?? 0 })),
     subject: subject && keyIn(subject),
     related: related.slice(0, LISTED).map(keyIn),

@@ -301,6 +301,7 @@ function named(
       : (networkOf(kernel, from).resolverAt(source) ?? { server: NODE_NAME_SERVER, searches: [] });
   if (resolver === undefined) return { because: 'no-name', name };
   const question = questionOf(resolver, name, type ?? 'A');
-  const [destination, then] = [resolver.server, type === undefined ? portThen : undefined];
+  const destination = resolver.server;
+  const then = type === undefined ? portThen : undefined;
   return { sender, from, source, first, host, path, destination, port: DNS_PORT, question, portThen: then };
 }

@@ -30,8 +30,14 @@ import './terminal.ts';
 
 /** The tools of the nodes, and how their processes read their files. */
 export default {
-  ...{ acceptRequest, admissionPlugins, changeMachines, launch, openData },
-  ...{ startKubelet, syncStaticPods, writeNetworkConfig },
+  acceptRequest,
+  admissionPlugins,
+  changeMachines,
+  launch,
+  openData,
+  startKubelet,
+  syncStaticPods,
+  writeNetworkConfig,
   parseResolvConf,
   checkProxyFile,
   editedIptablesText,

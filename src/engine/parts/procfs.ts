@@ -6,7 +6,10 @@ import type { Parts } from '../kernel/parts.ts';
 
 /** The /proc and /sys of containers, and the tools with which people look around in one. */
 export default {
-  ...{ file: kernelFile, nodeFile: nodeKernelFile, placeOfSetting, runOnNode },
+  file: kernelFile,
+  nodeFile: nodeKernelFile,
+  placeOfSetting,
+  runOnNode,
   tool: (state, container, name) =>
     name === 'chroot' || name === 'nsenter'
       ? enterNode(state, container)

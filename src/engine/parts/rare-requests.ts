@@ -10,6 +10,12 @@ import type { Parts } from '../kernel/parts.ts';
 
 /** The Pod Security Standards, server-side apply, reviews, TokenRequests, port forwarding and the API server's proxy. */
 export default {
-  ...{ violations, applyConfiguration, review, createToken, forwardPort, askAsProxy, answerAsProxy },
+  violations,
+  applyConfiguration,
+  review,
+  createToken,
+  forwardPort,
+  askAsProxy,
+  answerAsProxy,
   askNode: (handling) => askNode(handling, Object.keys(ENDPOINTS)),
 } satisfies Parts['rare-requests'];

@@ -23,7 +23,8 @@ function busy(shortcuts: boolean): SimulatedCluster {
   return cluster;
 }
 
-const [fast, plain] = [busy(true), busy(false)];
+const fast = busy(true);
+const plain = busy(false);
 
 /** The objects without what is drawn at random or depends on milliseconds, in an order that does not depend on it. */
 const comparable = (objects: readonly object[]): string[] =>

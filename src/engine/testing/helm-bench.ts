@@ -10,8 +10,10 @@ function costs(cpuSeconds: () => () => number, files: Record<string, string>, li
     const { cluster } = typist();
     cluster.submitFiles('1', files);
     cluster.advance(1000);
-    const [seconds, { tap }] = [cpuSeconds(), cluster.kernel];
-    let [work, since] = [0, 0];
+    const seconds = cpuSeconds();
+    const { tap } = cluster.kernel;
+    let work = 0;
+    let since = 0;
     cluster.kernel.tap = (message) => {
       tap?.(message);
       const now = seconds();

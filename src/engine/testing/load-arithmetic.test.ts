@@ -27,9 +27,11 @@ const REQUESTS = 100_000;
 
 /** The mean response time under Poisson arrivals that keep so many cores busy, in units of the mean cost. */
 function meanResponse(description: string, cores: number, costs: 'fixed' | 'exponential'): number {
-  const [{ take }, stream] = [server(description), { position: 1 }];
+  const { take } = server(description);
+  const stream = { position: 1 };
   const exponential = (mean: number): number => -mean * Math.log(1 - draw(stream));
-  let [now, sum] = [0, 0];
+  let now = 0;
+  let sum = 0;
   for (let n = 0; n < REQUESTS; n++) {
     now += exponential(COST_MS / cores);
     sum += take(costs === 'fixed' ? COST_MS : exponential(COST_MS), now);

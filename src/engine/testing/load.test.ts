@@ -21,7 +21,9 @@ function node(pods: Record<string, readonly [description: string, container?: ob
     cluster.advance(100);
     cluster.apply(
       entries.map(([name, [, container]]) => ({
-        ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name } },
+        apiVersion: 'v1',
+        kind: 'Pod',
+        metadata: { name },
         spec: { containers: [{ name, image: `${name}:1`, ...container }] },
       })),
     );
@@ -31,7 +33,10 @@ function node(pods: Record<string, readonly [description: string, container?: ob
   const pod = (name: string) => cluster.get('Pod', 'default', name) as Pod;
   const loads = () => cluster.forPicture({ name: 'nodeLoad', about: { node: NODE } }) as ContainerLoad[];
   return {
-    ...{ cluster, run, add, pod },
+    cluster,
+    run,
+    add,
+    pod,
     status: (name: string) => pod(name).status?.containerStatuses?.[0],
     load: (name: string) => loads().find(({ container }) => container === name) as ContainerLoad,
     users: (name: string) => cluster.users().find((one) => one.name === name),

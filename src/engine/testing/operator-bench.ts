@@ -27,8 +27,11 @@ export function reconcileTen(cpuSeconds: CpuSeconds, rounds = 500): number {
   const cluster = withOperator(PODS);
   cluster.apply(widget('a'));
   cluster.settle();
-  const [seconds, { tap }] = [cpuSeconds(), cluster.kernel];
-  let [work, since, steps] = [0, 0, 0];
+  const seconds = cpuSeconds();
+  const { tap } = cluster.kernel;
+  let work = 0;
+  let since = 0;
+  let steps = 0;
   cluster.kernel.tap = (message) => {
     tap?.(message);
     const now = seconds();

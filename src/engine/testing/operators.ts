@@ -51,7 +51,8 @@ export function operator(
   code: string,
   { name = 'widgets', rules = EVERYTHING as readonly object[], reloads = true } = {},
 ): object[] {
-  const [metadata, labels] = [{ name }, { app: name }];
+  const metadata = { name };
+  const labels = { app: name };
   const container = {
     name: 'controller',
     image: `${OPERATOR_IMAGE}:1.0`,
@@ -64,12 +65,16 @@ export function operator(
     role(rules, name),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     {
-      ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRoleBinding', metadata },
+      apiVersion: `${RBAC}/v1`,
+      kind: 'ClusterRoleBinding',
+      metadata,
       roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
       subjects: [{ kind: 'ServiceAccount', name, namespace: 'default' }],
     },
     {
-      ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
       spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
     },
   ];

@@ -22,7 +22,8 @@ const base = live(
 const cores = Number(
   (base.get('Node', null, 'kind-worker') as { status?: { capacity: { cpu: string } } }).status?.capacity.cpu,
 );
-const [FIRST, SECOND] = [on('kind-worker'), on('kind-worker2')];
+const FIRST = on('kind-worker');
+const SECOND = on('kind-worker2');
 
 /** A pod that asks for so many quarters of a node. */
 function pod(name: string, priorityClassName: string, quarters: number, spec: object = {}): object {

@@ -45,7 +45,8 @@ export function play(
 ): void {
   const cluster = createCluster({ seed: 1, nodeResources: { cpu: '2', memory: '24683728Ki' } });
   const { tap } = cluster.kernel;
-  let [workMs, since] = [0, 0];
+  let workMs = 0;
+  let since = 0;
   cluster.kernel.tap = (message) => {
     tap?.(message);
     const now = clock();

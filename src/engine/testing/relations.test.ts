@@ -95,7 +95,11 @@ describe('inferred calls', () => {
   it('have their source, without the password', () =>
     expect(inferCalls(cluster, cluster.get('Deployment', 'default', 'web')!)).toEqual([
       {
-        ...{ service: 'Service/default/db', exists: true, host: 'db', port: 5432, scheme: 'postgres' },
+        service: 'Service/default/db',
+        exists: true,
+        host: 'db',
+        port: 5432,
+        scheme: 'postgres',
         source: { text: 'DB_URI=db:5432', in: 'env', configMap: 'settings' },
       },
     ]));

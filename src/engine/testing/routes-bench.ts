@@ -4,12 +4,16 @@ import type { ClusterOptions, SimulatedCluster } from '../index.ts';
 import { typist } from './typist.ts';
 
 export const pod = (name: string, container: object, spec: object = {}): object => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: name } } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels: { app: name } },
   spec: { terminationGracePeriodSeconds: 5, containers: [{ name: 'main', ...container }], ...spec },
 });
 
 export const service = (name: string, ports: readonly object[], type = 'ClusterIP'): object => ({
-  ...{ apiVersion: 'v1', kind: 'Service', metadata: { name } },
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name },
   spec: { type, selector: { app: name }, ports },
 });
 

@@ -222,7 +222,8 @@ it('nc answers an HTTP probe only with a response from its input', () => {
   scripts.push('printf "HTTP/1.1 200 OK\\r\\n\\r\\nhi" | nc -l -p 80');
   const probed = (script: string, n: number): object =>
     pod(`nc-${n}`, {
-      ...{ image: 'busybox', command: ['sh', '-c', `while true; do ${script}; done`] },
+      image: 'busybox',
+      command: ['sh', '-c', `while true; do ${script}; done`],
       readinessProbe: { httpGet: { port: 80 } },
     });
   start(scripts.map(probed));

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { bench, configMap, nginx, pod, service, variables } from './routes-bench.ts';
 
 const CLAIM = {
-  ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' } },
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { name: 'data' },
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 };
 const DIRECTORIES: Readonly<Record<string, string>> = {

@@ -174,7 +174,8 @@ describe('a quiet cluster that skips heartbeats', () => {
   });
 
   it('continues from a snapshot, in steps of any length, like the original', () => {
-    const [original, restored] = [fast.fork(), restore(JSON.parse(JSON.stringify(fast.snapshot())))];
+    const original = fast.fork();
+    const restored = restore(JSON.parse(JSON.stringify(fast.snapshot())));
     original.advance(3 * MINUTE);
     for (let second = 0; second < 180; second++) restored.advance(1_000);
     expect(restored.digest()).toBe(original.digest());
@@ -221,7 +222,8 @@ describe('a failure that comes minutes after the last act', () => {
 
   it("is noticed when the API server's certificate expires", () => {
     const cluster = booted.fork();
-    const [node, path] = ['kind-control-plane', '/etc/kubernetes/pki/apiserver.crt'];
+    const node = 'kind-control-plane';
+    const path = '/etc/kubernetes/pki/apiserver.crt';
     const [old] = certificatesIn(cluster.run(`ssh ${node} cat ${path}`).text);
     cluster.submitFiles('1', { 'short.crt': certificatePem({ ...(old as Certificate), until: 200_000 }) });
     cluster.run(`ssh ${node} 'cat > ${path}' < short.crt`);

@@ -58,7 +58,8 @@ describe('a large, quiet cluster', () => {
   });
 
   it('continues from a snapshot like the original, through the next real renewals', () => {
-    const [original, restored] = [quiet.fork(), restore(JSON.parse(JSON.stringify(quiet.snapshot())))];
+    const original = quiet.fork();
+    const restored = restore(JSON.parse(JSON.stringify(quiet.snapshot())));
     original.advance(11 * MINUTE);
     restored.advance(11 * MINUTE);
     expect(leasesOf(restored)).toEqual(leasesOf(original));

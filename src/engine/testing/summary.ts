@@ -78,7 +78,8 @@ function nodeFacts({ spec, status }: Node, put: Put): void {
 
 /** What changed between two states of an object, as one line; '' for nothing that a story is about. */
 export function changeBetween(before: KubernetesObject | undefined, after: KubernetesObject): string {
-  const [old, now] = [before ? factsOf(before) : new Map<string, string>(), factsOf(after)];
+  const old = before ? factsOf(before) : new Map<string, string>();
+  const now = factsOf(after);
   const changes: string[] = [];
   for (const [name, value] of now) if (old.get(name) !== value) changes.push(`${name}=${value}`);
   for (const name of old.keys()) if (!now.has(name)) changes.push(`-${name}`);

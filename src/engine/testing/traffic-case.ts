@@ -100,7 +100,8 @@ function ask(cluster: SimulatedCluster, asked: Asked, place: number): Came {
   const name = connection ?? `request ${place}`;
   // Requests whose order does not matter need not wait for each other.
   const perSecond = times > 100 && asked.every === undefined ? 50 : 1000 / every;
-  const [from, to] = [placeOf(asked.from), addressIn(cluster, asked.to)];
+  const from = placeOf(asked.from);
+  const to = addressIn(cluster, asked.to);
   const since = cluster.now;
   cluster.ask({ name, from, to, times, perSecond, keepAlive, host, patienceMs: PATIENCE_MS });
   const viewOf = (): UsersView => cluster.users(since).find((one) => one.name === name) as UsersView;

@@ -172,7 +172,8 @@ describe('the apps', () => {
     const caller = app('api', "image: nginx, env: [{ name: DB_ADDR, value: 'db:80' }]") + service('db', 'app: db');
     const policy = (rules: string): string =>
       `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: only }, spec: { podSelector: { matchLabels: { app: api } }, policyTypes: [Egress], egress: [${rules}] } }`;
-    const [toDb, toDns] = ['{ ports: [{ port: 80 }] }', '{ ports: [{ port: 53, protocol: UDP }] }'];
+    const toDb = '{ ports: [{ port: 80 }] }';
+    const toDns = '{ ports: [{ port: 53, protocol: UDP }] }';
     const cutOff = (why: string): string[] => ['fails', 'api cannot reach db', why];
     expect(seenIn(30, caller + app('db', 'image: nginx'))).toEqual([]);
     expect(seenIn(1, policy(toDb))).toEqual([cutOff('NetworkPolicy only does not allow DNS on port 53.')]);

@@ -13,7 +13,10 @@ export const operatorLines = (mirror: Mirror): AppLine[] =>
       return [{ of: pod, to, state: 'waits', brief, why: { say: 'operator-outdated' } }];
     }
     return problems.map(({ cause, text, line, denied }, i) => ({
-      ...{ of: `${pod} ${i}`, to, state: 'fails', brief: { say: 'operator-stuck', name, cause } },
+      of: `${pod} ${i}`,
+      to,
+      state: 'fails',
+      brief: { say: 'operator-stuck', name, cause },
       why: denied ? { say: 'operator-denied', account, ...denied } : { say: 'operator-logs', text, line },
     }));
   });

@@ -41,6 +41,7 @@ function failingPath(users: UsersView, mirror: Mirror): (id: string) => boolean 
 }
 
 function isBehind(serviceKey: string, key: string, mirror: Mirror): boolean {
-  const [service, object] = [mirror.object(serviceKey), mirror.object(key)];
+  const service = mirror.object(serviceKey);
+  const object = mirror.object(key);
   return service !== undefined && object !== undefined && isSelectedBy(object, service);
 }

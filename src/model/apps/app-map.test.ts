@@ -30,7 +30,8 @@ function app(
   name: string,
   { env = {}, container, initContainers, volumes, annotations, type, port = { port: 80 } }: Options = {},
 ): object[] {
-  const [metadata, labels] = [{ name, namespace: 'default' }, { app: name }];
+  const metadata = { name, namespace: 'default' };
+  const labels = { app: name };
   const containers = [{ env: Object.entries(env).map(([name, value]) => ({ name, value })), ...container }];
   const spec = { template: { metadata: { labels }, spec: { containers, initContainers, volumes } } };
   return [

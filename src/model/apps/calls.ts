@@ -120,7 +120,8 @@ export type NamedHost = Mention & Pick<InferredCall, 'source'>;
 /** CloudNativePG would write the address of a database into a Secret that is named after it. */
 const byOwnSecrets = (workload: KubernetesObject, servers: readonly KubernetesObject[]): NamedHost[] =>
   servers.flatMap(({ apiVersion, metadata: { name, namespace } }) => {
-    const [host, secret] = [`${name}-rw`, `${name}-app`];
+    const host = `${name}-rw`;
+    const secret = `${name}-app`;
     const isUsed =
       apiVersion.includes('cnpg') &&
       referencesOf(workload).some((one) => one.kind === 'Secret' && one.name === secret && one.namespace === namespace);

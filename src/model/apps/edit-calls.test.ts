@@ -6,7 +6,8 @@ import { annotationsFor, type Caller, callersIn } from './edit-calls.ts';
 
 function storeWith(apps: Record<string, Record<string, string>>): ObjectStore {
   const objects: KubernetesObject[] = Object.entries(apps).flatMap(([name, variables]) => {
-    const [metadata, labels] = [{ name, namespace: 'default' }, { app: name }];
+    const metadata = { name, namespace: 'default' };
+    const labels = { app: name };
     const env = Object.entries(variables).map(([key, value]) => ({ name: key, value }));
     const template = { metadata: { labels }, spec: { containers: [{ name, image: 'app', env }] } };
     return [

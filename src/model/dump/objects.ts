@@ -48,7 +48,8 @@ function isMadeByOwner({ metadata }: KubernetesObject, dump: ReadonlyMap<string,
     return owner !== undefined && isBuiltIn(owner);
   };
   return listAt(metadata, 'ownerReferences').some((owner) => {
-    const [kind, name] = [String(owner.kind), String(owner.name)];
+    const kind = String(owner.kind);
+    const name = String(owner.name);
     if (kind === 'Node') return true;
     // `kubectl get deployments,pods` skips the ReplicaSet between them.
     if (kind === 'ReplicaSet' && has('Deployment', name.replace(/-[^-]+$/, ''))) return true;

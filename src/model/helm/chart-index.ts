@@ -79,7 +79,8 @@ export class IndexFilter {
   /** Helm ignores an entry without a valid version too. */
   private endChart(): void {
     const items = this.items.splice(0).filter((item): item is Required<Item> => item.version !== undefined);
-    let [releases, prereleases] = [0, 0];
+    let releases = 0;
+    let prereleases = 0;
     for (const { version, lines, about } of items.sort((a, b) => compareVersions(b.version, a.version))) {
       const kept = releases === 0 ? [...lines, ...about] : lines;
       const count = version.prerelease === '' ? ++releases : ++prereleases * NEWEST;

@@ -20,12 +20,14 @@ export function compareVersions(a: Version, b: Version): number {
   const different = [0, 1, 2].find((i) => a.numbers[i] !== b.numbers[i]);
   if (different !== undefined) return Math.sign((a.numbers[different] as number) - (b.numbers[different] as number));
   if (a.prerelease === '' || b.prerelease === '') return Number(a.prerelease === '') - Number(b.prerelease === '');
-  const [left, right] = [a.prerelease.split('.'), b.prerelease.split('.')];
+  const left = a.prerelease.split('.');
+  const right = b.prerelease.split('.');
   for (const [i, one] of left.entries()) {
     const other = right[i];
     if (other === undefined) return 1;
     if (one === other) continue;
-    const [isNumber, isOtherNumber] = [/^\d+$/.test(one), /^\d+$/.test(other)];
+    const isNumber = /^\d+$/.test(one);
+    const isOtherNumber = /^\d+$/.test(other);
     if (isNumber && isOtherNumber) return Math.sign(Number(one) - Number(other));
     return (isNumber === isOtherNumber ? one < other : isNumber) ? -1 : 1;
   }

@@ -54,7 +54,9 @@ export function ingressNginx(flavour: 'kind' | 'minikube', nodeSelector: object)
       EVENTS,
     ]),
     {
-      ...{ apiVersion: 'v1', kind: 'Service', metadata: { ...metadata, labels } },
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { ...metadata, labels },
       spec: {
         type: flavour === 'kind' ? 'LoadBalancer' : 'NodePort',
         selector: labels,
@@ -63,7 +65,9 @@ export function ingressNginx(flavour: 'kind' | 'minikube', nodeSelector: object)
     },
     workload('Deployment', metadata, labels, pod, { strategy: { rollingUpdate: { maxUnavailable: 1 } } }),
     {
-      ...{ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', spec: { controller: 'k8s.io/ingress-nginx' } },
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'IngressClass',
+      spec: { controller: 'k8s.io/ingress-nginx' },
       metadata: { name: 'nginx', ...(flavour === 'minikube' && { annotations }) },
     },
   ];
@@ -86,7 +90,9 @@ export function metalLb(): object[] {
   return [
     namespace(space),
     definition({
-      ...{ ...common, kind: 'IPAddressPool', plural: 'ipaddresspools' },
+      ...common,
+      kind: 'IPAddressPool',
+      plural: 'ipaddresspools',
       columns: [
         column('Auto Assign', '.spec.autoAssign', 'boolean'),
         column('Avoid Buggy IPs', '.spec.avoidBuggyIPs', 'boolean'),
@@ -109,7 +115,9 @@ export function metalLb(): object[] {
       }),
     }),
     definition({
-      ...{ ...common, kind: 'L2Advertisement', plural: 'l2advertisements' },
+      ...common,
+      kind: 'L2Advertisement',
+      plural: 'l2advertisements',
       columns: [
         column('IPAddressPools', '.spec.ipAddressPools'),
         column('IPAddressPool Selectors', '.spec.ipAddressPoolSelectors'),

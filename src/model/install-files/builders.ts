@@ -17,7 +17,8 @@ export const READ_SLICES = rule(READ, 'discovery.k8s.io', 'endpointslices');
 
 /** A service account with a cluster role. */
 export function account(name: string, space: string, rules: readonly object[], role = name): object[] {
-  const [own, metadata] = [{ name, namespace: space }, { name: role }];
+  const own = { name, namespace: space };
+  const metadata = { name: role };
   const roleRef = { apiGroup: RBAC, kind: 'ClusterRole', ...metadata };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: own },
@@ -127,7 +128,9 @@ const typed =
   (type: string) =>
   (description = '', more: object = {}): object => ({ type, ...(description && { description }), ...more });
 
-export const [text, integer, flag] = [typed('string'), typed('integer'), typed('boolean')];
+export const text = typed('string');
+export const integer = typed('integer');
+export const flag = typed('boolean');
 export const listOf = (description: string, items: object, more: object = {}): object =>
   typed('array')(description, { items, ...more });
 export const STRING_MAP = { type: 'object', additionalProperties: text() };

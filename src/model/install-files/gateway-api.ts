@@ -61,7 +61,9 @@ export function envoyGateway(version = 'v1.6.0'): object[] {
 
 /** The objects and names of Envoy Gateway's quickstart. */
 export function envoyQuickstart(): object[] {
-  const [apiVersion, metadata, labels] = [`${GATEWAY_GROUP}/v1`, { name: 'backend' }, { app: 'backend' }];
+  const apiVersion = `${GATEWAY_GROUP}/v1`;
+  const metadata = { name: 'backend' };
+  const labels = { app: 'backend' };
   const env = Object.entries({ POD_NAME: 'name', NAMESPACE: 'namespace' }).map(([name, field]) => ({
     name,
     valueFrom: { fieldRef: { fieldPath: `metadata.${field}` } },

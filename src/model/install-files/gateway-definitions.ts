@@ -31,8 +31,12 @@ const LOCAL_REFERENCE = { 'group!': text(), 'kind!': text(), 'name!': text('', N
 const CONDITIONS = listOf(
   'What the controller has found.',
   fields('', {
-    ...{ 'type!': text(), 'status!': oneOf('', 'True False Unknown'), 'reason!': text(), 'message!': text() },
-    ...{ 'lastTransitionTime!': text('', { format: 'date-time' }), observedGeneration: integer() },
+    'type!': text(),
+    'status!': oneOf('', 'True False Unknown'),
+    'reason!': text(),
+    'message!': text(),
+    'lastTransitionTime!': text('', { format: 'date-time' }),
+    observedGeneration: integer(),
   }),
   keyedBy('type'),
 );
@@ -40,7 +44,10 @@ const CONDITIONS = listOf(
 const waiting = (...types: string[]): object => ({
   default: {
     conditions: types.map((type) => ({
-      ...{ type, status: 'Unknown', reason: 'Pending', message: 'Waiting for controller' },
+      type,
+      status: 'Unknown',
+      reason: 'Pending',
+      message: 'Waiting for controller',
       lastTransitionTime: '1970-01-01T00:00:00Z',
     })),
   },
@@ -170,7 +177,10 @@ const FILTER_FIELDS = {
   responseHeaderModifier: HEADER_MODIFIER,
   requestMirror: OPEN,
   requestRedirect: fields('Answers with a redirect.', {
-    ...{ scheme: oneOf('', 'http https'), hostname: domain(''), port: port(''), path: PATH_MODIFIER },
+    scheme: oneOf('', 'http https'),
+    hostname: domain(''),
+    port: port(''),
+    path: PATH_MODIFIER,
     statusCode: integer('', { default: 302, enum: [301, 302, 303, 307, 308] }),
   }),
   urlRewrite: fields('Changes the request on its way to the backend.', { hostname: domain(''), path: PATH_MODIFIER }),
@@ -262,7 +272,10 @@ const named = (...shortNames: string[]) => ({
 
 export const gatewayDefinitions = (): object[] => [
   definition({
-    ...{ ...named('gc'), kind: 'GatewayClass', plural: 'gatewayclasses', isClusterScoped: true },
+    ...named('gc'),
+    kind: 'GatewayClass',
+    plural: 'gatewayclasses',
+    isClusterScoped: true,
     columns: [
       column('Controller', '.spec.controllerName'),
       condition('Accepted'),
@@ -271,7 +284,8 @@ export const gatewayDefinitions = (): object[] => [
     ],
     spec: fields('Names the controller that looks after the Gateways of this class.', {
       'controllerName!': text('A domain and a path.', {
-        ...{ ...NAME, pattern: `^${DOMAIN}\\/[A-Za-z0-9\\/\\-._~%!$&'()*+,;=:]+$` },
+        ...NAME,
+        pattern: `^${DOMAIN}\\/[A-Za-z0-9\\/\\-._~%!$&'()*+,;=:]+$`,
         ...rules(['field is immutable', 'self == oldSelf']),
       }),
       description: text('', { maxLength: 64 }),
@@ -280,7 +294,9 @@ export const gatewayDefinitions = (): object[] => [
     status: fields('', { conditions: CONDITIONS }, waiting('Accepted')),
   }),
   definition({
-    ...{ ...named('gtw'), kind: 'Gateway', plural: 'gateways' },
+    ...named('gtw'),
+    kind: 'Gateway',
+    plural: 'gateways',
     columns: [
       column('Class', '.spec.gatewayClassName'),
       column('Address', '.status.addresses[*].value'),
@@ -305,7 +321,8 @@ export const gatewayDefinitions = (): object[] => [
     status: fields(
       '',
       {
-        ...{ addresses: ADDRESSES, conditions: CONDITIONS },
+        addresses: ADDRESSES,
+        conditions: CONDITIONS,
         listeners: listOf(
           '',
           fields('', {
@@ -320,7 +337,10 @@ export const gatewayDefinitions = (): object[] => [
     ),
   }),
   definition({
-    ...{ ...named(), kind: 'HTTPRoute', plural: 'httproutes', columns: [column('Hostnames', '.spec.hostnames'), AGE] },
+    ...named(),
+    kind: 'HTTPRoute',
+    plural: 'httproutes',
+    columns: [column('Hostnames', '.spec.hostnames'), AGE],
     spec: fields('Says which requests go to which Services.', {
       parentRefs: listOf('The Gateways that it wants to attach to.', PARENT, { maxItems: 32 }),
       hostnames: listOf('The hosts that it is for; without any, all that the listener takes.', hostname(''), {
@@ -336,13 +356,11 @@ export const gatewayDefinitions = (): object[] => [
     }),
   }),
   definition({
-    ...{
-      ...named('refgrant'),
-      kind: 'ReferenceGrant',
-      plural: 'referencegrants',
-      versions: ['v1beta1', 'v1'],
-      columns: [AGE],
-    },
+    ...named('refgrant'),
+    kind: 'ReferenceGrant',
+    plural: 'referencegrants',
+    versions: ['v1beta1', 'v1'],
+    columns: [AGE],
     spec: fields('Lets objects of other namespaces refer to objects of this one.', {
       'from!': listOf('Who may refer.', fields('', { 'group!': text(), 'kind!': text(), 'namespace!': text() }), {
         minItems: 1,

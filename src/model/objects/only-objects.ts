@@ -22,7 +22,12 @@ export function withOnly(state: ClusterState, wanted: readonly string[] | undefi
   const listed = (keys: readonly string[]): string[] => keys.filter((key) => isListed(key));
   const { now, etcdRevision, faults, users, marks, captions } = state;
   return {
-    ...{ now, etcdRevision, faults, users, marks, captions },
+    now,
+    etcdRevision,
+    faults,
+    users,
+    marks,
+    captions,
     object: (key) => state.object(key),
     kinds: () => state.kinds(),
     keysOfKind: (kind) => listed(state.keysOfKind(kind)),

@@ -34,7 +34,8 @@ export class PodGroups {
 
   /** The pods of its group that look as it does. They are about to change. */
   #alike(pod: Pod): Map<string, Pod> {
-    const [group, { look }] = [this.#groupOf(pod), podState(pod)];
+    const group = this.#groupOf(pod);
+    const { look } = podState(pod);
     const byLook = this.#members.get(group) ?? new Map<PodLook, Map<string, Pod>>();
     const alike = byLook.get(look) ?? new Map<string, Pod>();
     this.#members.set(group, byLook.set(look, alike));

@@ -39,7 +39,9 @@ export function requestedOn(
   state: ClusterState,
   sort: Sort = 'requests',
 ): Requests & { readonly pods: number } {
-  let [cpuMillis, memoryBytes, pods] = [0, 0, 0];
+  let cpuMillis = 0;
+  let memoryBytes = 0;
+  let pods = 0;
   for (const key of state.podsOnNode(node)) {
     const pod = state.object<Pod>(key);
     if (pod === undefined || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue;

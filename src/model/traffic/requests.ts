@@ -51,7 +51,8 @@ export function countEndpoints(state: ClusterState, service: string): { readonly
   const slices = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name));
   const isLarge = slices.length > FEW_SLICES;
   const lists = isLarge ? slices.map(endpointsIn) : [endpointsOf(state, service)];
-  let [ready, all] = [0, 0];
+  let ready = 0;
+  let all = 0;
   for (const list of lists) {
     all += list.length;
     for (const { isReady } of list) if (isReady) ready++;

@@ -11,7 +11,9 @@ const IN_A_ROW = 20;
  * before any request has ended.
  */
 export function percentNow(seconds: readonly SecondTally[]): number | undefined {
-  let [answered, unanswered, inARow] = [0, 0, 0];
+  let answered = 0;
+  let unanswered = 0;
+  let inARow = 0;
   for (const second of seconds.toReversed()) {
     if (answered === 0 && unanswered >= IN_A_ROW) return 0;
     inARow += second.answered;

@@ -16,7 +16,8 @@ const empty = createCluster({ seed: 1, workers: 1 });
 type Files = Record<string, string>;
 
 function imported(files: Files, code?: Files): ImportPlan & ImportResult & { cluster: SimulatedCluster } {
-  const [plan, cluster] = [planImport(empty, { name: 'shop', files, code }, {}), empty.fork()];
+  const plan = planImport(empty, { name: 'shop', files, code }, {});
+  const cluster = empty.fork();
   return { ...plan, ...runImport(lessonHostOf(cluster), plan, true), cluster };
 }
 

@@ -152,7 +152,8 @@ export function optionsOf({ defaults, objects, cost, renderWith }: RenderedChart
   const entries = entriesOf(defaults);
   const turnedOff = (key: RegExp): string[] =>
     entries.flatMap(([path, value]) => (value === false && key.test(path) ? path : []));
-  let [left, limit] = [MOST_RENDERINGS, until + EXTRA_FOR_ROUTES];
+  let left = MOST_RENDERINGS;
+  let limit = until + EXTRA_FOR_ROUTES;
   const render = (settings: readonly string[]): Objects | undefined =>
     settings.length > 0 && left-- > 0 && workDone() + cost <= limit ? renderWith(settings) : undefined;
   /** One setting that the chart refuses must not hide the others. */

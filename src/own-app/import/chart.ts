@@ -71,7 +71,8 @@ export function renderChart(build: Build, release: Release): Rendered {
     ].join(' ');
   let cost = 0;
   const errorWith = (assumed: readonly string[], flags = '--include-crds'): string | undefined => {
-    const [line, before] = [`helm template ${wordsWith(assumed)} ${more.join(' ')} ${flags}`, workDone()];
+    const line = `helm template ${wordsWith(assumed)} ${more.join(' ')} ${flags}`;
+    const before = workDone();
     copy.submitTyped(TERMINAL, `cd ~/${home}; ${line} >/tmp/out 2>/tmp/err\n`);
     copy.advance(1);
     copy.runUntil(() => terminalOf(build).waitsFor === 'command', RENDERED_WITHIN_MS);
@@ -86,10 +87,8 @@ export function renderChart(build: Build, release: Release): Rendered {
       (one) => !tried.includes(one),
     );
   let error = errorWith(assumed);
-  const [index, range] = [
-    resolved(path, 'Chart.yaml'),
-    /^chart requires kubeVersion: (.*) which/.exec(error ?? '')?.[1],
-  ];
+  const index = resolved(path, 'Chart.yaml');
+  const range = /^chart requires kubeVersion: (.*) which/.exec(error ?? '')?.[1];
   if (range !== undefined && own.has(index)) {
     lacking.kubeVersion.push(range);
     if (!isDeclined(choice, 'kubeVersion')) {

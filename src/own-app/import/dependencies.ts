@@ -39,7 +39,8 @@ export function completed(
     if (local !== undefined) {
       const inner = completed(build, local, [...above, folder]);
       absent.push(...inner.absent);
-      const [wanted, found] = [String(version), String(fieldsOf(files[resolved(local, 'Chart.yaml')]).version)];
+      const wanted = String(version);
+      const found = String(fieldsOf(files[resolved(local, 'Chart.yaml')]).version);
       if (version && !isInRange(wanted, found))
         build.swaps.set(local, { name: String(name), wanted, found, path: local });
       // Helm would ignore the alias and the condition of a dependency whose version does not fit.

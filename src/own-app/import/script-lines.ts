@@ -3,7 +3,8 @@
 /** Stands for the script's own folder. */
 export const OWN_FOLDER = '@own';
 
-const [LONGEST_LINE, MOST_TURNS] = [4000, 50];
+const LONGEST_LINE = 4000;
+const MOST_TURNS = 50;
 const FINDS_OWN_FOLDER = /\$\((?:cd|dirname|realpath)\b.*(?:\$\{?0|BASH_SOURCE)[^)]*\)+(?:([/.]*)[^()]*pwd[^()]*\))?/;
 const VARIABLE = /\$\{(\w+):?[-=]([^}]*)\}|\$[{(](\w+)[})]|\$(\w+)/g;
 const ASSIGNMENT = /^(?:export |local |readonly )?(\w+) *[:?]?= *(\S*)$/;

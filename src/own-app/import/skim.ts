@@ -33,7 +33,8 @@ export function skim(file: string): Heading[] {
   const text = textOf(file);
   if (!/\b(kind|apiVersion)["']?\s*:/.test(text)) return [];
   const headings = text.split(/^---.*$/m).flatMap((document): Heading[] => {
-    const [apiVersion, kind] = [fieldIn(document, 'apiVersion'), fieldIn(document, 'kind')];
+    const apiVersion = fieldIn(document, 'apiVersion');
+    const kind = fieldIn(document, 'kind');
     const metadata = /^metadata[ \t]*:.*(\n([ \t#].*)?$)*/m.exec(document)?.[0] ?? '';
     if (kind.endsWith('List') || [apiVersion, kind, metadata].filter(Boolean).length < 2) return parsed(document);
     const [name, namespace] = ['name', 'namespace'].map((field) => fieldIn(metadata, field, '[\\s{,]'));

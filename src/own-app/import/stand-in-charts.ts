@@ -44,9 +44,11 @@ export function standInChart(
   dependency: Fields,
   templates: string,
 ): { files: Record<string, string>; helpers: readonly string[] } {
-  const [name, alias] = [String(dependency.name), String(dependency.alias ?? dependency.name)];
+  const name = String(dependency.name);
+  const alias = String(dependency.alias ?? dependency.name);
   const kind = kindOf(name);
-  const [repository, version] = [String(dependency.repository), versionFor(dependency.version)];
+  const repository = String(dependency.repository);
+  const version = versionFor(dependency.version);
   const hasLibrary = isLibrary(name, repository);
   const image = imageFor(name);
   const { port = 80, data, password: variable } = serverOfChart(kind) ?? {};

@@ -178,7 +178,8 @@ const isLarge = ({ object }: Entry): boolean => JSON.stringify(object).length > 
 function applies(entries: readonly Entry[], options: { namespace?: string; title?: string }): ImportStep[] {
   const batches: { texts: string[]; places: SourceLine[]; size: number; lines: number; isServerSide: boolean }[] = [];
   for (const entry of entries) {
-    const [text, isServerSide] = [textOf(entry), isLarge(entry)];
+    const text = textOf(entry);
+    const isServerSide = isLarge(entry);
     let batch = batches.at(-1);
     const isFull = batch && (batch.size + text.length > MOST_FILE_BYTES / 2 || batch.texts.length >= MOST_DOCUMENTS);
     if (batch === undefined || isFull || batch.isServerSide !== isServerSide) {

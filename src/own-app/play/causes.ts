@@ -215,7 +215,8 @@ export class Evidence {
     const earlier = [...this.#before.values()].flat();
     for (const one of breaks()) {
       const isMeant = ({ status }: Pod): boolean => one.request.endpoint?.startsWith(`${status?.podIP}:`) === true;
-      const [pod, old] = [pods.find(isMeant), earlier.find(isMeant)];
+      const pod = pods.find(isMeant);
+      const old = earlier.find(isMeant);
       const behind = this.#behind(one.service);
       const own = [pod, old]
         .flatMap((one) => (one ? workloadOf(cluster, one) : []))
@@ -402,7 +403,8 @@ export class Evidence {
     const report = kind === 'rollout' && !waiting.has(target) && refusalOf(objectAt(cluster, target));
     if (report) causes.push({ ...about(target), why: 'stuck', fate: 'not-replaced', report });
     for (const pod of this.#course.leftOver()) {
-      const [workload, hold] = [workloadOf(cluster, pod), holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod)];
+      const workload = workloadOf(cluster, pod);
+      const hold = holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod);
       if (hold === undefined || (hold.why === 'budget' && this.#failure.kind !== 'drain')) continue;
       if (!causes.some((one) => one.workload === workload && one.why === hold.why))
         causes.push({ ...about(workload), ...hold });

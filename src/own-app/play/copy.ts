@@ -61,7 +61,8 @@ const LOOK_EVERY_MS = 5_000;
 export function settle(actor: Actor, workloadsNow: () => readonly string[]): void {
   const isCalm = (): boolean => {
     const { cluster } = actor;
-    const [workloads, groups] = [workloadsNow(), podsByWorkload(cluster)];
+    const workloads = workloadsNow();
+    const groups = podsByWorkload(cluster);
     return (
       !cluster.isTypedIn &&
       unreadyAmong(cluster, workloads).length === 0 &&

@@ -28,7 +28,8 @@ const STRANGER = { metadata: { namespace: 'kube-node-lease', labels: {} }, spec:
 const EVERYONE = { kind: 'Group', name: 'system:authenticated' } as const;
 
 export function exposureOf(cluster: SimulatedCluster): Exposure {
-  const [app, groups] = [appOf(cluster), podsByWorkload(cluster)];
+  const app = appOf(cluster);
+  const groups = podsByWorkload(cluster);
   const withPod = (one: (typeof app)[number]): { workload: string; pod: Pod } => {
     const { metadata, spec } = groups.get(keyIn(one))?.[0] ?? podTemplateOf(one) ?? {};
     const pod = { kind: 'Pod', metadata: { ...metadata, namespace: one.metadata.namespace }, spec } as Pod;

@@ -74,7 +74,8 @@ export function fitOf(cluster: SimulatedCluster, workloads: readonly string[], n
   const taken = sumOf(others.map(({ pod }) => requestsOf(pod)));
   const size = sumOf(nodes.map(({ status }) => amountOf(status?.allocatable)));
   const [smallest] = nodes.toSorted((a, b) => cpuMillis(a.status?.capacity?.cpu) - cpuMillis(b.status?.capacity?.cpu));
-  const [capacity, allocatable] = [amountOf(smallest?.status?.capacity), amountOf(smallest?.status?.allocatable)];
+  const capacity = amountOf(smallest?.status?.capacity);
+  const allocatable = amountOf(smallest?.status?.allocatable);
   const daemons = new Set([...workloads, ...others.map(({ key }) => key)].filter(isDaemon));
   const onEach = sumOf([...daemons].map((key) => requestsOf(sampleOf(key))));
   const operated = operatedRequestsIn(cluster);

@@ -57,7 +57,9 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     needed.includes(workload) || unschedulable !== undefined || status === undefined;
   const isBack = (): boolean => course.isOver() && !(isPlanned && unreadyAmong(cluster, healthy).some(isAwaited));
   const end = failedAt + (LONGEST_SECONDS + PATIENCE_SECONDS) * 1000;
-  let [lost, quietSince, hasRecovered] = [0, failedAt, false];
+  let lost = 0;
+  let quietSince = failedAt;
+  let hasRecovered = false;
   while (!hasRecovered && cluster.now < end) {
     copy.advance(STEP_MS, evidence.notice);
     const tally = total();

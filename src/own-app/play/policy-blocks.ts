@@ -20,7 +20,8 @@ export function blocksIn(
   calls: AppMap['calls'],
 ): Pick<Exposure, 'blocked' | 'closedEntrances'> {
   const blocked = calls.flatMap(({ from, service: to, port }) => {
-    const [caller, service] = [objectAt(cluster, from), objectAt<Service>(cluster, to)];
+    const caller = objectAt(cluster, from);
+    const service = objectAt<Service>(cluster, to);
     const block = caller && service && blockTo(cluster, caller, service, port);
     return block ? { from, to, ...block } : [];
   });
@@ -58,7 +59,8 @@ export function tryChartPolicies(
     const { blocked, closedEntrances } = blocksIn(one, map.calls);
     return { blocked, closed: [...closedEntrances.map(({ service }) => service), ...closedIn(one, map)] };
   };
-  const [before, after] = [harmIn(cluster), harmIn(copy.cluster)];
+  const before = harmIn(cluster);
+  const after = harmIn(copy.cluster);
   return {
     calls: map.calls.filter(({ exists }) => exists).length,
     blocked: after.blocked.filter(({ from, to }) => !before.blocked.some((one) => one.from === from && one.to === to)),

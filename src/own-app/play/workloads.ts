@@ -79,7 +79,8 @@ export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly stri
   return workloads.flatMap((workload): Unready[] => {
     const object = objectAt<Deployment>(cluster, workload);
     const pods = groups.get(workload) ?? [];
-    const [ready, wanted] = [pods.filter(isReady).length, replicasOf(object)];
+    const ready = pods.filter(isReady).length;
+    const wanted = replicasOf(object);
     const waiting = pods.find((pod) => !isReady(pod) && !isBeingDeleted(pod));
     if (ready >= wanted && waiting === undefined) return [];
     if (waiting !== undefined) return [{ workload, ready, wanted, ...whyWaiting(cluster, waiting) }];

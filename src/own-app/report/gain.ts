@@ -23,7 +23,8 @@ export function gainOf(
   { before, after, changed }: Trial,
   { unreached, standings }: Pick<Survey, 'unreached' | 'standings'>,
 ): 'stuck' | 'requests' | 'downtime' | undefined {
-  const [was, is] = [lostIn(before), lostIn(after)];
+  const was = lostIn(before);
+  const is = lostIn(after);
   // The requests that a stand-in loses are a guess, which must not hide a gain.
   const downAfter = after.flatMap(({ down }) => down).filter(({ workload }) => !unreached.includes(workload));
   const isMasked = downAfter.length > 0 && downAfter.every(({ workload }) => standings[workload]?.isStandIn);

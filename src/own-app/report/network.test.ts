@@ -4,7 +4,10 @@ import { Namer } from './names.ts';
 import { networkOf } from './network.ts';
 import { key, reportOf } from './test-reports.ts';
 
-const [web, api, db, policy] = [key('web'), key('api'), key('db'), key('rules', 'NetworkPolicy')];
+const web = key('web');
+const api = key('api');
+const db = key('db');
+const policy = key('rules', 'NetworkPolicy');
 const service = (name: string): string => key(name, 'Service');
 const STANDINGS = {
   [web]: { chartValues: {} },

@@ -25,10 +25,12 @@ export function networkOf(report: DrillReport, say: Namer): Section {
     report.exposure;
   const { hostPorts, externalIps, routedWorkloads, withPrivateDatabase = [] } = report.exposure;
   const { workloads, standings, calls } = report.survey;
-  const [words, all] = [TEXT.network, workloads.length];
+  const words = TEXT.network;
+  const all = workloads.length;
   const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
   const blocks = groupsOf(blocked, ({ because, policy }) => `${because} ${policy}`).map((group) => {
-    const [{ because, policy: key, also, from, to }, count] = [group[0], group.length];
+    const { because, policy: key, also, from, to } = group[0];
+    const count = group.length;
     const policy = nameIn(key);
     if (count === 1 && also)
       return words.blockedTwice({ from: say.name(from), to: say.name(to), policy, also: nameIn(also) });

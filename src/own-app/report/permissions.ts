@@ -98,7 +98,8 @@ const rolesOf = (roles: readonly string[]): string => TEXT.permissions.roles(nam
 
 export function permissionsOf(report: DrillReport, say: Namer): Section {
   const { serviceAccounts: accounts, privileged, privileges, rolesOfEveryone } = report.exposure;
-  const [words, home] = [TEXT.permissions, homeOf(report)];
+  const words = TEXT.permissions;
+  const home = homeOf(report);
   const nameOf = ({ account }: Account): string => {
     const { namespace, name } = splitKey(account);
     return code(namespace === home ? name : `${namespace}/${name}`);

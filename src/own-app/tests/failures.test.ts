@@ -168,7 +168,8 @@ describe('a drill', () => {
   });
 
   it('warns of a Service that nobody is known to call, until the reader adds the call', async () => {
-    const [text, order] = [app('web') + app('cart'), { kinds: [], entrances: ['Service/default/web'] }];
+    const text = app('web') + app('cart');
+    const order = { kinds: [], entrances: ['Service/default/web'] };
     expect((await drilled(text, order)).survey.uncalled).toEqual(['Deployment/default/cart']);
     const addedCalls = [{ from: 'Deployment/default/web', to: 'Service/default/cart' }];
     expect((await drilled(text, { ...order, addedCalls })).survey).toMatchObject({ uncalled: [], unreached: [] });

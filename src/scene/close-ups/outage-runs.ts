@@ -41,7 +41,10 @@ export interface RunsChart {
   momentAt(x: number): { readonly place: number; readonly at: number };
 }
 
-const [HEAD, AXIS, BETWEEN, LINK] = [34, 34, 26, 13];
+const HEAD = 34;
+const AXIS = 34;
+const BETWEEN = 26;
+const LINK = 13;
 
 export function outageRuns(state: ClusterState, answers: Answers | undefined, compared: Compared): RunsChart {
   const { outage, runs, shown, isSlim } = compared;
@@ -87,7 +90,8 @@ export function outageRuns(state: ClusterState, answers: Answers | undefined, co
     ]);
   for (const [i, { run, points, span, area }] of charts.entries()) {
     const after = sumOfPoints(points.filter(({ at }) => run !== undefined && at >= run.since));
-    const [percent, wait] = [failingOf(after), waitText(meanWaitOf(after))];
+    const percent = failingOf(after);
+    const wait = waitText(meanWaitOf(after));
     const result = isOnlySlow && percent === 0 ? CHART.meanWait(wait) : CHART.failed(percent);
     const colour = run?.result === 'prevented' ? GOOD : percent > 0 || run?.links.at(-1) ? BAD : GOOD;
     const style = { width: area.width / 2, isBold: true, isName: true };
@@ -122,7 +126,8 @@ export function outageRuns(state: ClusterState, answers: Answers | undefined, co
 function axisOf({ since, links }: OutageRun, { from, to }: Span, area: Rect): Drawing {
   const xOf = scaleOf(from, to, area.x, right(area));
   const seen = links.flatMap((at, i) => (at === null ? [] : { at, name: String(i + 1) })).sort((a, b) => a.at - b.at);
-  const [y, room] = [bottom(area) + AXIS - LINK - 1, 2 * LINK + 2];
+  const y = bottom(area) + AXIS - LINK - 1;
+  const room = 2 * LINK + 2;
   let before = xOf(since);
   const marks = seen.map(({ at, name }, i) => {
     before = Math.min(Math.max(xOf(at), before + room), right(area) - LINK - (seen.length - 1 - i) * room);

@@ -26,7 +26,8 @@ export function addArrowLabels(sheet: Sheet, routes: readonly Route[], paper: Re
   const said = new Set<string>();
   for (const { from, to, points, shape, relation } of routes) {
     if (shape !== 'arrow' || relation === undefined || said.has(`${from.id} ${relation}`)) continue;
-    const [label, colour] = [WORDS.relations[relation], relation === 'refused' ? BAD : SOFT];
+    const label = WORDS.relations[relation];
+    const colour = relation === 'refused' ? BAD : SOFT;
     // Between two arrows, a label could belong to either, so the outer side comes first.
     const middle = pointAt(pathOf(points), 0.5);
     const sides = middle.x < paper.width / 2 - 10 ? [-14, -30, 14] : [14, 30, -14];

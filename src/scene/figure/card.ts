@@ -13,7 +13,8 @@ import { gaugeBar } from './gauges.ts';
 
 /** Text is measured in Inter, but is shown in the font of somebody's site, which may be wider. */
 export const SLACK = 1.05;
-export const [INSET, LINE] = [14, 24];
+export const INSET = 14;
+export const LINE = 24;
 /** The outline of something that does not exist, or not yet. */
 export const ABSENT: Paint = { stroke: SOFT, strokeWidth: 2.5, isDashed: true };
 

@@ -120,7 +120,8 @@ export function sceneAt(film: Film, ms: number): Scene {
   const marks = film.requests.flatMap(({ endMs, way: id, isBad }): Box['marks'] => {
     const way = ways?.[id];
     if (way === undefined || endMs <= ms || endMs > ms + LONGEST_CROSSING_MS) return [];
-    const [path, left] = [pathOf(way.points), (endMs - ms) * (film.pixelsAMs ?? PIXELS_A_MS)];
+    const path = pathOf(way.points);
+    const left = (endMs - ms) * (film.pixelsAMs ?? PIXELS_A_MS);
     if (left >= path.length) return [];
     const at = pointAt(path, 1 - left / path.length);
     // Requests for different pods share the first pipes, and would cover each other there.

@@ -36,7 +36,9 @@ export function gaugeOf(object: KubernetesObject, summary: Summary | undefined):
     const most = Math.max(1, expectedPods, desiredHealthy);
     return {
       notes: [WORDS.budget(currentHealthy, desiredHealthy, summary.long), ...notes],
-      ...{ filled: currentHealthy / most, threshold: desiredHealthy / most, isAtLimit: disruptionsAllowed === 0 },
+      filled: currentHealthy / most,
+      threshold: desiredHealthy / most,
+      isAtLimit: disruptionsAllowed === 0,
     };
   }
   if (object.kind === 'HorizontalPodAutoscaler') {

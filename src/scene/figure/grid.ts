@@ -14,7 +14,9 @@ export const GUTTER = 58;
 export const LANE = 26;
 /** The room for the share of the requests that a card gets. */
 export const FOOT = 28;
-const [MOST_CARDS, IN_A_ROW, WIDEST] = [6, 3, 410];
+const MOST_CARDS = 6;
+const IN_A_ROW = 3;
+const WIDEST = 410;
 
 export interface Member extends FigurePart {
   readonly need: Need;
@@ -145,13 +147,12 @@ export function gridOf(tiers: readonly Tier[], room: Room, stretch: number): { c
   const cells = bands.flatMap((own, band) => {
     const columns = own.map((tier, i) => columnOf(band, i, tier));
     const heights = own.map((tier, i) => stretch * heightOf(tier, columns[i]?.[1] ?? 0));
-    const [top, height] = [
+    const top =
       y +
-        gapBetween(bands[band - 1]?.at(-1), own[0] as Tier, false) +
-        (isBeside && band > 0 ? LANE : 0) +
-        (arePiled && !isBeside && own[0] === ending[1] ? 24 : 0),
-      Math.max(...heights),
-    ];
+      gapBetween(bands[band - 1]?.at(-1), own[0] as Tier, false) +
+      (isBeside && band > 0 ? LANE : 0) +
+      (arePiled && !isBeside && own[0] === ending[1] ? 24 : 0);
+    const height = Math.max(...heights);
     // Notes hang below their cards, which stay in line.
     const ends = own.map(
       (tier, i) => (height + (heights[i] ?? 0)) / 2 + (isPile(tier) ? 0 : Math.max(...notesOf(tier))),

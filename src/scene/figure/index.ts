@@ -105,7 +105,10 @@ export function figureScene(
     // The same thing may be drawn twice, as with `pods` and `zones`.
     let { id } = box;
     while (boxes.has(id)) id += '+';
-    const [x, y, width, height] = [box.x * scale, box.y * scale, box.width * scale, box.height * scale];
+    const x = box.x * scale;
+    const y = box.y * scale;
+    const width = box.width * scale;
+    const height = box.height * scale;
     const marks = box.marks.map((mark) => placed(widened(mark), box, scale));
     boxes.set(id, { ...box, id, x, y, width, height, marks });
   }
@@ -128,15 +131,13 @@ export function figureScene(
       all.some(({ isAbsent }) => isAbsent) &&
       [...places.keys()].every(({ objects }) => objects.every(({ kind }) => /^(Namespace|Node)$/.test(kind))),
     isDivided: branches.size > 1 && sight.received.size > 1,
-    ...{
-      width: size.width,
-      height: height + foot,
-      plan,
-      boxes: [...boxes.values()],
-      wires: [],
-      queries: sheet.questions.queries,
-      ways,
-    },
+    width: size.width,
+    height: height + foot,
+    plan,
+    boxes: [...boxes.values()],
+    wires: [],
+    queries: sheet.questions.queries,
+    ways,
     // Of two cards that hold a pod, requests go to the one that has a pipe. Failing that, they go to its workload.
     cardOfPod: Object.fromEntries([...pods, ...owned, ...piped, [FAILED_CALL, FAILED_CALL]]),
     empty: sight.parts.filter(

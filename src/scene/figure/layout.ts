@@ -24,7 +24,8 @@ export interface Paper {
   readonly height?: number;
 }
 
-const [STRIP_GAP, FRAME_PADDING] = [24, 16];
+const STRIP_GAP = 24;
+const FRAME_PADDING = 16;
 /** Cards are squeezed no further. The player scales or scrolls a picture that is then still too high. */
 const LEAST_STRETCH = 0.6;
 
@@ -52,10 +53,13 @@ export function layoutOf(
     entries: joins.flatMap(([, to, by]) => (tier.includes(to) ? by : [])),
   }));
   const lanes = new Set(joins.flatMap(([from, to]) => (tierOf(to) > tierOf(from) + 1 ? tierOf(from) : []))).size;
-  const [margin, padding, inner] = [(paper.width < 500 ? 10 : 19) / scale, PADDING / scale, frame ? FRAME_PADDING : 0];
+  const margin = (paper.width < 500 ? 10 : 19) / scale;
+  const padding = PADDING / scale;
+  const inner = frame ? FRAME_PADDING : 0;
   const width = paper.width / scale - 2 * margin;
   const room = { x: margin + inner, width: width - 2 * inner, lanes, scale };
-  const [top, below] = [padding + (frame ? frame.need[3] + 8 : 0), inner + (frame?.need[4] ?? 0)];
+  const top = padding + (frame ? frame.need[3] + 8 : 0);
+  const below = inner + (frame?.need[4] ?? 0);
   const stripHeight = ({ name, need }: Member): number =>
     isStrip(name) ? Math.max(need[width < 700 ? 2 : 3], heightOfPart(name, false, false) / scale) : need[3];
   const heightAt = (stretch: number): number =>
@@ -73,7 +77,8 @@ export function layoutOf(
       paper,
       scale,
     );
-  const [first, last] = [held[0] as Cell, held.at(-1) as Cell];
+  const first = held[0] as Cell;
+  const last = held.at(-1) as Cell;
   const cells = grid.cells.map((cell) => {
     const down = cell.band < first.band ? padding : cell.band > last.band ? top + below : top;
     return { ...cell, area: { ...cell.area, y: cell.area.y + down } };
@@ -121,7 +126,8 @@ function cellsIn({ frame, need }: Member, cells: readonly Cell[], width: number)
   const holds = (member: Member): boolean => frame?.around(member) === true;
   const has = cells.map(({ members }) => members.some(holds));
   const held = cells.slice(has.indexOf(true), has.lastIndexOf(true) + 1);
-  const [first, last] = [held[0], held.at(-1)];
+  const first = held[0];
+  const last = held.at(-1);
   if (!first || !last || !held.every(({ members }) => members.every(holds))) return undefined;
   if (held.length === cells.length) return held;
   const fits = first.isAlone

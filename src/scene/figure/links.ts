@@ -101,7 +101,8 @@ const passesOn = (object?: KubernetesObject): boolean =>
 /** Whether the requests of these users pass a card, or end there. */
 function reaches(context: FigureContext, users: UsersView, card: Card): boolean {
   const { state, apps } = context.sheet;
-  const [service, [object]] = [calledService(users), card.objects];
+  const service = calledService(users);
+  const [object] = card.objects;
   if (passesOn(object) && object?.kind !== 'Service') return users.service === undefined;
   if (
     card.id === service ||
@@ -204,7 +205,8 @@ function linkOf(context: FigureContext, from: Card, to: Card): Link | undefined 
 function relationOf(context: FigureContext, from: Card, to: Card): Link['relation'] {
   if (to.id === 'etcd') return 'writes';
   if (to.id === 'apiserver' && isComponent(from.id)) return 'watches';
-  const [[one], [other]] = [from.objects, to.objects];
+  const [one] = from.objects;
+  const [other] = to.objects;
   if (to.id === 'apiserver' && one?.kind === 'ReplicaSet' && (one as ReplicaSet).status?.conditions?.length)
     return refusalOf(context.sheet.apps.of(from.id)) && 'refused';
   // An arrow to a node means the pods on it, and a label would seem to be about the node.

@@ -12,8 +12,11 @@ import { WORDS } from './text.ts';
 
 export function addFrame(context: FigureContext, namespace: KubernetesObject | undefined, area: Rect): void {
   const name = context.namespace;
-  const [id, details] = [keyOf('Namespace', '', name), namespace ? detailsOf(context, namespace) : [[WORDS.notThere]]];
-  const [x, y, room] = [area.x + 48, area.y + 26, area.width - 60];
+  const id = keyOf('Namespace', '', name);
+  const details = namespace ? detailsOf(context, namespace) : [[WORDS.notThere]];
+  const x = area.x + 48;
+  const y = area.y + 26;
+  const room = area.width - 60;
   const drawing = [
     box(area, { radius: 20, stroke: WIRE, strokeWidth: 2, isDashed: true }),
     glyph(point(x - 21, y), GLYPHS.folder, 23, SOFT),

@@ -27,7 +27,8 @@ export function addNote({ sheet }: FigureContext, { id, note }: Card, area: Rect
   const card = sheet.boxes.findLast((one) => one.id === id) ?? area;
   const room = side ? NOTE_WIDTH : area.width;
   const measured = lettering(point(0, 0), note.says, room);
-  const [half, height] = [boundsOf(measured).width / 2 + 12, 12 + LINE * measured.length];
+  const half = boundsOf(measured).width / 2 + 12;
+  const height = 12 + LINE * measured.length;
   const [x, y] =
     side === 'beside'
       ? [right(card) + 13 + half, centre(card).y - height / 2]

@@ -207,7 +207,8 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
   // An ExternalName is only an alias in DNS, and never has endpoints.
   const { type, externalName = '' } = (service as Service).spec ?? {};
   const isEmpty = length === 0 && type !== 'ExternalName';
-  const [weight, count] = [weightNote(context, (key) => key === id), WORDS.endpoints(length)];
+  const weight = weightNote(context, (key) => key === id);
+  const count = WORDS.endpoints(length);
   const usual = type === 'ExternalName' ? [externalName, type] : [count];
   const notes = weight === undefined ? usual : !isEmpty ? [weight] : [`${weight}, ${count}`, count];
   const isRouted = sheet.state.users.some(
@@ -221,7 +222,8 @@ function serviceCard(context: FigureContext, service: KubernetesObject, id: stri
   const details = detailsOf(context, service);
   /** Where it is wide or low, kind and name share a line. */
   const faceIn = ({ width, height }: Pick<Rect, 'width' | 'height'>, { x, y }: Point) => {
-    const [room, row] = [width - 16, (i: number): Point => point(x, y + 20 + i * LINE)];
+    const room = width - 16;
+    const row = (i: number): Point => point(x, y + 20 + i * LINE);
     const own = nameLines(row(1), name, room, { align: 'middle' });
     const isFlat = width >= Math.max(300, widthFor([`Service ${name}`])) || height < 15 + LINE * (2 + own.length);
     const rows = isFlat ? 1 : 1 + own.length;

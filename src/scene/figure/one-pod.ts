@@ -78,7 +78,8 @@ function probeCard({ sheet }: FigureContext, id: string, type: ProbeType, spec: 
   const name = TEXT.probe.names[type];
   const draw = (area: Rect): void => {
     const { x, y, width, height } = area;
-    const [middle, indent] = [centre(area).y, 108];
+    const middle = centre(area).y;
+    const indent = 108;
     const heading = (level: number): Drawing => title([], name)(point(x, level), indent - 4);
     const atEnd = { width: width - indent, colour: SOFT, align: 'end' } as const;
     const drawing =
@@ -99,7 +100,8 @@ function probeCard({ sheet }: FigureContext, id: string, type: ProbeType, spec: 
 function hearts(results: readonly boolean[], from: number, to: number, y: number): Drawing {
   const pitch = (to - from) / PROBE_HISTORY;
   return Array.from({ length: PROBE_HISTORY }, (_, i) => {
-    const [at, result] = [point(from + (i + 0.5) * pitch, y), results[i]];
+    const at = point(from + (i + 0.5) * pitch, y);
+    const result = results[i];
     return result === undefined ? disc(at, 4, { fill: TRACK }) : heart(at, result, Math.min(0.85, pitch / 36));
   });
 }

@@ -43,7 +43,8 @@ export function pictureScene(picture: Picture, state: ClusterState, focus: Focus
       ),
     ]);
     const { bands = [[0, sheet.height]] } = framing;
-    const [top, end] = [(bands[0]?.[0] ?? 0) - 4, (bands.at(-1)?.[1] ?? 0) + 4];
+    const top = (bands[0]?.[0] ?? 0) - 4;
+    const end = (bands.at(-1)?.[1] ?? 0) + 4;
     const raised = <T extends Point>(at: T): T => {
       const gaps = bands.map(([from], i) =>
         i > 0 && from <= at.y + GAP / 2 ? from - (bands[i - 1] as Span)[1] - GAP : 0,
@@ -61,13 +62,17 @@ export function pictureScene(picture: Picture, state: ClusterState, focus: Focus
       points: one.points.map(raised),
     });
     return {
-      ...{ ...scene, height: raised(point(0, end)).y + (counter ? COUNTER_HEIGHT : 0), wires: wires.map(along) },
+      ...scene,
+      height: raised(point(0, end)).y + (counter ? COUNTER_HEIGHT : 0),
+      wires: wires.map(along),
       boxes: boxes.map(({ arrival, ...one }) => ({
         ...raised(one),
         ...(arrival && { arrival: { ...arrival, via: arrival.via.map(raised) } }),
       })),
       live: live && { ...live, beads: live.beads.map(along) },
-      ...{ situation: sheet.situation, used, lack: sheet.lack },
+      situation: sheet.situation,
+      used,
+      lack: sheet.lack,
     };
   });
 }

@@ -21,14 +21,16 @@ export function addRoutes(sheet: Sheet, routes: readonly Route[], hasCalls: bool
   )) {
     const { from, to, shape, colour, isFailing, isDead, share } = route;
     const points = thinned(route.isBackward ? route.points.toReversed() : route.points);
-    const [id, way] = [`${from.id}>${to.id}`, pathOf(points)];
+    const id = `${from.id}>${to.id}`;
+    const way = pathOf(points);
     const before = (distance: number): Point => pointAt(way, 1 - distance / way.length);
     const upTo = (distance: number): Point[] => [...points.slice(0, -1), before(distance)];
     const stroke = isDead ? pipeColour(BAD) : hasCalls ? colour : mix(colour, (share ?? 1) < 0.2 ? 90 : 60, CANVAS);
     const strokeWidth = Math.max(isFailing ? 8 : 0, Math.round(3 + (hasCalls ? 7 : 19) * (share ?? 1)));
     // Between apps, only an arrowhead says who calls whom.
     const hasHead = hasCalls && !isFailing;
-    const [base, tip] = [before(16), before(4)];
+    const base = before(16);
+    const tip = before(4);
     const barb = (side: number): Point => shifted(base, side * (tip.y - base.y), side * (base.x - tip.x));
     if (shape === 'pipe')
       sheet.lines(share === undefined ? id : `share/${id}`, [

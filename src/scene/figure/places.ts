@@ -29,7 +29,8 @@ export function fitted(context: FigureContext, cell: Cell): Fitted {
   const few = (some: readonly Card[], most: number): readonly Card[] => {
     if (some.length <= most || most === 1 || name === 'probes') return some.slice(0, most);
     const rest = some.slice(most - 1);
-    const [label, objects] = [WORDS.more(rest.length), rest.flatMap((card) => card.objects)];
+    const label = WORDS.more(rest.length);
+    const objects = rest.flatMap((card) => card.objects);
     return [...some.slice(0, most - 1), plainCard(context, `${name}/more`, objects, { name: label, label })];
   };
   const across = Math.max(countOf(cell), Math.floor(area.width / 190));

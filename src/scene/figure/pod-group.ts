@@ -29,7 +29,8 @@ import { gaugeBar } from './gauges.ts';
 import { addRefused, type Refusal } from './refusals.ts';
 import { WORDS } from './text.ts';
 
-const [NAME_WIDTH, LEAST_ASIDE] = [98, 120];
+const NAME_WIDTH = 98;
+const LEAST_ASIDE = 120;
 
 /** The pods of a StatefulSet have short names, which matter. */
 const areNumbered = (pods: readonly Pod[]): boolean =>
@@ -207,7 +208,8 @@ function addPods(
   const shown = fewOf(pods, cells.places.length, (pod) => podTile(context, pod).state !== 'ready');
   for (const [i, at] of cells.places.entries()) {
     const pod = shown[i] as Pod;
-    const [key, { size }] = [keyIn(pod), cells];
+    const key = keyIn(pod);
+    const { size } = cells;
     const style = { width: each - 4, colour: SOFT, isName: true };
     const name = isNamed && words(shifted(at, 0, size / 2 + 15), shortPodName(key), style);
     sheet.add(key, [tintedTile(at, size, podTile(context, pod)), name], {

@@ -97,7 +97,8 @@ const ownPods = (context: FigureContext): Pod[] =>
 /** There are none in a cluster without zones. */
 export function zoneCards(context: FigureContext): Card[] {
   const { sheet } = context;
-  const [own, workers] = [ownPods(context), workersOf(sheet)];
+  const own = ownPods(context);
+  const workers = workersOf(sheet);
   const zones = [...new Set(workers.flatMap((node) => zoneOf(sheet, node) ?? []))].sort();
   const cards = zones.map((zone) => {
     const nodes = workers.filter((node) => zoneOf(sheet, node) === zone);

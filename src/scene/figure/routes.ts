@@ -58,11 +58,13 @@ export function routesOf(
 
   // It is worked out from left to right. A line that runs down has its axes exchanged.
   const pointsOf = (link: Link): Point[] => {
-    const [source, target] = [placeOf(link.from), placeOf(link.to)];
+    const source = placeOf(link.from);
+    const target = placeOf(link.to);
     const isDown = source.cell.band !== target.cell.band;
     const turn = ({ x, y }: Point): Point => (isDown ? point(y, x) : point(x, y));
     const turned = (area: Rect): Rect => (isDown ? rect(area.y, area.x, area.height, area.width) : area);
-    const [from, to] = [turned(coreOf(link.from)), turned(coreOf(link.to))];
+    const from = turned(coreOf(link.from));
+    const to = turned(coreOf(link.to));
     const sign = to.x < from.x ? -1 : 1;
     const air = link.from.id !== 'users' ? 0 : 14 + (isDown ? Math.min(52, bottom(source.area) - right(from)) : 0);
     const start = point(sign > 0 ? right(from) + air : from.x, centre(from).y + portOf(link, 'from', from.height));
@@ -82,7 +84,8 @@ export function routesOf(
       const straight = hasCalls || (link.shape === 'arrow' && !link.isBackward) ? STRAIGHT : 0;
       return [start, ...curve(clear, point(tip.x - sign * straight, tip.y)), tip].map(turn);
     }
-    const [before, after] = [turned(source.cell.area), turned(target.cell.area)];
+    const before = turned(source.cell.area);
+    const after = turned(target.cell.area);
     const senders = new Set(links.flatMap((one) => (tierOf(one.to) === tierOf(link.to) ? one.from : [])));
     const aside = target.isQueued ? 10 * Math.min(2, [...senders].indexOf(link.from)) : 0;
     const near = after.x - 30 + aside;
@@ -93,7 +96,8 @@ export function routesOf(
     const later = branches.filter((one) => placeOf(one.to).area.y > target.area.y).length;
     const inward = later && later * Math.min(19, 24 / (branches.length - 1));
     const into = isDown ? after.y + GUTTER - 36 - aside + inward : to.y - BUS + 8;
-    const [leaves, arrives] = [centre(from).x, centre(to).x + portOf(link, 'to', to.width)];
+    const leaves = centre(from).x;
+    const arrives = centre(to).x + portOf(link, 'to', to.width);
     const head = source.isQueued
       ? [point(leaves, isDown ? bottom(from) : from.y), point(leaves, out), point(far, out)]
       : [start, point(far, start.y)];

@@ -30,7 +30,8 @@ function oriented({ parts, joins }: Plan): Join[] {
 
 /** Without those that close a circle, and those that only repeat a longer way, such as from the users past a Service. */
 export function drawnJoins(plan: Plan): Join[] {
-  const [{ parts }, joins] = [plan, oriented(plan)];
+  const { parts } = plan;
+  const joins = oriented(plan);
   // Requests go between the pods of workloads, where those are shown.
   const hasItsPods = (part: number): boolean =>
     WORKLOAD.test(parts[part] ?? '') &&

@@ -185,7 +185,8 @@ const fullName = ({ metadata }: KubernetesObject): string => `${metadata.namespa
  * several namespaces, the oldest keeps it.
  */
 function coloursFor(workloads: readonly KubernetesObject[]): Map<string, Colour> {
-  const [colours, taken] = [new Map<string, Colour>(), new Set<number>()];
+  const colours = new Map<string, Colour>();
+  const taken = new Set<number>();
   const oldest = new Map(workloads.toReversed().map((one) => [one.metadata.name, one]));
   const isUsual = (one: KubernetesObject): boolean =>
     usualPlace(one.metadata.name) >= 0 && oldest.get(one.metadata.name) === one;

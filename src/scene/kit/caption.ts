@@ -21,7 +21,10 @@ export const captionOfScene = ({ situation }: Scene): Caption | undefined =>
     lines: [{ text: situation.lead, isBold: true }, { text: situation.rest }].filter(({ text }) => text !== ''),
   };
 
-const [PAD, NOTE, INDENT, LEADING] = [12, 20, 33, 1.4];
+const PAD = 12;
+const NOTE = 20;
+const INDENT = 33;
+const LEADING = 1.4;
 
 /** The band is as high as its text. With a `height` the type gets smaller until the text fits. */
 export function captionScene({ lines, note }: Caption, width: number, height?: number): Scene {

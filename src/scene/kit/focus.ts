@@ -105,7 +105,8 @@ export type Step = Pick<Beat, 'actors' | 'parts' | 'controllers' | 'objects' | '
 
 /** The ids of the boxes that may stand for a process, the closest first. A view draws some of them. */
 export function boxesFor(address: string): readonly string[] {
-  const [component, host] = [componentOf(address), hostOf(address)];
+  const component = componentOf(address);
+  const host = hostOf(address);
   if (programAt(address) !== undefined) return [address];
   switch (component) {
     case 'kubectl':

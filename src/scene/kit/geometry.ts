@@ -85,7 +85,8 @@ export function distanceTo(points: readonly Point[], at: Point): number {
   let least = Number.POSITIVE_INFINITY;
   for (const [i, to] of points.entries()) {
     const from = points[i - 1] ?? to;
-    const [width, height] = [to.x - from.x, to.y - from.y];
+    const width = to.x - from.x;
+    const height = to.y - from.y;
     const square = width * width + height * height;
     const share = square === 0 ? 0 : ((at.x - from.x) * width + (at.y - from.y) * height) / square;
     const along = Math.min(1, Math.max(0, share));

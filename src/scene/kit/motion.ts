@@ -66,7 +66,12 @@ export const beadMarks = (bead: Bead): Mark =>
     : disc(bead, bead.radius, { fill: bead.colour, stroke: ON_APP, strokeWidth: 1.3 });
 
 const disc = ({ x, y }: Point, r: number, paint: Paint): Mark & { type: 'rect' } => ({
-  ...{ type: 'rect', x: x - r, y: y - r, width: 2 * r, height: 2 * r, radius: r },
+  type: 'rect',
+  x: x - r,
+  y: y - r,
+  width: 2 * r,
+  height: 2 * r,
+  radius: r,
   ...paint,
 });
 

@@ -15,7 +15,9 @@ export const timeLeftText = (ms: number): string => TEXT.seconds(Math.ceil(ms / 
 export const cpuText = (millis: number): string =>
   millis % 1000 === 0 ? `${millis / 1000}` : `${Math.round(millis)}m`;
 
-const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
+const KIB = 2 ** 10;
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
 
 /** As a manifest writes it: `96Mi`, `1.5Gi`. */
 export function memoryText(bytes: number): string {

@@ -22,7 +22,8 @@ const productWordOf = (server: KubernetesObject): string =>
 
 /** A name such as `main`, or that of the release, alone says nothing. The Prometheus operator puts the kind before it. */
 export function nameOfServer(server: KubernetesObject): string {
-  const [{ name }, product] = [server.metadata, productWordOf(server)];
+  const { name } = server.metadata;
+  const product = productWordOf(server);
   if (name.includes(product)) return name;
   if (server.apiVersion.startsWith('monitoring.coreos.com/')) return `${product}-${name}`;
   return name === releaseOf(server.metadata) ? `${name}-${product}` : name;

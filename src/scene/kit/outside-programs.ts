@@ -17,13 +17,19 @@ export function programBoxes(addresses: readonly string[], roles: Roles, area: R
   const shown = area.width < 60 ? [] : all.slice(-Math.max(1, Math.floor(area.width / LEAST_WIDTH))).sort();
   const cells = columns({ ...area, width: Math.min(area.width, shown.length * MOST_WIDTH) }, shown.length, 8);
   return shown.map((address, i) => {
-    const [cell, name, isActive] = [cells[i] as Rect, programAt(address) ?? '', roles.acts(address)];
+    const cell = cells[i] as Rect;
+    const name = programAt(address) ?? '';
+    const isActive = roles.acts(address);
     const words = [
       optional(1, icon('controller-manager', INK)),
       text(name, { size: 13, colour: INK, isBold: true, isName: true }),
     ];
     return {
-      ...{ id: address, layer: 'card', ...cell, isActive, label: TEXT.you.program({ name }) },
+      id: address,
+      layer: 'card',
+      ...cell,
+      isActive,
+      label: TEXT.you.program({ name }),
       marks: [
         ground(cell, 8, isActive ? acting(CARD, INK) : CARD),
         ...centred(6, cell.width - 6, cell.height / 2, words),

@@ -36,7 +36,8 @@ function newSentence(beat: Beat): Sentence {
   const { lead, rest } = beatText(beat.fact);
   const drawn = (addresses: readonly string[]): string[] =>
     addresses.map(componentOf).filter((component) => NUMBERED.split(' ').includes(component));
-  const [actors, all] = [drawn(beat.actors), drawn([...beat.actors, ...beat.parts])];
+  const actors = drawn(beat.actors);
+  const all = drawn([...beat.actors, ...beat.parts]);
   const namedIn = (text: string): string | undefined =>
     all
       .map((component) => ({ component, at: text.toLowerCase().indexOf(componentName(component).toLowerCase()) }))

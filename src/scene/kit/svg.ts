@@ -31,7 +31,8 @@ export interface SvgOptions {
  */
 export function sceneToSvg(scene: Scene, options: SvgOptions): string {
   const { title, description, palette, darkPalette, fontFaces = '', isTransparent } = options;
-  const [width, height] = [Math.ceil(scene.width), Math.ceil(scene.height)];
+  const width = Math.ceil(scene.width);
+  const height = Math.ceil(scene.height);
   const darkClasses = new Map<string, string>();
 
   const painted = (name: string, colour: Colour): Attributes => {
@@ -66,8 +67,14 @@ export function sceneToSvg(scene: Scene, options: SvgOptions): string {
   const dark = [...darkClasses].map(([rule, name]) => `.${name}{${rule}}`).join('');
   const style = `${fontFaces}${TYPE}${dark && `@media (prefers-color-scheme:dark){${dark}}`}`;
   const root = {
-    ...{ xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}` },
-    ...{ role: 'img', class: 'orrery', fontFamily: palette.font, textRendering: 'geometricPrecision' },
+    xmlns: 'http://www.w3.org/2000/svg',
+    width,
+    height,
+    viewBox: `0 0 ${width} ${height}`,
+    role: 'img',
+    class: 'orrery',
+    fontFamily: palette.font,
+    textRendering: 'geometricPrecision',
     'xml:space': 'preserve',
   };
   const head = [

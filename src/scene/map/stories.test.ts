@@ -77,7 +77,9 @@ describe('the sentence and the picture agree', () => {
 describe('a story ends with', () => {
   const app = (behaves: AppPlan['behaves'], replicas = 1): AppPlan => ({ kind: 'Deployment', replicas, behaves });
   const PLAN: StoryPlan = {
-    ...{ workers: 3, hasUsers: false, does: 'apply' },
+    workers: 3,
+    hasUsers: false,
+    does: 'apply',
     apps: [app('works'), app('calls')],
     next: { replicas: 0, behaves: 'slow' },
   };

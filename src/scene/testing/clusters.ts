@@ -37,7 +37,8 @@ export function manifestsOf(app: AppSpec): object[] {
     image = 'nginx:1.27',
     service = 'NodePort',
   } = app;
-  const [metadata, labels] = [{ name, namespace }, { app: name }];
+  const metadata = { name, namespace };
+  const labels = { app: name };
   const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image }] } };
   const spec = { ...(kind !== 'DaemonSet' && { replicas }), selector: { matchLabels: labels }, template };
   return [

@@ -23,7 +23,8 @@ const wire = (...points: [number, number][]): Wire => ({
   points: points.map(([x, y]) => point(x, y)),
 });
 const flaws = (boxes: Box[], wires: Wire[] = []) => flawsOf({ width: 300, height: 100, boxes, wires }).join(' ');
-const [one, two] = [box('one', 0), box('two', 200)];
+const one = box('one', 0);
+const two = box('two', 200);
 
 it('a sound scene has no flaws', () => expect(flaws([one, two], [wire([80, 10], [200, 10])])).toBe(''));
 

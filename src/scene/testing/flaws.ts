@@ -75,7 +75,8 @@ function* wireFlaws({ boxes, wires }: Scene, texts: readonly Text[]): Generator<
     if (!touches(byId.get(to), points.at(-1))) yield `The wire ${id} does not end at ${to}.`;
     for (const [i, end] of points.slice(1).entries()) {
       const start = points[i] as Point;
-      const [width, height] = [Math.abs(end.x - start.x), Math.abs(end.y - start.y)];
+      const width = Math.abs(end.x - start.x);
+      const height = Math.abs(end.y - start.y);
       if (!(Math.min(width, height) < 0.01)) yield `The wire ${id} has a slanted piece.`;
       const piece = inset(rect(Math.min(start.x, end.x), Math.min(start.y, end.y), width, height), -1);
       for (const text of texts) if (overlap(piece, text)) yield `The wire ${id} runs through "${text.text}".`;

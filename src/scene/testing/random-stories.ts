@@ -28,7 +28,8 @@ const NAMES = ['web', 'api', 'db'];
 /** The apps are called web, api and db, and each has a Service. */
 export function manifestOf(apps: readonly AppPlan[], ...more: readonly object[]): string {
   const objects = apps.flatMap(({ kind, replicas, behaves }, i) => {
-    const [metadata, labels] = [{ name: NAMES[i] }, { app: NAMES[i] }];
+    const metadata = { name: NAMES[i] };
+    const labels = { app: NAMES[i] };
     const template = { metadata: { labels }, spec: { containers: [{ name: 'main', ...CONTAINERS[behaves] }] } };
     return [
       { apiVersion: 'apps/v1', kind, metadata, spec: { replicas, selector: { matchLabels: labels }, template } },

@@ -52,7 +52,9 @@ const register = (send: Awaited<ReturnType<typeof start>>['send'], { url = '', c
     metadata: { name: 'own' },
     webhooks: [
       {
-        ...{ name: 'own.example.com', sideEffects: 'None', admissionReviewVersions: ['v1'] },
+        name: 'own.example.com',
+        sideEffects: 'None',
+        admissionReviewVersions: ['v1'],
         clientConfig: { url, caBundle },
         rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
       },
@@ -133,7 +135,8 @@ describe.each(Object.entries(CLUSTERS))('a controller that connects to the clust
 });
 
 it('sends no review to a webhook that another authority vouches for, or without TLS', async () => {
-  const [webhook, other] = [await startWebhook(), await newCredentials()];
+  const webhook = await startWebhook();
+  const other = await newCredentials();
   const call = { is: 'webhook', server: 'apiserver@a', call: 1, review: '{}', timeoutMs: 20_000, ...webhook } as const;
   expect((await callLocalWebhook({ ...call, caBundle: btoa(other.ca) })).text).toContain(
     'failed to verify certificate',

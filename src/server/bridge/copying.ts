@@ -33,7 +33,8 @@ function unpack(archive: Buffer): string {
     const field = (from: number, length: number): string =>
       archive.toString('utf8', at + from, at + from + length).split('\0')[0] ?? '';
     const name = longName ?? [field(345, 155), field(0, 100)].filter(Boolean).join('/');
-    const [type, size] = [field(156, 1), Number.parseInt(field(124, 12), 8)];
+    const type = field(156, 1);
+    const size = Number.parseInt(field(124, 12), 8);
     const content = archive.subarray(at + BLOCK, at + BLOCK + size);
     if (content.length !== size) throw new Refusal(400, 'tar: this is no whole archive');
     if (!isUtf8(content) || !'05x'.includes(type) || name.includes('\n'))

@@ -56,7 +56,9 @@ export function runHeadless(cluster: SimulatedCluster, board: Switchboard, speed
   let webhooks = 0;
   const ticker = new Ticker(clock, () => {
     if (isStopped) return undefined;
-    const [now, before, open] = [clock.now(), cluster.now, webhooks];
+    const now = clock.now();
+    const before = cluster.now;
+    const open = webhooks;
     behindMs = Math.min(behindMs + (now - lastAt) * (webhooks > 0 ? 1 : speed), MOST_BEHIND_MS);
     lastAt = now;
     cluster.advanceTo(before + Math.max(0, behindMs), () => webhooks > open || clock.now() > now + BUDGET_MS);

@@ -28,7 +28,11 @@ async function post({ url, caBundle, review, timeoutMs }: WebhookCall): Promise<
   if (address === undefined) throw new Error(`Orrery calls only https://127.0.0.1, [::1] and localhost, not ${url}`);
   if (!caBundle) throw new Error('tls: failed to verify certificate: the webhook has no caBundle');
   const sent = request({
-    ...{ method: 'POST', host: address, port, path: pathname + search, agent: false },
+    method: 'POST',
+    host: address,
+    port,
+    path: pathname + search,
+    agent: false,
     ca: Buffer.from(caBundle, 'base64'),
     checkServerIdentity: (_, certificate) => checkServerIdentity(hostname.replace(/[[\]]/g, ''), certificate),
     headers: { 'content-type': 'application/json', accept: 'application/json', 'user-agent': WEBHOOK_AGENT },

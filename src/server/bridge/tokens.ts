@@ -15,7 +15,8 @@ export class TokenSigner {
   private readonly key = randomBytes(32);
 
   isOwn(token: string): boolean {
-    const [given, own] = [Buffer.from(token), Buffer.from(this.sign(token))];
+    const given = Buffer.from(token);
+    const own = Buffer.from(this.sign(token));
     return given.length === own.length && timingSafeEqual(given, own);
   }
 

@@ -27,7 +27,8 @@ export async function run({
   await loadFigures();
   const views = await loadAllViews();
   const progress = new Progress(limits);
-  let [mistakes, checked] = [0, 0];
+  let mistakes = 0;
+  let checked = 0;
   const report = (path: string, findings: readonly Finding[]): void => {
     if (findings.length > 0) progress.clear();
     for (const finding of findings) console[finding.level === 'note' ? 'log' : 'error'](reportOf(path, finding));

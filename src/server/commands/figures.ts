@@ -84,7 +84,8 @@ export async function run({ files: [site = ''], source, script, ...limits }: Fig
   const progress = new Progress(limits);
   const pages = new Map<string, string>();
   const scripts: Record<string, string> = {};
-  let [count, needsCopy] = [0, false];
+  let count = 0;
+  let needsCopy = false;
   for (const path of filesIn(site, /\.html?$/i)) {
     const html = textWithFigures(path, report);
     const { blocks, hasScript, hasElement } = readPage(html);

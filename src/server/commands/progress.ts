@@ -7,7 +7,8 @@ export interface LimitArguments {
 }
 
 /** A terminal has one line that changes. A log gets a new line each time, and so gets fewer. */
-const [TERMINAL_MS, LOG_MS] = [500, 3_000];
+const TERMINAL_MS = 500;
+const LOG_MS = 3_000;
 
 export class Progress {
   readonly #limit: number | undefined;

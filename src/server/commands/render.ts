@@ -102,7 +102,8 @@ function checkOut({ out, check, view }: RenderArguments): void {
 }
 
 /** The smallest and the largest width or height. */
-const [LEAST, MOST] = [200, 8000];
+const LEAST = 200;
+const MOST = 8000;
 
 function wantedOf({ layers, view = layers === undefined ? undefined : 'map', step, size }: RenderArguments): Wanted {
   if (layers !== undefined && parseLayers(layers) === undefined)

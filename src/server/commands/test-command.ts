@@ -11,7 +11,8 @@ export interface Printed {
 
 /** Runs a command in this process, and returns what it prints. */
 export async function printedBy(command: () => number | Promise<number>): Promise<Printed> {
-  let [out, err] = ['', ''];
+  let out = '';
+  let err = '';
   const spies = [
     vi.spyOn(console, 'log').mockImplementation((line) => (out += `${line}\n`)),
     vi.spyOn(console, 'error').mockImplementation((line) => (err += `${line}\n`)),

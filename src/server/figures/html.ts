@@ -41,7 +41,8 @@ function blockOf(element: Html.Element): HtmlBlock | undefined {
     return { from, to, line: (code.sourceCodeLocation?.startTag?.endLine ?? 1) + blank - 1, text: withoutIndent(text) };
   };
   if (element.tagName === 'kube-orrery') {
-    const [file, text] = [attribute(element, 'figure'), textOf(element)];
+    const file = attribute(element, 'figure');
+    const text = textOf(element);
     const isOther = ['data-figure', 'scenario', 'lesson', 'run'].some((name) => attribute(element, name) !== undefined);
     if (isOther || (file === undefined && (!/^\s*[a-z]+:/m.test(text) || /^\s*stops:/m.test(text)))) return undefined;
     return {
@@ -61,7 +62,8 @@ function blockOf(element: Html.Element): HtmlBlock | undefined {
 
 function lessonOf(element: Html.Element): HtmlPage['lessons'] {
   if (element.tagName !== 'kube-orrery') return [];
-  const [file, text] = [attribute(element, 'lesson'), textOf(element)];
+  const file = attribute(element, 'lesson');
+  const text = textOf(element);
   const line = element.sourceCodeLocation?.startTag?.endLine ?? 1;
   if (file !== undefined) return file.includes('.') && !file.includes('//') ? [{ line, text: '', file }] : [];
   const blank = /^\s*\n/.exec(text)?.[0].split('\n').length ?? 1;

@@ -36,7 +36,8 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
     const room = Math.min(MOST_RUNNING - holder.childElementCount, MOST_RUNNING / 4);
     const starting = room > 0 ? fresh.sort((one, other) => one.sentAt - other.sentAt).slice(-room) : [];
     const first = Math.min(...starting.map(({ sentAt }) => sentAt));
-    const [now, starts] = [performance.now(), nextStarts.current];
+    const now = performance.now();
+    const starts = nextStarts.current;
     for (const [place, at] of starts) if (at < now) starts.delete(place);
     for (const bead of starting) {
       const place = JSON.stringify(bead.points[0]);

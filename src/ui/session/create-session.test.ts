@@ -61,15 +61,18 @@ describe('two sessions in one page', () => {
   it('do not share the state of a feature', () => {
     const start = vi.fn();
     const stateOf = perSession(() => ({ count: 0 }), start);
-    const [one, two] = [createTestSession(), createTestSession()];
+    const one = createTestSession();
+    const two = createTestSession();
     stateOf(one).count++;
     expect([stateOf(one).count, stateOf(two).count]).toEqual([1, 0]);
     expect(start).toHaveBeenCalledTimes(2);
   });
 
   it('both follow the preferences, until one is closed', () => {
-    const [one, two] = [createTestSession(), createTestSession()];
-    const [ofOne, ofTwo] = [vi.fn(), vi.fn()];
+    const one = createTestSession();
+    const two = createTestSession();
+    const ofOne = vi.fn();
+    const ofTwo = vi.fn();
     one.story.subscribe(ofOne);
     two.story.subscribe(ofTwo);
     preferences.setState({ pace: 'quick' });

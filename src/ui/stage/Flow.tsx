@@ -76,7 +76,8 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   const outlined = useStore(session.direction, (direction) => direction.outlined);
   // React Flow derives element ids from it, and a page may have two diagrams.
   const id = useId();
-  const [width, height] = [Math.max(scene.width, size.width / scale), Math.max(scene.height, size.height / scale)];
+  const width = Math.max(scene.width, size.width / scale);
+  const height = Math.max(scene.height, size.height / scale);
   const extent = useMemo(
     (): CoordinateExtent => [
       [0, 0],

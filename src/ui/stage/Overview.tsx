@@ -9,7 +9,8 @@ const colourOf = ({ id, data: { box } }: FlowNode): string =>
   id === 'apiserver' ? 'var(--brand)' : box.layer === 'card' ? 'var(--line-strong)' : 'transparent';
 
 /** On a phone, or in the low room above a panel, a map would hide what it maps. */
-const [LEAST_WIDTH, LEAST_HEIGHT] = [640, 420];
+const LEAST_WIDTH = 640;
+const LEAST_HEIGHT = 420;
 
 /** A small map of the whole scene. It is there only while much of the scene is out of sight. */
 export function Overview({ scene: { width, height } }: { readonly scene: Size }): ReactNode {

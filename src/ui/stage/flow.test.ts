@@ -3,7 +3,12 @@ import type { Box, Wire } from '../../scene/kit/scene.ts';
 import { FlowElements, type Succession } from './flow.ts';
 
 const box = (id: string, more: Partial<Box> = {}): Box => ({
-  ...{ id, layer: 'item', x: 0, y: 0, width: 20, height: 20 },
+  id,
+  layer: 'item',
+  x: 0,
+  y: 0,
+  width: 20,
+  height: 20,
   marks: [{ type: 'path', d: 'M0 0' }],
   ...more,
 });

@@ -124,7 +124,13 @@ export class FlowElements {
       const isAtOnce =
         succession === 'first' || succession === 'swap' || isTravelling || box.isFixed || (isCrowded && jumps(box));
       const element: FlowNode = {
-        ...{ id, type: 'box', position: { x, y }, width, height, measured: { width, height }, handles: HANDLES },
+        id,
+        type: 'box',
+        position: { x, y },
+        width,
+        height,
+        measured: { width, height },
+        handles: HANDLES,
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
         ...(box.connectsFrom !== undefined && { className: 'nopan' }),
@@ -139,7 +145,12 @@ export class FlowElements {
       const { id, from: source, to: target } = wire;
       if (isSame(this.#edges.get(id)?.data?.wire, wire)) return [];
       const element: FlowEdge = {
-        ...{ id, type: 'wire', source, target, zIndex: DEPTHS.wire, data: { wire } },
+        id,
+        type: 'wire',
+        source,
+        target,
+        zIndex: DEPTHS.wire,
+        data: { wire },
         ariaRole: 'presentation',
         domAttributes: { 'aria-hidden': true },
       };

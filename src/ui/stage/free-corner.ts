@@ -29,7 +29,8 @@ export function freeCorner(
     boxes.every((other) =>
       other.marks.every((mark) => {
         if (mark.type !== 'text') return true;
-        const [left, middle] = [other.x + mark.x, other.y + mark.y];
+        const left = other.x + mark.x;
+        const middle = other.y + mark.y;
         const isBeside = left >= x || left + mark.width <= x - (hasWords ? WITH_WORDS : SIZE);
         return isBeside || Math.abs(middle - y - SIZE / 2) >= (SIZE + mark.size) / 2 - 1;
       }),

@@ -26,7 +26,8 @@ export function useRedraw(mirror: Mirror, version: unknown, pace: Pace, redraw: 
   useEffect(() => atOnce.current?.(), [version]);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let [drawnAt, dueAt] = [0, Number.POSITIVE_INFINITY];
+    let drawnAt = 0;
+    let dueAt = Number.POSITIVE_INFINITY;
     let before = mirror.store.getState();
     const plan = (afterMs: number): void => {
       if (drawnAt + afterMs >= dueAt) return;

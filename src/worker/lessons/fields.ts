@@ -52,13 +52,15 @@ const isSameQuantity = (value: unknown, wanted: Scalar): boolean => compared(val
 
 /** `nginx` is `docker.io/library/nginx:latest`. */
 function isSameImage(value: unknown, wanted: Scalar): boolean {
-  const [one, other] = [parseImageReference(String(value)), parseImageReference(String(wanted))];
+  const one = parseImageReference(String(value));
+  const other = parseImageReference(String(wanted));
   return one.ok && other.ok ? one.name === other.name : isSameText(value, wanted);
 }
 
 /** NaN, which fails every comparison, unless both are numbers or quantities. */
 function compared(value: unknown, bound: Scalar): number {
-  const [a, b] = [String(value), String(bound)];
+  const a = String(value);
+  const b = String(bound);
   return [a, b].some((text) => typeof parseQuantity(text) === 'string') ? Number.NaN : compareQuantities(a, b);
 }
 

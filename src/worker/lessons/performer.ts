@@ -27,7 +27,8 @@ export const APART_MS = 1;
 /** Conditions are looked at when an object has changed or kubectl has heard something, and otherwise this often. */
 const LOOK_EVERY_MS = 200;
 /** A look costs more in a larger cluster. So that time stays in proportion, it then waits for more changes. */
-const [FEW_OBJECTS, OBJECTS_PER_CHANGE] = [1_000, 20];
+const FEW_OBJECTS = 1_000;
+const OBJECTS_PER_CHANGE = 20;
 /** Conditions that need a copy of the cluster are tried this often while waiting. */
 const RETRY_MS = 2_000;
 /** A cluster in which something is tried again and again is never quiet. */

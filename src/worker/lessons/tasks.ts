@@ -94,7 +94,8 @@ export function provideFiles(lessonHost: LessonHost, { stop, files, names }: Sto
 function isMissing({ cluster }: LessonHost, name: string, text: string): boolean {
   const present = cluster.laptopFile(name);
   if (present === undefined) return true;
-  const [own, wanted] = [cluster.parse(present), cluster.parse(text)];
+  const own = cluster.parse(present);
+  const wanted = cluster.parse(text);
   if (present.trim() === text.trim() || 'error' in own || 'error' in wanted) return false;
   return wanted.objects.length > 0 && inKeyOrder(own.objects) === inKeyOrder(wanted.objects);
 }

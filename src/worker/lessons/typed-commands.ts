@@ -36,7 +36,8 @@ let lastRead: { readonly shown: string; readonly key: string; readonly commands:
 /** With `isLatest`, only the last command of each terminal. */
 export function commandsSince(cluster: SimulatedCluster, lengths: TerminalLengths, isLatest = false): TypedCommand[] {
   return terminalsOf(cluster).flatMap((id) => {
-    const [shown, history] = [cluster.terminal(id, lengths[id]).text, cluster.commandHistory(id)];
+    const shown = cluster.terminal(id, lengths[id]).text;
+    const history = cluster.commandHistory(id);
     const key = [id, ...history].join('\0');
     if (lastRead?.shown !== shown || lastRead.key !== key)
       lastRead = { shown, key, commands: commandsIn(id, shown, history) };

@@ -171,7 +171,8 @@ function candidatesFor(word: string, all: readonly Estimate[]): Estimate[] {
 function placesOf(cluster: SimulatedCluster, word: string, pairing: Pairing, near: readonly Estimate[]): number[] {
   const kind = kindOf(word);
   const { stream } = pairing.old;
-  const [suffix, firstWord] = [word.slice(-5), Number.parseInt(word, 16)];
+  const suffix = word.slice(-5);
+  const firstWord = Number.parseInt(word, 16);
   const isAt = (place: number): boolean => {
     if (kind === 'name') return stream.hasSuffixAt(place, suffix);
     if (kind === 'uid') return stream.wordAt(place) === firstWord;
@@ -180,9 +181,11 @@ function placesOf(cluster: SimulatedCluster, word: string, pairing: Pairing, nea
       (kind === 'nodePort' ? stream.nodePortAt(place) : stream.clusterIPAt(place, cluster.options.serviceSubnet))
     );
   };
-  const [first, last] = [near[0], near.at(-1)];
+  const first = near[0];
+  const last = near.at(-1);
   if (first === undefined || last === undefined || (kind !== 'name' && isInUse(cluster, word))) return [];
-  const [reach, shift] = [reachOf(word, pairing), pairing.shift ?? 0];
+  const reach = reachOf(word, pairing);
+  const shift = pairing.shift ?? 0;
   const places: number[] = [];
   for (let place = Math.max(0, first.place + shift - reach); place <= last.place + shift + reach; place++)
     if (isAt(place)) places.push(place);

@@ -172,7 +172,8 @@ class Drafter {
     const pause = Math.min(MOST_WAIT_SECONDS, Math.round((at - (this.endedAt ?? at)) / 1000));
     const prepare = pause > 0 ? [{ wait: { seconds: `${pause}..` } }] : undefined;
     let stop: Stop = { name: 'x', prepare, ...withVariables(steps, this.generated, variables) };
-    let [endedAt, wholeEnd] = [at, 0];
+    let endedAt = at;
+    let wholeEnd = 0;
     const isFull = this.stops.length >= MOST_STOPS || JSON.stringify([this.stops, stop]).length > MOST_CHARS;
     if (isFull || !isValid({ stops: [stop] })) return false;
     const played: Played[] = [];

@@ -6,7 +6,8 @@ import { quoted } from '../../model/text/shell-word.ts';
 import type { Command, OtherAct } from './commands-of-run.ts';
 
 /** An interrupted command gets as long as it had, within these limits. */
-const [LEAST_SECONDS, MOST_SECONDS] = [5, 120];
+const LEAST_SECONDS = 5;
+const MOST_SECONDS = 120;
 /** They only concern the terminal's window. */
 const POINTLESS = /^(clear|reset|history|help)$/;
 

@@ -19,7 +19,8 @@ export function uncheckedRepairsOf({ until }: Task, before: SimulatedCluster, so
   )
     return [];
   const repaired = PARTS.flatMap((running): Condition[] => {
-    const [was, is] = [hostsOf(before, running).length, hostsOf(solved, running).length];
+    const was = hostsOf(before, running).length;
+    const is = hostsOf(solved, running).length;
     // The node may be another one for each student, so the processes are counted.
     return is > was ? [{ running, ...(was > 0 && { count: `${is}..` }) }] : [];
   });

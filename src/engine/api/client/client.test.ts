@@ -32,7 +32,8 @@ it('says with the first request of each connection that it opens it', () => {
 
 it('opens another connection after a refusal, but not for one of what was asked before it', () => {
   const { ask, refuse, isDial } = world();
-  const [first, second] = [ask(), ask()];
+  const first = ask();
+  const second = ask();
   refuse(first);
   expect(isDial()).toBe(true);
   refuse(second);

@@ -53,7 +53,8 @@ function validate(errors: Errors, { spec: { controller = '', parameters } }: Ing
 /** `example.com/what`: the program that looks after Ingresses of the class. */
 function validateController(errors: Errors, at: string, controller: string): void {
   const slash = controller.indexOf('/');
-  const [host, path] = [controller.slice(0, Math.max(0, slash)), controller.slice(slash + 1)];
+  const host = controller.slice(0, Math.max(0, slash));
+  const path = controller.slice(slash + 1);
   if (controller === '') required(errors, at);
   else if (host === '' || path === '')
     invalid(errors, at, controller, 'must be a domain-prefixed path (such as "acme.io/foo")');

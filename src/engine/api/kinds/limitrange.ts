@@ -88,7 +88,8 @@ function validateBounds(errors: Errors, at: string, limit: LimitRangeItem): void
       invalid(errors, `${at}.${field}[${name}]`, limit[shown]?.[name], detail);
     }
     validateRatio(errors, `${at}.maxLimitRequestRatio[${name}]`, limit, name);
-    const [amount, request] = [limit.default?.[name], limit.defaultRequest?.[name]];
+    const amount = limit.default?.[name];
+    const request = limit.defaultRequest?.[name];
     if (isPod || !isExact(name) || amount === undefined || request === undefined) continue;
     if (compareQuantities(amount, request) !== 0)
       invalid(
@@ -105,7 +106,8 @@ function validateRatio(errors: Errors, field: string, limit: LimitRangeItem, nam
   const ratio = limit.maxLimitRequestRatio?.[name];
   if (ratio === undefined) return;
   if (compareQuantities(ratio, '1') < 0) invalid(errors, field, ratio, `ratio ${ratio} is less than 1`);
-  const [min, max] = [limit.min?.[name], limit.max?.[name]];
+  const min = limit.min?.[name];
+  const max = limit.max?.[name];
   if (min === undefined || max === undefined) return;
   const widest = Number(quantityNanos(max)) / Number(quantityNanos(min));
   if (Number(quantityNanos(ratio)) / 1e9 > widest)

@@ -31,7 +31,8 @@ export function validateNodeUpdate(errors: Errors, node: Node, old: Node): void 
     validateAmounts(errors, node);
   if (node.status?.addresses !== old.status?.addresses) validateAddresses(errors, node);
   if (node.spec === old.spec) return;
-  const [before, now] = [old.spec.podCIDRs ?? [], node.spec.podCIDRs ?? []];
+  const before = old.spec.podCIDRs ?? [];
+  const now = node.spec.podCIDRs ?? [];
   const changed = before.length === now.length ? before.filter((range, i) => range !== now[i]).length : 1;
   for (let i = 0; i < (before.length > 0 ? changed : 0); i++)
     forbidden(errors, 'spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid');

@@ -68,7 +68,8 @@ function validateList(errors: Errors, field: string, list: Record<string, string
 function warnings({ spec: { hard = {} } }: ResourceQuota, old?: ResourceQuota): string[] {
   if (old !== undefined) return [];
   return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((name) => {
-    const [asked, used] = [`requests.${name}`, `limits.${name}`];
+    const asked = `requests.${name}`;
+    const used = `limits.${name}`;
     const isBare = hard[asked] === undefined && (name === 'cpu' || name === 'memory');
     const request = hard[isBare ? name : asked];
     const limit = hard[used];

@@ -27,12 +27,17 @@ export function askAsProxy(handling: Handling): Result {
     }
     const { method, body, contentType, accept, agent } = request;
     const headers = {
-      ...{ 'user-agent': agent, 'x-forwarded-uri': request.path },
+      'user-agent': agent,
+      'x-forwarded-uri': request.path,
       ...(accept && { accept }),
       ...(contentType && { 'content-type': contentType }),
     };
     const sent = {
-      ...{ method, headers, host: name, port: at, path: `${path ?? '/'}${queryOf(request)}` },
+      method,
+      headers,
+      host: name,
+      port: at,
+      path: `${path ?? '/'}${queryOf(request)}`,
       client: `${state.config.internalIP}:${FIRST_PORT + (state.served % PORTS)}`,
       ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
       ...(scheme === 'https' && { tls: { serverName: name, trusts: 'all' } }),

@@ -34,7 +34,12 @@ function viewBalancer(state: CloudState, balancer: Balancer): BalancerView {
   const { ports, sourceRanges, healthPort, machines } = balancer.spec;
   const backends = machines.map((machine) => ({ machine, health: healthOf(state, balancer, machine) }));
   return {
-    ...{ name, service, address, ports, sourceRanges, healthPort },
+    name,
+    service,
+    address,
+    ports,
+    sourceRanges,
+    healthPort,
     phase: phase === 'active' && outageOf(state, balancer) ? 'stopped' : phase,
     backends: backends.slice(0, ROWS),
     healthy: backends.filter(({ health }) => health === 'healthy').length,

@@ -43,7 +43,8 @@ export function reserveAddress(
   return { type: 'cniResult', reply: true, requestId, error };
 }
 
-const [DOT, ZERO] = [46, 48];
+const DOT = 46;
+const ZERO = 48;
 
 function numberOf(ip: string): number {
   let value = 0;

@@ -76,7 +76,8 @@ export function rewriteRule({ args, options }: Directive): Rewrite | string {
   if (field !== 'name') return `invalid rule type "${field}"`;
   if (rest.length < 2) return 'too few arguments for a name rule';
   const [how = '', pattern = '', given = ''] = rest.length === 2 ? ['exact', ...rest] : rest;
-  const [from, to] = [zoneOf(pattern), zoneOf(given)];
+  const from = zoneOf(pattern);
+  const to = zoneOf(given);
   const regex = how === 'regex' ? goRegex(pattern) : undefined;
   if (regex instanceof PatternError) return `Invalid regex pattern in a name rule: ${pattern}`;
   const rules: Readonly<Record<string, Rewrite['apply']>> = {

@@ -247,7 +247,8 @@ describe('members', () => {
     const { group, leader } = settled(3);
     startLearner(group, 'etcd-4');
     const probe = { type: 'apiRequest', method: 'GET', path: '/readyz' } as never;
-    const [ready, learner] = [group.ask(leader, probe), group.ask('etcd-4', probe)];
+    const ready = group.ask(leader, probe);
+    const learner = group.ask('etcd-4', probe);
     group.advance(300);
     expect(ready.answer).toMatchObject({ status: 200, body: 'ok\n' });
     const good = '[+]data_corruption ok\n[+]serializable_read ok\n';

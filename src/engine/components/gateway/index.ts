@@ -51,7 +51,8 @@ const newSent = defineTable<ProxyConfig>('gateway-controller/sent');
 /** Changes that come within this time make one round. */
 const BATCH_MS = 50;
 const RETRY_MS = 5_000;
-const [ROUND, RETRY] = ['round', 'retry'];
+const ROUND = 'round';
+const RETRY = 'retry';
 
 function create(config: AddOnConfig): GatewayControllerState {
   const { parameters, sharedService, software, ownClass } = implementationOf(config);

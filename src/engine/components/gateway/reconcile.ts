@@ -109,7 +109,10 @@ const serversOf = ({ implementation }: Context, { listeners }: CheckedGateway): 
   listeners
     .filter(({ isValid }) => isValid)
     .map(({ listener: { port, hostname = '', protocol }, certificates, rules }) => ({
-      ...{ port: implementation.portFor(port), publicPort: port, hostname, rules: rules.toSorted(byPrecedence) },
+      port: implementation.portFor(port),
+      publicPort: port,
+      hostname,
+      rules: rules.toSorted(byPrecedence),
       ...(protocol === 'HTTPS' && { certificates }),
     }));
 

@@ -104,7 +104,11 @@ function rulesOf(context: Context, route: HTTPRoute, rule: RouteRule, index: num
   return (matches.length > 0 ? matches : [{}]).map((match, number) => ({
     source: `HTTPRoute/${objectKey(route)}`,
     name: `httproute/${objectKey(route)}/rule/${index}/match/${number}`,
-    ...{ hostname: '', match, filters, backends, timeoutMs },
+    hostname: '',
+    match,
+    filters,
+    backends,
+    timeoutMs,
   }));
 }
 
@@ -181,6 +185,7 @@ function ranksOf({
  * are written. The specification leaves regular expressions open; they stand where Envoy Gateway puts them.
  */
 export function byPrecedence(one: ProxyRule, other: ProxyRule): number {
-  const [mine, theirs] = [ranksOf(one.match), ranksOf(other.match)];
+  const mine = ranksOf(one.match);
+  const theirs = ranksOf(other.match);
   return byHostname(one, other) || (theirs.map((rank, i) => rank - (mine[i] as number)).find(Boolean) ?? 0);
 }

@@ -74,7 +74,8 @@ function concernsRoutes({ loaded }: IngressNginxState, { informer, object }: Del
 }
 
 function take(state: IngressNginxState, ingress: Ingress, env: Env): Effect[] {
-  const [key, why] = [objectKey(ingress), whyIgnored(state, ingress)];
+  const key = objectKey(ingress);
+  const why = whyIgnored(state, ingress);
   if (why !== undefined)
     return [
       log(

@@ -104,7 +104,8 @@ function masqueradeOthers({ clusterIP: destination }: ServicePort, { masqueradeA
 }
 
 function externalRules(port: ServicePort, { clusterCIDR: source }: RuleConfig, hasExternal: boolean): Rule[] {
-  const [jump, near] = [chainOf('service', port), chainOf('local', port)];
+  const jump = chainOf('service', port);
+  const near = chainOf('local', port);
   if (!port.externalLocal)
     return [nft(`jump ${MASQUERADE}`, { jump: MASQUERADE }, STRANGER), nft(`goto ${jump}`, { jump })];
   const matches: Match[] = [{ match: 'addrtype', side: 'src' }];
@@ -133,7 +134,8 @@ function firewallChain({ port, allowFromNode }: PortFragment): Chain {
 function spread(port: ServicePort, endpoints: readonly Endpoint[]): Rule[] {
   const { affinitySeconds: seconds } = port;
   const kept = (seconds > 0 ? endpoints : []).map((endpoint) => {
-    const [list, jump] = [chainOf('affinity', port, endpoint), chainOf('endpoint', port, endpoint)];
+    const list = chainOf('affinity', port, endpoint);
+    const jump = chainOf('endpoint', port, endpoint);
     const fact: RuleFact = { say: 'rule-keeps', endpoint: endpoint.key, seconds };
     return nft(`ip saddr @${list} goto ${jump}`, { matches: [{ match: 'recent', list, seconds }], jump }, fact);
   });

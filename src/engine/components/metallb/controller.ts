@@ -50,8 +50,10 @@ type Assignment =
 
 const newAssigned = defineTable<Assignment>('metallb/assigned', { address: ({ address }) => address });
 const FROM_POOL = 'metallb.io/ip-allocated-from-pool';
-const [SYNC, STATUS] = ['sync', 'status'];
-const [BATCH_MS, RETRY_MS] = [20, 5_000];
+const SYNC = 'sync';
+const STATUS = 'status';
+const BATCH_MS = 20;
+const RETRY_MS = 5_000;
 
 const step: Step<ControllerState, Body> = (state, message, env) => {
   const { client, config, assigned } = state;

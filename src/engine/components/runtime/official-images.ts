@@ -49,7 +49,8 @@ export const SHELL_ONLY: Row = { sizeMB: 3.6, cmd: ['sh'], memoryMiB: 1, cpuMill
 
 /** Since version 18 the data has a directory for each major version, and on Alpine the account has another number. */
 export function postgresOf(image: Image): Image {
-  const [major, volume] = [Number.parseInt(image.version ?? '', 10), '/var/lib/postgresql'];
+  const major = Number.parseInt(image.version ?? '', 10);
+  const volume = '/var/lib/postgresql';
   const accounts = image.system === 'alpine' ? { postgres: 70 } : image.accounts;
   return { ...image, accounts, ...(major >= 18 && { volume, env: { PGDATA: `${volume}/${major}/docker` } }) };
 }

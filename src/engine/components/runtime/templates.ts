@@ -20,7 +20,11 @@ export function placeholdersOf(state: ContainerdState, container: Container, at:
   const klog = (level: string): string =>
     `${level}${toRFC3339(at).slice(5, 10).replace('-', '')} ${toRFC3339Micro(at).slice(11, -1)}       1`;
   return {
-    ...{ tag, version, major: () => version().split('.')[0], klog: () => klog('I'), klogError: () => klog('E') },
+    tag,
+    version,
+    major: () => version().split('.')[0],
+    klog: () => klog('I'),
+    klogError: () => klog('E'),
     klogWarning: () => klog('W'),
     time: () => toRFC3339(at).slice(0, 19).replaceAll('-', '/').replace('T', ' '),
     iso: () => toRFC3339(at),
@@ -47,8 +51,13 @@ const titled = (name: string): string => name.replace(/\b[a-z]/g, (letter) => le
 export function placeholdersFor({ method = 'GET', path, host, client = '', headers, body }: Incoming): Placeholders {
   const all = (): [string, string][] => Object.entries({ host, ...headers });
   return {
-    ...{ method: () => method, path: () => path, query: () => path.split('?')[1], host: () => host, body: () => body },
-    ...{ client: () => client, clientIP: () => client.split(':')[0] },
+    method: () => method,
+    path: () => path,
+    query: () => path.split('?')[1],
+    host: () => host,
+    body: () => body,
+    client: () => client,
+    clientIP: () => client.split(':')[0],
     headers: () =>
       all()
         .map((pair) => pair.join('='))

@@ -15,7 +15,8 @@ export const KUBELET = '/var/lib/kubelet/';
 /** Among the files of a volume, the time of their last update. No file's name may begin with two dots. */
 const UPDATED = '..at';
 const DATA = '..data';
-const [SET_GROUP, STICKY] = [0o2000, 0o1000];
+const SET_GROUP = 0o2000;
+const STICKY = 0o1000;
 
 /** /var/run is a link to /run. */
 export const resolved = (path: string): string =>

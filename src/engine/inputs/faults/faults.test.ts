@@ -392,7 +392,9 @@ describe('faults', () => {
     cluster.advance(10_000);
     const chains = marks.map(({ messageId }) => cluster.why(messageId ?? 0).map(({ sentence }) => sentence));
     const sentence = 'kind-worker has no power.';
-    const [first, second, third] = [`In 2 s: ${sentence}`, 'In 3 s: kind-worker reboots.', `In 60 s: ${sentence}`];
+    const first = `In 2 s: ${sentence}`;
+    const second = 'In 3 s: kind-worker reboots.';
+    const third = `In 60 s: ${sentence}`;
     expect(marks.map(({ text }, i) => [text, ...(chains[i] ?? [])])).toEqual([
       [first, first],
       [second, second],

@@ -78,7 +78,8 @@ describe('nodes that share watches', () => {
     ['kind', {}, FAULTS],
     ['ha', { profile: 'ha', etcdMembers: 1, controlPlanes: 2 }, FAULTS.slice(0, 2)],
   ] as const)('are the same as nodes that do not, whichever falls behind (%s)', (_name, options, faults) => {
-    const [plain, shared] = [clusterOf(options, false), clusterOf(options, true)];
+    const plain = clusterOf(options, false);
+    const shared = clusterOf(options, true);
     let services = 0;
     const both = (act: (cluster: SimulatedCluster) => void): void => [plain, shared].forEach(act);
     const change = (): void => {
@@ -113,7 +114,8 @@ describe('nodes that share watches', () => {
   });
 
   it('each lose their watches with the API server, and find each other again', () => {
-    const [plain, shared] = [clusterOf({}, false), clusterOf({}, true)];
+    const plain = clusterOf({}, false);
+    const shared = clusterOf({}, true);
     for (const cluster of [plain, shared]) {
       cluster.apply(serviceOf(1));
       cluster.advance(3_000);

@@ -41,8 +41,17 @@ function ask(runner: Runner, request: Request, { benchmark: plan, ...sent }: Htt
     const times = { total: {}, connect: {}, processing: {}, lookup: {} };
     const counts = { statuses: {}, troubles: {}, otherLengths: 0, bytes: 0, times };
     benchmark = {
-      ...{ plan, target: { ...request.target, sent }, since: now, asking, answerAt: now, users: 0 },
-      ...{ spec: { to: '', keepAlive: plan.keepAlive }, connection: null, sent: 0, working: plan.workers, nextAt: now },
+      plan,
+      target: { ...request.target, sent },
+      since: now,
+      asking,
+      answerAt: now,
+      users: 0,
+      spec: { to: '', keepAlive: plan.keepAlive },
+      connection: null,
+      sent: 0,
+      working: plan.workers,
+      nextAt: now,
       report: { isOver: false, elapsedMs: 0, isCapped: false, ...counts },
     };
     usersState.benchmarks = [...others, benchmark];
@@ -147,7 +156,8 @@ function askApi(runner: Runner, request: Request): boolean {
   const agent = sent.headers['user-agent']?.split('/')[0] ?? '';
   const asker = { user, agent, dial: true, close: true } as const;
   const body: ApiRequest = { type: 'apiRequest', requestId: API_REQUEST_IDS + id, ...apiCallOf(sent), ...asker };
-  const [from, to] = [`machine@${headers?.[API_SERVER_AT]}`, `apiserver@${headers?.[API_SERVER_AT]}`];
+  const from = `machine@${headers?.[API_SERVER_AT]}`;
+  const to = `apiserver@${headers?.[API_SERVER_AT]}`;
   runner.kernel.post(from, to, body, runner.kernel.arrival(from, to, runner.now), 0, true);
   return true;
 }

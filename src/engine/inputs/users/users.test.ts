@@ -190,7 +190,9 @@ describe('users', () => {
       cluster.advance(40_000);
       return before + 1_500 - cluster.usersTotal().answered;
     };
-    const [plain, probed, both] = [missed(''), missed(ready), missed(ready + preStop)];
+    const plain = missed('');
+    const probed = missed(ready);
+    const both = missed(ready + preStop);
     expect(plain).toBeGreaterThan(probed);
     expect(probed).toBeGreaterThan(0);
     expect(both).toBe(0);

@@ -21,7 +21,8 @@ export const typeOf = ({ type }: Body): MessageType => TYPES.get(type) ?? UNDESC
 /** What a message between two processes says. */
 export function meaningOf(message: Message): MessageFact {
   const { body, from, to } = message;
-  const [who, whom] = [speakerAt(from), speakerAt(to)];
+  const who = speakerAt(from);
+  const whom = speakerAt(to);
   return (
     typeOf(body).means?.(message, who, whom) ??
     (body.reply ? { say: 'replied', who, whom, outcome: 'done' } : { say: 'message-sent', who, whom, type: body.type })

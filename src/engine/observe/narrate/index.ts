@@ -56,7 +56,8 @@ export function classifyWrite(event: EtcdEvent, past: Past, server: Address = 'a
   if (event.periodic || value?.kind === undefined) return undefined;
   const request = requestBehind(event.cause, past);
   const { user = '', path = '', agent } = request?.body ?? {};
-  const [before, object] = [event.prev?.value, event.type === 'put' ? value : undefined];
+  const before = event.prev?.value;
+  const object = event.type === 'put' ? value : undefined;
   // On the way of a request the API server may write other objects, such as the budget of an evicted pod.
   const isAskedFor =
     request !== undefined &&

@@ -11,7 +11,8 @@ const STARTING: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitiali
 
 export function ofPod({ who, before, after }: Write<Pod>): Meaning {
   const { metadata, spec } = (after ?? before) as Pod;
-  const [pod, node] = [metadata.name, spec?.nodeName ?? ''];
+  const pod = metadata.name;
+  const node = spec?.nodeName ?? '';
   const isMirror = metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   if (after === undefined) return { what: isMirror ? undefined : 'pod-gone', caption: { say: 'pod-gone', who, pod } };
   if (before === undefined)
@@ -33,7 +34,8 @@ function ofStatus(who: Speaker, old: Pod, object: Pod): Meaning {
   const { status, message } = condition(object, 'PodScheduled') ?? {};
   if (status === 'False' && condition(old, 'PodScheduled')?.message !== message)
     return { what: 'pod-waits', detail: message, caption: { say: 'pod-unplaceable', pod, message: message ?? '' } };
-  const [was, is] = [condition(old, 'Ready')?.status, condition(object, 'Ready')?.status];
+  const was = condition(old, 'Ready')?.status;
+  const is = condition(object, 'Ready')?.status;
   if (was !== 'True' && is === 'True') return { what: 'pod-ready', caption: { say: 'pod-ready', who, pod } };
   if (was === 'True' && is === 'False') {
     const why = who === NODE_CONTROLLER ? ({ because: 'node-silent' } as const) : notReady(object);

@@ -51,7 +51,8 @@ function plainly({ who, before, after }: Write): Meaning {
 
 /** Leases of leader elections: who takes one over. Renewals are no news. */
 function ofLease({ who, before, after }: Write<Lease>): Meaning {
-  const [holder, was] = [after?.spec?.holderIdentity ?? '', before?.spec?.holderIdentity ?? ''];
+  const holder = after?.spec?.holderIdentity ?? '';
+  const was = before?.spec?.holderIdentity ?? '';
   if (after?.metadata.namespace !== 'kube-system' || holder === was) return QUIET;
   const lease = after.metadata.name;
   if (!holder) return { what: undefined, caption: { say: 'lease-returned', who, lease } };
@@ -128,7 +129,8 @@ function ofDeployment({ who, before, after }: Write<Deployment>): Meaning | unde
 
 function ofReplicaSet({ who, before, after }: Write<ReplicaSet>): Meaning | undefined {
   if (after === undefined) return undefined;
-  const [replicaSet, pods] = [after.metadata.name, after.spec?.replicas ?? 1];
+  const replicaSet = after.metadata.name;
+  const pods = after.spec?.replicas ?? 1;
   if (before === undefined) return { what: 'set-made', caption: { say: 'replicaset-created', who, replicaSet, pods } };
   const had = before.spec?.replicas ?? 1;
   if (had !== pods)
@@ -152,7 +154,8 @@ function ofService({ who, before, after }: Write<Service>): Meaning | undefined 
 }
 
 function ofSlice({ who, before, after }: Write<EndpointSlice>): Meaning {
-  const [wasReady, ready] = [readyIn(before), readyIn(after)];
+  const wasReady = readyIn(before);
+  const ready = readyIn(after);
   const what = before !== undefined && wasReady === ready ? undefined : 'endpoints-listed';
   if (after === undefined) return { what, ready, wasReady };
   const service = after.metadata.labels?.['kubernetes.io/service-name'] ?? after.metadata.name;

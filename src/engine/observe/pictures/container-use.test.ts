@@ -15,7 +15,9 @@ function running(image: string, resources: object = {}) {
       data: { app: `{image: app, ${image}}` },
     },
     {
-      ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'app' } },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'app' },
       spec: { containers: [{ name: 'app', image: 'app:1', resources }] },
     },
   ]);
@@ -23,7 +25,8 @@ function running(image: string, resources: object = {}) {
   const { metadata, spec, status } = cluster.get('Pod', 'default', 'app') as Pod;
   const about = { node: spec.nodeName, uid: metadata.uid ?? '', container: 'app' };
   return {
-    ...{ cluster, ip: status?.podIP },
+    cluster,
+    ip: status?.podIP,
     steps: () => cluster.forPicture({ name: 'containerUse', about }) as UseStep[],
     use: () => (cluster.forPicture({ name: 'nodeUse', about }) as NodeUse).pods[about.uid],
   };

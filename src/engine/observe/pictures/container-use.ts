@@ -61,7 +61,8 @@ export function containerUse(cluster: Inspected, { node, uid, container }: Quest
     [1, 2].map((later) => (one + later) * WORK_PERIOD_MS),
   );
   // Earlier shares are not recorded. The present one has held since the last container started.
-  const [share, sharedSince] = [ceilingOf(runtime, row, now), Math.max(...rows.map(({ upSince }) => upSince))];
+  const share = ceilingOf(runtime, row, now);
+  const sharedSince = Math.max(...rows.map(({ upSince }) => upSince));
   const times = [...new Set([...samples.map(({ at }) => at), ...periodEnds, sharedSince])].filter((at) => at <= now);
   return times
     .sort((one, other) => one - other)

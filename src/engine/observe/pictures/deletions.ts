@@ -22,7 +22,8 @@ export function deletionsOf(cluster: Inspected, { key }: QuestionOf<'deletions'>
     if (controllerOf(before)?.uid === uid) children.set(keyIn(child), isRemoval ? at : undefined);
   const since = askedAt ?? goneAt ?? kernel.now;
   return {
-    ...{ object, goneAt },
+    object,
+    goneAt,
     children: [...children].flatMap(([child, at = since]) => (at < since ? [] : child)),
     hasSuccessor:
       goneAt !== undefined && writes.some((one) => one.at > goneAt && !one.before && !isBuiltIn(one.object)),

@@ -39,7 +39,10 @@ export function jobRuns(cluster: Inspected, { key }: QuestionOf<'jobRuns'>): Job
     const dueAt = timeOf(job.metadata.annotations?.[SCHEDULED]) ?? createdAt;
     const end = endOf(job) ?? trueCondition(job, 'FailureTarget');
     return {
-      ...{ key: keyOf('Job', namespace, job.metadata.name), dueAt, clock: clockOf(dueAt), createdAt },
+      key: keyOf('Job', namespace, job.metadata.name),
+      dueAt,
+      clock: clockOf(dueAt),
+      createdAt,
       endedAt: timeOf(end?.lastTransitionTime) ?? (isRemoval ? at : undefined),
       state: end ? (end.type === 'Complete' ? 'complete' : 'failed') : isRemoval ? 'deleted' : 'active',
       reason: end?.reason,

@@ -36,7 +36,8 @@ it('counts every request once, also when the rate changes while some are waiting
   const { points, acts } = historyOf(cluster);
   const { sent, answered, unanswered, slowestMs, ready } = sumOfPoints(points);
   expect({ sent, answered, unanswered }).toEqual({
-    ...{ sent: before.sent + 4, answered: before.answered },
+    sent: before.sent + 4,
+    answered: before.answered,
     unanswered: before.sent + 4 - before.answered,
   });
   expect([answered, Math.round(slowestMs), ready]).toEqual([50, 5_000, 1]);
@@ -46,7 +47,8 @@ it('counts every request once, also when the rate changes while some are waiting
 it('keeps ten minutes, and a copy has its own', () => {
   const cluster = asked(1);
   cluster.advance(700_500);
-  const [copy, seen] = [cluster.fork(), historyOf(cluster, 5_000)];
+  const copy = cluster.fork();
+  const seen = historyOf(cluster, 5_000);
   expect(seen.points.length).toBeLessThanOrEqual(600);
   expect(seen.points.length).toBeGreaterThan(598);
   cluster.advance(10_000);

@@ -5,7 +5,8 @@ import { createCluster } from '../../index.ts';
 
 const labelled = (labels: Record<string, string>) => ({ matchLabels: labels });
 const pods = (labels: Record<string, string>) => ({ podSelector: labelled(labels) });
-const [WEB, DB] = [pods({ app: 'web' }), pods({ role: 'db' })];
+const WEB = pods({ app: 'web' });
+const DB = pods({ role: 'db' });
 const OPERATIONS = { namespaceSelector: labelled({ team: 'operations' }) };
 const DNS_ONLY = {
   to: [
@@ -33,7 +34,9 @@ base.apply([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'other', la
 base.advance(1_000);
 base.apply(
   Object.entries(LABELS).map(([key, labels]) => ({
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { namespace: key.split('/')[0], name: key.split('/')[1], labels } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { namespace: key.split('/')[0], name: key.split('/')[1], labels },
     spec: {
       containers: [
         { name: 'main', image: 'nginx:1.27', ports: [{ containerPort: 80, name: 'http' }, { containerPort: 5000 }] },

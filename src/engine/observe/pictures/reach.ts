@@ -54,7 +54,9 @@ const ELSEWHERE = '?';
 function fromOutside(store: ObjectStore, { pod, address = WORLD_ADDRESS }: Outsider, receiver: Receiver): Passage {
   const home = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: ELSEWHERE, labels: pod?.namespaceLabels } };
   const sender: Pod = {
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: '', namespace: ELSEWHERE, labels: pod?.labels } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: '', namespace: ELSEWHERE, labels: pod?.labels },
     // No selector finds a bare address, and a pod's address is in the same range as the receiver's.
     spec: { containers: [], nodeName: ELSEWHERE, hostNetwork: pod === undefined },
     status: { podIP: pod ? receiver.address : address },

@@ -47,10 +47,20 @@ function summaryOf(request: Request, users: string): PastRequest {
   const { id, sentAt, target, way, packet, isKept = false, lookUp, end, status, body, inner } = request;
   const { endpoint } = inner ?? request;
   return {
-    ...{ id, users, sender: target.sender, sentAt, host: target.host, port: target.portThen ?? target.port },
-    ...{ path: target.path, places: way.hops.map(({ place }) => place), isKept, lookUp },
+    id,
+    users,
+    sender: target.sender,
+    sentAt,
+    host: target.host,
+    port: target.portThen ?? target.port,
+    path: target.path,
+    places: way.hops.map(({ place }) => place),
+    isKept,
+    lookUp,
     service: serviceOnWay(request),
-    ...{ names: target.question?.names, address: packet.destination, lastPort: way.hops.at(-1)?.goes.port },
+    names: target.question?.names,
+    address: packet.destination,
+    lastPort: way.hops.at(-1)?.goes.port,
     isTls: (target.sent ?? request.script?.sent)?.tls !== undefined,
     endpoint: endpoint?.address,
     pod: endpoint?.pod || undefined,

@@ -36,7 +36,8 @@ export function shutdowns(
   const requests = [...(inputs.users?.over.values() ?? []), ...(inputs.users?.underWay.values() ?? [])];
   return [...ends.values()].slice(-MOST_SHUTDOWNS).map(({ at: deletedAt, object: pod }) => {
     const { name, uid = '', deletionGracePeriodSeconds = 0 } = pod.metadata;
-    const [key, ip] = [keyOf('Pod', namespace, name), pod.status?.podIP];
+    const key = keyOf('Pod', namespace, name);
+    const ip = pod.status?.podIP;
     const record = kernel.state<KubeletState>(`kubelet@${pod.spec.nodeName}`)?.forDisplay?.get(`${namespace}/${name}`);
     const isOwn = record !== undefined && record.ip === ip && record.beganAt >= deletedAt - 1_000;
     const ended = isOwn ? record.containers : [];
@@ -50,13 +51,16 @@ export function shutdowns(
     const preStop = container?.lifecycle?.preStop;
     const endpoint = endpointOf(slices, rules, uid, ip, deletedAt);
     return {
-      ...{ key, uid, ip, deletedAt, endpoint, graceMs: deletionGracePeriodSeconds * 1000 },
-      ...{
-        hasPreStop: preStop !== undefined,
-        sleepSeconds: preStop ? preStop.sleep?.seconds : 0,
-        signalledAt: signal?.at,
-        exitedAt: exit?.at,
-      },
+      key,
+      uid,
+      ip,
+      deletedAt,
+      endpoint,
+      graceMs: deletionGracePeriodSeconds * 1000,
+      hasPreStop: preStop !== undefined,
+      sleepSeconds: preStop ? preStop.sleep?.seconds : 0,
+      signalledAt: signal?.at,
+      exitedAt: exit?.at,
       wasKilled: wasKilled({ signal, exit }),
       requests: requests
         .filter(
@@ -65,7 +69,8 @@ export function shutdowns(
         )
         .filter(({ endpoint: to }) => !to?.pod || to.pod === key)
         .map(({ sentAt, endsAt, end, isLost }) => ({
-          ...{ sentAt, endedAt: Math.min(kernel.now, endsAt ?? kernel.now) },
+          sentAt,
+          endedAt: Math.min(kernel.now, endsAt ?? kernel.now),
           isLost: isLost || end === 'refused' || end === 'lost',
         }))
         .sort((one, other) => one.sentAt - other.sentAt),

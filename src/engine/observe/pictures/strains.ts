@@ -70,7 +70,9 @@ export const podLoads = (cluster: Inspected, { pods }: QuestionOf<'podLoads'>): 
     if (load === undefined) return [];
     const seats = load.container === 'kube-apiserver' ? seatsOn(apiServerLoad(cluster), node) : undefined;
     return {
-      ...{ ...load, podUid, probe: lateProbe(cluster, node, uid, load.container) },
+      ...load,
+      podUid,
+      probe: lateProbe(cluster, node, uid, load.container),
       ...(seats && { seats: shareOfStrain(seats), queued: seats.waiting }),
     };
   });
@@ -78,7 +80,8 @@ export const podLoads = (cluster: Inspected, { pods }: QuestionOf<'podLoads'>): 
 function strainsOn(cluster: Inspected, servers: readonly ApiServerLoad[], node: string): Strain[] {
   const runtime = runtimeOf(cluster, node);
   if (runtime === undefined) return [];
-  const [loads, seats] = [nodeLoad(cluster, { node }), seatsOn(servers, node)];
+  const loads = nodeLoad(cluster, { node });
+  const seats = seatsOn(servers, node);
   const cores = cpuMillis(runtime.config.cpu);
   return [
     {

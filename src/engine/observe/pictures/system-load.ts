@@ -11,7 +11,9 @@ export function connectionTable({ kernel }: Inspected, { node }: QuestionOf<'con
   if (runtime === undefined) return null;
   const { drops, lastAt } = dropsOf(runtime);
   return {
-    ...{ entries: entriesOf(runtime, kernel.now), size: tableSize(runtime), drops },
+    entries: entriesOf(runtime, kernel.now),
+    size: tableSize(runtime),
+    drops,
     ...(lastAt !== undefined && { droppedAt: lastAt }),
   };
 }

@@ -75,7 +75,8 @@ function requestsOfPeople(kernel: Kernel): Requests {
   const requests: Requests = new Map();
   for (const { body, from, to, sentAt } of recentMessages(kernel)) {
     if (body.type !== 'apiRequest' || body.method === 'GET') continue;
-    const [path, program] = [splitPath(body.path), programAt(from)];
+    const path = splitPath(body.path);
+    const program = programAt(from);
     // A controller's reports set nothing off.
     const isAsked = program
       ? path?.subresource !== 'status' && !/^(Event|Lease)$/.test(path?.kind ?? '')
@@ -126,7 +127,8 @@ function ofComponent(write: AnyWrite): Found | undefined {
   if (write.object.kind === 'Pod') return ofPod(write as Write<Pod>);
   if (write.object.kind === 'Node') {
     const { object, before } = write as Write<Node>;
-    const [was, is] = [readiness(before) === 'Unknown', readiness(object) === 'Unknown'];
+    const was = readiness(before) === 'Unknown';
+    const is = readiness(object) === 'Unknown';
     return was === is ? undefined : { what: is ? 'silent' : 'back', node: object.metadata.name };
   }
   if (write.object.kind !== 'EndpointSlice' || write.isRemoval) return undefined;

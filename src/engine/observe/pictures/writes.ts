@@ -32,7 +32,8 @@ export function recentWrites<T extends KubernetesObject>(kernel: Kernel, prefix:
     // Each API server hears of a write. The earliest counts, and it is found last.
     for (const { type, kv, prev } of body.events ?? []) {
       if (!kv.key.startsWith(prefix)) continue;
-      const [object, before] = [kv.value as T, prev?.value as T | undefined];
+      const object = kv.value as T;
+      const before = prev?.value as T | undefined;
       const write = { at: sentAt, revision: kv.modRevision, object, before, isRemoval: type === 'delete' };
       writes.set(`${kv.modRevision} ${kv.key}`, write);
     }

@@ -290,8 +290,10 @@ function workloadsApplied(writes: readonly Happening[], scene: StoryContext): Be
     if (list.length > 1) return { say: 'apps-wanted', apps: list.length, copies };
     return { say: 'copies-wanted', app: nameIn(first), copies };
   }
-  const [was, is] = [before as Deployment | DaemonSet, object as Deployment | DaemonSet];
-  const [had, wants] = [copiesOf(was), copiesOf(is)];
+  const was = before as Deployment | DaemonSet;
+  const is = object as Deployment | DaemonSet;
+  const had = copiesOf(was);
+  const wants = copiesOf(is);
   if (list.length > 1) return kept(list);
   const app = scene.appOf(key).name;
   if (had !== undefined && wants !== undefined && had !== wants)

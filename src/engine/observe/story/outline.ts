@@ -114,7 +114,8 @@ export class Outline {
 
   /** Whether nothing can be told yet, because it is not known how much is being applied. */
   isWaiting(now: number): boolean {
-    const [first, last] = [this.writes[0], this.writes.at(-1)];
+    const first = this.writes[0];
+    const last = this.writes.at(-1);
     if (first === undefined || last === undefined || now > first.at + LONGEST_APPLY_MS) return false;
     return now < last.at + FOLLOWS_MS + (this.isLarge ? LAST_PODS_MS : 0);
   }
@@ -295,6 +296,7 @@ const APPLIED: Thread = {
 };
 
 function groupOf(topic: Topic, list: readonly Happening[]): Group<Topic>[] {
-  const [first, last] = [list[0], list.at(-1)];
+  const first = list[0];
+  const last = list.at(-1);
   return first && last ? [{ topic, list, first: first.at, last: last.at }] : [];
 }

@@ -244,7 +244,8 @@ export class Teller {
     this.again = [];
     const count = (topic: Topic): number =>
       groups.filter((group) => group.topic === topic).reduce((sum, { list }) => sum + list.length, 0);
-    const [pods, crashes] = [count('made'), count('crashing')];
+    const pods = count('made');
+    const crashes = count('crashing');
     if (pods + crashes === 0 && !(isLast && count('ready') > 0)) return;
     this.scene.showAt(this.endOf(groups));
     if (pods + crashes === 0) {

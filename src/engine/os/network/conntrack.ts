@@ -14,7 +14,10 @@ export interface Tracker {
   connectionTable?: Table<number> | undefined;
 }
 
-const [COUNT, SWEPT, DROPS, DROPPED_AT] = ['count', 'swept', 'drops', 'dropped at'];
+const COUNT = 'count';
+const SWEPT = 'swept';
+const DROPS = 'drops';
+const DROPPED_AT = 'dropped at';
 const KEPT = 'kept ';
 
 export const newConnectionTable = defineTable<number>('containerd/conntrack');

@@ -137,7 +137,11 @@ export function issue(
 ): Certificate {
   const second = Math.floor(now / 1000) * 1000;
   return {
-    ...{ subject, names, usages, key, isAuthority: ca === undefined },
+    subject,
+    names,
+    usages,
+    key,
+    isAuthority: ca === undefined,
     issuer: ca?.subject ?? subject,
     signedBy: ca?.key ?? key,
     from: second - BACKDATE_MS,

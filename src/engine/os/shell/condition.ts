@@ -120,7 +120,8 @@ function compare(left: string, operator: string, right: string, reader: Reader):
 function compareNumbers(left: string, operator: string, right: string, reader: Reader): boolean {
   const numberIn = (text: string): number =>
     reader.hasPatterns && /^([a-z_]\w*)?$/i.test(text) ? evaluate(text, reader.io) : Number(text.trim() || Number.NaN);
-  const [a, b] = [numberIn(left), numberIn(right)];
+  const a = numberIn(left);
+  const b = numberIn(right);
   if (Number.isNaN(a) || Number.isNaN(b)) {
     reader.bad = true;
     return false;

@@ -90,7 +90,9 @@ export interface Layout {
 
 /** Characters of a file that are kept while it is appended to: a log that only grows keeps its end, and its size. */
 const APPENDED_MAX = 262_144;
-const [READ, WRITE, SET_GROUP] = [4, 2, 0o2000];
+const READ = 4;
+const WRITE = 2;
+const SET_GROUP = 0o2000;
 const TEMPORARY = /^(\/var)?\/tmp$|^\/dev\/shm$/;
 
 const LINKS_MAX = 40;
@@ -145,7 +147,8 @@ export function fileSystem(layout: Layout): FileSystem {
 
   function list(path: string): string[] | undefined {
     const here = place(path);
-    const [row, given] = [disk.get(here.key), here.given()];
+    const row = disk.get(here.key);
+    const given = here.given();
     if (row ? row.isRemoved || row.link || row.text !== undefined : typeof given !== 'object') return undefined;
     const written = [...disk.keysBy('directory', here.key)].map((key) => key.slice(here.key.length + 1));
     const names = new Set([...(typeof given === 'object' ? given : []), ...written]);
@@ -216,7 +219,8 @@ export function fileSystem(layout: Layout): FileSystem {
     if (!has(above(path)) || readFile(above(path)) !== undefined) return false;
     const had = disk.get(here.key)?.bytes ?? 0;
     const [start, kept] = append ? [before ?? '', had] : ['', 0];
-    const [bytes, room] = [sizeOf(text), (here.room?.() ?? Infinity) + had - kept];
+    const bytes = sizeOf(text);
+    const room = (here.room?.() ?? Infinity) + had - kept;
     const all = start + (bytes > room ? firstBytes(text, room) : text);
     const size = kept + Math.min(bytes, room);
     here.grows?.(size - had);

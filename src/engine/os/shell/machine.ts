@@ -275,7 +275,8 @@ export class Machine implements Scope {
 
   glob(pattern: string): readonly string[] {
     const slash = pattern.lastIndexOf('/');
-    const [above, last] = [pattern.slice(0, slash + 1), pattern.slice(slash + 1)];
+    const above = pattern.slice(0, slash + 1);
+    const last = pattern.slice(slash + 1);
     const directories = /[*?[]/.test(above) ? this.glob(above.slice(0, -1)).map((path) => `${path}/`) : [above];
     const fits = (name: string): boolean =>
       (!name.startsWith('.') || last.startsWith('.')) && matchesPattern(name, last);

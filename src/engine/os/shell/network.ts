@@ -129,7 +129,8 @@ export interface HttpQuestion {
 }
 
 /** Linux gives up a connection after six more tries. A client without a timeout then waits for as long as this model does. */
-const [CONNECT_MS, ANSWER_MS] = [130_000, 600_000];
+const CONNECT_MS = 130_000;
+const ANSWER_MS = 600_000;
 
 /** How long a client waits, wherever it runs. */
 export function patienceOf({ timeoutMs, connectMs }: HttpQuestion): { patienceMs: number; connectMs: number } {

@@ -26,7 +26,8 @@ export interface Admitted {
 
 /** How many of the requests are done by then. */
 function doneBy(queue: Queue, at: number): number {
-  let [low, high] = [0, queue.length];
+  let low = 0;
+  let high = queue.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((queue[middle] as number) <= at) low = middle + 1;

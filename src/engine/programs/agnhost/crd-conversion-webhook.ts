@@ -3,7 +3,8 @@ import type { Subcommand } from './subcommand.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const [V1, V2] = ['stable.example.com/v1', 'stable.example.com/v2'];
+const V1 = 'stable.example.com/v1';
+const V2 = 'stable.example.com/v2';
 
 /** The first version has `hostPort`, and the second has `host` and `port`. A string says why it cannot be converted. */
 function convert(object: Fields, apiVersion: unknown): Fields | string {

@@ -14,7 +14,8 @@ export const inClusterClient: Subcommand = {
     const { flags, io } = call;
     const say = (line: number, text: string, level?: 'E'): void =>
       io.err(klogLine(io.world.wallNow, `main.go:${line}`, text, level));
-    const [host, port] = [io.get('KUBERNETES_SERVICE_HOST'), Number(io.get('KUBERNETES_SERVICE_PORT'))];
+    const host = io.get('KUBERNETES_SERVICE_HOST');
+    const port = Number(io.get('KUBERNETES_SERVICE_PORT'));
     if (!io.carried) say(61, 'started');
     if (!host || !port)
       return fatal(

@@ -89,7 +89,13 @@ function answer(exchange: Exchange): HttpAnswer {
   const key = argv.join(' ');
   const respond = request.method === RAW ? (subcommand.answerText ?? (() => ok(NOT_HTTP))) : subcommand.answer;
   return respond({
-    ...{ request, path, flags, upMs, at, upstream, exchange },
+    request,
+    path,
+    flags,
+    upMs,
+    at,
+    upstream,
+    exchange,
     query: (name) => {
       const pairs = query.split('&').map((pair) => pair.split(/=(.*)/s).map(queryUnescape));
       return pairs.find(([given]) => given === name)?.[1] ?? '';

@@ -111,8 +111,11 @@ function modeOf(io: Io, path: string): string {
 
 /** The numbers by which statfs names file systems. Source: linux/include/uapi/linux/magic.h */
 const MAGIC: Readonly<Record<string, number>> = {
-  ...{ ext4: 0xef53, overlay: 0x794c7630, proc: 0x9fa0 },
-  ...{ sysfs: 0x62656572, cgroup2: 0x63677270 },
+  ext4: 0xef53,
+  overlay: 0x794c7630,
+  proc: 0x9fa0,
+  sysfs: 0x62656572,
+  cgroup2: 0x63677270,
 };
 
 function typeOf(io: Io, path: string): string | number {

@@ -89,7 +89,8 @@ const addInitContainer: Handler = ({ object }) => {
 };
 
 const addSidecar: Handler = ({ object }, { flags }) => {
-  const [name, image] = ['webhook-added-sidecar', flags.text('sidecar-image')];
+  const name = 'webhook-added-sidecar';
+  const image = flags.text('sidecar-image');
   if (!image)
     return denied({ status: 'Failure', message: 'No image specified by the sidecar-image parameter', code: 500 });
   return has(object?.spec?.containers, name) ? ALLOWED : adding('/spec/containers/-', { image, name, resources: {} });

@@ -10,7 +10,8 @@ const ORDER = '$setElementOrder/';
 export function joinPatches(deletions: JsonMap, changes: JsonMap, type: PatchType): JsonMap {
   const joined: Record<string, Json> = { ...deletions };
   for (const name of Object.keys(changes)) {
-    const [first, second] = [deletions[name], changes[name]];
+    const first = deletions[name];
+    const second = changes[name];
     const field = type.field(name);
     const order = changes[ORDER + name];
     const problem = Array.isArray(second) && Array.isArray(order) && orderProblem(second, order, field.mergeKey);

@@ -13,7 +13,8 @@ export type Half = 'changes' | 'deletions';
 export function diffMaps(before: JsonMap, after: JsonMap, type: PatchType, half: Half, retainKeys = false): JsonMap {
   const patch: Record<string, Json> = {};
   for (const name of Object.keys(after)) {
-    const [old, wanted] = [before[name], after[name]];
+    const old = before[name];
+    const wanted = after[name];
     if (isMap(old) && isMap(wanted)) diffMap(patch, name, old, wanted, type, half);
     else if (Array.isArray(old) && Array.isArray(wanted)) diffList(patch, name, old, wanted, type, half);
     else if (half === 'changes' && !(name in before && deepEqual(old, wanted))) patch[name] = wanted;
@@ -99,11 +100,13 @@ function diffItems(
   half: Half,
   retainKeys: boolean,
 ): Json[] {
-  const [left, right] = [sortedByKey(before, mergeKey), sortedByKey(after, mergeKey)];
+  const left = sortedByKey(before, mergeKey);
+  const right = sortedByKey(after, mergeKey);
   const changed: JsonMap[] = [];
   const gone: JsonMap[] = [];
   for (let l = 0, r = 0; l < left.length || r < right.length; ) {
-    const [old, wanted] = [left[l], right[r]];
+    const old = left[l];
+    const wanted = right[r];
     if (old !== undefined && (wanted === undefined || keyText(old, mergeKey) < keyText(wanted, mergeKey))) {
       if (half === 'deletions') gone.push({ [mergeKey]: old[mergeKey], $patch: 'delete' });
       l++;
@@ -125,7 +128,8 @@ function diffItems(
 /** Upstream's sort puts those with the same key the other way round, which shows in what meets what. */
 function sortedByKey(list: readonly JsonMap[], mergeKey: string): JsonMap[] {
   const order = (a: JsonMap, b: JsonMap): number => {
-    const [left, right] = [keyText(a, mergeKey), keyText(b, mergeKey)];
+    const left = keyText(a, mergeKey);
+    const right = keyText(b, mergeKey);
     return left < right ? -1 : left > right ? 1 : 0;
   };
   return [...list].reverse().sort(order);

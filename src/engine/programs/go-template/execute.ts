@@ -232,7 +232,8 @@ class Execution {
     const { from, fields } = term;
     let value = from === '.' ? dot : typeof from === 'string' ? this.values[this.slotOf(from)] : this.pipe(from, dot);
     for (let i = 0; i < fields.length && value !== undefined; i++) {
-      const [name, isLast] = [fields[i] as string, i === fields.length - 1];
+      const name = fields[i] as string;
+      const isLast = i === fields.length - 1;
       const method = this.methodOf(value, name);
       if (method) value = isLast ? this.call(method, name, dot, command, piped) : this.call(method, name, dot);
       else {

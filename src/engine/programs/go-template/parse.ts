@@ -125,7 +125,8 @@ class Parser {
       return { type: word };
     }
     if (this.take('template') || this.take('block')) {
-      const [{ at }, context] = [this.peek(), `${word} clause`];
+      const { at } = this.peek();
+      const context = `${word} clause`;
       const name = this.name(context);
       const pipe = word === 'template' && this.peek().type === 'close' ? undefined : this.pipe(context);
       if (word === 'block') this.definition(name, context);
@@ -194,7 +195,8 @@ class Parser {
     while (this.peek().type === 'field' && !this.peek().isSpaced) more.push((this.tokens[this.index++] as Token).text);
     if (more.length === 0) return term;
     if (term.type === 'constant' || term.text === '.') this.fail(`unexpected . after term ${quote(term.text)}`);
-    const [text, fields] = [term.text && term.text + more.join(''), more.map((field) => field.slice(1))];
+    const text = term.text && term.text + more.join('');
+    const fields = more.map((field) => field.slice(1));
     if (term.type === 'path') return { ...term, at, text, fields: [...term.fields, ...fields] };
     const from: Pipe = { variables: [], isNew: false, commands: [{ type: 'command', at, terms: [term] }] };
     return { type: 'path', at, text, from, fields };

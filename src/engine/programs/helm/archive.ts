@@ -54,7 +54,8 @@ export function untar(bytes: Uint8Array, onLink: (name: string) => void = () => 
   for (let at = 0; at < bytes.length && bytes[at] !== 0; ) {
     const field = (from: number, length: number): string =>
       textOf(bytes.subarray(at + from, at + from + length)).split('\0')[0] as string;
-    const [size, type] = [Number.parseInt(field(124, 12), 8), field(156, 1)];
+    const size = Number.parseInt(field(124, 12), 8);
+    const type = field(156, 1);
     if (!(size >= 0)) fail('archive/tar: invalid tar header');
     if (at + BLOCK + size > bytes.length) fail('unexpected EOF');
     const content = textOf(bytes.subarray(at + BLOCK, at + BLOCK + size));
@@ -72,7 +73,8 @@ export function untar(bytes: Uint8Array, onLink: (name: string) => void = () => 
 }
 
 function entry(name: string, content: Uint8Array, type = '0'): Uint8Array[] {
-  const [header, path] = [new Uint8Array(BLOCK), bytesOf(name)];
+  const header = new Uint8Array(BLOCK);
+  const path = bytesOf(name);
   const octal = (value: number, digits: number): string => `${value.toString(8).padStart(digits, '0')}\0`;
   header.set(path.subarray(0, 100));
   const numbers = octal(0o644, 7) + octal(0, 7) + octal(0, 7) + octal(content.length, 11) + octal(0, 11);

@@ -102,7 +102,8 @@ const NOT_MODELLED = ['post-renderer', 'verify', 'sign', 'prov', 'username', 'pa
 function checkFlags(flags: Flags): void {
   const unknown = NOT_MODELLED.find((name) => flags.has(name));
   if (unknown !== undefined) fail(`--${unknown} is not part of this model.`);
-  const [format, wait] = [flags.text('output'), flags.text('wait')];
+  const format = flags.text('output');
+  const wait = flags.text('wait');
   if (!/^(table|json|yaml|)$/.test(format))
     fail(`invalid argument "${format}" for "-o, --output" flag: invalid format type`);
   if (!/^(watcher|hookOnly|legacy|true|false|)$/.test(wait))
@@ -116,7 +117,8 @@ const commandsUnder = (command: string): string[] =>
 
 function helpOf(command: string): string {
   const [usage, about, table = ''] = COMMANDS[command] as Command;
-  const [name, under] = [`helm ${command}`.trimEnd(), commandsUnder(command)];
+  const name = `helm ${command}`.trimEnd();
+  const under = commandsUnder(command);
   const flagLine = ({ name: long, short, type, fallback }: Flag): string =>
     `  ${short ? `-${short}, ` : '    '}--${long}${type === 'b' ? '' : ' VALUE'}${fallback && ` (default ${fallback})`}`;
   const section = (title: string, lines: readonly string[]): string =>

@@ -27,7 +27,8 @@ const UNINSTALL_ORDER = INSTALL_ORDER.toReversed()
 function sortedBy<Item>(order: readonly string[], items: readonly Item[], kindOf: (item: Item) => string): Item[] {
   const rank = (kind: string): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
   return items.toSorted((one, other) => {
-    const [a, b] = [kindOf(one), kindOf(other)];
+    const a = kindOf(one);
+    const b = kindOf(other);
     return rank(a) - rank(b) || (a < b ? -1 : Number(a > b));
   });
 }

@@ -45,16 +45,23 @@ const DEPENDENCY: Shape = {
   alias: '',
 };
 const METADATA: Shape = {
-  ...{ name: '', home: '', sources: [], version: '', description: '', keywords: [] },
-  ...{
-    maintainers: [{ name: '', email: '', url: '' }],
-    icon: '',
-    apiVersion: '',
-    condition: '',
-    tags: '',
-    appVersion: '',
-  },
-  ...{ deprecated: false, annotations: {}, kubeVersion: '', dependencies: [DEPENDENCY], type: '' },
+  name: '',
+  home: '',
+  sources: [],
+  version: '',
+  description: '',
+  keywords: [],
+  maintainers: [{ name: '', email: '', url: '' }],
+  icon: '',
+  apiVersion: '',
+  condition: '',
+  tags: '',
+  appVersion: '',
+  deprecated: false,
+  annotations: {},
+  kubeVersion: '',
+  dependencies: [DEPENDENCY],
+  type: '',
 };
 
 /** Keeps the known fields that are not empty. A number or a boolean where a string belongs becomes one. */

@@ -68,8 +68,10 @@ function progressOfKind(object: Observed): Progress | undefined {
     case 'DaemonSet':
       if (status?.observedGeneration === undefined) return inProgress('DaemonSet status.observedGeneration not found');
       return lacking(object, countOf(object, 'desiredNumberScheduled'), {
-        ...{ Current: 'currentNumberScheduled', Updated: 'updatedNumberScheduled' },
-        ...{ Available: 'numberAvailable', Ready: 'numberReady' },
+        Current: 'currentNumberScheduled',
+        Updated: 'updatedNumberScheduled',
+        Available: 'numberAvailable',
+        Ready: 'numberReady',
       });
     case 'ReplicaSet':
       return (

@@ -74,8 +74,12 @@ export function storedChart(chart: Chart): Release['chart'] {
     [...files].map(([name, text]) => ({ name, data: base64Of(bytesOf(text)) }));
   const schema = chart.raw.get('values.schema.json');
   const stored = {
-    ...{ metadata: chart.metadata, lock: null, templates: encoded(templatesOf(chart)), values: asJson(chart.values) },
-    ...{ schema: schema === undefined ? null : base64Of(bytesOf(schema)), files: encoded(otherFilesOf(chart)) },
+    metadata: chart.metadata,
+    lock: null,
+    templates: encoded(templatesOf(chart)),
+    values: asJson(chart.values),
+    schema: schema === undefined ? null : base64Of(bytesOf(schema)),
+    files: encoded(otherFilesOf(chart)),
   };
   return stored;
 }
@@ -103,12 +107,10 @@ function secretOf(release: Release, stamp: Readonly<Record<string, string>>): ob
   };
   const annotations = noteOnJobs(release);
   return {
-    ...{
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: secretName(release), labels, ...(annotations && { annotations }) },
-      type: 'helm.sh/release.v1',
-    },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: secretName(release), labels, ...(annotations && { annotations }) },
+    type: 'helm.sh/release.v1',
     data: { release: base64Of(bytesOf(base64Of(packed))) },
   };
 }
@@ -152,7 +154,8 @@ export function* historyOf(helm: Helm, name: string): Run<Release[]> {
 /** The revision that `--revision` names, or the last. */
 export function* namedRelease(helm: Helm): Run<Release> {
   yield* reachCluster(helm);
-  const [history, wanted] = [yield* historyOf(helm, helm.args[0] as string), helm.flags.number('revision')];
+  const history = yield* historyOf(helm, helm.args[0] as string);
+  const wanted = helm.flags.number('revision');
   return history.findLast(({ version }) => !wanted || version === wanted) ?? fail(NOT_FOUND);
 }
 

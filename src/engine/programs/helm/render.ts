@@ -142,7 +142,10 @@ function environmentOf(templates: Templates, { chance, lookup, complain }: Rende
     lookup: ['ssss', lookup],
   };
   const environment: Environment = {
-    ...{ functions, find, missingKey: null, work: { steps: 0, depth: 0 } },
+    functions,
+    find,
+    missingKey: null,
+    work: { steps: 0, depth: 0 },
     method: (dict, name) =>
       name === 'AsMap' ? ['', () => dict] : name === 'YAML' && !dict.YAML ? ['', () => toYaml(dict)] : undefined,
   };
@@ -153,7 +156,8 @@ function environmentOf(templates: Templates, { chance, lookup, complain }: Rende
 function explained(outermost: ExecError): string {
   const chain: Error[] = [];
   for (let error: unknown = outermost; error instanceof Error; error = error.cause) chain.push(error);
-  const [last, places] = [chain.at(-1), chain.filter((error) => error instanceof ExecError)];
+  const last = chain.at(-1);
+  const places = chain.filter((error) => error instanceof ExecError);
   if (last instanceof ChartsOwnError) return `execution error at (${outermost.location}): ${last.message}`;
   // Helm leaves Go's message as it is when a function's own error is part of it.
   if (!chain.every(({ message }) => message.startsWith('template: ')))

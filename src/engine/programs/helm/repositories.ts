@@ -88,7 +88,8 @@ export function* fetchIndex(helm: Helm, url: string, chart?: string): Run<Index>
 function entriesOf(list: unknown, base: string): Entry[] {
   const entries = (Array.isArray(list) ? list : []).filter(isDict).flatMap((given: Dict): [Version, Entry][] => {
     const text = (field: string): string => String(given[field] ?? '');
-    const [version, [url]] = [parseVersion(text('version')), [given.urls ?? []].flat()];
+    const version = parseVersion(text('version'));
+    const [url] = [given.urls ?? []].flat();
     const keywords = [given.keywords ?? []].flat().map(String);
     const about = { appVersion: text('appVersion'), description: text('description'), keywords };
     return version && url ? [[version, { version: text('version'), ...about, url: under(base, String(url)) }]] : [];
@@ -162,7 +163,8 @@ export function* findEntry(
 
 /** The archive that `REPO/NAME`, a URL or `--repo` names. Source: pkg/downloader/chart_downloader.go of Helm */
 export function* downloadChart(helm: Helm, reference: string): Run<string> {
-  const [version, url] = [helm.flags.text('version'), helm.flags.text('repo')];
+  const version = helm.flags.text('version');
+  const url = helm.flags.text('repo');
   const pinned = version && ` --version ${version}`;
   const standIn = standInChart(reference, version);
   if (standIn) {

@@ -52,7 +52,8 @@ function objectsIn(value: unknown): KubernetesObject[] {
 /** The objects of a manifest; fails if the cluster does not know one of their kinds. */
 export function* build(helm: Helm, manifest = ''): Run<Placed[]> {
   const { client } = helm;
-  const [known, usual] = [yield* resources(client), yield* client.namespace()];
+  const known = yield* resources(client);
+  const usual = yield* client.namespace();
   const placed: Placed[] = [];
   const problems: string[] = [];
   for (const object of readDocuments(manifest).flatMap(objectsIn)) {
@@ -60,7 +61,8 @@ export function* build(helm: Helm, manifest = ''): Run<Placed[]> {
     const resource =
       known.find((one) => one.kind === kind && groupVersion(one) === apiVersion) ??
       (yield* resourceOf(client, apiVersion, kind));
-    const [name, namespace] = [metadata.name ?? '', resource?.namespaced ? metadata.namespace || usual : ''];
+    const name = metadata.name ?? '';
+    const namespace = resource?.namespaced ? metadata.namespace || usual : '';
     const { namespace: _given, ...rest } = metadata;
     if (resource)
       placed.push({
@@ -92,10 +94,8 @@ export function* ownObjects(helm: Helm, release: Release, which: string): Run<Pl
   );
   return built.map((one) => {
     const { metadata } = one.object;
-    const [labels, annotations] = [
-      { ...metadata.labels, ...marks.labels },
-      { ...metadata.annotations, ...marks.annotations },
-    ];
+    const labels = { ...metadata.labels, ...marks.labels };
+    const annotations = { ...metadata.annotations, ...marks.annotations };
     return { ...one, object: { ...one.object, metadata: { ...metadata, labels, annotations } } };
   });
 }

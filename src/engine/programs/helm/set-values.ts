@@ -56,7 +56,8 @@ export function setValues(values: Dict, text: string, reader: ValueReader): void
     if (stop === '.') return setField(isDict(old) ? old : {}, level + 1);
     const [digits] = until(']');
     if (!/^-?\d+$/.test(digits)) fail(`error parsing index: strconv.Atoi: parsing "${digits}": invalid syntax`);
-    const [index, list] = [Number(digits), Array.isArray(old) ? old : []];
+    const index = Number(digits);
+    const list = Array.isArray(old) ? old : [];
     if (index < 0) fail(`negative ${index} index not allowed`);
     if (index > MAX_INDEX) fail(`index of ${index} is greater than maximum supported index of ${MAX_INDEX}`);
     const [extra, next] = until('[.=');

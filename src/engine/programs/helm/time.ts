@@ -22,12 +22,26 @@ export function formatTime(ms: number, layout: string, zone?: string): string {
   ).split(/\D/);
   const monthName = MONTHS[Number(month) - 1] ?? '';
   const dayName = DAYS[Number(formatDate(ms + offsetMs, '%u')) - 1] ?? '';
-  const [hour12, half] = [String(Number(hour) % 12 || 12), Number(hour) < 12 ? 'AM' : 'PM'];
+  const hour12 = String(Number(hour) % 12 || 12);
+  const half = Number(hour) < 12 ? 'AM' : 'PM';
   const sign = offsetMs < 0 ? '-' : '+';
   const padded: Readonly<Record<string, string>> = {
-    ...{ January: monthName, Jan: monthName.slice(0, 3), Monday: dayName, Mon: dayName.slice(0, 3) },
-    ...{ 2006: year, _2006: `_${year}`, '06': year.slice(2), '01': month, '02': day, _2: day.replace(/^0/, ' ') },
-    ...{ 15: hour, '03': hour12.padStart(2, '0'), '04': minute, '05': second, PM: half, pm: half.toLowerCase() },
+    January: monthName,
+    Jan: monthName.slice(0, 3),
+    Monday: dayName,
+    Mon: dayName.slice(0, 3),
+    2006: year,
+    _2006: `_${year}`,
+    '06': year.slice(2),
+    '01': month,
+    '02': day,
+    _2: day.replace(/^0/, ' '),
+    15: hour,
+    '03': hour12.padStart(2, '0'),
+    '04': minute,
+    '05': second,
+    PM: half,
+    pm: half.toLowerCase(),
     MST: offsetMs === 0 ? 'UTC' : sign + offset.replace(':', ''),
   };
   return layout.replace(PARTS, (part) => {

@@ -56,7 +56,8 @@ export function fillIn(values: Dict, defaults: Dict, keepsNulls: boolean): Dict 
 }
 
 function passGlobals(child: Dict, parent: Dict): void {
-  const [{ global: own = {} }, { global: passed = {} }] = [child, parent];
+  const { global: own = {} } = child;
+  const { global: passed = {} } = parent;
   if (!isDict(own) || !isDict(passed)) return;
   for (const [key, value] of Object.entries(mapLeaves(passed))) {
     const old = getKey(own, key);
@@ -87,7 +88,8 @@ function withEnabled(chart: Chart, given: Dict, path: string, allowance: { left:
     own.name === name && isInRange(version, own.version);
   const all = chart.subcharts.filter((subchart) => !metadata.dependencies?.some((wanted) => fits(subchart, wanted)));
   const named = metadata.dependencies.map((wanted) => {
-    const [found, name] = [chart.subcharts.find((subchart) => fits(subchart, wanted)), wanted.alias ?? wanted.name];
+    const found = chart.subcharts.find((subchart) => fits(subchart, wanted));
+    const name = wanted.alias ?? wanted.name;
     if (found) all.push({ ...found, metadata: { ...found.metadata, name } });
     return { ...wanted, name, enabled: true };
   });

@@ -11,7 +11,8 @@ import { dryRunOf, reporterOf } from './writing.ts';
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go */
 export function* autoscale(kubectl: Kubectl): Run {
   const { flags } = kubectl;
-  const [least, most] = [flags.number('min') ?? -1, flags.number('max') ?? -1];
+  const least = flags.number('min') ?? -1;
+  const most = flags.number('max') ?? -1;
   if (most < 1) throw wrong(`--max=MAXPODS is required and must be at least 1, max: ${most}`);
   if (most < least) throw wrong(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${most}, min: ${least}`);
   const percent = flags.number('cpu-percent') ?? -1;

@@ -139,7 +139,8 @@ function* fileSettings(kubectl: Kubectl, names: readonly string[]): Run<Fields> 
   for (const name of used) {
     const path = flags.text(name);
     if (!isEmbedded) {
-      const [whole, folder] = [absolute(invocation, path), `${namedFile(invocation, flags, '.')}/`];
+      const whole = absolute(invocation, path);
+      const folder = `${namedFile(invocation, flags, '.')}/`;
       settings[name] = whole.startsWith(folder) ? whole.slice(folder.length) : whole;
       continue;
     }

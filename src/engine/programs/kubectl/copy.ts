@@ -48,7 +48,8 @@ function* remoteAt(kubectl: Kubectl, pod: string): Run<Remote> {
 
 function* sendFiles(kubectl: Kubectl, remote: Remote, from: string, to: string): Run<void> {
   const path = absolute(kubectl.invocation, from);
-  const [text, names] = [yield* readFile(path), yield* listDirectory(path)];
+  const text = yield* readFile(path);
+  const names = yield* listDirectory(path);
   if (text === undefined && names === undefined) throw wrong(`${from} doesn't exist in local filesystem`);
   yield* remote(text === undefined ? 'mkdir -p "$0"' : 'cat > "$0"', to, text);
   for (const name of names ?? []) yield* sendFiles(kubectl, remote, `${from}/${name}`, `${to}/${name}`);

@@ -173,7 +173,8 @@ function* dockerSecret(kubectl: Kubectl, name: string): Run<KubernetesObject> {
 
 /** Source: pkg/cmd/create/create_secret_tls.go */
 function* tlsSecret(kubectl: Kubectl, name: string): Run<KubernetesObject> {
-  const [cert, key] = [needed(kubectl, 'cert'), needed(kubectl, 'key')];
+  const cert = needed(kubectl, 'cert');
+  const key = needed(kubectl, 'key');
   const data = {
     'tls.crt': yield* contentOf(kubectl.invocation, cert),
     'tls.key': yield* contentOf(kubectl.invocation, key),

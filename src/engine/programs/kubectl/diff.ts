@@ -102,7 +102,8 @@ function masked(
   if (after.kind !== 'Secret') return [live, after];
   const dataOf = (object: unknown): Readonly<Record<string, string>> =>
     (object as { data?: Readonly<Record<string, string>> } | undefined)?.data ?? {};
-  const [old, fresh] = [dataOf(live), dataOf(after)];
+  const old = dataOf(live);
+  const fresh = dataOf(after);
   const hide = (data: Readonly<Record<string, string>>, mark: string): Readonly<Record<string, string>> =>
     Object.fromEntries(
       Object.keys(data).map((key) => {

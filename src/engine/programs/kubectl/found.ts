@@ -88,7 +88,8 @@ export function* objectsFound(kubectl: Kubectl, args = kubectl.args, options: Ta
 
 /** The objects of one kind that the selectors pick. A refusal is returned, because the other kinds are still listed. */
 export function* listOf(kubectl: Kubectl, resource: Resource, namespace: string): Run<ObjectList | Failure> {
-  const [labels, fields] = [kubectl.flags.text('selector'), kubectl.flags.text('field-selector')];
+  const labels = kubectl.flags.text('selector');
+  const fields = kubectl.flags.text('field-selector');
   const query = { ...(labels !== '' && { labelSelector: labels }), ...(fields !== '' && { fieldSelector: fields }) };
   try {
     return yield* kubectl.get<ObjectList>(collectionOf(resource, namespace), query);

@@ -66,7 +66,8 @@ export function* patch(kubectl: Kubectl): Run {
 }
 
 function* patchTyped({ flags, invocation }: Kubectl): Run<unknown> {
-  const [given, file] = [flags.text('patch'), flags.text('patch-file')];
+  const given = flags.text('patch');
+  const file = flags.text('patch-file');
   if (given !== '' && file !== '') throw wrong('cannot specify --patch and --patch-file together');
   if (given === '' && file === '')
     throw wrong('must specify --patch or --patch-file containing the contents of the patch');

@@ -34,10 +34,12 @@ export function* reconcile(kubectl: Kubectl): Run {
     if (answer.status >= 400 && answer.status !== 404) throw refusalOf(statusOf(answer));
     const isOther = answer.status === 200 && !deepEqual(at(answer.body, 'roleRef.name'), at(object, 'roleRef.name'));
     const live = answer.status === 404 || isOther ? undefined : (answer.body as KubernetesObject);
-    const [has, wants] = [listAt<Entry>(live, field), listAt<Entry>(object, field)];
+    const has = listAt<Entry>(live, field);
+    const wants = listAt<Entry>(object, field);
     const beyond = (some: readonly Entry[], others: readonly Entry[]) =>
       some.filter((one) => !others.map(textOf).includes(textOf(one)));
-    const [missing, extra] = [beyond(wants, has), flags.isOn(`remove-extra-${flag}`) ? beyond(has, wants) : []];
+    const missing = beyond(wants, has);
+    const extra = flags.isOn(`remove-extra-${flag}`) ? beyond(has, wants) : [];
     const body = { ...(live ?? object), [field]: [...beyond(has, extra), ...missing] };
     const isNeeded = !live || missing.length + extra.length > 0;
     if (isOther && dryRun === 'none') yield* kubectl.call({ method: 'DELETE', path });

@@ -74,7 +74,8 @@ function deployment(object: KubernetesObject, revision: number): Progress {
   if (conditions.some(({ type, reason }) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded'))
     throw wrong(`deployment ${name} exceeded its progress deadline`);
   const wanted = numberAt(object, 'spec.replicas');
-  const [updated, all] = [numberAt(object, 'status.updatedReplicas'), numberAt(object, 'status.replicas')];
+  const updated = numberAt(object, 'status.updatedReplicas');
+  const all = numberAt(object, 'status.replicas');
   const available = numberAt(object, 'status.availableReplicas');
   const begin = `Waiting for deployment ${name} rollout to finish:`;
   if (updated < wanted) return waiting(`${begin} ${updated} out of ${wanted} new replicas have been updated...`);
@@ -103,7 +104,8 @@ function statefulSet(object: KubernetesObject): Progress {
   if (numberAt(object, 'status.observedGeneration') === 0 || !isSeen(object))
     return waiting('Waiting for statefulset spec update to be observed...');
   const wanted = numberAt(object, 'spec.replicas');
-  const [ready, updated] = [numberAt(object, 'status.readyReplicas'), numberAt(object, 'status.updatedReplicas')];
+  const ready = numberAt(object, 'status.readyReplicas');
+  const updated = numberAt(object, 'status.updatedReplicas');
   if (ready < wanted) return waiting(`Waiting for ${wanted - ready} pods to be ready...`);
   const partition = at<number>(object, 'spec.updateStrategy.rollingUpdate.partition');
   if (at(object, 'spec.updateStrategy.rollingUpdate') !== undefined) {
@@ -114,7 +116,8 @@ function statefulSet(object: KubernetesObject): Progress {
       );
     return done(`partitioned roll out complete: ${updated} new pods have been updated...`);
   }
-  const [next, current] = [at(object, 'status.updateRevision'), at(object, 'status.currentRevision')];
+  const next = at(object, 'status.updateRevision');
+  const current = at(object, 'status.currentRevision');
   if (next !== current)
     return waiting(`waiting for statefulset rolling update to complete ${updated} pods at revision ${next}...`);
   const count = numberAt(object, 'status.currentReplicas');

@@ -56,7 +56,8 @@ export function* setImage(kubectl: Kubectl): Run {
 /** Source: pkg/cmd/set/set_resources.go */
 export function* setResources(kubectl: Kubectl): Run {
   const { flags } = kubectl;
-  const [limits, requests] = [limitsOf(flags.text('limits')), limitsOf(flags.text('requests'))];
+  const limits = limitsOf(flags.text('limits'));
+  const requests = limitsOf(flags.text('requests'));
   if (!flags.has('limits') && !flags.has('requests'))
     throw wrong('you must specify an update to requests or limits (in the form of --requests/--limits)');
   const isMeant = containerFilter(flags.text('containers'));

@@ -83,7 +83,8 @@ function* nodeRows(kubectl: Kubectl): Run<string[][]> {
 
 function* podRows(kubectl: Kubectl): Run<string[][]> {
   const { flags } = kubectl;
-  const [everywhere, byContainer] = [flags.isOn('all-namespaces'), flags.isOn('containers')];
+  const everywhere = flags.isOn('all-namespaces');
+  const byContainer = flags.isOn('containers');
   const namespace = yield* kubectl.namespace();
   const path = everywhere ? '/pods' : `/namespaces/${namespace}/pods`;
   const metrics = yield* measured(kubectl, path);

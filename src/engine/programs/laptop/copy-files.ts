@@ -36,7 +36,9 @@ export function copyFiles(step: LaptopStep, terminal: string, given: Readonly<Re
 export function keepApplied({ laptop, env }: LaptopContext, files: Readonly<Record<string, readonly object[]>>): void {
   const disk = laptopFiles(laptop, env.wallNow);
   for (const [name, objects] of Object.entries(files)) {
-    const [path, note, text] = [`${HOME}/${name}`, `applied ${name}`, yamlOf(objects)];
+    const path = `${HOME}/${name}`;
+    const note = `applied ${name}`;
+    const text = yamlOf(objects);
     const present = disk.readFile(path);
     if (present !== undefined && present !== laptop.notes.get(note)?.value) continue;
     disk.writeFile(path, text, false);

@@ -41,7 +41,8 @@ export function runShellOf(step: LaptopStep, id: string, answer?: Answer): void 
   // What it started may have changed its jobs.
   const { jobs } = laptop.shells.get(id) as Shell;
   const { process: before, ...rest } = shell;
-  const [was, is] = [shell.state.pending, state.pending];
+  const was = shell.state.pending;
+  const is = state.pending;
   const isSameProgram = is?.progress !== undefined && is.progress.turns[0] === was?.progress?.turns[0];
   if (before !== undefined && !isSameProgram) {
     stop(step, before);

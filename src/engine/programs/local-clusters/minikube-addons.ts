@@ -36,7 +36,8 @@ function withoutVerifying(): object[] {
 const DASHBOARD = 'kubernetes-dashboard';
 
 function dashboardObjects(): object[] {
-  const [metadata, labels] = [{ name: DASHBOARD, namespace: DASHBOARD }, { 'k8s-app': DASHBOARD }];
+  const metadata = { name: DASHBOARD, namespace: DASHBOARD };
+  const labels = { 'k8s-app': DASHBOARD };
   const containers = [
     { name: DASHBOARD, image: 'docker.io/kubernetesui/dashboard:v2.7.0', ports: [{ containerPort: 9090 }] },
   ];

@@ -66,7 +66,8 @@ ${extensions.length > 0 ? `        ${isRequest ? 'Requested Extensions' : 'X509v
 /** What the options ask for, in their order. */
 export function describe(certificate: Certificate, argv: readonly string[], isRequest: boolean): string {
   const { subject, issuer, from, until, key = '' } = certificate;
-  const [start, end] = [`notBefore=${dateOf(from)}\n`, `notAfter=${dateOf(until)}\n`];
+  const start = `notBefore=${dateOf(from)}\n`;
+  const end = `notAfter=${dateOf(until)}\n`;
   const bits = argv.includes('-sha256') ? 256 : 160;
   const parts: Readonly<Record<string, (next: string) => string>> = {
     '-text': () => textOf(certificate, isRequest),

@@ -112,7 +112,8 @@ function validity({ io, option }: Command): Pick<Certificate, 'from' | 'until'> 
 
 function req(command: Command): number {
   const { argv, io, option, put } = command;
-  const [keyFile, newKeyFile] = [option('-key'), option('-keyout')];
+  const keyFile = option('-key');
+  const newKeyFile = option('-keyout');
   const isNew =
     ['-new', '-newkey', '-subj', '-keyout'].some((name) => argv.includes(name)) ||
     (argv.includes('-x509') && !option('-in'));

@@ -127,7 +127,8 @@ const hasher: Respond = (path, hostname, { request: { method, body = '' } }) => 
 };
 
 const PAGE = `${OWN_PREFIX}this page's chart is not modelled. /json has the figures that it draws.\n`;
-const [COINS, HASHES] = [ofRedis('hlen', 'wallet'), ofRedis('get', 'hashes')];
+const COINS = ofRedis('hlen', 'wallet');
+const HASHES = ofRedis('get', 'hashes');
 
 const webui: Respond = (path, _hostname, { upstream, at }) => {
   if (path === '/')

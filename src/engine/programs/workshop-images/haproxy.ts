@@ -81,7 +81,10 @@ function answer({ state, row, program, request, upstream }: Exchange): HttpAnswe
   if (!upstream) state.containers.set(row.id, { ...row, requests: first + 1 });
   const { host: address, port = request.port } = serverAt(tries) as Server;
   const forward: HttpQuestion = {
-    ...{ for: 'http', url: { scheme: 'http', host: address, port, path }, carried: [first, tries + 1], ...PATIENCE },
+    for: 'http',
+    url: { scheme: 'http', host: address, port, path },
+    carried: [first, tries + 1],
+    ...PATIENCE,
     request: { method, path, headers: { host, ...headers }, tls, hops: hops + 1, ...(body && { body }) },
   };
   return { ...unavailable, forward };

@@ -53,7 +53,10 @@ function create(io: Io, args: readonly string[]): void {
     ...new Set([...given, ...(flags.isOn('autodetect') ? detected(io, '', flags.isOn('recursive')) : [])]),
   ];
   const fields = {
-    ...{ ...HEADER, resources, namePrefix: flags.text('nameprefix'), nameSuffix: flags.text('namesuffix') },
+    ...HEADER,
+    resources,
+    namePrefix: flags.text('nameprefix'),
+    nameSuffix: flags.text('namesuffix'),
     namespace: flags.text('namespace'),
     commonLabels: pairsIn(flags.list('labels')),
     commonAnnotations: pairsIn(flags.list('annotations')),

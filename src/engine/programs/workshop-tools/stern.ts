@@ -150,7 +150,8 @@ function* tail(kubectl: Kubectl): Run<void> {
 
 function* follow(kubectl: Kubectl, list: Call, found: (pod: Pod) => Target[]): Run<never> {
   const { flags } = kubectl;
-  const [seen, streams] = [new Set<string>(), new Map<number, Target>()];
+  const seen = new Set<string>();
+  const streams = new Map<number, Target>();
   function* add(pod: Pod): Run<void> {
     for (const target of found(pod).filter(({ id }) => !seen.has(id))) {
       const most = flags.number('max-log-requests') ?? 0;

@@ -65,7 +65,8 @@ export class Packets {
       if (isJudged && !this.hasNamed(place, service, goes.destination, sentAt))
         fail('no packet reaches an endpoint that no rule of its node names', `${goes.destination} on ${place}`);
     }
-    const [connection, pod] = [`${users} ${there[0]?.came.sourcePort}`, there.at(-1)?.place ?? ''];
+    const connection = `${users} ${there[0]?.came.sourcePort}`;
+    const pod = there.at(-1)?.place ?? '';
     if (end !== 'answered') return;
     const first = isKept ? this.connections.get(connection) : undefined;
     if (first !== undefined && first !== pod) fail('a connection is to one pod', `${first} and ${pod}`);

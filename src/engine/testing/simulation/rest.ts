@@ -101,7 +101,8 @@ function* unmetServices(cluster: SimulatedCluster, pods: readonly Pod[]): Genera
       .flatMap((slice) => slice.endpoints ?? [])
       .filter(({ conditions }) => conditions?.ready === true)
       .map(({ addresses }) => addresses[0]);
-    const [a, b] = [wanted.sort().join(' '), listed.sort().join(' ')];
+    const a = wanted.sort().join(' ');
+    const b = listed.sort().join(' ');
     if (a !== b) yield `${nameOf(object)} lists [${b}], not [${a}]`;
   }
 }

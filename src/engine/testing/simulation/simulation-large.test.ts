@@ -12,7 +12,8 @@ it('large clusters take every shortcut, heal, and end as they do without shortcu
 });
 
 it('the comparison finds a pod that is not ready in only one of two runs', () => {
-  const [one, other] = [startCluster({ workers: 2 }, 1), startCluster({ workers: 2, shortcuts: false }, 1)];
+  const one = startCluster({ workers: 2 }, 1);
+  const other = startCluster({ workers: 2, shortcuts: false }, 1);
   const difference = (): string | undefined => firstDifference(resultsOf(one), resultsOf(other));
   expect(difference()).toBeUndefined();
   const dns = one.list('Pod', 'kube-system').find(({ metadata }) => metadata.name.startsWith('coredns'));

@@ -46,7 +46,9 @@ export function apiServerBoxes(context: Context, place: ComponentArea): Box[] {
   const isOneOfMany = replicasOf(state, 'apiserver').length > 1;
   const note = isOneOfMany && request ? hostOf(request.server) : WORDS.api.does;
   return cardBoxes(context, place, {
-    ...{ part: 'apiserver', summary: trouble ?? TEXT.running, isBad: trouble !== undefined },
+    part: 'apiserver',
+    summary: trouble ?? TEXT.running,
+    isBad: trouble !== undefined,
     note: [remark(trouble ?? note, trouble !== undefined)],
     inside: (room) => pathBoxes(context, room),
   });
@@ -127,7 +129,9 @@ function findingsBox(request: RequestPath, stage: RequestStage, area: Rect, isRe
     : { fill: SUNKEN, stroke: stage === 'request' ? HAIRLINE : undefined };
   const sent = stage === 'request' ? [`${request.method} ${request.path}`] : [];
   return {
-    ...{ id: `findings/${stage}`, layer: 'item', ...size },
+    id: `findings/${stage}`,
+    layer: 'item',
+    ...size,
     marks: [
       ground(size, 6, paint),
       ...(isSplit
@@ -192,6 +196,8 @@ function breakCode(code: string, width: number): string[] {
 }
 
 const idleBox = (area: Rect): Box => ({
-  ...{ id: 'findings/none', layer: 'item', ...area },
+  id: 'findings/none',
+  layer: 'item',
+  ...area,
   marks: linesIn(rect(8, 4, area.width - 16, area.height - 4), sentence(WORDS.api.idle, area.width - 16)),
 });

@@ -39,12 +39,16 @@ const ABOUT: Readonly<
     lease: 'kube-scheduler',
   },
   'controller-manager': {
-    ...{ name: TEXT.controllers.title, icon: 'controller-manager', term: 'controller manager' },
+    name: TEXT.controllers.title,
+    icon: 'controller-manager',
+    term: 'controller manager',
     does: TEXT.controllers.does,
     lease: 'kube-controller-manager',
   },
   'cloud-controller-manager': {
-    ...{ name: TEXT.cloudController.title, icon: 'cloud', term: 'cloud controller manager' },
+    name: TEXT.cloudController.title,
+    icon: 'cloud',
+    term: 'cloud controller manager',
     does: TEXT.cloudController.does,
     lease: 'cloud-controller-manager',
   },
@@ -91,7 +95,10 @@ export function cardBoxes(context: Context, { area, isFolded }: ComponentArea, c
   const strip = rect(area.x + PAD, bottom(area) - 32, room.width, 24);
   return [
     {
-      ...{ ...box, marks, opens: addressOfPart(part), isActive: part === context.open },
+      ...box,
+      marks,
+      opens: addressOfPart(part),
+      isActive: part === context.open,
       label: [box.label, ...why].join('. '),
       selects: { type: 'component', address: shown.address },
       handle: rect(0, 0, area.width, HEADING),
@@ -154,7 +161,11 @@ function absentBox(part: ControlPlaneComponent, area: Rect): Box {
   const room = rect(PAD, area.height < 60 ? 4 : 10, area.width - 2 * PAD, area.height - 8);
   const names = area.height < 60 ? [{ left: [either(1, small(name), small(short))] }] : sentence(name, room.width);
   return {
-    ...{ id: part, layer: 'card', ...area, term, label: `${name}, ${absent}` },
+    id: part,
+    layer: 'card',
+    ...area,
+    term,
+    label: `${name}, ${absent}`,
     marks: [ground(area, 12, ABSENT), ...linesIn(room, [...names, ...sentence(absent, room.width)])],
     selects: { type: 'ghost', component: part },
   };

@@ -48,7 +48,10 @@ export function contextOf(state: ClusterState, focus: Focus, pinned: ControlPlan
   const runs = (part: ControlPlaneComponent | undefined): boolean =>
     part !== undefined && has(part) && replicasOf(state, part).length > 0;
   return {
-    ...{ state, focus, questions, has },
+    state,
+    focus,
+    questions,
+    has,
     roles: new Roles(focus),
     request: questions.ask({ ask: 'request', messages }),
     about: [...new Set([...selected, ...points.filter((name) => name.includes('/')), ...(step?.objects ?? [])])].slice(

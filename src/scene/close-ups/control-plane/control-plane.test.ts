@@ -183,7 +183,9 @@ describe('the controllers', () => {
 
 describe('the scheduler', () => {
   const pod = (name: string, cpu: string, priorityClassName?: string) => ({
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
     spec: { priorityClassName, containers: [{ name, image: 'nginx:1.27', resources: { requests: { cpu } } }] },
   });
 

@@ -117,7 +117,11 @@ function chipBoxes(context: Context, part: Manager, pages: readonly string[][][]
   const page = Number(context.focus.choices?.[`${part}/page`] ?? 0) % pages.length;
   const rows = pages[page] ?? [];
   const chip = (id: string, area: Rect, words: string, label: string, action: Action, isOpen = false): Box => ({
-    ...{ id, layer: 'control', ...area, label, action },
+    id,
+    layer: 'control',
+    ...area,
+    label,
+    action,
     marks: [
       ground(area, CHIP / 2, isOpen ? { fill: mix(hueOf(part), 14), stroke: hueOf(part) } : CARD),
       ...centred(4, area.width - 4, CHIP / 2, [small(words, { colour: isOpen ? INK : SOFT, isBold: isOpen })]),

@@ -29,7 +29,10 @@ export function etcdBoxes(context: Context, place: ComponentArea): Box[] {
   const isBad = group?.canWrite === false;
   const summary = group === undefined ? revision : group.summary;
   return cardBoxes(context, place, {
-    ...{ part: 'etcd', summary, isBad, note: [remark(summary, isBad)] },
+    part: 'etcd',
+    summary,
+    isBad,
+    note: [remark(summary, isBad)],
     inside(room) {
       if (group === undefined) return keyBoxes(context, room);
       const [left = room, beside] = room.width >= SIDE_BY_SIDE ? columns(room, 2, 16) : [];
@@ -66,7 +69,10 @@ function keyBoxes(context: Context, room: Rect): Box[] {
   const column = small(WORDS.etcd.revision).width + 4;
   const padded = (item: Item): Item[] => [item, space(Math.max(0, column - item.width))];
   const heading: Box = {
-    ...{ id: 'keys', layer: 'item', ...room, height: KEY_HEIGHT - 2 },
+    id: 'keys',
+    layer: 'item',
+    ...room,
+    height: KEY_HEIGHT - 2,
     marks: [
       ...linesIn(rect(4, 2, room.width - 8, LINE), [
         { left: [...padded(small(WORDS.etcd.revision)), small(WORDS.etcd.key)] },
@@ -89,12 +95,12 @@ function keyBoxes(context: Context, room: Rect): Box[] {
     };
     const label = `/registry/${path}, ${TEXT.etcd.revisionIs(revision)}${key ? '' : `, ${WORDS.etcd.deleted}`}`;
     return {
-      ...{
-        id: `key/${key ?? path}`,
-        layer: 'item',
-        ...rect(room.x, room.y + (i + 1) * KEY_HEIGHT, room.width, KEY_HEIGHT - 2),
-      },
-      ...{ label, tooltip: label, selects: key === undefined ? undefined : { type: 'object', key } },
+      id: `key/${key ?? path}`,
+      layer: 'item',
+      ...rect(room.x, room.y + (i + 1) * KEY_HEIGHT, room.width, KEY_HEIGHT - 2),
+      label,
+      tooltip: label,
+      selects: key === undefined ? undefined : { type: 'object', key },
       marks: linesIn(rect(4, 0, room.width - 8, KEY_HEIGHT - 2), [line], KEY_HEIGHT - 2),
     };
   });

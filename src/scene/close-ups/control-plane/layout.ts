@@ -66,7 +66,11 @@ export function layoutOf(context: Context, size: Size): Layout {
   const places = new Map(isNarrow ? asTabs(context, sides.flat(), room, tabs) : asColumns(context, sides, room));
   const hub = isNarrow ? frame : (places.get('apiserver') as ComponentArea).area;
   return {
-    ...{ width: size.width, height, frame, places, isNarrow },
+    width: size.width,
+    height,
+    frame,
+    places,
+    isNarrow,
     kubectl: rect(hub.x + (isNarrow ? 0 : 12), isNarrow ? 4 : 8, 100, 30),
     workers: hasWorkers ? rect(margin, height - foot + 8, frame.width, 34) : undefined,
   };
@@ -143,7 +147,8 @@ function stacked(
   const [upper, lower] = parts as [ControlPlaneComponent, ControlPlaneComponent?];
   if (lower === undefined) return [[upper, { area: column, isFolded }]];
   const room = column.height - GAP;
-  const [above, below] = [heightOf(context, upper), heightOf(context, lower)];
+  const above = heightOf(context, upper);
+  const below = heightOf(context, lower);
   const isAlone = context.isPinned && main === context.open;
   const areBothOpen = lower === 'scheduler' && !isAlone && above + below <= room;
   const shared = isFolded ? room / 2 : clamp((room * above) / (above + below), above, room - below);

@@ -79,7 +79,8 @@ function cachePanel(loop: ControllerLoop | undefined, hue: Colour): Panel {
     right: [small(LOOP.cached(count))],
   }));
   return {
-    ...{ name: LOOP.cache, note: [remark(LOOP.cacheNote)] },
+    name: LOOP.cache,
+    note: [remark(LOOP.cacheNote)],
     says: [subject, ...related, ...counts.map(({ kind, count }) => `${kind}: ${LOOP.cached(count)}`)],
     content: (room) => linesIn(room, subject ? objects : kinds, LINE, relatedCount - related.length),
   };
@@ -100,11 +101,9 @@ function queuePanel(loop: ControllerLoop | undefined, { lastSync }: ControllerVi
   const more =
     queueLength > queue.length ? [{ left: [small(WORDS.more(queueLength - queue.length))], continues: true }] : [];
   return {
-    ...{
-      name: LOOP.queue,
-      note: [remark(queueLength > 1 ? `${queueLength}` : LOOP.queueNote)],
-      hue: queueLength > 0 && hue,
-    },
+    name: LOOP.queue,
+    note: [remark(queueLength > 1 ? `${queueLength}` : LOOP.queueNote)],
+    hue: queueLength > 0 && hue,
     says: [...keys.map(({ key, state }) => `${key} ${LOOP.states[state]}`), queueLength === 0 && LOOP.emptyQueue],
     content: (room) =>
       linesIn(room, [...lines, ...more, ...(queueLength === 0 ? sentence(LOOP.emptyQueue, room.width) : [])]),
@@ -155,11 +154,9 @@ function writePanel({ focus }: Context, loop: ControllerLoop | undefined, hue: C
     };
   });
   return {
-    ...{
-      name: LOOP.write,
-      note: [loop && remark(LOOP.writeNote(account))],
-      hue: lines.some(({ tint }) => tint) && hue,
-    },
+    name: LOOP.write,
+    note: [loop && remark(LOOP.writeNote(account))],
+    hue: lines.some(({ tint }) => tint) && hue,
     says:
       writes.length > 0
         ? writes.map(({ message, status }) => `${message.label} ${status ?? LOOP.sent}`)

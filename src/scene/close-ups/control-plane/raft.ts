@@ -69,7 +69,12 @@ export function groupBoxes(context: Context, group: Group, room: Rect): Box[] {
   const verdict = verdictBox(group, room);
   const top = verdict.y + verdict.height + 4;
   const ruler: Box = {
-    ...{ id: 'raft/indexes', layer: 'item', ...room, y: top, height: LINE, tooltip: WORDS.etcd.index },
+    id: 'raft/indexes',
+    layer: 'item',
+    ...room,
+    y: top,
+    height: LINE,
+    tooltip: WORDS.etcd.index,
     marks: indexes.flatMap((index, i) => {
       const style = index === followed?.index ? { colour: HUE, isBold: true } : { colour: FAINT };
       return centred(PAD + i * cell - 2, PAD + (i + 1) * cell - 2, LINE / 2, [mono(`${index}`, style)]);

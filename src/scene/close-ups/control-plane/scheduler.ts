@@ -30,7 +30,8 @@ export function schedulerBoxes(context: Context, place: ComponentArea): Box[] {
   const summary = waiting === 0 ? TEXT.scheduler.empty : TEXT.scheduler.queue(waiting);
   const decision = view && !place.isFolded ? decisionOf(context, view) : undefined;
   return cardBoxes(context, place, {
-    ...{ part: 'scheduler', summary: view?.leading ? summary : TEXT.replica.standby },
+    part: 'scheduler',
+    summary: view?.leading ? summary : TEXT.replica.standby,
     note: [
       decision && small(SAID.about),
       decision && mono(podName(decision.pod), { colour: HUE, isBold: true, isName: true }),
@@ -108,7 +109,9 @@ function queuePanel(view: SchedulerView, isUpright: boolean): Panel {
   ]);
   const level = pods.length > 0 ? pods.map(podLine) : [{ left: [small(SAID.empty)] }];
   return {
-    ...{ name: SAID.queue, note: isUpright ? [] : QUEUES.map(count), hue: pods.length > 0 && HUE },
+    name: SAID.queue,
+    note: isUpright ? [] : QUEUES.map(count),
+    hue: pods.length > 0 && HUE,
     says: QUEUES.flatMap((queue) => [
       `${view.counts[queue]} ${SAID.queues[queue]}`,
       ...view[queue].slice(0, 5).map((pod) => `${pod.pod} (${why(pod)})`),
@@ -142,7 +145,8 @@ function bindPanel(
     })),
   ];
   return {
-    ...{ name: SAID.bind, hue: node !== undefined && HUE },
+    name: SAID.bind,
+    hue: node !== undefined && HUE,
     note: [isLow && (field ? mono(field, style) : small(SAID.noNode, { colour: WARN }))],
     says: [field, remark, preempts, ...victims.map((victim) => `${victim.pod}, ${SAID.victim(victim.priority)}`)],
     content: (room) => linesIn(room, lines(room.width)),

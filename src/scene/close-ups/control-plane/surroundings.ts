@@ -36,7 +36,8 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
       fact.say === 'command' && at >= (context.focus.commandsFrom ?? 0) ? [fact.command] : [],
     )
     .slice(-1);
-  const [before, after] = [kubectl.x - frame.x - 10, right(frame) - right(kubectl) - 10];
+  const before = kubectl.x - frame.x - 10;
+  const after = right(frame) - right(kubectl) - 10;
   const isBefore = before > 2 * after;
   const typed = isBefore
     ? { ...kubectl, x: frame.x, width: before }
@@ -50,7 +51,10 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
   const boxes: Box[] = [
     { id: 'control-plane', layer: 'frame', ...frame, marks: [ground(frame, 16, paint), ...(isNarrow ? [] : heading)] },
     {
-      ...{ id: 'kubectl', layer: 'control', ...kubectl, term: 'kubectl' },
+      id: 'kubectl',
+      layer: 'control',
+      ...kubectl,
+      term: 'kubectl',
       marks: [
         ground(kubectl, 8, CARD),
         ...centred(4, kubectl.width - 4, kubectl.height / 2, [icon('terminal', INK, 15), title('kubectl', 13)]),
@@ -97,7 +101,8 @@ export function wiresOf(context: Context, { places, kubectl, isNarrow }: Layout,
     { ...plain, id: 'kubectl', from: 'kubectl', points: [point(x, bottom(kubectl)), point(x, hub.y)] },
   ];
   for (const box of boxes.filter(({ id }) => programAt(id))) {
-    const [from, level] = [centre(box).x, bottom(kubectl) + 5];
+    const from = centre(box).x;
+    const level = bottom(kubectl) + 5;
     const points = [point(from, bottom(box)), point(from, level), point(x, level), point(x, hub.y)];
     wires.push({ ...plain, id: box.id, from: box.id, points });
   }
@@ -110,7 +115,8 @@ export function wiresOf(context: Context, { places, kubectl, isNarrow }: Layout,
     wires.push({ ...plain, id: part, from: part, points: [point(near, y), point(far, y)], link });
     const watch = byId.get(`watch/${part}`);
     if (watch === undefined || !context.request?.events.some(({ to }) => componentOf(to) === part)) continue;
-    const [from, to] = [centre(watch).y, middleOf(`${part}/cache`) ?? bottom(area) - 14];
+    const from = centre(watch).y;
+    const to = middleOf(`${part}/cache`) ?? bottom(area) - 14;
     const lane = far + (part === 'scheduler' ? 20 : 12);
     const points = [point(right(watch), from), point(lane, from), point(lane, to), point(near, to)];
     wires.push({ id: watch.id, from: watch.id, to: part, points, colour: hueOf('apiserver'), width: 2, end: 'arrow' });

@@ -96,7 +96,8 @@ function nodeMaker({ state, apps, showsSystem }: Context): (machine: MachineView
     const { name, powered: isOn } = machine;
     const old = counted.get(machine);
     const key = old?.key ?? `Node//${name}`;
-    const [object, pods] = [state.object<Node>(key), podsByNode.get(name) ?? NO_PODS];
+    const object = state.object<Node>(key);
+    const pods = podsByNode.get(name) ?? NO_PODS;
     const isBroken = isOn && broken.has(name);
     if (old?.style === style && old.object === object && old.node.pods === pods && old.node.isBroken === isBroken)
       return old.node;

@@ -14,7 +14,8 @@ const allOf = ({ ready, unready, starting, pending }: PodCount): number => ready
 
 export function chartBox({ state }: Context, area: Rect): Box[] {
   const counts = state.podCounts ?? [];
-  const [first, last] = [counts[0], counts.at(-1)];
+  const first = counts[0];
+  const last = counts.at(-1);
   if (first === undefined || last === undefined) return [];
   const spanMs = last.at - first.at;
   const left = Math.round(Math.min(124, area.width * 0.45));

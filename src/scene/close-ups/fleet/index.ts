@@ -114,7 +114,12 @@ function branches(zones: readonly Zone[], layout: FleetLayout, { area, server, r
   const wire = (from: string, own: readonly Zone[], points: readonly Point[]): Wire => {
     const isCut = own.every(({ nodes }) => nodes.every(({ isOn }) => !isOn));
     return {
-      ...{ id: `${from} ${server}`, from, to: server, points, carries: 'control', width: 2 },
+      id: `${from} ${server}`,
+      from,
+      to: server,
+      points,
+      carries: 'control',
+      width: 2,
       ...(isCut ? { colour: BAD, isDashed: true } : { colour: BRAND, start: 'plug' }),
       machines: own.flatMap(({ nodes }) => nodes.map(({ name }) => name)),
     };
@@ -134,7 +139,8 @@ function branches(zones: readonly Zone[], layout: FleetLayout, { area, server, r
 function lensWire(zones: readonly Zone[], layout: FleetLayout, node: FleetNode): Wire {
   const { pitch, columns, tilesX, lens } = layout;
   const index = zones.findIndex(({ nodes }) => nodes.includes(node));
-  const [zone, frame] = [zones[index] as Zone, layout.zones[index] as Rect];
+  const zone = zones[index] as Zone;
+  const frame = layout.zones[index] as Rect;
   const cell = cellAt({ x: frame.x + tilesX, y: frame.y + ZONE_HEADING, pitch, columns }, zone.nodes.indexOf(node));
   const start = point(cell.x + pitch - 0.5, cell.y + pitch / 2);
   const x = Math.max(lens.x + 16, Math.min(start.x, right(lens) - 16));

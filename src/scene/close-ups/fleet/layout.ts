@@ -19,14 +19,18 @@ export const GAP = 10;
 const PAD = 10;
 const ZONE_PAD = 8;
 const NARROWEST_ZONE = 170;
-const [SMALLEST_PITCH, LARGEST_PITCH] = [8, 132];
+const SMALLEST_PITCH = 8;
+const LARGEST_PITCH = 132;
 /** Lower than this, the cards say less. They are that low only where the tiles would otherwise have too little room. */
 export const WHOLE_CARDS = 108;
-const [LOWEST_CARDS, USUAL_CARDS, HIGHEST_CARDS] = [76, 148, 184];
+const LOWEST_CARDS = 76;
+const USUAL_CARDS = 148;
+const HIGHEST_CARDS = 184;
 const SPARE_FOR_WHOLE_CARDS = 56;
 const PHONE_TILES_HEIGHT = 220;
 /** From these widths on, two and three cards stand side by side. */
-const [TWO_CARDS, THREE_CARDS] = [480, 700];
+const TWO_CARDS = 480;
+const THREE_CARDS = 700;
 
 function zoneGrid(zones: number, width: number): { across: number; rows: number; inner: number } {
   const room = width - 2 * PAD;

@@ -89,7 +89,9 @@ export function legendBox(
     ];
   });
   return {
-    ...{ id: 'fleet/legend', layer: 'card', ...area },
+    id: 'fleet/legend',
+    layer: 'card',
+    ...area,
     marks: [
       ground(area, 12, CARD),
       ...row(12, area.width - 10, 17, [hasTitle && optional(1, title(words.title, 13))]),

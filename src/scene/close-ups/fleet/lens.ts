@@ -77,14 +77,12 @@ export function lensBoxes(context: Context, node: FleetNode, countdown: string |
       : []),
   ];
   const card: Box = {
-    ...{
-      id,
-      layer: 'card',
-      ...area,
-      marks,
-      opens: hasControls && isWhole ? undefined : id,
-      label: nodeLabel(state, name),
-    },
+    id,
+    layer: 'card',
+    ...area,
+    marks,
+    opens: hasControls && isWhole ? undefined : id,
+    label: nodeLabel(state, name),
     handle: rect(0, 0, headEnd, 30),
     selects: { type: 'object', key: `Node//${name}` },
   };
@@ -109,9 +107,11 @@ function countOf(pods: readonly Pod[]): string {
     .join(', ');
 }
 
-const [NAMED_WIDTH, NAMED_HEIGHT] = [64, 17];
+const NAMED_WIDTH = 64;
+const NAMED_HEIGHT = 17;
 /** Where there is room for that. */
-const [ROOMY_WIDTH, ROOMY_HEIGHT] = [80, 22];
+const ROOMY_WIDTH = 80;
+const ROOMY_HEIGHT = 22;
 const FEW = 4;
 
 /** A few pods have whole rows, and some more the ends of their names. Many are shapes or a bar, as on any card. */

@@ -215,7 +215,8 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   ];
   const each = (size - 6) / across;
   for (const [i, style] of (pods ?? []).entries()) {
-    const [x, y] = [tile.x + 4 + (i % across) * each, tile.y + 4 + Math.floor(i / across) * each];
+    const x = tile.x + 4 + (i % across) * each;
+    const y = tile.y + 4 + Math.floor(i / across) * each;
     marks.push({ type: 'pod', x, y, size: each - 2, ...style });
   }
   if (isStarting) {
@@ -252,7 +253,8 @@ function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: num
   const marks = layers.flatMap(([fill, share, stroke]): Mark[] => {
     if (share === 0) return [];
     height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
-    const [low, high] = [Math.min(radius, height), Math.max(0, height + radius - tile.height)];
+    const low = Math.min(radius, height);
+    const high = Math.max(0, height + radius - tile.height);
     if (stroke !== undefined) {
       const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), 0.5);
       return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];

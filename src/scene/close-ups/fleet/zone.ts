@@ -39,7 +39,8 @@ export function zoneBoxes(
   const id = zoneId(zone);
   const name = zone.name || WORDS.zone.none;
   const all = zone.nodes.length;
-  const [off, ready] = [countOf(zone, ({ isOn }) => !isOn), countOf(zone, ({ isReady }) => isReady)];
+  const off = countOf(zone, ({ isOn }) => !isOn);
+  const ready = countOf(zone, ({ isReady }) => isReady);
   const status =
     off > 0
       ? ({
@@ -81,7 +82,13 @@ export function zoneBoxes(
     .filter(Boolean)
     .join(', ');
   const box: Box = {
-    ...{ id, layer: 'card', ...area, marks, label, tooltip: label, isActive: isConcerned },
+    id,
+    layer: 'card',
+    ...area,
+    marks,
+    label,
+    tooltip: label,
+    isActive: isConcerned,
     handle: rect(0, 0, headEnd, ZONE_HEADING - 2),
     tiles: { ...tiles, label: WORDS.zone.tiles(name) },
   };
@@ -99,7 +106,9 @@ const MOST_APPS = 4;
 
 function podsOf({ apps }: Context, { nodes }: Zone): { readonly words: string; readonly items: readonly Item[] } {
   const byApp = new Map<string, number>();
-  let [ready, all, leaving] = [0, 0, 0];
+  let ready = 0;
+  let all = 0;
+  let leaving = 0;
   for (const { shares, total } of nodes) {
     all += total;
     for (const { app, counts } of shares) {
@@ -148,7 +157,11 @@ function plugOf({ name, outages }: Zone, zone: Rect): Box {
   const area = rect(right(zone) - width - 6, zone.y + 5, width, 24);
   const label = isOn ? WORDS.plug.cutOf(name) : WORDS.plug.restoreOf(name);
   return {
-    ...{ id: `plug/zone/${name}`, layer: 'control', ...area, label, tooltip: label },
+    id: `plug/zone/${name}`,
+    layer: 'control',
+    ...area,
+    label,
+    tooltip: label,
     marks: [
       ground(area, 7, CARD),
       ...centred(2, width - 2, 12, [icon('plug', isOn ? WIRE : BAD, 15), hasWords && words], 4),

@@ -26,7 +26,8 @@ describe('a table of twenty', () => {
       'reach',
       NAMES.flatMap((name) => manifestsOf({ name, replicas: 1 })),
     );
-    const [live, still] = [reader.scene(STAGE), reader.scene({ width: 1200, height: 675 }, STILL)];
+    const live = reader.scene(STAGE);
+    const still = reader.scene({ width: 1200, height: 675 }, STILL);
     for (const scene of [live, still]) {
       expect(scene.boxes.filter(({ id }) => id.startsWith('cell/'))).toHaveLength(20 * 21 + 2 * 20);
       expect(pictureFlaws(scene)).toEqual([]);

@@ -47,7 +47,11 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
   const message = said && chip(code(said.label, { size: SMALL }), { fill: SURFACE });
   const warning = trouble && chip(note(trouble, BAD), { fill: BAD_SURFACE });
   return {
-    ...{ id: 'apiserver', layer: 'card', ...area, term: 'API server', opens: 'control-plane' },
+    id: 'apiserver',
+    layer: 'card',
+    ...area,
+    term: 'API server',
+    opens: 'control-plane',
     marks: [
       ground(area, 9, isDown ? DOWN : { fill: BRAND }),
       ...row(12, area.width - 6, area.height / 2, heading, [message, warning], 8),

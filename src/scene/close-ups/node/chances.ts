@@ -24,7 +24,8 @@ function fraction(above: number, below: number): string {
 
 /** By address. iptables asks one rule after the other; nftables draws once, so every element is reached by all. */
 export function chancesOf(rules: readonly EndpointRule[], isMap: boolean): Map<string, Chances> {
-  let [above, below] = [1, 1];
+  let above = 1;
+  let below = 1;
   return new Map(
     rules.map(({ address, oneIn }, place) => {
       const chances = {

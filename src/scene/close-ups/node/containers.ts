@@ -32,7 +32,8 @@ export function containersOf({ spec, status = {} }: Pod, details: PodDetails | u
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = status;
   const statuses = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
   const described = (container: Container, role: PodContainer['role']): PodContainer => {
-    const [own, known] = [statuses.find(({ name }) => name === container.name), details?.containers[container.name]];
+    const own = statuses.find(({ name }) => name === container.name);
+    const known = details?.containers[container.name];
     return { spec: container, role, status: own, details: known, state: stateOf(role, own, known) };
   };
   return [
@@ -146,14 +147,17 @@ function meters(
 ): string[] {
   const words = TEXT.resources;
   const halves = columns(rect(sheet.left, 0, sheet.width, 0), 2, 16);
-  const [top, middle, below] = [sheet.take(18), sheet.take(10), sheet.take(20)];
+  const top = sheet.take(18);
+  const middle = sheet.take(10);
+  const below = sheet.take(20);
   const kinds = [
     { name: 'cpu', field: 'cpuMillis', parse: cpuMillis, format: cpuText },
     { name: 'memory', field: 'memoryBytes', parse: bytes, format: memoryText },
   ] as const;
   return kinds.map(({ name, field, parse, format }, i) => {
     const { x = 0, width = 0 } = halves[i] ?? {};
-    const [request, limit] = [parse(resources?.requests?.[name]), parse(resources?.limits?.[name])];
+    const request = parse(resources?.requests?.[name]);
+    const limit = parse(resources?.limits?.[name]);
     const whole = limit || (state.machine(node)?.[field] ?? 1);
     const used = usage[field];
     const asked = request > 0 ? words.request(format(request)) : words.noRequest;

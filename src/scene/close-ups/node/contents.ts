@@ -102,7 +102,8 @@ export function resourcesCard({ state, node }: NodeContext, slot: Slot): Card {
   const words = TEXT.resources;
   const machine = state.machine(node);
   const allocatable = state.object<Node>(`Node//${node}`)?.status?.allocatable;
-  const [requests, limits] = [requestedOn(node, state), requestedOn(node, state, 'limits')];
+  const requests = requestedOn(node, state);
+  const limits = requestedOn(node, state, 'limits');
   const count = allocatable?.pods !== undefined && words.pods(requests.pods, allocatable.pods);
   const kubelet = viewOf(state.component(`kubelet@${node}`), 'kubelet');
   const pressure = kubelet?.memoryPressure ? words.pressure : kubelet?.diskPressure && words.diskPressure;
@@ -114,7 +115,8 @@ export function resourcesCard({ state, node }: NodeContext, slot: Slot): Card {
   ] as const;
   const spoken = resources.map(({ name, field, has, format }) => {
     const whole = has || (machine?.[field] ?? 1);
-    const [requested, limited] = [requests[field], limits[field]];
+    const requested = requests[field];
+    const limited = limits[field];
     const says = words.requested(format(requested), format(whole));
     const limit = words.limits(format(limited));
     sheet.line([text(name, { size: SMALL, colour: INK, isBold: true }), note(says, SOFT)]);

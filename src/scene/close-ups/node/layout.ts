@@ -18,18 +18,24 @@ import { CRI_GAP, GUTTER, type NodeBoxes, PAD, WIRED, Wiring } from './wiring.ts
 
 export const MARGIN = 8;
 export const TAB_HEIGHT = 28;
-const [BAR_HEIGHT, HEADER, GAP] = [32, 32, 10];
+const BAR_HEIGHT = 32;
+const HEADER = 32;
+const GAP = 10;
 /** From these widths on, the two halves stand side by side, and so do the images and the requests. */
-const [SIDE_BY_SIDE, SUMMARIES_SIDE_BY_SIDE] = [700, 450];
+const SIDE_BY_SIDE = 700;
+const SUMMARIES_SIDE_BY_SIDE = 450;
 /** From this width on, the other pods stand beside the open one. */
-const [WITH_NEIGHBOURS, NEIGHBOURS_WIDTH] = [740, 232];
-const [LEAST_PODS_HEIGHT, STACKED_HEIGHT] = [100, 300];
+const WITH_NEIGHBOURS = 740;
+const NEIGHBOURS_WIDTH = 232;
+const LEAST_PODS_HEIGHT = 100;
+const STACKED_HEIGHT = 300;
 
 /** A lesson shows only the halves whose parts it names, and both if it names neither. */
 function shownParts({ focus: { only }, open }: NodeContext): Record<'running' | 'steering' | 'routes', boolean> {
   const names = (...parts: string[]): boolean =>
     only?.some((name) => parts.includes(name.split('@')[0] ?? '')) === true;
-  const [running, steering] = [names('kubelet', 'containerd', 'cni'), names('kube-proxy', 'services')];
+  const running = names('kubelet', 'containerd', 'cni');
+  const steering = names('kube-proxy', 'services');
   if (!running && !steering) return { running: true, steering: true, routes: true };
   return { running: running || open !== undefined, steering, routes: names('cni') };
 }
@@ -78,7 +84,8 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
 /** `floor`: where the half should end. It goes further if what it holds needs more. */
 function runningHalf(context: NodeContext, filter: Filter, slot: Slot, floor: number): NodeBoxes['running'] {
   const [first, second] = columns({ ...slot, height: 0 }, 2, CRI_GAP) as [Rect, Rect];
-  const [kubelet, runtime] = [agentBox(context, 'kubelet', first), agentBox(context, 'containerd', second)];
+  const kubelet = agentBox(context, 'kubelet', first);
+  const runtime = agentBox(context, 'containerd', second);
   const y = bottom(kubelet) + WIRED;
   return { kubelet, runtime, cards: runningCards(context, filter.open, { ...slot, y }, floor - y) };
 }
@@ -130,8 +137,10 @@ function nodeFrame(context: NodeContext, area: Rect, { crossings, labels }: Wiri
   const ip = optional(3, code(state.machine(node)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
   const name = [nodePlate(state, node, 15), ip];
   const status = [...usersOf(context), space(6), statusItem(nodeStatus(state, node))];
-  const [y, end] = [HEADER / 2 + 1, area.width - PAD];
-  const [first, last] = [Math.min(...crossings) - area.x, Math.max(...crossings) - area.x];
+  const y = HEADER / 2 + 1;
+  const end = area.width - PAD;
+  const first = Math.min(...crossings) - area.x;
+  const last = Math.max(...crossings) - area.x;
   const heading =
     crossings.length > 0
       ? [...row(PAD, first - 8, y, name), ...row(last + 8, end, y, [], status)]
@@ -140,7 +149,11 @@ function nodeFrame(context: NodeContext, area: Rect, { crossings, labels }: Wiri
     row(x - area.x, x - area.x + width, middle - area.y, [optional(1, item)]),
   );
   return {
-    ...{ id: `node/${node}`, layer: 'frame', ...area, label: nodeLabel(state, node), opens: `node/${node}` },
+    id: `node/${node}`,
+    layer: 'frame',
+    ...area,
+    label: nodeLabel(state, node),
+    opens: `node/${node}`,
     marks: [ground(area, 14, isPowered ? CARD : { ...CARD, stroke: BAD, isDashed: true }), ...heading, ...words],
     handle: rect(0, 0, area.width, HEADER),
     selects: { type: 'object', key: `Node//${node}` },

@@ -38,7 +38,8 @@ function routesOf({ details, open }: NodeContext): Route[] {
 
 export function routesCard(context: NodeContext, slot: Slot): Card {
   const { state, focus, roles, node, isPowered } = context;
-  const [address, hue] = [`cni@${node}`, hueOf('cni')];
+  const address = `cni@${node}`;
+  const hue = hueOf('cni');
   const sheet = new CardWriter(slot);
   const device = group([title('eth0', 13), code(state.machine(node)?.internalIP ?? '', { size: SMALL })], GAP);
   const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
@@ -73,7 +74,8 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
 /** Where the requests of users come in, and how they have fared lately. */
 export function usersOf({ state, users, node }: NodeContext): Items {
   if (users?.isAsking !== true) return [];
-  const [entry, rate] = [entryOf(state, users), Math.round(rateOf(users))];
+  const entry = entryOf(state, users);
+  const rate = Math.round(rateOf(users));
   const failing = 100 - (users.served?.percent ?? 100);
   return [
     optional(1, icon('users', SOFT)),

@@ -129,7 +129,8 @@ describe('a pod', () => {
   it('counts its back-off down to the restart', () => {
     const { cluster, state } = troubled;
     const restarts = () => state.object<Pod>('Pod/default/exits')?.status?.containerStatuses?.[0]?.restartCount ?? 0;
-    const [before, left] = [restarts(), Number(/back-off ends in (\d+) s/.exec(reading('exits'))?.[1])];
+    const before = restarts();
+    const left = Number(/back-off ends in (\d+) s/.exec(reading('exits'))?.[1]);
     cluster.advance((left - 2) * 1000);
     expect([restarts(), reading('exits')]).toEqual([before, expect.stringContaining('back-off ends in 2 s')]);
     cluster.advance(6_000);
@@ -177,7 +178,9 @@ describe('a node', () => {
 
   it('with 110 pods and 1,000 Services fits the stage, and any Service is a few presses away', () => {
     const services = Array.from({ length: 1000 }, (_, i) => ({
-      ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: `s-${1000 + i}` } },
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: `s-${1000 + i}` },
       spec: { ports: [{ port: 80 }] },
     }));
     const objects = [...manifestsOf({ name: 'web', replicas: 108 }), ...services];

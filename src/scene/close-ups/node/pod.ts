@@ -15,7 +15,8 @@ import { type Card, CardWriter, foldOf, note, type Slot } from './sheet.ts';
 import { terminationCard } from './termination.ts';
 
 const WORDS = TEXT.pod;
-const [GLYPH, HEADER] = [32, 44];
+const GLYPH = 32;
+const HEADER = 44;
 
 /** `service`: the `namespace/name` of the Service that is open in the packet filter. */
 export function podCard(context: NodeContext, open: OpenPod, service: string | undefined, slot: Slot): Card {
@@ -45,7 +46,10 @@ export function podCard(context: NodeContext, open: OpenPod, service: string | u
   const { colour } = context.apps.styleOf(pod);
   return sheet.finish(
     {
-      ...{ id: key, layer: 'card', label: podLabel(context.state, pod), handle: rect(0, 0, slot.width, HEADER + 5) },
+      id: key,
+      layer: 'card',
+      label: podLabel(context.state, pod),
+      handle: rect(0, 0, slot.width, HEADER + 5),
       selects: { type: 'object', key },
       isActive: context.roles.concerns(key),
     },

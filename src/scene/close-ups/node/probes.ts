@@ -16,7 +16,9 @@ import { type CardWriter, note } from './sheet.ts';
 const WORDS = TEXT.probe;
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 const PITCH = 10;
-const [NAME_WIDTH, STRIP_WIDTH, VERDICT_WIDTH] = [68, PROBE_HISTORY * PITCH + 8, 135];
+const NAME_WIDTH = 68;
+const STRIP_WIDTH = PROBE_HISTORY * PITCH + 8;
+const VERDICT_WIDTH = 135;
 /** In a narrower card the strip has a line of its own. */
 const ONE_LINE = 420;
 

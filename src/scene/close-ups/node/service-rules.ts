@@ -16,7 +16,8 @@ const WORDS = TEXT.filter;
 const HUE = hueOf('kube-proxy');
 
 /** Each level of the tree is indented by so much, and its line begins so far into the level above. */
-export const [INDENT, BRANCH] = [16, 4];
+export const INDENT = 16;
+export const BRANCH = 4;
 
 /** For how long a change shows before and after. Time stands still while a step of the story is told. */
 const CHANGE_SHOWN_MS = 10_000;
@@ -39,7 +40,9 @@ export const branch = (
 ): Mark => ({
   type: 'path',
   d: `M${x} ${top}V${y - 5}q0 5 5 5H${x + INDENT - BRANCH - 2}`,
-  ...{ stroke, strokeWidth, isDashed },
+  stroke,
+  strokeWidth,
+  isDashed,
 });
 
 /** Draws a port of a Service, and returns the middle of its first line. */
@@ -148,7 +151,8 @@ const isAddedOrRemoved = ({ now, before }: Line, picker: Picker): boolean =>
 
 function linesOf({ state }: NodeContext, service: string, picker: Picker, { met, isNft }: TreeOptions): Line[] {
   const { chain, endpoints, before = [] } = picker;
-  const [now, earlier] = [chancesOf(endpoints, isNft), chancesOf(before, isNft)];
+  const now = chancesOf(endpoints, isNft);
+  const earlier = chancesOf(before, isNft);
   const pods = new Map(endpointsOf(state, service).map(({ ip, pod }) => [ip, pod]));
   // kube-proxy sorts endpoints by their text, so a rule that was removed keeps its place.
   return [...endpoints, ...before.filter(({ address }) => !now.has(address))]
@@ -191,7 +195,8 @@ function figureOf({ now, before }: Line, { name }: Column, isChanged: boolean, h
   const read = (chances: Chances | undefined): string | undefined =>
     chances && (name === 'number' ? `${chances.place}` : chances[name]);
   const none = name === 'share' ? '0' : '–';
-  const [was, is] = [read(before) ?? none, read(now) ?? none];
+  const was = read(before) ?? none;
+  const is = read(now) ?? none;
   const differs = isChanged && was !== is;
   const figure = text(is, { colour: differs ? HUE : INK, isBold: differs || name === 'share' });
   if (differs) return group([note(was), icon('arrow', FAINT, 11), figure], 3);
@@ -225,7 +230,10 @@ function ruleBox(
   const spoken =
     now && (isNft ? WORDS.mapped({ address, number: now.place, share: now.share }) : WORDS.rule({ address, ...now }));
   return {
-    ...{ id: `rule/${picker.chain}/${address}`, layer: 'item', ...area, tooltip: chain },
+    id: `rule/${picker.chain}/${address}`,
+    layer: 'item',
+    ...area,
+    tooltip: chain,
     marks: [
       ground(area, 7, paint),
       ...row(7, area.width - widthOf(columns), y, [

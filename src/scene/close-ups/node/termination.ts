@@ -13,7 +13,9 @@ const WORDS = TEXT.termination;
 const HUE = hueOf('kubelet');
 const SAME_MOMENT_MS = 25;
 const KILLED = 137;
-const [TIME_WIDTH, DOT, LEFT_WIDTH] = [40, 9, 70];
+const TIME_WIDTH = 40;
+const DOT = 9;
+const LEFT_WIDTH = 70;
 
 interface Moment {
   /** Absent when it is not known. */

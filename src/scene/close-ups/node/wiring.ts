@@ -9,8 +9,10 @@ import { hasProbes } from './probes.ts';
 import { type Card, note } from './sheet.ts';
 
 /** Between the frame and its parts, and between two parts that a labelled wire joins. */
-export const [PAD, WIRED] = [14, 20];
-export const [GUTTER, CRI_GAP] = [26, 38];
+export const PAD = 14;
+export const WIRED = 20;
+export const GUTTER = 26;
+export const CRI_GAP = 38;
 /** How far from a box's corner a wire meets it. */
 export const INSET = 22;
 /** Above a narrower kubelet, a wire from the API server would cross the node's name. */
@@ -87,7 +89,8 @@ export class Wiring {
   #network(routes: Box): void {
     const out = right(routes) - 2 * INSET;
     for (const tab of this.#parts.tabs) {
-      const [level, x] = [tab.y - PAD / 2, tab.x + INSET];
+      const level = tab.y - PAD / 2;
+      const x = tab.x + INSET;
       this.#join(routes, tab, [point(out, bottom(routes)), point(out, level), point(x, level), point(x, tab.y)]);
     }
   }
@@ -98,7 +101,8 @@ export class Wiring {
     const link = { from: [agent.id], to: [bar.selects?.type === 'component' ? bar.selects.address : bar.id] };
     const style = { carries: 'control', colour: hueOf('apiserver'), width: 1.5, end: 'plug', link } as const;
     if (x === undefined) {
-      const [rail, y] = [bar.x + PAD / 2 - 1, agent.y + INSET];
+      const rail = bar.x + PAD / 2 - 1;
+      const y = agent.y + INSET;
       this.#join(bar, agent, [point(rail, bottom(bar)), point(rail, y), point(agent.x, y)], style);
       return;
     }

@@ -27,7 +27,8 @@ const capacityOf = ({ status }: Node): number => cpuMillis(status?.allocatable?.
 
 /** The CPU that each node has left, the new pod laid over it, and what the scheduler said. It has the slider's scale. */
 export function drawRoom(rows: Rows, trial: Trial): void {
-  const [pods, nodes] = [trial.pods as readonly Pod[], trial.nodes as readonly Node[]];
+  const pods = trial.pods as readonly Pod[];
+  const nodes = trial.nodes as readonly Node[];
   const made = pods.find(({ metadata }) => metadata.name === trial.made[0]);
   const asked = made === undefined ? 0 : cpuOf(made);
   const at = scaleOf(0, Math.max(...nodes.map(capacityOf)), 0, rows.width);
@@ -41,7 +42,8 @@ export function drawRoom(rows: Rows, trial: Trial): void {
       note: TEXT.room.free(free.toFixed(1)),
       ...verdictOn(trial.decision, name),
     });
-    const [y, isChosen] = [rows.y + BAR / 2, trial.decision?.node === name];
+    const y = rows.y + BAR / 2;
+    const isChosen = trial.decision?.node === name;
     let reserved = free;
     const tenants = others.map((pod) => {
       reserved += cpuOf(pod);

@@ -18,7 +18,8 @@ const ROLES: Readonly<Partial<Record<string, string>>> = TEXT.members.roles;
 /** The members of etcd, and how far each has come. */
 export function drawMembers(rows: Rows, { members }: Trial): void {
   const up = members.filter(({ role }) => role !== 'down').length;
-  const [isLed, needed] = [members.some(({ role }) => role === 'leader'), Math.floor(members.length / 2) + 1];
+  const isLed = members.some(({ role }) => role === 'leader');
+  const needed = Math.floor(members.length / 2) + 1;
   const result = up < needed ? TEXT.members.tooFew(up, members.length, needed) : TEXT.members.count(up, members.length);
   const heading = rows.heading({ name: 'etcd', result, colour: isLed ? GOOD : BAD });
   const cards = rows
@@ -48,7 +49,8 @@ export function drawMembers(rows: Rows, { members }: Trial): void {
 /** Readings as stations on a way, which ends at the first that does not hold. In little room the way leads down. */
 export function drawChain(rows: Rows, trial: Trial, { readings = [] }: Control): void {
   const end = trial.readings.findIndex((samples) => !samples.at(-1)?.holds);
-  const [top, width] = [rows.y, rows.width / readings.length];
+  const top = rows.y;
+  const width = rows.width / readings.length;
   const isAcross = width >= 150;
   const places = readings.map((_, i) => (isAcross ? point((i + 0.5) * width, top + 28) : point(28, top + 28 + i * 62)));
   const reached = places.slice(0, end < 0 ? undefined : end + 1);
@@ -71,7 +73,8 @@ const LANE = 28;
 /** Readings over time: a bar while one holds, or for what only ever grows, a dot each time that it does. */
 export function drawTimeline(rows: Rows, trial: Trial, { readings = [] }: Control): void {
   const { since, end } = trial;
-  const [whole, at] = [Math.round((end - since) / 1000), scaleOf(since, end, 0, rows.width - 4)];
+  const whole = Math.round((end - since) / 1000);
+  const at = scaleOf(since, end, 0, rows.width - 4);
   for (const [lane, { label, writes, restarts, messages }] of readings.entries()) {
     const samples = trial.readings[lane] ?? [];
     const isCounter = (writes ?? restarts ?? messages) !== undefined;
@@ -115,7 +118,8 @@ export function drawRequests(rows: Rows, { requests }: Trial): void {
     result: TEXT.requests(lost, all),
     colour: lost > 0 ? BAD : GOOD,
   });
-  const [top, pitch] = [rows.y, rows.width / Math.max(1, seconds.length)];
+  const top = rows.y;
+  const pitch = rows.width / Math.max(1, seconds.length);
   const bars = seconds.map((second, i) =>
     [BARS, (BARS * second.lost) / second.all].map((height, j) =>
       box(rect(i * pitch, top, pitch * 0.8, height), { radius: 3, fill: j === 0 ? GOOD : BAD, isSmooth: true }),

@@ -100,7 +100,8 @@ export class Rows {
     height: number,
   ): { readonly x: number; readonly y: number; readonly width: number }[] {
     const across = Math.max(1, Math.floor(this.width / leastWidth));
-    const [top, width] = [this.y, this.width / across];
+    const top = this.y;
+    const width = this.width / across;
     this.y += Math.max(1, Math.ceil(count / across)) * height;
     return Array.from({ length: count }, (_, i) => ({
       x: (i % across) * width,

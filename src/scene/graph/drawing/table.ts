@@ -11,10 +11,13 @@ import { WORDS } from '../text.ts';
 import { linesOf, NOTE } from './blocks.ts';
 import { signOf } from './signs.ts';
 
-const [PAD, LINE, BETWEEN] = [16, 20, 12];
+const PAD = 16;
+const LINE = 20;
+const BETWEEN = 12;
 /** A longer table would outweigh the picture, so it only lists the names. */
 const MOST_ROWS = 9;
-const [MOST_LISTED, MOST_IN_ROW] = [8, 4];
+const MOST_LISTED = 8;
+const MOST_IN_ROW = 4;
 const WIDEST_NAME = 200;
 const STYLE = { size: NOTE, colour: SOFT };
 /** A narrower table has one column of workloads. */

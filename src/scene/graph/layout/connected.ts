@@ -2,7 +2,8 @@
 export function connected<One>(all: readonly One[], links: readonly (readonly [One, One])[]): One[][] {
   const sets = new Map(all.map((one) => [one, [one]]));
   for (const [from, to] of links) {
-    const [one, other] = [sets.get(from), sets.get(to)];
+    const one = sets.get(from);
+    const other = sets.get(to);
     if (one === other || !one || !other) continue;
     one.push(...other);
     for (const member of other) sets.set(member, one);

@@ -140,7 +140,8 @@ function slotsOf(
     }),
   );
   const ways = edges.map(({ from, to, play, isReversed }) => {
-    const [start, end] = [slots[from] as Slot, slots[to] as Slot];
+    const start = slots[from] as Slot;
+    const end = slots[to] as Slot;
     const isBack = end.column <= start.column;
     const isGathered = play === 0 && !isBack && !isReversed;
     const count = isBack ? start.column - end.column + 1 : end.column - start.column - 1;

@@ -24,7 +24,8 @@ export function level(columns: readonly (readonly Slot[])[], spans: readonly Spa
   const { height, frames } = framesOf(columns, spans, room);
   const runs = columns.map((column, i) =>
     [...new Set(column.map(({ frame }) => frame))].map((frame): Run => {
-      const [slots, own] = [inFrame(column, frame), frames[frame]];
+      const slots = inFrame(column, frame);
+      const own = frames[frame];
       if (own) return { slots, top: own.top + room.top, bottom: own.bottom - room.bottom };
       return { slots, top: below(frames, spans, [i, i]), bottom: height };
     }),

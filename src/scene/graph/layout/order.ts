@@ -29,7 +29,9 @@ export function order(columns: readonly Slot[][]): void {
 
 /** The first try begins with the given order, and wins unless another has fewer crossings. */
 function search(columns: readonly Slot[][], given: readonly (readonly Slot[])[]): number[][] {
-  let [best, least, seed] = [[] as number[][], Infinity, 1];
+  let best = [] as number[][];
+  let least = Infinity;
+  let seed = 1;
   const random = (): number => {
     seed = (seed * 48_271) % 2_147_483_647;
     return seed;
@@ -88,7 +90,8 @@ function costOf(column: readonly Slot[]): number {
 function sift(column: Slot[]): boolean {
   let hasMoved = false;
   for (const slot of column.length > MOST_SIFTED ? [] : [...column]) {
-    let [best, least] = [slot.place, 0];
+    let best = slot.place;
+    let least = 0;
     for (const step of [-1, 1])
       for (let [at, change] = [slot.place + step, 0]; column[at]?.frame === slot.frame; at += step) {
         const other = column[at] as Slot;

@@ -78,7 +78,8 @@ function withoutCircles(nodes: readonly LayerNode[], callees: readonly (readonly
   const callers = nodes.map(() => 0);
   for (const to of callees.flat()) callers[to] = (callers[to] ?? 0) + 1;
   const kept = callees.map((all) => [...all]);
-  const [seen, path] = [new Set<number>(), new Set<number>()];
+  const seen = new Set<number>();
+  const path = new Set<number>();
   const visit = (node: number): void => {
     if (seen.has(node)) return;
     seen.add(node);

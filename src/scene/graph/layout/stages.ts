@@ -15,7 +15,10 @@ export function namespacesInOrder({ parts, arrows }: Graph): string[] {
   return [...left].map(() => left.sort((one, other) => callersOf(one) - callersOf(other)).shift() as string);
 }
 
-const [APP, DATA, REST, STAGES] = [0, 1, 2, 3];
+const APP = 0;
+const DATA = 1;
+const REST = 2;
+const STAGES = 3;
 
 /** So many parts without arrows fill gaps in the app. More get rows of their own, and so does a store. */
 const MOST_AMONG = 2;

@@ -13,7 +13,8 @@ export interface Trunk {
 
 /** For each way, the trunk of each of its steps. Lines that end in one point share theirs with each other instead. */
 export function trunksOf(ways: readonly Way[], arrivals: readonly number[]): Trunk[][] {
-  const [leaving, gathering] = [new Map<Slot, Trunk>(), new Map<Slot, Trunk>()];
+  const leaving = new Map<Slot, Trunk>();
+  const gathering = new Map<Slot, Trunk>();
   const used = ways.map((): Trunk[] => []);
   for (const [i, { slots, isBack, isGathered }] of ways.entries())
     for (const [n, start] of slots.slice(0, -1).entries()) {
@@ -48,7 +49,8 @@ function spanned(trunk: Trunk): Spanned {
 }
 
 /** Lines that are nearer than this look like one, which is worse than many crossings. */
-const [NEAR, MERGED] = [6, 20];
+const NEAR = 6;
+const MERGED = 20;
 
 function costOf(left: Spanned, right: Spanned): number {
   const within = (levels: readonly number[], { top, bottom }: Spanned): number =>
@@ -61,7 +63,9 @@ function giveTracks(trunks: readonly Spanned[]): void {
   let ordered: Spanned[] = [];
   for (const one of [...trunks, ...trunks]) {
     ordered = ordered.filter((other) => other !== one);
-    let [best, least, cost] = [0, 0, 0];
+    let best = 0;
+    let least = 0;
+    let cost = 0;
     for (const [i, other] of ordered.entries()) {
       cost += costOf(other, one) - costOf(one, other);
       if (cost < least) [best, least] = [i + 1, cost];
@@ -74,7 +78,8 @@ function giveTracks(trunks: readonly Spanned[]): void {
   }
 }
 
-const [PLAY, PITCH] = [13, 18];
+const PLAY = 13;
+const PITCH = 18;
 
 /** Each caller has its own arrowhead, in the order in which they come. A line stays straight if it can. */
 export function arrivalsOf(edges: readonly LayerEdge[], ways: readonly Way[]): number[] {

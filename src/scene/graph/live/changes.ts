@@ -40,7 +40,8 @@ export function changesOf(state: ClusterState, step: Step | undefined): Readonly
   const written = state.captions.filter(
     ({ at, component }) => at >= first.sentAt && component === 'controller-manager',
   );
-  const [pods, values] = [podCounts(state, written), valueChanges(written)];
+  const pods = podCounts(state, written);
+  const values = valueChanges(written);
   const isOfPods = step?.fact?.say === 'pods-made' || step?.fact?.say === 'apps-pods-made';
   const all = [...acting, ...(isOfPods ? [...values, ...pods] : [...pods, ...values])];
   return new Map(all.map((change) => [change.key, change]));

@@ -28,7 +28,8 @@ export function factsOf(app: App): string[] {
   const { object, sample } = app;
   // A pod also has the requests that follow from its limits or from a LimitRange.
   const pod = (sample[0] ?? podTemplateOf(object)) as Pod | undefined;
-  const [image, others] = [imageOf(app), pod?.spec.containers.slice(1) ?? []];
+  const image = imageOf(app);
+  const others = pod?.spec.containers.slice(1) ?? [];
   if (pod === undefined || image === undefined || isAssumed(object)) return [];
   const { cpuMillis, memoryBytes } = requestsOf(pod);
   const amounts = [cpuMillis > 0 && `${cpuText(cpuMillis)} CPU`, memoryBytes > 0 && memoryText(memoryBytes)].filter(

@@ -36,8 +36,10 @@ const MOST_WORKLOADS = 40;
 const MOST_FRAMES = 12;
 export const ROUTING_KINDS = ['Ingress', 'Gateway', 'HTTPRoute'];
 /** So many objects that belong to no workload are drawn unasked, and so many at most. */
-const [FEW_LOOSE, MOST_LOOSE] = [3, 100];
-const [MOST_PARENTS, MOST_CHILDREN] = [12, 24];
+const FEW_LOOSE = 3;
+const MOST_LOOSE = 100;
+const MOST_PARENTS = 12;
+const MOST_CHILDREN = 24;
 
 /** A namespace that has only the proxy of a Gateway belongs to whoever made that Gateway. */
 const isOfAddOn = ({ apps }: Namespace): boolean =>
@@ -63,7 +65,8 @@ export function namespacesOf(context: AppsContext): { open: OpenNamespace[]; fol
   const withCustom = new Set(parts.map(({ metadata }) => metadata.namespace));
   const open: OpenNamespace[] = [];
   const folded: Namespace[] = [];
-  let [workloads, frames] = [0, 0];
+  let workloads = 0;
+  let frames = 0;
   for (const whole of all) {
     const choice = focus.choices?.[`namespace/${whole.name}`];
     const own = isSystemNamespace(whole.name) ? installedIn(whole) : whole;

@@ -50,7 +50,8 @@ function nearMiss({ metadata, spec }: Service, app: App): string | undefined {
 /** One begins with the other, or they differ only in two neighbouring letters. */
 function isMistyped(one: string, other: string): boolean {
   const shorter = Math.min(one.length, other.length);
-  let [start, end] = [0, 0];
+  let start = 0;
+  let end = 0;
   while (start < shorter && one[start] === other[start]) start++;
   while (start + end < shorter && one.at(-1 - end) === other.at(-1 - end)) end++;
   return start + end > 0 && (start === shorter || Math.max(one.length, other.length) - start - end <= 2);

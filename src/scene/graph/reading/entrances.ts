@@ -13,7 +13,8 @@ import { proxyOf } from './route-proxies.ts';
 import { doubtAbout, withoutBackends } from './ways-in.ts';
 import { fewOf } from './workloads.ts';
 
-const [MOST_ADDRESSES, MOST_PATHS] = [9, 3];
+const MOST_ADDRESSES = 9;
+const MOST_PATHS = 3;
 /** So many routes of one kind in a namespace are drawn as one. */
 const LEAST_MERGED = 3;
 const MOST_WITH_ALL_LINES = 12;

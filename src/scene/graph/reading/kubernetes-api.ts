@@ -8,7 +8,8 @@ import type { GraphBuilder } from './builder.ts';
 import { proxyOf } from './route-proxies.ts';
 import { fewNames } from './workloads.ts';
 
-const [MOST_NAMED, MOST_CROSSING] = [6, 3];
+const MOST_NAMED = 6;
+const MOST_CROSSING = 3;
 
 export function addKubernetesApi(graph: GraphBuilder): void {
   // The arrow from a proxy to its routes says all that it does with the API.
@@ -19,7 +20,8 @@ export function addKubernetesApi(graph: GraphBuilder): void {
   if (clients.length === 0) return;
   const resources = clients.flatMap((one) => one.resources);
   const kinds = graph.store.list('CustomResourceDefinition').flatMap((one) => {
-    const [{ group }, { plural, kind }] = [fieldsAt(one, 'spec'), fieldsAt(one, 'spec', 'names')];
+    const { group } = fieldsAt(one, 'spec');
+    const { plural, kind } = fieldsAt(one, 'spec', 'names');
     return resources.some((each) => each.group === group && [plural, '*'].includes(each.name)) ? `${kind}` : [];
   });
   const others = resources.map(({ group, name }) => (name === '*' && /^\w/.test(group) ? `*.${group}` : name));

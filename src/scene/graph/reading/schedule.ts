@@ -5,7 +5,8 @@ import { WORDS } from '../text.ts';
 export function scheduleText({ schedule, suspend }: Pick<CronJob['spec'], 'schedule' | 'suspend'>): string {
   if (suspend) return WORDS.schedule.suspended;
   const [, minute = '', hour = ''] = /^(\S+) (\S+) \* \* \*$/.exec(schedule) ?? [];
-  const [minutes, hours] = [stepOf(minute, 60), stepOf(hour, 24)];
+  const minutes = stepOf(minute, 60);
+  const hours = stepOf(hour, 24);
   if (minutes && hours === 1) return WORDS.schedule.minutes(minutes);
   if (!/^\d+$/.test(minute)) return schedule;
   if (hours) return WORDS.schedule.hours(hours);

@@ -6,7 +6,8 @@ import { WORDS } from '../text.ts';
 import type { GraphBuilder } from './builder.ts';
 import type { Graph, Part } from './parts.ts';
 
-const [LEAST_READERS, MOST_LINES] = [3, 4];
+const LEAST_READERS = 3;
+const MOST_LINES = 4;
 
 /** Returns the calls that it has drawn. Of the `lists`, in which the readers name each other, it draws what else they name. */
 export function addSharedAddresses(

@@ -26,7 +26,8 @@ export function bundlesOf<One, Call extends Link<One>>(
   const hubs = new Set([...ofApp.map(({ to }) => to), ...scrapes.map(({ from }) => from)]);
   return [...hubs].flatMap((hub): Bundle<One, Call>[] => {
     const role = roleOf(hub);
-    const [inward, outward] = [ofApp.filter(({ to }) => to === hub), scrapes.filter(({ from }) => from === hub)];
+    const inward = ofApp.filter(({ to }) => to === hub);
+    const outward = scrapes.filter(({ from }) => from === hub);
     const callers = [...new Set(inward.map(({ from }) => from))];
     const callees = [...new Set(outward.map(({ to }) => to))];
     const least = LEAST[role ?? 'app'] ?? Infinity;

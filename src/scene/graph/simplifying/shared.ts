@@ -7,7 +7,8 @@ const LEAST_SHARING = 3;
 /** So few workloads have room for their configuration on their cards. */
 const FEW = 3;
 const LEAST_ALIKE = 5;
-const [MOST_NAMED, MOST_USERS] = [4, 7];
+const MOST_NAMED = 4;
+const MOST_USERS = 7;
 const IN_TABLE = ['config', 'secret', 'volume'] as const;
 
 export const isSetting = ({ sign }: Row): boolean => sign === 'config' || sign === 'secret';
@@ -39,7 +40,8 @@ export function withoutRepeats(graph: Graph): Graph {
         groups.set(users, [...(groups.get(users) ?? []), row]);
       }
       const rows = part.rows.filter((row) => !isShared(row));
-      const [settings, rest] = [rows.filter(isSetting), rows.filter((row) => !isSetting(row))];
+      const settings = rows.filter(isSetting);
+      const rest = rows.filter((row) => !isSetting(row));
       const said =
         workloads.length <= FEW
           ? rest

@@ -68,7 +68,14 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
       ? false
       : showsPart(only, part);
   return {
-    ...{ state, focus, apps, app, services, users, showsSystem, has },
+    state,
+    focus,
+    apps,
+    app,
+    services,
+    users,
+    showsSystem,
+    has,
     roles: new Roles(focus),
     service: [...wanted, ...services].find((key) => key !== undefined && services.includes(key)),
     hasControls: focus.hasControls === true,

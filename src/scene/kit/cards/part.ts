@@ -58,7 +58,12 @@ export function partBoxes(context: Context, area: Rect, part: ComponentTile): Bo
         ? row(pad, area.width - pad, room.y + 9, isDownSaid)
         : part.content(room);
   const card: Box = {
-    ...{ id: component, layer: 'card', ...area, term: part.term, isActive: acts, opens: 'control-plane' },
+    id: component,
+    layer: 'card',
+    ...area,
+    term: part.term,
+    isActive: acts,
+    opens: 'control-plane',
     marks: [ground(area, 12, isDown ? DOWN : acts ? acting(CARD, hue) : CARD), ...heading.marks, ...content],
     label: `${name}, ${isDown ? TEXT.down : part.says}`,
     selects: shown && { type: 'component', address: shown.address },

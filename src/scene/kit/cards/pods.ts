@@ -33,7 +33,8 @@ const SHAPES = [26, 22, 18, 14, 10];
 /** Below each line of shapes there is room for the requests that reach them. */
 export const SHAPE_GAP = 6;
 /** In a wide and low room, pods with their names stand side by side. */
-const [NAMED_WIDTH, NAMED_PITCH] = [104, 26];
+const NAMED_WIDTH = 104;
+const NAMED_PITCH = 26;
 
 /** `most`: the room is divided as for so many pods, so that neighbouring nodes look alike. */
 export function podCells(context: Context, pods: readonly Pod[], room: Rect, most: number, owner: string): PodCells {
@@ -64,7 +65,8 @@ export function podCells(context: Context, pods: readonly Pod[], room: Rect, mos
     return { boxes: [all], group: all };
   }
   const boxes = pods.map((pod, i) => {
-    const [column, line] = [i % perLine(size), Math.floor(i / perLine(size))];
+    const column = i % perLine(size);
+    const line = Math.floor(i / perLine(size));
     const area = rect(room.x + column * (size + 3), room.y + line * (size + SHAPE_GAP), size, size);
     const { roles, apps } = context;
     const ring: Mark[] =
@@ -87,7 +89,12 @@ export function podBox({ state, roles, hasControls }: Context, pod: Pod, area: R
   const key = keyIn(pod);
   const label = podLabel(state, pod);
   return {
-    ...{ id: key, layer: 'item', ...area, marks, label, tooltip: label },
+    id: key,
+    layer: 'item',
+    ...area,
+    marks,
+    label,
+    tooltip: label,
     selects: { type: 'object', key },
     // Only a stage with controls has the button that leads on from the plain picture to the details.
     opens: hasControls ? `idea/pod/${key}` : `p${key.slice(1)}`,
@@ -116,8 +123,10 @@ export function podRow(context: Context, pod: Pod, area: Rect): Box {
   const where = namespace !== 'default' && text(namespace, { size: SMALL });
   const word = text(said, { size, colour, isBold: colour !== FAINT });
   const status = colour === FAINT ? word : either(1, group([icon('warning', colour, 13), word]), word);
-  const [pad, middle] = [isTall ? 7 : 4, area.height / 2];
-  const [from, to] = [pad + glyph + (isTall ? 8 : 5), area.width - pad];
+  const pad = isTall ? 7 : 4;
+  const middle = area.height / 2;
+  const from = pad + glyph + (isTall ? 8 : 5);
+  const to = area.width - pad;
   const isPlain = style.look === 'running';
   const ip = pod.status?.podIP;
   const words = isTall
@@ -207,7 +216,9 @@ function countedPods({ apps, state }: Context, pods: readonly Pod[], room: Rect,
   const isNode = state.machine(owner) !== undefined;
   const scheduler = state.addresses().find((address) => address.startsWith('scheduler@')) ?? '';
   return {
-    ...{ id: `pods/${owner}`, layer: 'item', ...area },
+    id: `pods/${owner}`,
+    layer: 'item',
+    ...area,
     marks: [...bar, ...(hasWords ? row(barWidth + 4, area.width - 3, area.height / 2, [], [count]) : [])],
     label: TEXT.pod.counted(pods.length, owner),
     selects: isNode

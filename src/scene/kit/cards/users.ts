@@ -37,7 +37,8 @@ export function usersBoxes(context: Context, area: Rect, offered = entrance(cont
       ? title(TEXT.users.title)
       : text(TEXT.named('Pod', caller, 'default'), { size: 14, colour: INK, isBold: true, isName: true }),
   ];
-  const [from, to] = [12, area.width - 12];
+  const from = 12;
+  const to = area.width - 12;
   const taken = control.length > 0 && space(keyWidth - 4);
   const marks: Mark[] = [ground(area, 12, roles.acts('users') ? acting(CARD, INK) : CARD)];
   if (!isAsked) {

@@ -58,6 +58,7 @@ export function podShapes({ x, y, size, colour, look, isOld, fraction, glyph }: 
 /** The filled part of a disc, clockwise from twelve o'clock. */
 function sector(fraction: number): string {
   const share = Math.min(Math.max(fraction, 0.05), 0.999);
-  const [x, y] = [17 + 7.5 * Math.sin(share * 2 * Math.PI), 17 - 7.5 * Math.cos(share * 2 * Math.PI)];
+  const x = 17 + 7.5 * Math.sin(share * 2 * Math.PI);
+  const y = 17 - 7.5 * Math.cos(share * 2 * Math.PI);
   return `M17 17V9.5A7.5 7.5 0 ${share > 0.5 ? 1 : 0} 1 ${x.toFixed(2)} ${y.toFixed(2)}z`;
 }

@@ -82,7 +82,8 @@ function endShapes({ colour, width }: Wire, end: WireEnd | undefined, from?: Poi
     return [{ tag: 'circle', attributes: { cx: x, cy: y, r: 3.5, ...outline } }];
   }
   // A cross stands before the box that the wire does not reach.
-  const [crossX, crossY] = [x - 5 * Math.sign(x - from.x), y - 5 * Math.sign(y - from.y)];
+  const crossX = x - 5 * Math.sign(x - from.x);
+  const crossY = y - 5 * Math.sign(y - from.y);
   if (end === 'cross')
     return [
       {

@@ -5,7 +5,8 @@ import { TEXT } from './text.ts';
 
 export type Resource = 'cpu' | 'memory';
 
-const [MIB, GIB] = [2 ** 20, 2 ** 30];
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
 
 export const amountIn = (all: Requests | undefined, resource: Resource): number =>
   (resource === 'cpu' ? all?.cpuMillis : all?.memoryBytes) ?? 0;

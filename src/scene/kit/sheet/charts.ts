@@ -46,7 +46,8 @@ export const timeAxis = (from: number, to: number, y: number, name: string = TEX
 
 /** A line through points of an area, with the ground below it tinted. */
 export function chart(area: Rect, points: readonly Point[], colour: Colour, strokeWidth = 4): Drawing {
-  const [first, last] = [points[0], points.at(-1)];
+  const first = points[0];
+  const last = points.at(-1);
   const ground = line([point(area.x, bottom(area)), point(right(area), bottom(area))], { stroke: OUTLINE });
   if (first === undefined || last === undefined || first === last) return ground;
   const outline = [point(first.x, bottom(area)), ...points, point(last.x, bottom(area))];

@@ -104,7 +104,8 @@ export function segments(sheet: Sheet, id: string, area: Rect, all: readonly Seg
   const isSign = all.every(isShut);
   const isShown = all.map((one) => one.isChosen || !isShut(one));
   const edge = (i: number): number => (inner.width * needs.slice(0, i).reduce((sum, one) => sum + one, 0)) / needed;
-  const [from, to] = [edge(isShown.indexOf(true)), edge(isShown.lastIndexOf(true) + 1)];
+  const from = edge(isShown.indexOf(true));
+  const to = edge(isShown.lastIndexOf(true) + 1);
   const tray = rect(area.x + from, area.y, area.width - inner.width + to - from, area.height);
   sheet.add(id, !isSign && box(tray, { fill: TRAY }), { area });
   for (const [i, { id: own, caption, isChosen, action }] of all.entries()) {
@@ -215,10 +216,8 @@ export function note(
   if (!sheet.canAct || wasTried(sheet, name) || sheet.choice(name) !== undefined) return;
   const style = { ...LABEL, width: width - 22, lines, colour: ON_APP };
   const size = inset(boundsOf(text(target, words, style)), -11, -6);
-  const [across, down] = [
-    side === 'left' ? -1 : side === 'right' ? 1 : 0,
-    side === 'above' ? -1 : side === 'below' ? 1 : 0,
-  ];
+  const across = side === 'left' ? -1 : side === 'right' ? 1 : 0;
+  const down = side === 'above' ? -1 : side === 'below' ? 1 : 0;
   const middle = point(
     clamp(target.x + across * (size.width / 2 + 11), size.width / 2 + 2, sheet.width - size.width / 2 - 2),
     target.y + down * (size.height / 2 + 11),

@@ -8,14 +8,18 @@ import { box, type Drawing, disc, glyph, line, ornament, STROKE, shifted } from 
 
 export type CrateLook = 'waits' | 'runs' | 'done' | 'fails' | 'dead';
 
-const [STEEL, COLD_STEEL, PLATE] = ['#3b82e6', '#9aa4b1', '#ffffff'];
+const STEEL = '#3b82e6';
+const COLD_STEEL = '#9aa4b1';
+const PLATE = '#ffffff';
 /** In radians. */
 const TILT = -0.2;
 
 /** It is 0.7 times as high as it is wide. A dead one has keeled over, and one that has not started is an outline. */
 export function crate(at: Point, width: number, look: CrateLook, sign: string): Drawing {
-  const [unit, angle] = [width / 100, look === 'dead' ? TILT : 0];
-  const [cos, sin] = [Math.cos(angle) * unit, Math.sin(angle) * unit];
+  const unit = width / 100;
+  const angle = look === 'dead' ? TILT : 0;
+  const cos = Math.cos(angle) * unit;
+  const sin = Math.sin(angle) * unit;
   const to = (x: number, y: number): Point => shifted(at, x * cos - y * sin, x * sin + y * cos);
   const face = (paint: Paint, ...corners: [Point, ...Point[]]): Mark =>
     line([...corners, corners[0]], { ...paint, radius: 0 });
@@ -25,7 +29,8 @@ export function crate(at: Point, width: number, look: CrateLook, sign: string): 
   const ink = look === 'fails' ? BAD : SOFT;
   const paint = (fill: string): Paint =>
     isThere ? { fill, stroke: ON_APP, strokeWidth } : { fill: SURFACE, stroke: ink, isDashed: true };
-  const [middle, rib] = [to(-7, 6), { stroke: mix(steel, 68, ON_APP), strokeWidth: 2.2 * unit }];
+  const middle = to(-7, 6);
+  const rib = { stroke: mix(steel, 68, ON_APP), strokeWidth: 2.2 * unit };
   return [
     isThere &&
       ornament(box(rect(at.x - 52 * unit, at.y + (angle ? 36 : 28) * unit, 102 * unit, 10 * unit), { fill: SHADOW })),

@@ -94,7 +94,10 @@ export function addCrowd(sheet: Sheet, { service, groups, latest }: Crowd, area:
     0,
   );
   const again = text(by(point(area.x, bottom(area) + 16), point(right(area), area.y + 14)), CHART.retries(retries), {
-    ...{ width: 176, isBold: true, colour: BAD, align: by('start', 'end') },
+    width: 176,
+    isBold: true,
+    colour: BAD,
+    align: by('start', 'end'),
   });
   sheet.add('users', [people, caption, retries > 0 && latest.sent > 0 && again], {
     label: `${words}. ${CHART.failing(failingOf(latest))}`,
@@ -111,7 +114,9 @@ export function addCrowd(sheet: Sheet, { service, groups, latest }: Crowd, area:
       ? { act: 'stopAsking', name: users?.name }
       : { act: 'ask', users: { ...spec, name: users?.name, perSecond: rate } };
   knob(sheet, 'rate', placeOf(rate), by('down', 'across'), {
-    ...{ label: CHART.knob, value: String(rate), stops },
+    label: CHART.knob,
+    value: String(rate),
+    stops,
     acts: rate === current ? [] : change,
   });
   if (rate > (STOPS * step) / 2) return;

@@ -38,25 +38,33 @@ export function workload(name: string, options: WorkloadOptions = {}): object {
   const labels = { app: name, ...options.labels };
   const template = { metadata: { labels }, spec: { containers: [{ name, image, ...container }], ...pod } };
   return {
-    ...{ apiVersion: 'apps/v1', kind, metadata: { name, namespace } },
+    apiVersion: 'apps/v1',
+    kind,
+    metadata: { name, namespace },
     spec: { ...(kind !== 'DaemonSet' && { replicas }), selector: { matchLabels: labels }, template, ...spec },
   };
 }
 
 /** Port 80 leads to port 8080 of the pods with the label `app: NAME`. */
 export const service = (name: string, spec: object = {}, namespace = 'default'): object => ({
-  ...{ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace } },
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name, namespace },
   spec: { selector: { app: name }, ports: [{ port: 80, targetPort: 8080 }], ...spec },
 });
 
 /** A pod that only waits, from which requests can be sent. */
 export const clientPod = (name = 'client', namespace = 'default'): object => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels: { app: name } } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, namespace, labels: { app: name } },
   spec: { containers: [{ name, image: 'curlimages/curl:8.11.1', command: ['sleep', 'infinity'] }] },
 });
 
 /** Says what images do, each with the fields of docs/engineers/images.md. It must be applied before their pods. */
 export const describedImages = (...images: readonly object[]): object => ({
-  ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'orrery-images' } },
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'orrery-images' },
   data: Object.fromEntries(images.map((image, i) => [`image-${i + 1}`, goYaml(image)])),
 });

@@ -45,7 +45,8 @@ export const pictureView =
     const { guided } = focus;
     const top = focus.isLive && focus.hasControls && !guided ? BAR : 0;
     const room = { width: size.width, height: size.height - (top && top + CREDIT) };
-    const [wide, narrow] = [scaleFor(WIDE, room), scaleFor(NARROW, room)];
+    const wide = scaleFor(WIDE, room);
+    const narrow = scaleFor(NARROW, room);
     const own = picture.sizeIn?.(room, new Sheet(state, focus, false));
     const prefersNarrow = guided
       ? room.width < NARROW.width ||
@@ -76,7 +77,8 @@ export const pictureView =
     );
     const scene = sceneOf(sheet, picture, room, top, scale, crop);
     const { speed = 1 } = focus;
-    const [slow, fast] = [sheet.by(TEXT.slowMotion, TEXT.slow), sheet.by(TEXT.fastClock(speed), `${speed}×`)];
+    const slow = sheet.by(TEXT.slowMotion, TEXT.slow);
+    const fast = sheet.by(TEXT.fastClock(speed), `${speed}×`);
     if (scene.live && sheet.isSlowed && guided?.isBesideTask)
       return { ...scene, live: { ...scene.live, slowMotion: TEXT.slowMotion } };
     if (focus.isLive && sheet.isSlowed) {
@@ -158,7 +160,8 @@ export function drawn(
 
 function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [example] }: Picture): void {
   for (const list of [sheet.boxes, sheet.wires, sheet.beads]) list.length = 0;
-  const [x, y] = [sheet.width / 2, sheet.height / 2];
+  const x = sheet.width / 2;
+  const y = sheet.height / 2;
   const tile = point(x, y - 130);
   sheet.add(
     id,
@@ -207,7 +210,9 @@ export function sceneOf(
   const scaled = (area: Rect): Rect => rect(area.x * scale, area.y * scale, area.width * scale, area.height * scale);
   const boxOf = (one: Box): Box => ({
     ...one,
-    ...{ ...at(one), width: Math.max(1, one.width * scale), height: Math.max(1, one.height * scale) },
+    ...at(one),
+    width: Math.max(1, one.width * scale),
+    height: Math.max(1, one.height * scale),
     marks: one.marks.map((mark) => placed(mark, one, scale)),
     ...(one.handle && { handle: scaled(one.handle) }),
     ...(one.action && { action: actionOf(one.action) }),
@@ -215,9 +220,13 @@ export function sceneOf(
   });
   const beads = sheet.beads.map((bead) => ({ ...bead, points: bead.points.map(at), radius: bead.radius * scale }));
   return {
-    ...{ width, height: height + top, boxes: sheet.boxes.map(boxOf) },
+    width,
+    height: height + top,
+    boxes: sheet.boxes.map(boxOf),
     wires: sheet.wires.map(({ own, ...wire }) => ({
-      ...{ ...wire, points: wire.points.map(at), width: wire.width * scale },
+      ...wire,
+      points: wire.points.map(at),
+      width: wire.width * scale,
       ...(own && { own: [at(own[0]), at(own[1])] as const }),
     })),
     queries: sheet.questions.queries,

@@ -136,14 +136,16 @@ function dataOf(node: IconNode): string {
 
 function elementData(tag: string, attributes: Readonly<Record<string, string>>): string {
   const number = (name: string, otherwise = 0): number => Number(attributes[name] ?? otherwise);
-  const [rx, ry] = [number('rx', number('r', number('ry'))), number('ry', number('r', number('rx')))];
+  const rx = number('rx', number('r', number('ry')));
+  const ry = number('ry', number('r', number('rx')));
   const arc = (x: number, y: number): string => `a${rx} ${ry} 0 0 1 ${x} ${y}`;
   switch (tag) {
     case 'circle':
     case 'ellipse':
       return `M${number('cx') - rx} ${number('cy')}${arc(2 * rx, 0)}${arc(-2 * rx, 0)}`;
     case 'rect': {
-      const [across, down] = [number('width') - 2 * rx, number('height') - 2 * ry];
+      const across = number('width') - 2 * rx;
+      const down = number('height') - 2 * ry;
       const sides = `h${across}${arc(rx, ry)}v${down}${arc(-rx, ry)}h${-across}${arc(-rx, -ry)}v${-down}${arc(rx, -ry)}`;
       return `M${number('x') + rx} ${number('y')}${sides}`;
     }

@@ -77,7 +77,9 @@ export function loadLanes(
   }
   const xOf = scaleOf(span.from, span.to, area.x, right(area));
   const bars = [...groups].map(([at, own]) => ({
-    ...{ left: xOf(at), end: xOf(at + stepMs), sum: sumOfPoints(own) },
+    left: xOf(at),
+    end: xOf(at + stepMs),
+    sum: sumOfPoints(own),
     seconds: (own.at(-1)?.at ?? at) / 1000 - at / 1000 + 1,
   }));
   return laneAreas(area, lanes).map(([lane, own]) => {
@@ -102,7 +104,8 @@ export function loadLanes(
       );
     const layer = (low: (sum: LoadPoint) => number, high: (sum: LoadPoint) => number, fill: string): Drawing => {
       const shapes = bars.flatMap(({ left, end, sum, seconds }) => {
-        const [from, far] = [yOf(low(sum) / seconds), Math.max(left, end - 1.5)];
+        const from = yOf(low(sum) / seconds);
+        const far = Math.max(left, end - 1.5);
         // One failure among thousands must not vanish.
         const to = Math.min(from - 2, yOf(high(sum) / seconds));
         return high(sum) > low(sum) ? `M${left} ${from} L${left} ${to} L${far} ${to} L${far} ${from} Z` : [];
@@ -140,9 +143,11 @@ export function addLoadChart(
   const { points = [], acts = [] } = history ?? {};
   const to = Math.floor(sheet.state.now / 1000) * 1000;
   const span = { from: to - seconds * 1000, to };
-  const [names, values] = [sheet.by(134, 126), sheet.by(144, 138)];
+  const names = sheet.by(134, 126);
+  const values = sheet.by(144, 138);
   const plot = rect(area.x + names, area.y, area.width - names - values, area.height - AXIS);
-  const [all, latest] = [sumOfPoints(points), latestOf(sheet, history)];
+  const all = sumOfPoints(points);
+  const latest = latestOf(sheet, history);
   const figures = {
     requests: latest.answered + latest.unanswered > 0 ? CHART.failing(failingOf(latest)) : '',
     wait: latest.waits > 0 ? waitText(meanWaitOf(latest)) : '',
@@ -156,7 +161,10 @@ export function addLoadChart(
   const words = laneAreas(plot, lanes).map(([lane, own]) => [
     text(point(plot.x - 10, centre(own).y), CHART.lanes[lane], { width: names - 10, align: 'end', colour: SOFT }),
     text(point(right(plot) + 10, centre(own).y), figures[lane], {
-      ...{ width: values - 10, align: 'start', isBold: true, colour: colours[lane] },
+      width: values - 10,
+      align: 'start',
+      isBold: true,
+      colour: colours[lane],
     }),
   ]);
   // What has prepared a lesson's step was not the reader's doing.

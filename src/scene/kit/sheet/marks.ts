@@ -21,7 +21,12 @@ export const STROKE = 2.5;
 export type BoxPaint = Paint & Pick<RectMark, 'radius' | 'isSmooth'>;
 
 export const box = ({ x, y, width, height }: Rect, { radius = 14, ...paint }: BoxPaint): Mark => ({
-  ...{ type: 'rect', x, y, width, height, radius: Math.min(radius, width / 2, height / 2) },
+  type: 'rect',
+  x,
+  y,
+  width,
+  height,
+  radius: Math.min(radius, width / 2, height / 2),
   ...(paint.stroke !== undefined && { strokeWidth: STROKE }),
   ...paint,
 });
@@ -55,7 +60,8 @@ const CURVE_PIECES = 16;
 export function curve(from: Point, to: Point, direction: 'across' | 'down' = 'across'): Point[] {
   return Array.from({ length: CURVE_PIECES + 1 }, (_, i) => {
     const t = i / CURVE_PIECES;
-    const [along, aside] = [1.5 * t * (1 - t) + t ** 3, t * t * (3 - 2 * t)];
+    const along = 1.5 * t * (1 - t) + t ** 3;
+    const aside = t * t * (3 - 2 * t);
     const [x, y] = direction === 'across' ? [along, aside] : [aside, along];
     return point(from.x + (to.x - from.x) * x, from.y + (to.y - from.y) * y);
   });
@@ -71,14 +77,23 @@ export function arrow(points: readonly Point[], colour: Colour, width = 3.5): Dr
 
 /** One of glyphs.ts, around a point. */
 export const glyph = (at: Point, d: string, size: number, colour: Colour, weight = 2): Mark => ({
-  ...{ type: 'glyph', x: at.x - size / 2, y: at.y - size / 2 },
-  ...{ d, size, colour, weight },
+  type: 'glyph',
+  x: at.x - size / 2,
+  y: at.y - size / 2,
+  d,
+  size,
+  colour,
+  weight,
 });
 
 /** The icon that a component has in every view, around a point. */
 export const icon = (at: Point, name: IconName, size: number, colour: Colour): Mark => ({
-  ...{ type: 'icon', x: at.x - size / 2, y: at.y - size / 2 },
-  ...{ name, size, colour },
+  type: 'icon',
+  x: at.x - size / 2,
+  y: at.y - size / 2,
+  name,
+  size,
+  colour,
 });
 
 /** What the sentence does not mention steps back, and stays readable. */
@@ -101,7 +116,8 @@ export const pointsOfPath = (d: string): Point[] =>
 export function boundsOf(drawing: Drawing): Rect {
   const areas = marksOf(drawing).filter(isEssential).flatMap(areasOf);
   if (areas.length === 0) return rect(0, 0, 0, 0);
-  const [left, top] = [Math.min(...areas.map(({ x }) => x)), Math.min(...areas.map(({ y }) => y))];
+  const left = Math.min(...areas.map(({ x }) => x));
+  const top = Math.min(...areas.map(({ y }) => y));
   const right = Math.max(...areas.map(({ x, width }) => x + width));
   return rect(left, top, right - left, Math.max(...areas.map(({ y, height }) => y + height)) - top);
 }
@@ -130,7 +146,9 @@ export function placed(mark: Mark, origin: Point, scale: number): Mark {
     case 'text':
       return { ...mark, ...at(mark), width: length(mark.width), size: length(mark.size) };
     case 'rect': {
-      const [width, height, radius] = [length(mark.width), length(mark.height), length(mark.radius ?? 0)];
+      const width = length(mark.width);
+      const height = length(mark.height);
+      const radius = length(mark.radius ?? 0);
       return { ...mark, ...at(mark), width, height, radius, ...stroke(mark) };
     }
     case 'path': {

@@ -61,8 +61,10 @@ const GROUNDS: typeof INKS = { gone: TRACK, pending: SURFACE, failing: BAD_SURFA
 
 /** Every state has the same rectangles, so that the stage can fill one up. */
 export function tileBody(at: Point, size: number, state: TileState, colour: Colour): Drawing {
-  const [area, radius] = [around(at, size), size * 0.26];
-  const [ground, filled] = [GROUNDS[state] ?? washed(colour), FILLED[state] ?? 0];
+  const area = around(at, size);
+  const radius = size * 0.26;
+  const ground = GROUNDS[state] ?? washed(colour);
+  const filled = FILLED[state] ?? 0;
   const isSolid = state !== 'gone' && state !== 'pending';
   const to = (x: number, y: number): string => `${area.x + x * size} ${area.y + y * size}`;
   const belly = `M${to(0, 0.68)} C${to(0.02, 0.86)} ${to(0.12, 0.91)} ${to(0.28, 0.91)} L${to(0.72, 0.91)} C${to(0.88, 0.91)} ${to(0.98, 0.86)} ${to(1, 0.68)} C${to(1, 0.92)} ${to(0.88, 1)} ${to(0.72, 1)} L${to(0.28, 1)} C${to(0.12, 1)} ${to(0, 0.92)} ${to(0, 0.68)} Z`;
@@ -79,7 +81,8 @@ export function tileBody(at: Point, size: number, state: TileState, colour: Colo
 
 export function tile(at: Point, size: number, { state, colour, glyph: sign, word, keepsGlyph }: Tile): Drawing {
   const ink = INKS[state] ?? ON_APP;
-  const [corner, badgeRadius] = [shifted(at, size * 0.42, -size * 0.42), Math.min(16, Math.max(10, size * 0.2))];
+  const corner = shifted(at, size * 0.42, -size * 0.42);
+  const badgeRadius = Math.min(16, Math.max(10, size * 0.2));
   return [
     tileBody(at, size, state, colour),
     word === undefined
@@ -118,8 +121,11 @@ export function addPod(
 ): void {
   const key = keyIn(pod);
   sheet.add(id ?? key, tile(at, size, { ...tileOf(sheet, pod), ...own }), {
-    ...{ area: around(at, size), glides: true, selects: { type: 'object', key } },
-    ...{ label: podLabel(sheet.state, pod), tooltip: pod.metadata.name },
+    area: around(at, size),
+    glides: true,
+    selects: { type: 'object', key },
+    label: podLabel(sheet.state, pod),
+    tooltip: pod.metadata.name,
     ...options,
   });
 }

@@ -19,12 +19,14 @@ export const tightestUse = (quotas: readonly ResourceQuota[]): Use | undefined =
     .sort((one, other) => other.share - one.share)[0];
 
 function usageOf(quota: ResourceQuota, resource: string): Use {
-  const [used, hard] = [String(quota.status?.used?.[resource] ?? 0), String(quota.status?.hard?.[resource])];
+  const used = String(quota.status?.used?.[resource] ?? 0);
+  const hard = String(quota.status?.hard?.[resource]);
   const most = Number(quantityNanos(hard));
   const share = most > 0 ? Number(quantityNanos(used)) / most : 1;
   const [, limited = 'requests', sort] = /^(?:(requests|limits)\.)?(\w+)$/.exec(resource) ?? [];
   if (sort !== 'cpu' && sort !== 'memory') return { quota, resource, used, hard, share };
-  const [part, all] = [amountText(sort, parseAmount(sort, used)), amountText(sort, parseAmount(sort, hard))];
+  const part = amountText(sort, parseAmount(sort, used));
+  const all = amountText(sort, parseAmount(sort, hard));
   const isSameUnit = sort === 'cpu' || part.endsWith(all.slice(-3));
   return { quota, resource: `(${limited})`, used: isSameUnit ? part.replace(/\s.*/, '') : part, hard: all, share };
 }

@@ -203,7 +203,9 @@ export function person(at: Point, isSad = false, scale = 1, which = 0, shirt: Co
 
 /** A volume that outlives its pods, as a cylinder. Its lid reaches 44 down. */
 export function cylinder({ x, y, width, height }: Rect, paint: Paint): Drawing {
-  const [lid, far, low] = [Math.min(22, height / 5), x + width, y + height];
+  const lid = Math.min(22, height / 5);
+  const far = x + width;
+  const low = y + height;
   const bow = (from: number, to: number, level: number, by: number): string =>
     `C${from} ${level + 1.33 * by} ${to} ${level + 1.33 * by} ${to} ${level}`;
   const body = `M${x} ${y + lid} L${x} ${low - lid} ${bow(x, far, low - lid, lid)} L${far} ${y + lid} ${bow(far, x, y + lid, -lid)} Z`;

@@ -129,7 +129,15 @@ export class Sheet implements Size {
     const [whole] = marks.flatMap((mark) => (mark.type === 'text' && mark.whole) || []);
     const works = action !== undefined && (this.offers(id) || isForViewing(action));
     this.boxes.push({
-      ...{ id, layer: 'item', x, y, width, height, marks, tooltip: whole, isFixed: !glides },
+      id,
+      layer: 'item',
+      x,
+      y,
+      width,
+      height,
+      marks,
+      tooltip: whole,
+      isFixed: !glides,
       ...options,
       ...(works && { action }),
     });

@@ -182,7 +182,8 @@ function awning({ x, y, width, height }: Rect, colour: Colour): Drawing {
   const count = Math.max(5, 2 * Math.round(width / 70) + 1);
   const top = (i: number): number => x + 6 + ((width - 12) * i) / count;
   const low = (i: number): number => x - 2 + ((width + 4) * i) / count;
-  const [edge, hem] = [y + height, y + height * 1.625];
+  const edge = y + height;
+  const hem = y + height * 1.625;
   return Array.from({ length: count }, (_, i) =>
     path(
       `M${top(i)} ${y} L${top(i + 1)} ${y} L${low(i + 1)} ${edge} C${low(i + 1)} ${hem} ${low(i)} ${hem} ${low(i)} ${edge} Z`,
@@ -200,7 +201,9 @@ export function verdict(at: Point, front: Shopfront, options: TextOptions): Draw
   const size = options.size ?? HUGE;
   return [
     text(shifted(at, 0, -size / 2), who, {
-      ...{ ...options, size, isBold: true },
+      ...options,
+      size,
+      isBold: true,
       colour: front.pleased < 100 ? BAD : GOOD,
     }),
     text(shifted(at, 0, size / 2 + 3), fare, { ...options, size: size > TITLE ? 23 : 19, colour: SOFT }),

@@ -3,14 +3,18 @@ import { mix, OUTLINE, SURFACE } from '../colours.ts';
 import { bottom, centre, overlaps, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import { around, boundsOf, box, type Drawing, disc, line, ornament, shifted } from './marks.ts';
 
-const [SKY, SUN, LEAVES, BARK] = ['#4aa8f0', '#ffd35c', '#4fbf7f', '#a9784f'];
+const SKY = '#4aa8f0';
+const SUN = '#ffd35c';
+const LEAVES = '#4fbf7f';
+const BARK = '#a9784f';
 const STORM = '#66758c';
 const WALLS = ['#f2a27c', '#8fb4f2', '#f2cd6b', '#8fd0b0'] as const;
 const HEIGHTS = [34, 46, 28, 42, 30, 52, 38, 24, 48, 32, 54, 40, 50, 36];
 /** Above this height there is room for tall houses and the sun. */
 const TALL = 240;
 /** An endless street has so many more houses on each side, this far apart. */
-const [FURTHER, PLOT] = [10, 88];
+const FURTHER = 10;
+const PLOT = 88;
 
 /**
  * It rains while no customer is served, and the sun shines while all are. An endless street and its sky reach far beyond
@@ -19,7 +23,8 @@ const [FURTHER, PLOT] = [10, 88];
 export function street(area: Rect, percent: number, isEndless = false, words?: Drawing): Drawing {
   const { x, y, width, height } = area;
   const isTall = height > TALL;
-  const [ground, unit] = [bottom(area) - 8, Math.min(1.45, height / 160, width / 480)];
+  const ground = bottom(area) - 8;
+  const unit = Math.min(1.45, height / 160, width / 480);
   const heights = isTall
     ? HEIGHTS.slice(0, Math.round(width / 95)).map((one) => 2.8 * one)
     : HEIGHTS.map((one) => 0.62 * unit * one);
@@ -30,7 +35,9 @@ export function street(area: Rect, percent: number, isEndless = false, words?: D
   // Beside low houses, a narrow margin would show only a sliver of a tall one.
   const gap = isTall ? 0 : 36;
   const further = HEIGHTS.slice(0, isEndless ? FURTHER : 0).map((one, i) => {
-    const [left, far, other] = [x - gap - (i + 1) * PLOT, right(area) + gap + 6 + i * PLOT, 80 - one];
+    const left = x - gap - (i + 1) * PLOT;
+    const far = right(area) + gap + 6 + i * PLOT;
+    const other = 80 - one;
     return [
       house(rect(left, ground - 3 * one, PLOT - 6, 3 * one + 4), i),
       house(rect(far, ground - 3 * other, PLOT - 6, 3 * other + 4), i + 1),

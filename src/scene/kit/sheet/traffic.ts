@@ -78,7 +78,8 @@ export function podsBehind(
 
 /** A running pod beside a Service that can call it, or else a node. */
 export function callerFor(sheet: Sheet, service: string): string | undefined {
-  const [{ namespace }, own] = [splitKey(service), sheet.apps.of(service)];
+  const { namespace } = splitKey(service);
+  const own = sheet.apps.of(service);
   const pod = sheet.apps.all
     .flatMap((app) => (app !== own && app.object.metadata.namespace === namespace ? app.sample : []))
     .find(({ status, metadata }) => status?.phase === 'Running' && metadata.deletionTimestamp === undefined);

@@ -7,7 +7,10 @@ import { reworded } from './own-words.ts';
 import { withoutSharedPrefix } from './shared-prefix.ts';
 
 /** Sizes of type on a sheet. Nothing is smaller than `SMALL`, which is 14 px on a phone. */
-export const [SMALL, BODY, TITLE, HUGE] = [19, 21, 25, 34];
+export const SMALL = 19;
+export const BODY = 21;
+export const TITLE = 25;
+export const HUGE = 34;
 export const LEADING = 1.25;
 
 let wantedSize = SMALL;
@@ -103,10 +106,12 @@ export function named(
   ownName: string,
   options: TextOptions & { readonly kindColour?: Colour },
 ): TextMark[] {
-  const [kind, name] = [reworded(ownKind), reworded(ownName)];
+  const kind = reworded(ownKind);
+  const name = reworded(ownName);
   const { width, align = 'middle', kindColour = SOFT } = options;
   const size = typeSize(options.size ?? BODY);
-  const [before, own] = [textWidth(`${kind} `, { size }) + 2, textWidth(name, { size, isBold: true })];
+  const before = textWidth(`${kind} `, { size }) + 2;
+  const own = textWidth(name, { size, isBold: true });
   const style = { ...options, size, isBold: true, isName: true };
   if (kind === '' || before + own > width) return fitted(at, name, style);
   const x = at.x - (before + own) * (align === 'start' ? 0 : align === 'end' ? 1 : 0.5);

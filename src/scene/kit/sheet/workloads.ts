@@ -33,7 +33,9 @@ export function inPlaces(app: App, lives: readonly PodLife[]): Pod[] {
   const others = pods
     .filter(({ metadata }) => !known.has(metadata.uid ?? ''))
     .map((pod) => ({
-      ...{ key: keyIn(pod), uid: pod.metadata.uid, deletedAt: undefined },
+      key: keyIn(pod),
+      uid: pod.metadata.uid,
+      deletedAt: undefined,
       createdAt: pod.status?.phase === 'Pending' ? Number.MAX_SAFE_INTEGER : undefined,
     }));
   const freeAt: number[] = [];

@@ -3,10 +3,15 @@ import type { Caption } from '../../../model/cluster.ts';
 import { newestOf, stillHolds } from './current.ts';
 
 const about = (pod: string, at: number): Caption => ({
-  ...{ at, messageId: at, component: 'scheduler', objects: [`Pod/default/${pod}`] },
+  at,
+  messageId: at,
+  component: 'scheduler',
+  objects: [`Pod/default/${pod}`],
   fact: { say: 'pod-queued', pod },
 });
-const [first, other, later] = [about('a', 1), about('b', 2), about('a', 3)];
+const first = about('a', 1);
+const other = about('b', 2);
+const later = about('a', 3);
 
 it('keeps a caption only until another is about the same object, or time goes back before it', () => {
   expect(stillHolds(first, [first, other])).toBe(true);

@@ -63,7 +63,8 @@ export default function CreateDialog(): ReactNode {
   const [backends] = useState(() => backendsIn(mirror));
   const [backendAt, setBackendAt] = useState(0);
   const [sampleAt, setSampleAt] = useState(0);
-  const [backend, sample] = [backends[backendAt], SAMPLES[sampleAt]];
+  const backend = backends[backendAt];
+  const sample = SAMPLES[sampleAt];
   // A field that this choice does not show has no say in it.
   const form: CreateForm = {
     ...initial,
@@ -175,7 +176,9 @@ function backendsIn(mirror: Mirror): Backend[] {
     keys.filter((key) => !isSystemKey(key)),
   )
     .map(({ metadata: { name, namespace = 'default' }, spec: { selector, template } }) => ({
-      ...{ name, namespace, selector: selector.matchLabels ?? template.metadata?.labels ?? {} },
+      name,
+      namespace,
+      selector: selector.matchLabels ?? template.metadata?.labels ?? {},
       targetPort: template.spec?.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort,
     }))
     .sort((one, other) => hasService(one) - hasService(other));

@@ -89,7 +89,8 @@ export default function DrillPage(): ReactNode {
 function titleOf({ status, progress }: DrillState): string {
   if (status === 'failed') return PAGE.failed;
   if (progress === undefined) return status === 'running' ? PAGE.checking : PAGE.cancelledEarly;
-  const [done, all] = [progress.rows.length, progress.survey.failures.length];
+  const done = progress.rows.length;
+  const all = progress.survey.failures.length;
   const say = new Namer(progress.survey);
   const isCrowded = crowdedOut(progress.survey).length > 0;
 

@@ -7,7 +7,9 @@ import { PAGE } from './text.ts';
 
 const AFTER = 32;
 const GROWTH = 1.135;
-const [PITCH, BAR, HEIGHT] = [8, 6, 24];
+const PITCH = 8;
+const BAR = 6;
+const HEIGHT = 24;
 /** One lost request among hundreds can still be seen. */
 const LEAST_RED = 5;
 const HURT = 9;

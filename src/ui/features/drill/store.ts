@@ -120,7 +120,8 @@ export async function watch(session: Session, row: DrillRow, failure: string, co
   const done = row.script.acts.map((act) => source.input(act));
   source.play();
   await Promise.all(done);
-  const [shown, failedAt] = [mirror.run, run.until.at];
+  const shown = mirror.run;
+  const failedAt = run.until.at;
   const isLeft = (): boolean => mirror.run !== shown || (story.getState().story?.since ?? 0) > failedAt;
   await when(
     story,

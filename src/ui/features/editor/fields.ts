@@ -48,7 +48,8 @@ export const topValue = (own: string, key: string): string | undefined =>
 export const kindsOf = (definitions: Definitions) =>
   Object.values(definitions).flatMap((schema) =>
     (schema['x-kubernetes-group-version-kind'] ?? []).map(({ group, version, kind }) => ({
-      ...{ kind, schema },
+      kind,
+      schema,
       apiVersion: group === '' ? version : `${group}/${version}`,
     })),
   );

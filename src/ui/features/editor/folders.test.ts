@@ -17,7 +17,10 @@ it('of a dropped folder only the files are opened that an import needs, and one 
   const git = entry('/shop/.git', [entry('/shop/.git/a.yaml')]);
   const files = ['pod.yaml', 'gone.yaml', 'main.go'].map((name) => entry(`/shop/${name}`));
   expect(await repositoryOf(await droppedFiles([entry('/shop', [git, ...files])]))).toEqual({
-    ...{ name: 'shop', files: { 'pod.yaml': 'pod.yaml' }, code: {}, named: [] },
+    name: 'shop',
+    files: { 'pod.yaml': 'pod.yaml' },
+    code: {},
+    named: [],
     unread: [{ why: 'unreadable', path: 'gone.yaml', detail: 'It was moved.' }],
   });
   expect(opened).toEqual(['pod.yaml', 'gone.yaml']);

@@ -11,7 +11,8 @@ it.each([
   ['      ^return 1;', 'b();\n', 'b();\n  return 1;'],
   ['      f(^);', '{\n          c: 1,\n        }', 'f({\n    c: 1,\n  });'],
 ])('code that is pasted at %j stays inside the ConfigMap', (line, pasted, code) => {
-  const [text, at] = [file(line.replace('^', '')), file(line).indexOf('^')];
+  const text = file(line.replace('^', ''));
+  const at = file(line).indexOf('^');
   const after = text.slice(0, at) + indentedFor(text, blocksIn(text)[0]!, at, pasted) + text.slice(at);
   expect(blocksIn(after)[0]?.code).toBe(`function sync() {\n  const a = 1;\n  ${code}\n}\n`);
 });

@@ -115,7 +115,9 @@ export async function complete(session: Session, context: CompletionContext): Pr
 
 const wholeChildren = (before: string): Completion[] =>
   skeletons().map(({ kind, lines, advice }) => ({
-    ...{ label: kind, detail: TEXT.wholeChild, info: advice },
+    label: kind,
+    detail: TEXT.wholeChild,
+    info: advice,
     apply: lines.join(`\n${/^ */.exec(before)?.[0]}`),
   }));
 

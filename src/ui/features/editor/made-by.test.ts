@@ -3,7 +3,8 @@ import { controllerOf, controllerReference, type KubernetesObject } from '../../
 import { linesThatMade, madeByLine } from './made-by.ts';
 
 const object = (kind: string, name: string, owner?: KubernetesObject): KubernetesObject => ({
-  ...{ apiVersion: 'v1', kind },
+  apiVersion: 'v1',
+  kind,
   metadata: { name, namespace: 'default', uid: name, ownerReferences: owner && [controllerReference(owner)] },
 });
 

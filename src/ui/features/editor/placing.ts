@@ -88,7 +88,8 @@ export interface Placed {
 
 /** Entries of a list are known by their names. */
 function isSame(one: YamlNode, other: YamlNode): boolean {
-  const [first, second] = [one.children[0], other.children[0]];
+  const first = one.children[0];
+  const second = other.children[0];
   if (one.type === 'entry') return other.type === 'entry' && first?.key === 'name' && !!second && isSame(first, second);
   return one.type === 'key' && one.key === other.key && one.value === other.value;
 }
@@ -153,7 +154,8 @@ export function withPasted(
     if (given.length === 1 || spacesOf(given[0] ?? '') > 0) return undefined;
     result = { lines: lines.toSpliced(line, 0, ...shifted(fragment, column)), end: line + fragment.length };
   }
-  const [head, tail] = [text.slice(0, position - at), text.slice(position - at + own.length)];
+  const head = text.slice(0, position - at);
+  const tail = text.slice(position - at + own.length);
   return {
     text: `${head}${result.lines.join('\n')}`.replace(/(?<!\n)$/, '\n') + tail,
     cursor: head.length + result.lines.slice(0, result.end).join('\n').length,

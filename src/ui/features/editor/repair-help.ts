@@ -42,7 +42,8 @@ const drawn = EditorView.decorations.compute([offered], (state) => {
 /** Replaces only the part that differs, which keeps the marks and the scroll position. */
 function changeTo({ doc }: EditorState, text: string, cursor?: number): TransactionSpec {
   const old = doc.toString();
-  let [from, kept] = [0, 0];
+  let from = 0;
+  let kept = 0;
   const most = Math.min(old.length, text.length);
   while (from < most && old[from] === text[from]) from++;
   while (from + kept < most && old.at(-1 - kept) === text.at(-1 - kept)) kept++;

@@ -44,7 +44,8 @@ describe('a line of the diagram', () => {
 it('stops what is sent across a cut, one way or both', () => {
   const both = active({ kind: 'partition', target: ['one'] });
   const oneWay = active({ kind: 'partition', target: ['plane'], to: ['one'], oneWay: true });
-  const [kubelet, server] = ['kubelet@one', 'apiserver@plane'];
+  const kubelet = 'kubelet@one';
+  const server = 'apiserver@plane';
   expect([isCut(both, kubelet, server), isCut(both, server, kubelet)]).toEqual([true, true]);
   expect([isCut(oneWay, server, kubelet), isCut(oneWay, kubelet, server)]).toEqual([true, false]);
   expect([isCut(both, kubelet, 'containerd@one'), isCut(both, 'kubelet@two', server)]).toEqual([false, false]);

@@ -10,7 +10,8 @@ export function few(
 ): { readonly shown: readonly string[]; readonly more: number } {
   const wanted = asked.trim().toLowerCase();
   const shown: string[] = [];
-  let [matching, taken] = [0, 0];
+  let matching = 0;
+  let taken = 0;
   for (const name of names) {
     const matches = name.toLowerCase().includes(wanted);
     if (matches) matching++;

@@ -54,7 +54,8 @@ export class LmsKeeper implements Keeper {
     // A new attempt begins anew, whatever the browser has.
     if (payload === '') return undefined;
     const text = await fromPayload(payload, 'work').catch(() => '');
-    const [kept, whole] = [workIn(text), await this.whole.load()];
+    const kept = workIn(text);
+    const whole = await this.whole.load();
     const sizeOf = (work: HandIn): number => JSON.stringify(withoutClock(work)).length;
     const work = whole && (!kept || (whole.seed === kept.seed && sizeOf(whole) >= sizeOf(kept))) ? whole : kept;
     const done: unknown = kept && JSON.parse(text).done;
@@ -128,7 +129,8 @@ async function payloadOf(work: HandIn, done: readonly string[]): Promise<string>
     const payload = await toPayload(text, 'work').catch(() => undefined);
     return payload !== undefined && payload.length <= MOST_CHARACTERS ? payload : undefined;
   };
-  let [fits, tooMany] = [0, stops.reduce((sum, { inputs = [] }) => sum + 1 + inputs.length, 0)];
+  let fits = 0;
+  let tooMany = stops.reduce((sum, { inputs = [] }) => sum + 1 + inputs.length, 0);
   const whole = await fitting(tooMany);
   if (whole !== undefined) return whole;
   while (tooMany - fits > 1) {

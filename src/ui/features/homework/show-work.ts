@@ -23,7 +23,8 @@ export async function showWork(
   const { run, visits } = await engine.call('grade', { lesson, work: shown, withRun: true }).finally(engine.close);
   if (!isStillWanted()) return;
   const index = visits.length - 1;
-  const [stop, visit] = [lesson.stops[index], visits[index]];
+  const stop = lesson.stops[index];
+  const visit = visits[index];
   if (run === undefined || stop === undefined || visit === undefined) {
     await openLesson(session, source ?? lesson, { ...opening, seed: work.seed });
     return;

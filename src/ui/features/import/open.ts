@@ -40,7 +40,8 @@ export async function withProgress<T>(
   session: Session,
   work: (report: (reading: Reading) => void) => Promise<T>,
 ): Promise<T | undefined> {
-  const [store, { view }] = [importStore(session), session];
+  const store = importStore(session);
+  const { view } = session;
   let isShown = false;
   const timer = setTimeout(() => {
     isShown = !view.getState().dialog;

@@ -6,7 +6,8 @@ import { slideOf } from './recorded-slide.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 
-const [NAME_LENGTH, SENTENCE_LENGTH] = [80, 380];
+const NAME_LENGTH = 80;
+const SENTENCE_LENGTH = 380;
 
 /** Fields that people write on one line, if it is not too long. */
 const IN_ONE_LINE = /^(cluster|show|look|choices|until|happens|when|wait|users|break|touch|evidence)$/;

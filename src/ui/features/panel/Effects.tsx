@@ -26,7 +26,8 @@ export function Effects({ target, version, startsOpen }: EffectsProps) {
 /** Who does what a line tells of; the load balancer only passes on. */
 function speakerOf(list: readonly Consequence[], i: number): string {
   const { from, to, depth } = list[i] as Consequence;
-  const [sender, receiver] = [componentOf(from), componentOf(to)];
+  const sender = componentOf(from);
+  const receiver = componentOf(to);
   if (sender === 'etcd' && receiver === 'apiserver') return receiver;
   if (sender !== 'load-balancer') return sender;
   if (receiver !== 'apiserver') return receiver;

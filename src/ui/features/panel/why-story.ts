@@ -57,7 +57,8 @@ function chapter(causes: readonly Cause[], i: number, start: number): Chapter {
 /** A sentence is about who acts, which need not be who sent the message. */
 function speakerOf(causes: readonly Cause[], i: number): string {
   const { told, label, ...cause } = causes[i] as Cause;
-  const [from, to] = [componentOf(cause.from), componentOf(cause.to)];
+  const from = componentOf(cause.from);
+  const to = componentOf(cause.to);
   if (!told || from === 'user') return from;
   // A write is told when etcd has it, but it was somebody's request.
   if ((from === 'etcd' && to === 'apiserver') || (from === 'apiserver' && to === 'etcd'))
@@ -82,7 +83,8 @@ function requesterBefore(causes: readonly Cause[], i: number): string | undefine
 function spokenThrough(causes: readonly Cause[], i: number): string {
   const { from, to, label } = causes[i] as Cause;
   if (/^\d/.test(label)) return 'apiserver';
-  const [sender, receiver] = [componentOf(from), componentOf(to)];
+  const sender = componentOf(from);
+  const receiver = componentOf(to);
   if (receiver === 'load-balancer') {
     const passedOn = causes[i - 1];
     const isWatch = sender === 'apiserver' && passedOn !== undefined && componentOf(passedOn.from) === receiver;

@@ -76,7 +76,8 @@ export function questionsAbout(state: ClusterState, selection: Selection | null)
 /** What is wrong comes first, and then only what its spec gives a reason to ask. */
 function ofPods(object: KubernetesObject, template: Template): Asked[] {
   const { pods, hasRollouts } = traitsOf(object.kind);
-  const [containers, volumes] = [containersOf(template), template.spec.volumes ?? []];
+  const containers = containersOf(template);
+  const volumes = template.spec.volumes ?? [];
   const isUnplaced = object.kind === 'Pod' && template.spec.nodeName === undefined;
   const isFailing = object.kind === 'Pod' && podState(object as Pod).look === 'crash-loop';
   const reads = ({ env, envFrom }: (typeof containers)[number]): unknown =>

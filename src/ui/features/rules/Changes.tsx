@@ -38,7 +38,8 @@ interface DifferenceProps {
 export function Difference({ node, rules, other, find }: DifferenceProps): ReactNode {
   const others = useRules(other);
   if (others === undefined) return null;
-  const [here, there] = [onlyIn(rules, others), onlyIn(others, rules)];
+  const here = onlyIn(rules, others);
+  const there = onlyIn(others, rules);
   return (
     <>
       <p className={panel.none}>{here.length + there.length === 0 ? TEXT.same(node, other) : TEXT.differ}</p>

@@ -44,7 +44,8 @@ function hasReturned(): boolean {
  */
 export function workToResume(): Kept | undefined {
   const address = addressNow();
-  const [own, freePlay] = [keptUnder(keyOf(address)), keptUnder(FREE_PLAY)];
+  const own = keptUnder(keyOf(address));
+  const freePlay = keptUnder(FREE_PLAY);
   const folder = (of: string): string => new URL('.', of).href;
   // Several copies of Orrery may be served from one origin.
   if (!/[?#]/.test(address))

@@ -22,7 +22,8 @@ export function feedStage(session: Session, tell: (news: News<TeachersScreen>) =
     // What stands there while a run is loaded, as after a reload, is nothing to follow.
     if (session.mirror.run <= 0 || session.past.getState().loading !== undefined) return;
     const { frameNow, frameWallMs } = session.playback.getState();
-    const [told, scene] = [toldNow(session), sceneNow(session)];
+    const told = toldNow(session);
+    const scene = sceneNow(session);
     const look = JSON.stringify([told, scene, session.mirror.epoch]);
     if (look === said.look && frameWallMs === said.frameWallMs) return;
     times = [...times, frameNow].slice(-SAMPLES);

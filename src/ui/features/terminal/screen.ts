@@ -20,7 +20,10 @@ export interface Draft {
   readonly note: string;
 }
 
-const [SAVE_CURSOR, RESTORE_CURSOR, ERASE_BELOW, ERASE_ALL] = ['\x1b7', '\x1b8', '\r\x1b[J', '\x1bc'];
+const SAVE_CURSOR = '\x1b7';
+const RESTORE_CURSOR = '\x1b8';
+const ERASE_BELOW = '\r\x1b[J';
+const ERASE_ALL = '\x1bc';
 const HOME = '\x1b[H';
 
 /**
@@ -192,7 +195,8 @@ export class Screen {
     const below = ['', ...noted.slice(0, rowsLeft)].join('\n');
     const used = plain(prompt).length;
     const beside = isFirst && text === '' ? `  ${hint}`.slice(0, Math.max(0, cols - used)) : '';
-    const [head, tail] = [broken(before, used, cols), broken(after, used + [...before].length, cols)];
+    const head = broken(before, used, cols);
+    const tail = broken(after, used + [...before].length, cols);
     this.breaks = head.split('\n').length - 1;
     // The space takes the cursor to the next row when wide letters have filled this one.
     return `${painted(prompt)}${TYPED}${head} \b${SAVE_CURSOR}${tail}${RESET}${FAINT}${beside}${below}${RESTORE_CURSOR}${RESET}`;

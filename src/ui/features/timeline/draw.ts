@@ -109,7 +109,8 @@ function drawGaps(
     }
     const text = skipped ? TEXT.skipped(durationText(ms)) : durationText(ms);
     const half = context.measureText(text).width / 2;
-    const [left, right] = [middle - half, middle + half];
+    const left = middle - half;
+    const right = middle + half;
     // Across the present moment it would be half veiled.
     const isAcross = left < nowX + 2 && right > nowX - 4;
     if (

@@ -25,7 +25,8 @@ export function runScale(times: readonly number[], start: number, end: number, w
 
 /** Where `value` stands among `from`, told in `to`. */
 function between(from: readonly number[], to: readonly number[], value: number): number {
-  let [low, high] = [0, from.length - 1];
+  let low = 0;
+  let high = from.length - 1;
   if (value <= (from[0] as number)) return to[0] as number;
   if (value >= (from[high] as number)) return to[high] as number;
   while (high - low > 1) {
@@ -33,7 +34,9 @@ function between(from: readonly number[], to: readonly number[], value: number):
     if ((from[middle] as number) <= value) low = middle;
     else high = middle;
   }
-  const [a, b] = [from[low] as number, from[high] as number];
-  const [c, d] = [to[low] as number, to[high] as number];
+  const a = from[low] as number;
+  const b = from[high] as number;
+  const c = to[low] as number;
+  const d = to[high] as number;
   return b === a ? c : c + ((value - a) / (b - a)) * (d - c);
 }

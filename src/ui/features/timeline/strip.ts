@@ -76,7 +76,8 @@ export abstract class Strip {
     const { canvas } = this;
     const ratio = devicePixelRatio;
     this.width = canvas.clientWidth;
-    const [width, tall] = [Math.round(this.width * ratio), Math.round(height * ratio)];
+    const width = Math.round(this.width * ratio);
+    const tall = Math.round(height * ratio);
     if (canvas.width !== width || canvas.height !== tall) {
       canvas.width = width;
       canvas.height = tall;

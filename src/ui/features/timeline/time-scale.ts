@@ -117,7 +117,8 @@ export function placeBetween(moments: readonly { readonly at: number; readonly x
   const known = moments.toSorted((a, b) => a.at - b.at);
   return (at) => {
     const next = known.findIndex((moment) => moment.at > at);
-    const [from, to] = [known[next - 1], known.at(next)];
+    const from = known[next - 1];
+    const to = known.at(next);
     return from === undefined || to === undefined
       ? (to?.x ?? 0)
       : from.x + ((to.x - from.x) * (at - from.at)) / (to.at - from.at);

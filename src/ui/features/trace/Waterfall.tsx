@@ -140,8 +140,10 @@ function Line({ id, row: { span, depth }, place, count, range, isSelected, onSel
   const session = useSession();
   const component = componentOf(span.service);
   const length = range.to - range.from;
-  const [start, end] = [(span.start - range.from) / length, (span.end - range.from) / length];
-  const [left, right] = [Math.max(0, start), Math.min(1, end)];
+  const start = (span.start - range.from) / length;
+  const end = (span.end - range.from) / length;
+  const left = Math.max(0, start);
+  const right = Math.min(1, end);
   const isVisible = left <= 1 && right >= 0;
   const duration = lengthText(span.end - span.start);
   return (

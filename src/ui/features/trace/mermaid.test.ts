@@ -15,8 +15,16 @@ const withLabels = (labels: readonly string[]): Trace => ({
   dropped: 0,
   spans: labels.map(
     (name, id): Span => ({
-      ...{ id, parent: 0, messageId: id, kind: 'message', service: 'kubelet@end', to: 'apiserver@cp' },
-      ...{ name, start: id, end: id, onPath: true },
+      id,
+      parent: 0,
+      messageId: id,
+      kind: 'message',
+      service: 'kubelet@end',
+      to: 'apiserver@cp',
+      name,
+      start: id,
+      end: id,
+      onPath: true,
     }),
   ),
 });

@@ -86,7 +86,8 @@ export function sharesOf(rows: readonly Row[]): readonly Share[] {
   const edges = [...new Set(path.flatMap(({ span }) => [span.start, span.end]))].sort((a, b) => a - b);
   const shares = new Map<string, number>();
   for (let i = 1; i < edges.length; i++) {
-    const [from, to] = [edges[i - 1] as number, edges[i] as number];
+    const from = edges[i - 1] as number;
+    const to = edges[i] as number;
     let inner: Row | undefined;
     for (const row of path) {
       const { start, end } = row.span;

@@ -76,7 +76,8 @@ function itemsOf(session: Session, target: Selection, { onlyFaults = false, line
 /** With one thing selected and the menu of another open, the line between them can be cut. */
 function cutFromSelected(session: Session, target: Selection): MenuItem[] {
   const { selection } = session.view.getState();
-  const [one, other] = [sideNamed(session.mirror, target), sideNamed(session.mirror, selection)];
+  const one = sideNamed(session.mirror, target);
+  const other = sideNamed(session.mirror, selection);
   if (
     one === undefined ||
     other === undefined ||

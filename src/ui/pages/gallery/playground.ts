@@ -18,7 +18,9 @@ const DRAFT = 'orrery.playground';
 showTheme(document.documentElement, keptTheme());
 
 const byId = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
-const [editor, drawn, verdict] = [byId<HTMLTextAreaElement>('text'), byId('drawn'), byId('verdict')];
+const editor = byId<HTMLTextAreaElement>('text');
+const drawn = byId('drawn');
+const verdict = byId('verdict');
 /** By path. A file keeps its text while the figure does not name it. */
 const editors = new Map<string, HTMLTextAreaElement>();
 let pause: ReturnType<typeof setTimeout> | undefined;

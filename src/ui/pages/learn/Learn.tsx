@@ -27,7 +27,8 @@ function onHash(changed: () => void): () => void {
  * looks, or who has asked to save data, loads no engine.
  */
 function getReadyOnUse(lesson: Lesson): () => void {
-  const [listening, waiting] = [new AbortController(), new AbortController()];
+  const listening = new AbortController();
+  const waiting = new AbortController();
   const getReady = async (): Promise<void> => {
     listening.abort();
     const loaded = await import('./Playing.tsx');

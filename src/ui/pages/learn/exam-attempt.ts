@@ -26,7 +26,8 @@ export function useAttempt(exam: Exam): ExamAttempt | undefined {
   const session = useSession();
   const since = useLesson(({ visits, index, isBusy }) => (isBusy ? undefined : visits[index]?.at));
   const attempt = useLesson((state) => state.attempt);
-  const [isNew, isUnmarked] = [attempt === undefined, attempt?.endedAt !== undefined && attempt.marks === undefined];
+  const isNew = attempt === undefined;
+  const isUnmarked = attempt?.endedAt !== undefined && attempt.marks === undefined;
   useEffect(() => {
     if (since === undefined) return;
     if (isNew) {

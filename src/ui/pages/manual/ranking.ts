@@ -28,9 +28,12 @@ interface Match {
 const PART_WEIGHTS: Readonly<Record<string, number>> = { Reference: 0.5, Contributors: 0.7 };
 const FIELD_WEIGHTS = { heading: 2.5, title: 1, part: 1, text: 1 };
 /** What a match is worth when it is not the word that was typed. */
-const [SYNONYM, BEGINNING, MISSPELT] = [0.7, 0.4, 0.5];
+const SYNONYM = 0.7;
+const BEGINNING = 0.4;
+const MISSPELT = 0.5;
 /** What is added to a factor of one: for a heading that equals the query, and for each pair of words in a row. */
-const [WHOLE_HEADING, PHRASE] = [1, 0.5];
+const WHOLE_HEADING = 1;
+const PHRASE = 0.5;
 /** The top of a page introduces its subject. */
 const TOP_OF_PAGE = 1.2;
 

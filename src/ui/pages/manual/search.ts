@@ -4,7 +4,8 @@ import { stemOf, WORD } from './terms.ts';
 
 const MOST_RESULTS = 12;
 /** Characters of an excerpt: before the first match, and in all. */
-const [LEAD, EXCERPT] = [40, 170];
+const LEAD = 40;
+const EXCERPT = 170;
 
 const element = (name: string, ...children: (Node | string)[]): HTMLElement => {
   const made = document.createElement(name);

@@ -34,7 +34,8 @@ export function Narrator({ tour, turn, tried, onChoose, onBack, ...ways }: Narra
   const told = useMemo(() => narrationOf(state, mirror), [state, mirror]);
   // The reply to a wrong answer takes the second line, so a question that stood there moves up.
   const asked = tried && turn?.hint?.endsWith('?') ? turn.hint : turn?.ask;
-  const [lead, rest] = [asked ?? told.lead, tried?.reply ?? turn?.hint ?? told.rest];
+  const lead = asked ?? told.lead;
+  const rest = tried?.reply ?? turn?.hint ?? told.rest;
   const element = useRef<HTMLElement>(null);
   const place = STOPS.indexOf(stopOf(step));
   // biome-ignore lint/correctness/useExhaustiveDependencies: a question replaces the buttons too.

@@ -29,12 +29,14 @@ export function DragHandle({ box, action, perform }: DragHandleProps): ReactNode
   };
   const grab = (event: PointerEvent): void => {
     event.currentTarget.setPointerCapture(event.pointerId);
-    const [at, middle] = [pointOf(event), centre(box)];
+    const at = pointOf(event);
+    const middle = centre(box);
     grip.current = { offset: { x: middle.x - at.x, y: middle.y - at.y }, hasMoved: false };
   };
   const move = (event: PointerEvent): void => {
     if (grip.current === undefined) return;
-    const [at, { offset }] = [pointOf(event), grip.current];
+    const at = pointOf(event);
+    const { offset } = grip.current;
     const distance = ({ x, y }: Point): number => Math.hypot(x - at.x - offset.x, y - at.y - offset.y);
     const nearest = stops.toSorted((one, other) => distance(one) - distance(other))[0];
     if (nearest?.value === value) return;

@@ -117,8 +117,10 @@ export class Checker {
       const entry = { key: 1, value: items.size };
       return { type: { name: 'list', inner: items.type }, cost: items.cost + NEW_LIST, size, entry };
     }
-    const [keyNodes, valueNodes] = [node.args.map(([key]) => key), node.args.map(([, value]) => value)];
-    const [keys, values] = [column(keyNodes, []), column(valueNodes, keyNodes)];
+    const keyNodes = node.args.map(([key]) => key);
+    const valueNodes = node.args.map(([, value]) => value);
+    const keys = column(keyNodes, []);
+    const values = column(valueNodes, keyNodes);
     const type = { name: 'map', key: keys.type, inner: values.type };
     return { type, cost: keys.cost + values.cost + NEW_MAP, size, entry: { key: keys.size, value: values.size } };
   }
@@ -163,7 +165,8 @@ export class Checker {
     const type = fitting.every((one) => typeText(one.type) === typeText(best.type)) ? best.type : DYN;
     const [first = UNKNOWN, second = UNKNOWN, third = UNKNOWN] = args;
     if (name === '_?_:_') {
-      const [size, entry] = [Math.max(sizeOf(second), sizeOf(third)), widest(second.entry, third.entry)];
+      const size = Math.max(sizeOf(second), sizeOf(third));
+      const entry = widest(second.entry, third.entry);
       return { type, cost: first.cost + Math.max(second.cost, third.cost), size, entry };
     }
     if (name === '_[_]' && first.type.name !== 'optional_type')

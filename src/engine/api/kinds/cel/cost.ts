@@ -43,7 +43,8 @@ type Own = Pick<Checked, 'cost' | 'size' | 'entry'>;
 /** Without its arguments, of which the receiver is the first. `itemSize` is that of the receiver's items. */
 export function costOfCall({ name, params, isMember }: Overload, args: readonly Checked[], itemSize: number): Own {
   const [first, second, third] = args;
-  const [size, other] = [sizeOf(first), sizeOf(second)];
+  const size = sizeOf(first);
+  const other = sizeOf(second);
   const [param] = params;
   const search = (): number => pass(size + 1) * Math.ceil(other / 4);
   switch (name) {

@@ -65,8 +65,15 @@ const HELPERS: Library = {
 /** The library reads patterns and durations otherwise than Go, and its operators know nothing of Kubernetes' lists. */
 const OWN_NAMES = new Map(
   Object.entries({
-    ...{ '==': 'isEqual', '!=': 'differs', in: 'isIn', '+': 'plus' },
-    ...{ '.': 'select', '[]': 'select', '[?]': 'selectIfThere', matches: 'matchesAsInGo', duration: 'durationAsInGo' },
+    '==': 'isEqual',
+    '!=': 'differs',
+    in: 'isIn',
+    '+': 'plus',
+    '.': 'select',
+    '[]': 'select',
+    '[?]': 'selectIfThere',
+    matches: 'matchesAsInGo',
+    duration: 'durationAsInGo',
   }),
 );
 const ownName = (name: string): string | undefined =>

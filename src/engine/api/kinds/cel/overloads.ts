@@ -100,7 +100,8 @@ export function commonType(a: CelType, b: CelType): CelType | undefined {
     return other && NULLABLE.includes(other.name) ? other : undefined;
   }
   if (a.inner === undefined || b.inner === undefined) return a.inner ? a : b;
-  const [inner, key] = [commonType(a.inner, b.inner), a.key && b.key && commonType(a.key, b.key)];
+  const inner = commonType(a.inner, b.inner);
+  const key = a.key && b.key && commonType(a.key, b.key);
   return inner && (key || !a.key) ? { name: a.name, inner, key } : undefined;
 }
 

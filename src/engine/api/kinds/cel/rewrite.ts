@@ -59,7 +59,8 @@ export function rewrite({ root, isOptional }: Parsed, ownName: (name: string) =>
   function writeMacro({ name, over, variables, filter, body }: Macro, outer: readonly string[]): string {
     const [one, other] = variables;
     const bound = [...outer, ...variables];
-    const [subject, result] = [write(over, outer), write(body, bound)];
+    const subject = write(over, outer);
+    const result = write(body, bound);
     if (name.startsWith('opt')) {
       const mapped = name === 'optMap' ? `optional.of(${result})` : result;
       return `cel.bind(${one}, ${subject}, ${one}.hasValue() ? dyn(cel.bind(${one}, ${one}.value(), ${mapped})) : dyn(${one}))`;

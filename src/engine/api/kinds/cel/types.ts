@@ -86,8 +86,12 @@ function objectTypeOf({ properties = {}, required = [] }: Schema, isResource: bo
 }
 
 const LONG_NAMES: Readonly<Record<string, string>> = {
-  ...{ IP: 'net.IP', CIDR: 'net.CIDR', URL: 'kubernetes.URL', Format: 'kubernetes.NamedFormat' },
-  ...{ Quantity: 'kubernetes.Quantity', Semver: 'kubernetes.Semver' },
+  IP: 'net.IP',
+  CIDR: 'net.CIDR',
+  URL: 'kubernetes.URL',
+  Format: 'kubernetes.NamedFormat',
+  Quantity: 'kubernetes.Quantity',
+  Semver: 'kubernetes.Semver',
 };
 
 /** As CEL's messages write it. */

@@ -53,7 +53,8 @@ export function isEqual(a: unknown, b: unknown): boolean {
     return a.length === b.length && a.every((item, i) => (UNORDERED.has(a) ? includes(b, item) : isEqual(item, b[i])));
   if (a instanceof Optional && b instanceof Optional)
     return a.hasValue() === b.hasValue() && (!a.hasValue() || isEqual(a.value(), b.value()));
-  const [own, other] = [entriesOf(a), entriesOf(b)];
+  const own = entriesOf(a);
+  const other = entriesOf(b);
   if (own && other) return own.length === other.length && own.every(([key, value]) => isEqual(value, find(b, key)));
   if (a instanceof Uint8Array) return b instanceof Uint8Array && plain(a) === plain(b);
   if (a.constructor !== b.constructor) return false;

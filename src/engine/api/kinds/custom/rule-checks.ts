@@ -44,7 +44,8 @@ export function compileRules(errors: Errors, at: string, schema: Schema, checksC
 
 /** `times` is how often an object can have the schema's value; undefined if a list or map above it has no bound. */
 function compileBelow(errors: Errors, at: string, schema: Schema, times: number | undefined, isRoot = false): Costs {
-  const [items, values] = [itemsOf(schema), valuesOf(schema)];
+  const items = itemsOf(schema);
+  const values = valuesOf(schema);
   const most = items ? schema.maxItems : schema.maxProperties;
   const inside = times === undefined || most === undefined ? undefined : times * most;
   return [
@@ -64,7 +65,8 @@ function compileOwn(errors: Errors, at: string, schema: Schema, times: number | 
   for (const [i, rule] of (schema[RULES] ?? []).entries()) {
     const oldSelf = rule.optionalOldSelf ? { name: 'optional_type', inner: self } : self;
     for (const { field, type, failed, mistyped } of EXPRESSIONS) {
-      const [expression, place] = [rule[field], `${at}.${RULES}[${i}].${field}`];
+      const expression = rule[field];
+      const place = `${at}.${RULES}[${i}].${field}`;
       if (!expression) continue;
       const found = compileCel(expression, new Map(Object.entries({ self, oldSelf })));
       if ('issues' in found || ![type, 'dyn'].includes(found.type.name)) {

@@ -69,7 +69,8 @@ function validateNode(errors: Errors, at: string, schema: Schema, where: string)
   validateList(errors, at, schema);
   validateDefault(errors, `${at}.default`, schema);
   validateAlternatives(errors, at, schema, at, schema);
-  const [items, values] = [itemsOf(schema), valuesOf(schema)];
+  const items = itemsOf(schema);
+  const values = valuesOf(schema);
   if (items) validateNode(errors, `${at}.items`, items, 'for specified array items');
   if (values) validateNode(errors, `${at}.additionalProperties`, values, 'for specified object fields');
   for (const [name, inner] of Object.entries(properties))

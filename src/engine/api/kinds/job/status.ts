@@ -105,7 +105,8 @@ function validateIndexes(errors: Errors, { spec, status = {} }: Job): void {
 
 /** Counts only grow, and what has ended stays so. */
 function validateChange(errors: Errors, job: Job, old: Job): void {
-  const [{ spec, status = {} }, before] = [job, old.status ?? {}];
+  const { spec, status = {} } = job;
+  const before = old.status ?? {};
   const isTakenBack = (type: string): boolean => trueCondition(old, type) !== undefined && !trueCondition(job, type);
   for (const type of ['Failed', 'Complete', 'FailureTarget'].filter(isTakenBack))
     refuse(errors, `cannot disable the terminal ${type}=True condition`);

@@ -13,11 +13,15 @@ const struct = (strings: string, more: Record<string, CelType> = {}): CelType =>
   name: 'object',
   fields: new Map([...strings.split(' ').map((name) => [name, STRING] as const), ...Object.entries(more)]),
 });
-const [KIND, RESOURCE] = [struct('group version kind'), struct('group version resource')];
+const KIND = struct('group version kind');
+const RESOURCE = struct('group version resource');
 
 /** Source: staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go (BuildRequestType) */
 const REQUEST = struct('subResource requestSubResource name namespace operation', {
-  ...{ kind: KIND, requestKind: KIND, resource: RESOURCE, requestResource: RESOURCE },
+  kind: KIND,
+  requestKind: KIND,
+  resource: RESOURCE,
+  requestResource: RESOURCE,
   userInfo: struct('username uid', { groups: { name: 'list', inner: STRING }, extra: DYN }),
   dryRun: { name: 'bool' },
   options: DYN,
@@ -27,7 +31,11 @@ const REQUEST = struct('subResource requestSubResource name namespace operation'
 export const admissionVariables = (object = DYN, params?: CelType): Variables =>
   new Map(
     Object.entries({
-      ...{ object, oldObject: object, request: REQUEST, authorizer: DYN, namespaceObject: DYN },
+      object,
+      oldObject: object,
+      request: REQUEST,
+      authorizer: DYN,
+      namespaceObject: DYN,
       ...(params && { params }),
     }),
   );

@@ -120,7 +120,8 @@ function validateCsi(errors: Errors, csi: CSIPersistentVolumeSource): void {
   validateDriver(errors, 'spec.csi.driver', csi.driver);
   requireFields(errors, 'spec.csi', csi, 'volumeHandle');
   for (const use of ['controllerPublish', 'controllerExpand', 'nodePublish', 'nodeExpand'] as const) {
-    const [at, secret] = [`spec.csi.${use}SecretRef`, csi[`${use}SecretRef`]];
+    const at = `spec.csi.${use}SecretRef`;
+    const secret = csi[`${use}SecretRef`];
     if (secret === undefined) continue;
     validateReference(errors, `${at}.name`, secret.name);
     requireFields(errors, at, secret, 'name namespace');

@@ -31,7 +31,8 @@ export const runtimeClass: Plugin = (handling, verb, object): Admission => {
   const { nodeSelector: wanted = {}, tolerations = [] } = found?.scheduling ?? {};
   const { nodeSelector = {} } = pod.spec;
   for (const label in wanted) {
-    const [ours, own] = [wanted[label], nodeSelector[label]];
+    const ours = wanted[label];
+    const own = nodeSelector[label];
     if (own !== undefined && own !== ours)
       return refuse(
         `conflict: runtimeClass.scheduling.nodeSelector[${label}] = ${ours}; pod.spec.nodeSelector[${label}] = ${own}`,

@@ -44,7 +44,8 @@ const group = (name: string): FlowSubject => ({ kind: 'Group', group: { name } }
 const user = (name: string): FlowSubject => ({ kind: 'User', user: { name } });
 const EVERYBODY = [group('system:unauthenticated'), group('system:authenticated')];
 const NODES = [group('system:nodes')];
-const [MANAGER, SCHEDULER] = [user('system:kube-controller-manager'), user('system:kube-scheduler')];
+const MANAGER = user('system:kube-controller-manager');
+const SCHEDULER = user('system:kube-scheduler');
 const KUBE_SYSTEM: FlowSubject = { kind: 'ServiceAccount', serviceAccount: { namespace: 'kube-system', name: '*' } };
 
 type Requests = Omit<PolicyRulesWithSubjects, 'subjects'>;

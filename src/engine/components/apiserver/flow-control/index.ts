@@ -17,9 +17,11 @@ import { countSlow, type Handler, isCharged, isConfigured, isResponse } from './
 import { fits, keyOf, mayWait, nextInLine, reject, seat, unseat } from './seats.ts';
 import { type Flow, newFlow } from './state.ts';
 
-const [DONE, LATE] = ['flow/done/', 'flow/late/'];
+const DONE = 'flow/done/';
+const LATE = 'flow/late/';
 /** A request waits for its seats for a quarter of its timeout. */
-const [TIMEOUT_MS, LONGEST_WAIT_MS] = [60_000, 60_000];
+const TIMEOUT_MS = 60_000;
+const LONGEST_WAIT_MS = 60_000;
 /** Go lets a goroutine run for so long, so a small request waits only that long for each large one. */
 const TIME_SLICE_MS = 10;
 /** After so long without a wait the server is taken to be under light load again. */

@@ -10,8 +10,14 @@ const post = (path: string, body: object) =>
 test('events.k8s.io shows the Events of the core group under other names', () => {
   const path = '/apis/events.k8s.io/v1/namespaces/default/events';
   const event = {
-    ...{ metadata: { name: 'e' }, regarding: { namespace: 'default', name: 'it' }, note: 'hello', type: 'Normal' },
-    ...{ action: 'Do', reason: 'Test', reportingController: 'me', reportingInstance: 'here' },
+    metadata: { name: 'e' },
+    regarding: { namespace: 'default', name: 'it' },
+    note: 'hello',
+    type: 'Normal',
+    action: 'Do',
+    reason: 'Test',
+    reportingController: 'me',
+    reportingInstance: 'here',
   };
   expect(post(path, event)).toMatchObject({ message: expect.stringContaining('eventTime: Required value') });
   post(path, { ...event, eventTime: '2026-01-01T00:00:00.000000Z' });
@@ -152,11 +158,9 @@ test('version 2 of OpenAPI leaves out the fields of a custom resource that keeps
   const spec = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, properties: { a: { type: 'string' } } };
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
   applied(cluster, {
-    ...{
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: 'cups.a.example' },
-    },
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'cups.a.example' },
     spec: {
       group: 'a.example',
       scope: 'Cluster',

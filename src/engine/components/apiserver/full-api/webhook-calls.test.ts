@@ -148,7 +148,9 @@ describe('a conversion webhook', () => {
   const cluster = base.fork() as SimulatedCluster;
   const clientConfig = startServer(cluster, 'crd-conversion-webhook')('/crdconvert');
   const version = (name: string, ...fields: string[]) => ({
-    ...{ name, served: true, storage: name === 'v1' },
+    name,
+    served: true,
+    storage: name === 'v1',
     schema: {
       openAPIV3Schema: {
         type: 'object',
@@ -158,10 +160,13 @@ describe('a conversion webhook', () => {
     selectableFields: fields.map((one) => ({ jsonPath: `.${one}` })),
   });
   applied(cluster, {
-    ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
     metadata: { name: 'ends.stable.example.com' },
     spec: {
-      ...{ group: 'stable.example.com', scope: 'Namespaced', names: { plural: 'ends', kind: 'End' } },
+      group: 'stable.example.com',
+      scope: 'Namespaced',
+      names: { plural: 'ends', kind: 'End' },
       versions: [version('v1', 'hostPort'), version('v2', 'host', 'port')],
       conversion: { strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } },
     },
@@ -170,7 +175,8 @@ describe('a conversion webhook', () => {
   const path = (name: string): string => `/apis/stable.example.com/${name}/namespaces/default/ends`;
   const create = (name: string, host: string) =>
     cluster.request({
-      ...{ method: 'POST', path: path('v2') },
+      method: 'POST',
+      path: path('v2'),
       body: { apiVersion: 'stable.example.com/v2', kind: 'End', metadata: { name }, host, port: '80' },
     });
 

@@ -19,7 +19,8 @@ export function publishedSchema(schemas: Schemas, schema: Schema, isV2: boolean)
   };
   const publish = (given: Schema, isObject = given[EMBEDDED]): Schema => {
     const own = isV2 ? inV2(given) : given;
-    const [items, values] = [itemsOf(own), valuesOf(own)];
+    const items = itemsOf(own);
+    const values = valuesOf(own);
     const fields = Object.entries(own.properties ?? {}).map(([name, field]) => [name, publish(field)]);
     const hasShared = isObject && !(isV2 && given[PRESERVES]);
     return {

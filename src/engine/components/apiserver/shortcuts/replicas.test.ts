@@ -27,8 +27,14 @@ function play(steps: readonly Step[], query: Call['query']): { texts: string[]; 
     server.now += 400;
     if ('method' in step) return String(server.call(step).status);
     const request: ApiRequest = {
-      ...{ type: 'apiRequest', requestId: 1000 + requestId, user: 'system:apiserver', agent: 'test' },
-      ...{ method: 'POST', path: PODS, body: step, query },
+      type: 'apiRequest',
+      requestId: 1000 + requestId,
+      user: 'system:apiserver',
+      agent: 'test',
+      method: 'POST',
+      path: PODS,
+      body: step,
+      query,
     };
     server.send('apiserver@test', request);
     const { stages, changes, sent, write } = recordOf(request) ?? {};

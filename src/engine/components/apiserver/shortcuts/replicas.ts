@@ -76,7 +76,8 @@ export function originalFor(handling: Handling): Original | undefined {
 function isAlike(a: unknown, b: unknown, mayMove: boolean): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b || Array.isArray(a) !== Array.isArray(b)) return false;
-  const [left, right] = [a as Record<string, unknown>, b as Record<string, unknown>];
+  const left = a as Record<string, unknown>;
+  const right = b as Record<string, unknown>;
   const names = Object.keys(left);
   let count = 0;
   for (const name in right) {

@@ -145,7 +145,8 @@ function nodePortsOf({ flags }: Start): Pick<ApiServerConfig, 'nodePorts'> {
   const range = flags.text('service-node-port-range');
   if (!range) return {};
   const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-  const [first, size] = [Number(from), Number(to) - Number(from) + 1];
+  const first = Number(from);
+  const size = Number(to) - Number(from) + 1;
   if (!(size > 0 && first > 0 && first + size <= 65_536))
     throw new StartError(
       `invalid argument "${range}" for "--service-node-port-range" flag: unable to parse port range: ${range}`,

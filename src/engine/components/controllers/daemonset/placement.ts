@@ -87,7 +87,8 @@ export function isSamePlace(a: Node, b: Node): boolean {
 }
 
 function isSameTaints(a: Node, b: Node): boolean {
-  const [left, right] = [a.spec.taints, b.spec.taints];
+  const left = a.spec.taints;
+  const right = b.spec.taints;
   if (left === right) return true;
   if (left?.length !== right?.length) return false;
   return (

@@ -97,7 +97,8 @@ function inOrder(pods: Pod[]): Pod[] {
   return pods.sort((a, b) => {
     const assigned = Number(!a.spec.nodeName) - Number(!b.spec.nodeName);
     if (assigned !== 0) return assigned;
-    const [timeA, timeB] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? ''];
+    const timeA = a.metadata.creationTimestamp ?? '';
+    const timeB = b.metadata.creationTimestamp ?? '';
     if (timeA !== timeB) return timeA < timeB ? -1 : 1;
     return a.metadata.name < b.metadata.name ? -1 : 1;
   });

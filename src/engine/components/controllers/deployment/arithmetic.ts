@@ -46,7 +46,8 @@ export function byAge(sets: readonly ReplicaSet[]): ReplicaSet[] {
 }
 
 function compareAge(a: ReplicaSet, b: ReplicaSet): number {
-  const [timeA, timeB] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? ''];
+  const timeA = a.metadata.creationTimestamp ?? '';
+  const timeB = b.metadata.creationTimestamp ?? '';
   if (timeA !== timeB) return timeA < timeB ? -1 : 1;
   return a.metadata.name < b.metadata.name ? -1 : 1;
 }

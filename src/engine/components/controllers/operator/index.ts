@@ -163,7 +163,10 @@ function view(state: OperatorProcess): OperatorView {
   const ofParents = failing.flatMap((key) => own.parents.get(key)?.problem ?? []);
   const all = [...Object.values(own.problems), ...ofParents];
   return {
-    ...{ name, namespace, pod, syncs },
+    name,
+    namespace,
+    pod,
+    syncs,
     account: account.split(':').at(-1) ?? '',
     code: codeId(own.code),
     ...(own.kinds && { parentKind: own.kinds.parent.kind }),

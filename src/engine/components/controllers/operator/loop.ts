@@ -37,7 +37,9 @@ export function loopOf(
   const related = [...childrenOf(kinds, parent.metadata.uid ?? '', storeNamed).keys()];
   const { wanted, problem, forDisplay } = own.parents.get(objectKey(parent)) ?? {};
   return {
-    ...{ account, caches, subject: keyIn(parent) },
+    account,
+    caches,
+    subject: keyIn(parent),
     related: related.slice(0, LISTED),
     relatedCount: related.length,
     comparison: wanted && { of: 'children', desired: wanted.length, actual: related.length },

@@ -103,5 +103,6 @@ export const newOperator = (): Operator => ({
 });
 
 /** The names of its informers. */
-export const [PARENTS, CODE] = ['parents', 'code'];
+export const PARENTS = 'parents';
+export const CODE = 'code';
 export const informerOf = ({ kind }: Watched): string => `children/${kind}`;

@@ -50,7 +50,9 @@ export function contentHashOf(object: KubernetesObject): number {
 export function childWrites({ manager, kinds, observed, memory }: Situation, wanted: Wanted): Write[] {
   const writes: Write[] = [];
   for (const [key, child] of wanted.children) {
-    const [live, written, asked] = [observed.get(key), memory.written[key], hashOf(child)];
+    const live = observed.get(key);
+    const written = memory.written[key];
+    const asked = hashOf(child);
     if (live?.metadata.deletionTimestamp !== undefined) continue;
     // The server adds defaults and respells values, so a child that differs from the wish may still be as it was left.
     const isSameWish = written ? written.asked === asked : isReplaced(key);
@@ -80,7 +82,9 @@ export function deletion(kinds: Kinds, key: string, child: KubernetesObject): Wr
 /** Replaces the whole status: through its subresource, or in the object itself if its kind has none. */
 export function statusWrites({ kinds, parent, memory }: Situation, { status }: Wanted): Write[] {
   if (status === undefined || deepEqual(status, statusOf(parent) ?? {})) return [];
-  const [asked, before, written] = [hashOf(status), hashOf(statusOf(parent)), memory.written[STATUS]];
+  const asked = hashOf(status);
+  const before = hashOf(statusOf(parent));
+  const written = memory.written[STATUS];
   if (written?.asked === asked && written.stored === before && memory.problem?.cause !== 'status') return [];
   const call: Call = {
     method: 'PATCH',

@@ -79,7 +79,8 @@ function checkAuthorities(files: FileSystem, path: string | undefined): void {
 
 /** Source: pkg/kubelet/certificate/bootstrap/bootstrap.go (LoadClientConfig) */
 function credentialsOf(flags: Flags, files: FileSystem, now: number, log: (line: string) => void): Credentials {
-  const [path, bootstrap] = [flags.text('kubeconfig'), flags.text('bootstrap-kubeconfig')];
+  const path = flags.text('kubeconfig');
+  const bootstrap = flags.text('bootstrap-kubeconfig');
   if (!path) {
     log('I server.go:676] "Standalone mode, no API client"');
     return { host: '', port: 0 };

@@ -39,13 +39,23 @@ function usageFiles(
   const atLimit = kills.filter((one) => chargedBytes(one) === one.config.linux.memoryLimitBytes).length;
   return {
     'cpu.stat': table({
-      ...{ usage_usec: cpuMs * 1000, user_usec: cpuMs * 1000, system_usec: 0, nr_periods: periods },
-      ...{ nr_throttled: throttledPeriods, throttled_usec: throttledMs * 1000, nr_bursts: 0, burst_usec: 0 },
+      usage_usec: cpuMs * 1000,
+      user_usec: cpuMs * 1000,
+      system_usec: 0,
+      nr_periods: periods,
+      nr_throttled: throttledPeriods,
+      throttled_usec: throttledMs * 1000,
+      nr_bursts: 0,
+      burst_usec: 0,
     }),
     'memory.current': running.reduce((sum, one) => sum + chargedBytes(one), 0),
     'memory.events': table({
-      ...{ low: 0, high: 0, max: atLimit, oom: atLimit },
-      ...{ oom_kill: kills.length, oom_group_kill: kills.length },
+      low: 0,
+      high: 0,
+      max: atLimit,
+      oom: atLimit,
+      oom_kill: kills.length,
+      oom_group_kill: kills.length,
     }),
   };
 }
@@ -98,8 +108,10 @@ function podCgroup(state: ContainerdState, { id, config }: Sandbox, at: number):
     );
   };
   const resources = {
-    ...{ cpuRequestMillis: sum('cpuRequestMillis'), cpuLimitMillis: sum('cpuLimitMillis') },
-    ...{ memoryRequestBytes: sum('memoryRequestBytes'), memoryLimitBytes: sum('memoryLimitBytes') },
+    cpuRequestMillis: sum('cpuRequestMillis'),
+    cpuLimitMillis: sum('cpuLimitMillis'),
+    memoryRequestBytes: sum('memoryRequestBytes'),
+    memoryLimitBytes: sum('memoryLimitBytes'),
   };
   const directory = `${CGROUP_ROOT}/${slicesOf(['kubelet', 'kubepods', ...classOf(resources), `pod${config.uid.replaceAll('-', '_')}`])}`;
   return Object.assign(

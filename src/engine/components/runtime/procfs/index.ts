@@ -88,7 +88,11 @@ function statusOf(state: ContainerdState, owner: Container, { pid, uid, argv }: 
   const four = (id: number): string => Array(4).fill(id).join('\t');
   const lastCpu = Math.ceil(cpuMillis(state.config.cpu) / 1000) - 1;
   const fields = {
-    ...{ Name: baseName(argv[0] ?? '?'), Pid: pid, Uid: four(uid), Gid: four(gid), Groups: groups.join(' ') },
+    Name: baseName(argv[0] ?? '?'),
+    Pid: pid,
+    Uid: four(uid),
+    Gid: four(gid),
+    Groups: groups.join(' '),
     ...Object.fromEntries(masks.map(([title, mask]) => [title, mask.toString(16).padStart(16, '0')])),
     NoNewPrivs: security?.noNewPrivileges ? 1 : 0,
     Seccomp: security?.isFiltered && !security.isPrivileged ? 2 : 0,

@@ -64,8 +64,11 @@ export function withSteadyProbes(
   if (state.steady.size === 0 || ABOUT_NO_POD.has(body.type)) return step(state, message, env);
   const isKubeletLost = body.type === 'connectionLost' && body.peer === state.subscriber;
   const row = subjectOf(state, body);
-  const [version, files, lines] = [versionOf(state), state.files.changes, state.probeLines.changes];
-  const [wasCrowded, taken] = [state.recentLoad?.isCrowded, state.recentLoad?.backlogs.changes];
+  const version = versionOf(state);
+  const files = state.files.changes;
+  const lines = state.probeLines.changes;
+  const wasCrowded = state.recentLoad?.isCrowded;
+  const taken = state.recentLoad?.backlogs.changes;
   const effects = step(state, message, env);
   const isWatch = body.type === 'timer' && body.key === WATCH_KEY;
   const isLoaded = !isWatch && (state.recentLoad?.backlogs.changes ?? 0) !== (taken ?? 0);

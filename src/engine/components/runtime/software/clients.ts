@@ -46,21 +46,17 @@ const REDIS: Client = {
 };
 
 const CLIENTS: Readonly<Record<string, Client>> = {
-  ...{
-    'redis-cli': REDIS,
-    'valkey-cli': REDIS,
-    psql: { ...POSTGRES, session: 'psql' },
-    pg_dump: POSTGRES,
-    mongosh: MONGO,
-    mongo: MONGO,
-  },
-  ...{
-    mysql: { ...MYSQL, session: 'mysql' },
-    mariadb: { ...MYSQL, session: 'mysql' },
-    mysqldump: { ...MYSQL, login: 'mysql' },
-    mysqladmin: MYSQL_ADMIN,
-    'mariadb-admin': MYSQL_ADMIN,
-  },
+  'redis-cli': REDIS,
+  'valkey-cli': REDIS,
+  psql: { ...POSTGRES, session: 'psql' },
+  pg_dump: POSTGRES,
+  mongosh: MONGO,
+  mongo: MONGO,
+  mysql: { ...MYSQL, session: 'mysql' },
+  mariadb: { ...MYSQL, session: 'mysql' },
+  mysqldump: { ...MYSQL, login: 'mysql' },
+  mysqladmin: MYSQL_ADMIN,
+  'mariadb-admin': MYSQL_ADMIN,
   pg_isready: { ...POSTGRES, up: '@ - accepting connections', down: '@ - no response' },
   'healthcheck.sh': { port: 3306 },
   cqlsh: { port: 9042 },

@@ -242,7 +242,9 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
   const wanted = portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`)));
   // A client of a replica set, as in `rs0/one,two`, is content with any member that answers.
   const members = (given ?? '').replace(/^[\w-]+\//, '').split(',');
-  let [host, port, isUp] = ['', usual, false];
+  let host = '';
+  let port = usual;
+  let isUp = false;
   for (const member of members) {
     [host, port] = [member.split(':')[0] || '127.0.0.1', wanted ?? portOf(member) ?? usual];
     isUp = !(yield* connect(io, network, reachedAt(host), port, members.length > 1 ? MEMBER_SECONDS : undefined));

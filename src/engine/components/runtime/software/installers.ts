@@ -61,7 +61,8 @@ function* inject(
 /** By the end of the image's name. Source: the options and Roles in each project's install file. */
 const INSTALLERS: Programs = {
   *'/kube-webhook-certgen'(argv, io) {
-    const [namespace, name] = [option(argv, 'namespace') ?? namespaceOf(io), option(argv, 'secret-name')];
+    const namespace = option(argv, 'namespace') ?? namespaceOf(io);
+    const name = option(argv, 'secret-name');
     const [ca = 'ca', cert = 'cert', keyName = 'key'] = ['ca-name', 'cert-name', 'key-name'].map((flag) =>
       option(argv, flag),
     );

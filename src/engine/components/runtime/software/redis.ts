@@ -7,14 +7,12 @@ import type { Command, DatabaseServer, Result } from './database-command.ts';
 import { setting } from './servers.ts';
 
 const DEFAULTS: Readonly<Record<string, string>> = {
-  ...{
-    maxmemory: '0',
-    'maxmemory-policy': 'noeviction',
-    port: '6379',
-    appendonly: 'no',
-    requirepass: '',
-    dir: '/data',
-  },
+  maxmemory: '0',
+  'maxmemory-policy': 'noeviction',
+  port: '6379',
+  appendonly: 'no',
+  requirepass: '',
+  dir: '/data',
 };
 const UNITS: Readonly<Record<string, number>> = { k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 };
 

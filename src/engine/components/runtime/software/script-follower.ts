@@ -43,7 +43,9 @@ const DEPTH_MAX = 50;
 function parse(source: string): Statement[] {
   const top: Statement[] = [];
   const open = [{ indent: -1, body: top }];
-  let [text, indent, brackets] = ['', 0, 0];
+  let text = '';
+  let indent = 0;
+  let brackets = 0;
   for (const token of `${source}\n`.match(TOKEN) ?? []) {
     if (token.startsWith('#')) continue;
     if (/^[([{]$/.test(token)) brackets++;

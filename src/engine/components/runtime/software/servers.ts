@@ -55,7 +55,11 @@ export type Databases = Readonly<Record<(typeof DATABASES)[number], (launch: Lau
 
 /** Servers that have settings of their own. Source: the documentation of each image. */
 export const servers: Behaviours = {
-  ...{ nginx, 'nginx-debug': nginx, coredns, 'httpd-foreground': apache, httpd: apache },
+  nginx,
+  'nginx-debug': nginx,
+  coredns,
+  'httpd-foreground': apache,
+  httpd: apache,
   ...Object.fromEntries(
     DATABASES.map((name) => [name, (launch: Launch) => part('server-startup').databases[name](launch)]),
   ),
@@ -107,7 +111,9 @@ function netcat(launch: Launch): Behaviour | undefined {
 
 /** The servers of BusyBox, which many images have. */
 export const smallServers: Behaviours = {
-  ...{ nc: netcat, ncat: netcat, netcat },
+  nc: netcat,
+  ncat: netcat,
+  netcat,
   httpd: (launch) => {
     const argv = launch.argv.flatMap((word) =>
       /^-[fv]+\w$/.test(word) ? [...word.slice(1)].map((letter) => `-${letter}`) : word,

@@ -85,7 +85,8 @@ export function change({ speaks, users, databases }: Catalog, statement: string)
     return { status: said('', 'CREATE DATABASE') };
   }
   const [, given = '', isOptional, user] = USER.exec(statement) ?? [];
-  const [verb, password] = [given.toUpperCase(), PASSWORD.exec(statement)?.[1]];
+  const verb = given.toUpperCase();
+  const password = PASSWORD.exec(statement)?.[1];
   if (user === undefined || (verb === 'ALTER' && password === undefined)) return undefined;
   if (users.has(user) === (verb === 'ALTER')) users.set(user, password ?? (speaks === 'mysql' ? '' : null));
   else if (!isOptional && !(speaks === 'mysql' && user === 'root'))

@@ -44,7 +44,9 @@ function stress(launch: Launch): Behaviour {
     const [, digits = 0, unit = ''] = /^(\d{1,12})(\w?)/.exec(option(argv, ...names) ?? '') ?? [];
     return Number(digits) * (units[unit.toLowerCase()] ?? 1);
   };
-  const [hogs, cpus, seconds] = [amount({}, 'vm', 'm'), amount({}, 'cpus', 'cpu', 'c'), amount(TIMES, 'timeout', 't')];
+  const hogs = amount({}, 'vm', 'm');
+  const cpus = amount({}, 'cpus', 'cpu', 'c');
+  const seconds = amount(TIMES, 'timeout', 't');
   const bytes = amount(SIZES, 'mem-total') + hogs * (amount(SIZES, 'vm-bytes') || 256 * 1024 ** 2);
   return {
     ...(seconds > 0

@@ -21,9 +21,16 @@ export function loadOf(state: ContainerdState, row: Container, now: number): Con
   const { cpuLimitMillis: cpuLimit, memoryLimitBytes: memoryLimit } = row.config.linux;
   const { periods, throttledPeriods, throttledMs } = cpuStatOf(state, row, now);
   return {
-    ...{ podUid: row.podUid, container: row.config.name, queued: lengthOf(backlog.queue, now) },
+    podUid: row.podUid,
+    container: row.config.name,
+    queued: lengthOf(backlog.queue, now),
     ...waitFor(state, row, PROBE, now),
     cpuMillis: Math.min(cpuLimit || Infinity, burningMillis(state, row) + answeringMillis(backlog, now)),
-    ...{ cpuLimit, periods, throttledPeriods, throttledMs, memoryBytes: chargedBytes(row), memoryLimit },
+    cpuLimit,
+    periods,
+    throttledPeriods,
+    throttledMs,
+    memoryBytes: chargedBytes(row),
+    memoryLimit,
   };
 }

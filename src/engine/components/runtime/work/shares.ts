@@ -14,7 +14,8 @@ const SPARE_MILLIS = 100;
 export const LATELY_MS = 1000;
 const BEST_EFFORT_SCORE = 1000;
 
-export const [MIN_SHARES, MAX_SHARES] = [2, 262_144];
+export const MIN_SHARES = 2;
+export const MAX_SHARES = 262_144;
 
 type Resources = Pick<ContainerConfig['linux'], 'cpuRequestMillis' | 'cpuLimitMillis'>;
 
@@ -71,7 +72,8 @@ function allocate(capacity: number, claims: readonly Claim[]): Map<string, numbe
   const weighted = claims
     .map((claim) => ({ claim, weight: isLast(claim) ? 1 / last : weightByKubelet(sharesOf(claim.row.config.linux)) }))
     .sort((one, other) => one.claim.wanted / one.weight - other.claim.wanted / other.weight);
-  let [left, weights] = [capacity, weighted.reduce((sum, { weight }) => sum + weight, 0)];
+  let left = capacity;
+  let weights = weighted.reduce((sum, { weight }) => sum + weight, 0);
   const got = new Map<string, number>();
   for (const { claim, weight } of weighted) {
     const millis = Math.min(claim.wanted, (left * weight) / weights);

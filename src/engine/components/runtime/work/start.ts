@@ -12,7 +12,8 @@ function throttledMs(workMs: number, limitMillis: number): number {
 
 /** Under a CPU limit or on a crowded node a program starts later. Under a limit, a computation also ends later. */
 export function slowed(state: ContainerdState, program: Behaviour, row: Container, now: number): Behaviour {
-  const [limit, isCrowded] = [row.config.linux.cpuLimitMillis, state.recentLoad?.isCrowded];
+  const limit = row.config.linux.cpuLimitMillis;
+  const isCrowded = state.recentLoad?.isCrowded;
   if ((limit === 0 && !isCrowded) || program.kind === 'shell') return program;
   const workMs = Math.min(imageFor(row.config).startCpuMs ?? program.startMs / 2, program.startMs);
   const crowdedMs = isCrowded ? Math.round(workMs * (ONE_CORE / shareOf(state, row, now) - 1)) : 0;

@@ -51,8 +51,19 @@ function quotaOf(row: Container): number {
 }
 
 const FRESH: Backlog = {
-  ...{ at: 0, queue: EMPTY_QUEUE, sharedUntil: 0, quotaUntil: 0, endsAt: 0, throttledAt: -PERIOD_MS },
-  ...{ slowedBy: undefined, cores: 0, coresAt: -PERIOD_MS, pace: 0, askedMillis: 0, done: NOTHING, owed: NOTHING },
+  at: 0,
+  queue: EMPTY_QUEUE,
+  sharedUntil: 0,
+  quotaUntil: 0,
+  endsAt: 0,
+  throttledAt: -PERIOD_MS,
+  slowedBy: undefined,
+  cores: 0,
+  coresAt: -PERIOD_MS,
+  pace: 0,
+  askedMillis: 0,
+  done: NOTHING,
+  owed: NOTHING,
 };
 
 /** The part of what was owed that has been used by now. */
@@ -65,7 +76,8 @@ export const countersOf = (backlog: Backlog, now: number): Counters =>
 export function backlogOf(state: ContainerdState, row: Container, now: number): Backlog {
   const before = state.recentLoad?.backlogs.get(row.id) ?? FRESH;
   if (now - before.coresAt < PERIOD_MS) return before;
-  const [cores, quota] = [coresFor(state, row, now), quotaOf(row)];
+  const cores = coresFor(state, row, now);
+  const quota = quotaOf(row);
   const pace = Math.min(cores, quota, seatsOf(row));
   const lacksCpu = before.endsAt > now && (before.slowedBy === 'cpu-limit' || before.slowedBy === 'node-cpu');
   if (!lacksCpu || pace === before.pace) return { ...before, cores, coresAt: now, pace };
@@ -73,7 +85,12 @@ export function backlogOf(state: ContainerdState, row: Container, now: number): 
   const endsAt = stretched(before.endsAt);
   return {
     ...before,
-    ...{ at: now, cores, coresAt: now, pace, endsAt, queue: before.queue.map(stretched) },
+    at: now,
+    cores,
+    coresAt: now,
+    pace,
+    endsAt,
+    queue: before.queue.map(stretched),
     sharedUntil: pace === cores ? endsAt : Math.min(endsAt, before.sharedUntil),
     quotaUntil: pace === quota ? endsAt : Math.min(endsAt, before.quotaUntil),
     throttledAt: Math.min(endsAt, before.throttledAt),
@@ -98,7 +115,8 @@ interface Plan {
 }
 
 function plan(backlog: Backlog, row: Container, { cpuMs }: Job, now: number): Plan {
-  const [seats, quota] = [seatsOf(row), quotaOf(row)];
+  const seats = seatsOf(row);
+  const quota = quotaOf(row);
   const startsAt = seatAt(backlog.queue, seats, now);
   const sharedUntil = Math.max(backlog.sharedUntil, startsAt) + cpuMs / backlog.cores;
   // Each request runs on one core, so it cannot begin before one of those ahead of it has ended.
@@ -108,7 +126,10 @@ function plan(backlog: Backlog, row: Container, { cpuMs }: Job, now: number): Pl
   // Nothing holds it up while there is a whole core for each request that is at work.
   const atWork = Math.min(seats, lengthOf(backlog.queue, now) + 1);
   const unthrottled = Math.max(startsAt + cpuMs, atWork > backlog.cores ? onCore : 0);
-  let [endsAt, quotaUntil, throttledAt, used] = [unthrottled, 0, backlog.throttledAt, { ...NOTHING, cpuMs }];
+  let endsAt = unthrottled;
+  let quotaUntil = 0;
+  let throttledAt = backlog.throttledAt;
+  let used = { ...NOTHING, cpuMs };
   if (quota < Infinity) {
     const first = periodAt(startsAt);
     const leftMs = (first + 1) * PERIOD_MS - startsAt;
@@ -117,7 +138,8 @@ function plan(backlog: Backlog, row: Container, { cpuMs }: Job, now: number): Pl
     const from = Math.max(backlog.quotaUntil, first * PERIOD_MS + lostMs);
     quotaUntil = from + cpuMs / quota;
     const last = periodUntil(quotaUntil);
-    const [lastMs, threads] = [(quotaUntil - last * PERIOD_MS) * quota, Math.max(1, Math.min(backlog.cores, seats))];
+    const lastMs = (quotaUntil - last * PERIOD_MS) * quota;
+    const threads = Math.max(1, Math.min(backlog.cores, seats));
     if (last > first && atWork > quota)
       endsAt = Math.max(endsAt, last * PERIOD_MS + Math.max(Math.min(cpuMs, lastMs), lastMs / threads));
     const isThrottled = endsAt > unthrottled;

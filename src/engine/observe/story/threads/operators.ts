@@ -47,7 +47,10 @@ function ofChildren(all: readonly [Happening, ...Happening[]]): BeatFact | undef
   const list = all.filter((one) => one.by === first.by && ownerOf(one)?.uid === owner.uid);
   const [did = 'changed', ...others] = new Set(list.map(didOf));
   return {
-    ...{ say: 'operator-writes', operator: nameOf(first), kind: owner.kind, name: owner.name },
+    say: 'operator-writes',
+    operator: nameOf(first),
+    kind: owner.kind,
+    name: owner.name,
     did: others.length === 0 ? did : 'changed',
     children: distinct(list, (one) => `${objectOf(one)?.kind} ${objectOf(one)?.metadata.name}`),
   };

@@ -3,8 +3,12 @@ import type { ProxyConfig, ProxyRule } from '../proxy-config.ts';
 import { explain } from './explain.ts';
 
 const rule = (value: string): ProxyRule => ({
-  ...{ source: 'Ingress/default/shop', name: value, hostname: '', filters: [] },
-  ...{ match: { path: { type: 'PathPrefix', value } }, backends: [{ service: 'default/shop', weight: 1 }] },
+  source: 'Ingress/default/shop',
+  name: value,
+  hostname: '',
+  filters: [],
+  match: { path: { type: 'PathPrefix', value } },
+  backends: [{ service: 'default/shop', weight: 1 }],
 });
 const server = { hostname: 'shop.test', rules: [rule('/api'), rule('/')] };
 const CONFIG: ProxyConfig = {

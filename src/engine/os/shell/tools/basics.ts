@@ -18,7 +18,10 @@ const SETTINGS = ['ulimit', 'umask', 'shopt'];
 export const basicTools: Programs = {
   ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, () => 0])),
   ...Object.fromEntries(SETTINGS.map((name) => [name, notModelled])),
-  ...{ date, expr, read, sleep },
+  date,
+  expr,
+  read,
+  sleep,
   false: () => 1,
   *usleep([, micros = ''], io) {
     return yield* pause(io, amountOf(micros) / 1000);

@@ -32,7 +32,9 @@ export function tr(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv, '', true);
   const [from, to = ''] = operands.map(charactersOf);
   if (from === undefined || (to === '' && !has('d', 's'))) throw new Failure('missing operand');
-  const [isComplement, deletes, squeezes] = [has('c', 'C'), has('d'), has('s')];
+  const isComplement = has('c', 'C');
+  const deletes = has('d');
+  const squeezes = has('s');
   const out: string[] = [];
   for (const c of read(io)) {
     const isMeant = from.includes(c) !== isComplement;
@@ -46,7 +48,8 @@ export function tr(argv: readonly string[], io: Io): number {
 
 function charactersOf(set: string): string {
   return withRanges(unescaped(set)).replace(/.-./gs, (range) => {
-    const [first, last] = [range.charCodeAt(0), range.charCodeAt(2)];
+    const first = range.charCodeAt(0);
+    const last = range.charCodeAt(2);
     return Array.from({ length: last - first + 1 }, (_, n) => String.fromCharCode(first + n)).join('');
   });
 }

@@ -200,7 +200,9 @@ export function* curl(argv: readonly string[], io: Io, network: Network): Run {
 
 function wantedBy({ has, value, values }: Options, io: Io): Wanted {
   const parts = values(...DATA).map((data) => (data.startsWith('@') ? read(io, data.slice(1)) : data));
-  const [user, cookie, file] = [value('u', 'user'), value('b', 'cookie'), value('E', 'cert')];
+  const user = value('u', 'user');
+  const cookie = value('b', 'cookie');
+  const file = value('E', 'cert');
   return {
     method: value('X', 'request') ?? (has('I', 'head') ? 'HEAD' : undefined),
     headers: [
@@ -260,8 +262,12 @@ function writeOut(template: string, url: string, reply: HttpReply, ms: number): 
   const { status = 0, text = '', headers = {} } = 'status' in reply ? reply : {};
   const code = String(status).padStart(3, '0');
   const values: Record<string, string | number> = {
-    ...{ http_code: code, response_code: code, size_download: sizeOf(text) },
-    ...{ time_total: (ms / 1000).toFixed(6), url_effective: url, redirect_url: headers.Location ?? '' },
+    http_code: code,
+    response_code: code,
+    size_download: sizeOf(text),
+    time_total: (ms / 1000).toFixed(6),
+    url_effective: url,
+    redirect_url: headers.Location ?? '',
   };
   return unescaped(template).replace(/%\{(\w+)\}/g, (_all, name: string) => {
     if (!Object.hasOwn(values, name)) throw new NotModelled(`the variable ${name} of curl`);

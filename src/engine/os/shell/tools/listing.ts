@@ -127,10 +127,17 @@ export function stat(argv: readonly string[], io: Io): number {
       throw new Failure(`${cannot(io, 'stat', path)}: ${NO_SUCH_FILE}`);
     const { uid, gid } = io.world.stat(io.path(path));
     const fields: Readonly<Record<string, string | number>> = {
-      ...{ n: path, s: bytesOf(io, path), a: modeOf(io, path).toString(8), A: permissionsOf(io, path) },
-      ...{ u: uid, g: gid, U: nameOf(io, 'passwd', uid) ?? 'UNKNOWN', G: nameOf(io, 'group', gid) ?? 'UNKNOWN' },
-      ...{ F: isDirectory(io, path) ? 'directory' : 'regular file' },
-      ...{ Y: formatDate(writtenAt(io, path), '%s'), y: formatDate(writtenAt(io, path), '%F %T.%N %z') },
+      n: path,
+      s: bytesOf(io, path),
+      a: modeOf(io, path).toString(8),
+      A: permissionsOf(io, path),
+      u: uid,
+      g: gid,
+      U: nameOf(io, 'passwd', uid) ?? 'UNKNOWN',
+      G: nameOf(io, 'group', gid) ?? 'UNKNOWN',
+      F: isDirectory(io, path) ? 'directory' : 'regular file',
+      Y: formatDate(writtenAt(io, path), '%s'),
+      y: formatDate(writtenAt(io, path), '%F %T.%N %z'),
       ...(link && { s: link.length, a: 777, A: LINK_PERMISSIONS, F: 'symbolic link' }),
     };
     const template = value('c', 'format') ?? '  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)\nModify: %y';

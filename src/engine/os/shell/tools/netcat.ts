@@ -12,7 +12,10 @@ import { readOptions, within } from './options.ts';
 /** The network tools that few scripts use, and that are loaded on first use. */
 export const diagnosticTools = (network: Network): Programs =>
   boundTo(network, {
-    ...{ dig, nc, ncat: nc, netcat: nc },
+    dig,
+    nc,
+    ncat: nc,
+    netcat: nc,
     telnet: ([, ...words], io) => nc(['telnet', '-v', ...words], io, network),
   });
 

@@ -19,7 +19,12 @@ type NetworkTool = (argv: readonly string[], io: Io, network: Network) => Run;
 /** The tools that ask for names and connect, over one world's way to the network. */
 export function networkTools(network: Network): Programs {
   const tools: Record<string, NetworkTool> = {
-    ...{ curl, getent, host, nslookup, ping, wget },
+    curl,
+    getent,
+    host,
+    nslookup,
+    ping,
+    wget,
     *[CONNECT]([, name = '', port = ''], io) {
       const trouble = yield* connect(io, network, name, Number(port));
       if (trouble) io.err(`${io.get('0')}: /dev/tcp/${name}/${port}: ${TROUBLES[trouble]}`);

@@ -7,7 +7,9 @@ import { readOptions } from './options.ts';
 
 /** The tools for users, owners and permissions. */
 export const ownerTools: Programs = {
-  ...{ chmod, chown, id },
+  chmod,
+  chown,
+  id,
   chgrp: chown,
   groups: (_argv, io) => id(['id', '-Gn'], io),
   whoami: (_argv, io) => {
@@ -46,7 +48,8 @@ function id(argv: readonly string[], io: Io): number {
     if (has('u', 'g', 'G')) return (has('n') && name) || number;
     return name === undefined ? number : `${number}(${name})`;
   };
-  const [user, group] = [shown('passwd'), shown('group')];
+  const user = shown('passwd');
+  const group = shown('group');
   if (has('u', 'g', 'G'))
     return print(io, [has('u') ? user(uid) : has('g') ? group(gid) : [...new Set([gid, ...all])].map(group).join(' ')]);
   return print(io, [`uid=${user(uid)} gid=${group(gid)} groups=${all.map(group).join(',')}`]);
@@ -86,8 +89,15 @@ function chmod(argv: readonly string[], io: Io): number {
 }
 
 const BITS: Readonly<Record<string, number>> = {
-  ...{ u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 },
-  ...{ r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 },
+  u: 0o4700,
+  g: 0o2070,
+  o: 0o1007,
+  a: 0o7777,
+  r: 0o444,
+  w: 0o222,
+  x: 0o111,
+  s: 0o6000,
+  t: 0o1000,
 };
 
 /** The permissions after `755` or `u+x,go-w`. */

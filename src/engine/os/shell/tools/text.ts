@@ -18,8 +18,30 @@ import { shuf, sort, uniq } from './sort.ts';
 
 /** The tools that make and change text. */
 export const textTools: Programs = {
-  ...{ awk, base64, cat, column, cut, diff, echo, grep, head, paste, printf, sed, seq, shuf, sort, tail, tee, tr },
-  ...{ hexdump, uniq, wc, yes, less: cat, more: cat },
+  awk,
+  base64,
+  cat,
+  column,
+  cut,
+  diff,
+  echo,
+  grep,
+  head,
+  paste,
+  printf,
+  sed,
+  seq,
+  shuf,
+  sort,
+  tail,
+  tee,
+  tr,
+  hexdump,
+  uniq,
+  wc,
+  yes,
+  less: cat,
+  more: cat,
   egrep: ([, ...rest], io) => grep(['grep', '-E', ...rest], io),
   fgrep: ([, ...rest], io) => grep(['grep', '-F', ...rest], io),
   cmp: (argv, io) => diff([...argv, '-q'], argv.includes('-s') ? { ...io, out: () => {} } : io),
@@ -162,7 +184,8 @@ function diff(argv: readonly string[], io: Io): number {
   const { operands, has } = readOptions(argv, 'U');
   const [a, b] = operands;
   if (a === undefined || b === undefined) throw new Failure('two files are needed', 2);
-  const [before, after] = [read(io, a), read(io, b)];
+  const before = read(io, a);
+  const after = read(io, b);
   if (before === after) return 0;
   if (has('q', 'brief')) print(io, [`Files ${a} and ${b} differ`]);
   else if (!io.world.isBusybox && !has('u', 'U', 'unified')) io.out(normalDiff(linesOf(before), linesOf(after)));

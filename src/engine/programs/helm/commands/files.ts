@@ -76,7 +76,8 @@ export function* packageCharts(helm: Helm): Run<void> {
   for (const folder of helm.args) {
     if (flags.isOn('dependency-update')) yield* updateDependencies(helm, folder);
     const chart = loadPath(helm.disk, helm.path(folder));
-    const [version, appVersion] = [flags.text('version'), flags.text('app-version')];
+    const version = flags.text('version');
+    const appVersion = flags.text('app-version');
     const metadata = { ...chart.metadata, ...(version && { version }), ...(appVersion && { appVersion }) };
     checkMetadata(metadata);
     const missing = (metadata.dependencies ?? []).filter(

@@ -44,7 +44,8 @@ export function* install(helm: Helm): Run<void> {
 
 /** A template of its own, as `--name-template` and `--template` take one. */
 export function fillTemplate(helm: Helm, name: string, text: string, data: unknown): string {
-  const [functions, templates] = [generalFunctions(helm.chance()), new Map() as Templates];
+  const functions = generalFunctions(helm.chance());
+  const templates = new Map() as Templates;
   try {
     parseInto(templates, { name, text }, (word) => Object.hasOwn(functions, word));
     const environment = {
@@ -139,7 +140,8 @@ export function* installRelease(
   replaces = helm.flags.isOn('replace'),
 ): Run<Release> {
   const { flags } = helm;
-  const [loaded, values] = [yield* installableChart(helm, reference), yield* userValues(helm)];
+  const loaded = yield* installableChart(helm, reference);
+  const values = yield* userValues(helm);
   const version =
     dryRun === 'client' ? undefined : yield* during('cluster reachability check failed', reachCluster(helm));
   if (dryRun === 'none' && flags.isOn('hide-secret')) fail('hiding Kubernetes secrets requires a dry-run mode');
@@ -154,7 +156,8 @@ export function* installRelease(
   const renderNow = function* (): Run<Rendered> {
     return yield* render(helm, chart, values, facts, yield* capabilitiesOf(helm, version), dryRun !== 'client');
   };
-  const [isServerSide, labels] = [flags.text('server-side') !== 'false', userLabels(helm)];
+  const isServerSide = flags.text('server-side') !== 'false';
+  const labels = userLabels(helm);
   let rendered = yield* renderNow();
   let content = contentOf(helm, chart, values, rendered);
   // Helm installs the definitions before it renders. Here a chart that cannot be rendered leaves nothing behind.
@@ -167,7 +170,11 @@ export function* installRelease(
   const release: Release = {
     name,
     info: { first_deployed: now, last_deployed: now, description, status: 'pending-install', notes: rendered.notes },
-    ...{ ...content, version: (last?.version ?? 0) + 1, namespace, apply_method: isServerSide ? 'ssa' : 'csa', labels },
+    ...content,
+    version: (last?.version ?? 0) + 1,
+    namespace,
+    apply_method: isServerSide ? 'ssa' : 'csa',
+    labels,
   };
   if (dryRun === 'client') return release;
   const objects = yield* ownObjects(helm, release, 'release');

@@ -41,7 +41,8 @@ export function* lint(helm: Helm): Run<void> {
   const { flags, disk } = helm;
   const values = yield* userValues(helm);
   const paths = helm.args.length > 0 ? [...helm.args] : ['.'];
-  let [failed, isClean] = [0, true];
+  let failed = 0;
+  let isClean = true;
   for (const path of paths) {
     const root = helm.path(path);
     if (flags.isOn('with-subcharts'))
@@ -89,10 +90,8 @@ function lintChart(helm: Helm, findings: Findings, root: string, files: Files, g
     return;
   }
   findings.attempt('templates/', () => lintTemplates(helm, findings, resolveSubcharts(chart, given), given));
-  const [declared, present] = [
-    (chart.metadata.dependencies ?? []).map(({ name }) => name),
-    chart.subcharts.map((one) => one.metadata.name),
-  ];
+  const declared = (chart.metadata.dependencies ?? []).map(({ name }) => name);
+  const present = chart.subcharts.map((one) => one.metadata.name);
   const lacking = (all: readonly string[], known: readonly string[]): string =>
     all.filter((name) => !known.includes(name)).join();
   findings.add(

@@ -30,7 +30,8 @@ const chartColumns = ({ chart: { metadata } }: Release) => ({
 /** Source: pkg/action/list.go of Helm */
 export function* list(helm: Helm): Run<void> {
   const { flags } = helm;
-  const [pattern, parsed] = [userPattern(flags.text('filter')), parseSelector(flags.text('selector'))];
+  const pattern = userPattern(flags.text('filter'));
+  const parsed = parseSelector(flags.text('selector'));
   if ('error' in parsed) fail(parsed.error);
   yield* reachCluster(helm);
   const secrets = yield* releaseSecrets(helm, flags.isOn('all-namespaces') ? '' : yield* helm.client.namespace());
@@ -54,11 +55,11 @@ export function* list(helm: Helm): Run<void> {
     return;
   }
   const rows = releases.map((release) => ({
-    ...{ name: release.name, namespace: release.namespace, revision: String(release.version) },
-    ...{
-      updated: shownTime(release.info.last_deployed, flags.text('time-format') || TIME_STRING),
-      status: release.info.status,
-    },
+    name: release.name,
+    namespace: release.namespace,
+    revision: String(release.version),
+    updated: shownTime(release.info.last_deployed, flags.text('time-format') || TIME_STRING),
+    status: release.info.status,
     ...chartColumns(release),
   }));
   const head = flags.isOn('no-headers')
@@ -114,7 +115,11 @@ export function* get(helm: Helm): Run<void> {
 }
 
 const withFieldsOfGo = ({ name, namespace, version, info, chart, config, manifest }: Release): object => ({
-  ...{ Name: name, Namespace: namespace, Version: BigInt(version), Config: config, Manifest: manifest },
+  Name: name,
+  Namespace: namespace,
+  Version: BigInt(version),
+  Config: config,
+  Manifest: manifest,
   Info: {
     Status: info.status,
     Description: info.description,
@@ -149,24 +154,21 @@ function printMetadata(helm: Helm, release: Release): void {
   };
   helm.print(data, () =>
     fields({
-      ...{
-        NAME: name,
-        CHART: chart,
-        VERSION: version,
-        APP_VERSION: appVersion,
-        ANNOTATIONS: pairs(annotations),
-        LABELS: pairs(labels),
-      },
-      ...{
-        DEPENDENCIES: dependencies
-          ?.map((one) => one.name)
-          .sort()
-          .join(),
-        NAMESPACE: namespace,
-        REVISION: revision,
-        STATUS: info.status,
-      },
-      ...{ DEPLOYED_AT: deployedAt, APPLY_METHOD: applyMethod === 'ssa' ? 'server-side apply' : 'client-side apply' },
+      NAME: name,
+      CHART: chart,
+      VERSION: version,
+      APP_VERSION: appVersion,
+      ANNOTATIONS: pairs(annotations),
+      LABELS: pairs(labels),
+      DEPENDENCIES: dependencies
+        ?.map((one) => one.name)
+        .sort()
+        .join(),
+      NAMESPACE: namespace,
+      REVISION: revision,
+      STATUS: info.status,
+      DEPLOYED_AT: deployedAt,
+      APPLY_METHOD: applyMethod === 'ssa' ? 'server-side apply' : 'client-side apply',
     }),
   );
 }

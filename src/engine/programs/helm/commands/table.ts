@@ -140,22 +140,20 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
 
 /** By the words before them. */
 export const ALIASES: Readonly<Record<string, string>> = {
-  ...{
-    del: 'uninstall',
-    delete: 'uninstall',
-    un: 'uninstall',
-    ls: 'list',
-    hist: 'history',
-    fetch: 'pull',
-    inspect: 'show',
-  },
-  ...{
-    dep: 'dependency',
-    dependencies: 'dependency',
-    'dependency up': 'dependency update',
-    'dependency ls': 'dependency list',
-  },
-  ...{ 'repo ls': 'repo list', 'repo rm': 'repo remove', 'repo up': 'repo update' },
+  del: 'uninstall',
+  delete: 'uninstall',
+  un: 'uninstall',
+  ls: 'list',
+  hist: 'history',
+  fetch: 'pull',
+  inspect: 'show',
+  dep: 'dependency',
+  dependencies: 'dependency',
+  'dependency up': 'dependency update',
+  'dependency ls': 'dependency list',
+  'repo ls': 'repo list',
+  'repo rm': 'repo remove',
+  'repo up': 'repo update',
 };
 
 function version(helm: Helm): void {
@@ -169,8 +167,11 @@ function version(helm: Helm): void {
 
 function* env(helm: Helm): Run<void> {
   const settings: Readonly<Record<string, string>> = {
-    ...{ HELM_BIN: 'helm', HELM_MAX_HISTORY: '10', HELM_NAMESPACE: yield* helm.client.namespace() },
-    ...{ HELM_REPOSITORY_CACHE: cachePath(helm), HELM_REPOSITORY_CONFIG: configPath(helm) },
+    HELM_BIN: 'helm',
+    HELM_MAX_HISTORY: '10',
+    HELM_NAMESPACE: yield* helm.client.namespace(),
+    HELM_REPOSITORY_CACHE: cachePath(helm),
+    HELM_REPOSITORY_CONFIG: configPath(helm),
   };
   const [name] = helm.args;
   const all = Object.entries(settings).filter(([key]) => key === (name ?? key));

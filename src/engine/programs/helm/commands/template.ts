@@ -17,7 +17,8 @@ export function* template(helm: Helm): Run<void> {
   const { flags } = helm;
   const asksServer = dryRunOf(helm, 'client') === 'server';
   const [name, reference] = nameAndChart(helm, 'release-name');
-  const [loaded, values] = [yield* installableChart(helm, reference), yield* userValues(helm)];
+  const loaded = yield* installableChart(helm, reference);
+  const values = yield* userValues(helm);
   checkName(name);
   const chart = resolveSubcharts(loaded, values);
   const capabilities = yield* capabilitiesOf(helm, asksServer ? yield* reachCluster(helm) : undefined);

@@ -24,7 +24,8 @@ import { computedValues, printRelease } from './status.ts';
 /** Source: pkg/action/upgrade.go of Helm */
 export function* upgrade(helm: Helm): Run<void> {
   const [name = '', reference = ''] = helm.args;
-  const [dryRun, isTable] = [dryRunOf(helm), helm.flags.text('output') === 'table'];
+  const dryRun = dryRunOf(helm);
+  const isTable = helm.flags.text('output') === 'table';
   const version = yield* during('UPGRADE FAILED', reachCluster(helm));
   const history = yield* historyOf(helm, name);
   if (helm.flags.isOn('install') && (history.at(-1)?.info.status ?? 'uninstalled') === 'uninstalled') {
@@ -32,7 +33,8 @@ export function* upgrade(helm: Helm): Run<void> {
     printRelease(helm, yield* installRelease(helm, name, reference, dryRun, true));
     return;
   }
-  const [chart, values] = [yield* installableChart(helm, reference), yield* userValues(helm)];
+  const chart = yield* installableChart(helm, reference);
+  const values = yield* userValues(helm);
   const release = yield* during('UPGRADE FAILED', upgradeRelease(helm, { history, chart, values, version, dryRun }));
   if (isTable) helm.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
   printRelease(helm, release);
@@ -92,17 +94,13 @@ function* upgradeRelease(helm: Helm, wanted: Upgrade): Run<Release> {
       notes: rendered.notes,
     },
     ...contentOf(helm, chart, values, rendered),
-    ...{
-      version: facts.revision,
-      namespace: facts.namespace,
-      apply_method: applyMethod(helm, last),
-      labels: Object.fromEntries(labels),
-    },
+    version: facts.revision,
+    namespace: facts.namespace,
+    apply_method: applyMethod(helm, last),
+    labels: Object.fromEntries(labels),
   };
-  const [before, target] = [
-    yield* ownObjects(helm, current, 'current release'),
-    yield* ownObjects(helm, release, 'new release'),
-  ];
+  const before = yield* ownObjects(helm, current, 'current release');
+  const target = yield* ownObjects(helm, release, 'new release');
   const added = target.filter((one) => !before.some((old) => isSame(old, one)));
   before.push(...(yield* during('unable to continue with update', adoptable(helm, release, added))));
   if (dryRun !== 'none') return release;
@@ -171,12 +169,12 @@ function* rollBackTo(helm: Helm, name: string, revision: number, dryRun: DryRun 
   const release: Release = {
     ...old,
     info: { ...times, description: `Rollback to ${wanted}`, status: 'pending-rollback', notes: old.info.notes },
-    ...{ hooks: mapLeaves(old.hooks ?? []), version: last.version + 1, apply_method: applyMethod(helm, old) },
+    hooks: mapLeaves(old.hooks ?? []),
+    version: last.version + 1,
+    apply_method: applyMethod(helm, old),
   };
-  const [before, target] = [
-    yield* ownObjects(helm, last, 'current release'),
-    yield* ownObjects(helm, release, 'new release'),
-  ];
+  const before = yield* ownObjects(helm, last, 'current release');
+  const target = yield* ownObjects(helm, release, 'new release');
   yield* createRelease(helm, release, history);
   const problem = yield* change(helm, release, 'rollback', before, target);
   if (problem !== undefined) {

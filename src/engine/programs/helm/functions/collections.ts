@@ -91,7 +91,8 @@ function unique(list: readonly unknown[]): unknown[] {
 
 function slice(list: unknown, from = 0n, to?: bigint): unknown {
   if (!Array.isArray(list)) refuse(`list should be type of slice or array but ${kindOf(list)}`);
-  const [start, end] = [Number(from), Number(to ?? list.length)];
+  const start = Number(from);
+  const end = Number(to ?? list.length);
   if (list.length === 0) return undefined;
   if (start < 0 || start > end || end > list.length) refuse('reflect.Value.Slice: slice index out of bounds');
   return list.slice(start, end);

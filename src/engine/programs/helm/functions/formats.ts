@@ -146,7 +146,8 @@ function toToml(table: Dict, path: readonly string[]): string {
     .map((key) => `${margin}${tomlKey(key)} = ${tomlValue(table[key])}\n`)
     .join('');
   for (const key of inner) {
-    const [value, name] = [table[key], [...path, key].map(tomlKey).join('.')];
+    const value = table[key];
+    const name = [...path, key].map(tomlKey).join('.');
     for (const one of [value].flat() as Dict[]) {
       const gap = path.length === 0 ? out !== '' : Array.isArray(value);
       out += `${gap ? '\n' : ''}${margin}${Array.isArray(value) ? `[[${name}]]` : `[${name}]`}\n${toToml(one, [...path, key])}`;
@@ -178,7 +179,8 @@ function fromBase32(text: string): string {
 }
 
 function adler32(text: string): string {
-  let [low, high] = [1, 0];
+  let low = 1;
+  let high = 0;
   for (const byte of bytesOf(text)) {
     low = (low + byte) % 65521;
     high = (high + low) % 65521;

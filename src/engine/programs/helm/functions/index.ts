@@ -7,9 +7,18 @@ import { NUMBERS } from './numbers.ts';
 import { STRINGS } from './strings.ts';
 
 const ALIASES: Readonly<Record<string, string>> = {
-  ...{ tuple: 'list', push: 'append', mustPush: 'append', biggest: 'max' },
-  ...{ date_in_zone: 'dateInZone', date_modify: 'dateModify', must_date_modify: 'dateModify' },
-  ...{ osBase: 'base', osDir: 'dir', osClean: 'clean', osExt: 'ext', osIsAbs: 'isAbs' },
+  tuple: 'list',
+  push: 'append',
+  mustPush: 'append',
+  biggest: 'max',
+  date_in_zone: 'dateInZone',
+  date_modify: 'dateModify',
+  must_date_modify: 'dateModify',
+  osBase: 'base',
+  osDir: 'dir',
+  osClean: 'clean',
+  osExt: 'ext',
+  osIsAbs: 'isAbs',
 };
 
 /** Each has a twin such as `mustMerge`, which does the same here. */
@@ -22,8 +31,13 @@ const NOT_MODELLED = ['abbrevboth', 'decryptAES', 'derivePassword', 'encryptAES'
 /** Go's functions, Sprig's and those of Helm's own that need no chart. */
 export function generalFunctions(chance: Chance): GoFunctions {
   const all: Record<string, GoFunction> = {
-    ...{ ...BUILTINS, ...STRINGS, ...COLLECTIONS, ...NUMBERS, ...FORMATS },
-    ...{ ...randomFunctions(chance), ...dateFunctions(chance) },
+    ...BUILTINS,
+    ...STRINGS,
+    ...COLLECTIONS,
+    ...NUMBERS,
+    ...FORMATS,
+    ...randomFunctions(chance),
+    ...dateFunctions(chance),
     hello: ['', () => 'Hello!'],
     getHostByName: ['s', () => ''],
   };

@@ -108,7 +108,8 @@ function indent(count: bigint, text: string): string {
 }
 
 function trimAll(cut: string, text: string): string {
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (start < end && cut.includes(text.charAt(start))) start++;
   while (start < end && cut.includes(text.charAt(end - 1))) end--;
   return text.slice(start, end);
@@ -153,7 +154,8 @@ function compiled(pattern: string, text = ''): Regex {
 }
 
 function replaceAll(pattern: string, text: string, replacement: (match: Match) => string): string {
-  let [out, at] = ['', 0];
+  let out = '';
+  let at = 0;
   for (const match of compiled(pattern, text).all(text)) {
     out += text.slice(at, match.start) + replacement(match);
     checkLength(out.length);
@@ -173,7 +175,8 @@ const expanded = (pattern: string, { groups }: Match, template: string): string 
 function regexSplit(pattern: string, text: string, count: bigint): string[] {
   if (count === 0n) return [];
   const parts: string[] = [];
-  let [at, lastStart] = [0, -1];
+  let at = 0;
+  let lastStart = -1;
   for (const { start, end } of first(compiled(pattern, text).all(text), count - 1n)) {
     if (end !== 0) parts.push(text.slice(at, start));
     [at, lastStart] = [end, start];

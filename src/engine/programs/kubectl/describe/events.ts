@@ -63,7 +63,8 @@ export function inOrder(events: readonly KubernetesObject[], fields = TIMES): re
 /** `12s`, `4s (x3 over 40s)`. */
 export function howOften(event: KubernetesObject, age: (time: string | undefined) => string): string {
   const first = age(at(event, 'eventTime') ?? at(event, 'firstTimestamp'));
-  const [series, count] = [at(event, 'series.count'), numberAt(event, 'count')];
+  const series = at(event, 'series.count');
+  const count = numberAt(event, 'count');
   const often = (last: string | undefined, times: unknown): string => `${age(last)} (x${times} over ${first})`;
   if (series !== undefined) return often(at(event, 'series.lastObservedTime'), series);
   return count > 1 ? often(at(event, 'lastTimestamp'), count) : first;

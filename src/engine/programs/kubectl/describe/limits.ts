@@ -44,7 +44,8 @@ function amounts(sheet: DescribeWriter, quota: KubernetesObject, level: number, 
   if (scopes.length > 0) sheet.field('Scopes', scopes.join(', '), level);
   for (const scope of scopes)
     if (SCOPES[scope]) sheet.line(0, `${' '.repeat(level + 1)}* Matches all pods that ${SCOPES[scope]}.`);
-  const [hard, used] = [at<Texts>(quota, 'status.hard') ?? {}, at<Texts>(quota, 'status.used') ?? {}];
+  const hard = at<Texts>(quota, 'status.hard') ?? {};
+  const used = at<Texts>(quota, 'status.used') ?? {};
   sheet.line(level, 'Resource\tUsed\tHard');
   sheet.line(level, `--------\t${rule}\t${rule}`);
   for (const name of Object.keys(hard).sort()) sheet.line(level, `${name}\t${used[name] ?? '0'}\t${hard[name]}`);

@@ -44,7 +44,8 @@ export function* describeNode(sheet: DescribeWriter, object: KubernetesObject, k
     sheet.line(0, `${title}:`);
     for (const name of Object.keys(list).sort()) sheet.field(name, list[name], 1);
   };
-  const [capacity, allocatable] = [at<Texts>(object, 'status.capacity'), at<Texts>(object, 'status.allocatable')];
+  const capacity = at<Texts>(object, 'status.capacity');
+  const allocatable = at<Texts>(object, 'status.allocatable');
   if (capacity !== undefined) amounts('Capacity', capacity);
   if (allocatable !== undefined) amounts('Allocatable', allocatable);
   sheet.line(0, 'System Info:');

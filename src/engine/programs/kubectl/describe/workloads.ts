@@ -182,7 +182,8 @@ export function describeJob(sheet: DescribeWriter, object: KubernetesObject): vo
   sheet.field('Suspend', at(object, 'spec.suspend'));
   sheet.field('Backoff Limit', at(object, 'spec.backoffLimit'));
   sheet.field('TTL Seconds After Finished', at(object, 'spec.ttlSecondsAfterFinished'));
-  const [start, end] = [at(object, 'status.startTime'), at(object, 'status.completionTime')];
+  const start = at(object, 'status.startTime');
+  const end = at(object, 'status.completionTime');
   if (start) sheet.field('Start Time', longTime(start));
   if (end) sheet.field('Completed At', longTime(end));
   if (start && end) sheet.field('Duration', humanDuration((timeOf(end) ?? 0) - (timeOf(start) ?? 0)));

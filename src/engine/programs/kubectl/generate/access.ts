@@ -61,7 +61,8 @@ const unique = (list: readonly string[]): string[] => [...new Set(list)];
 export function binding(kubectl: Kubectl, name: string): KubernetesObject {
   const { flags, command } = kubectl;
   const isCluster = command.endsWith('clusterrolebinding');
-  const [own, cluster] = [isCluster ? '' : flags.text('role'), flags.text('clusterrole')];
+  const own = isCluster ? '' : flags.text('role');
+  const cluster = flags.text('clusterrole');
   if (isCluster) needed(kubectl, 'clusterrole');
   else if ((own === '') === (cluster === '')) throw wrong('exactly one of clusterrole or role must be specified');
   const subjects = [

@@ -28,7 +28,8 @@ export function limitsOf(text: string): Record<string, string> {
 
 /** Source: pkg/cmd/create/create_pdb.go */
 export function disruptionBudget({ flags }: Kubectl, name: string): KubernetesObject {
-  const [least, most] = [flags.text('min-available'), flags.text('max-unavailable')];
+  const least = flags.text('min-available');
+  const most = flags.text('max-unavailable');
   if (flags.text('selector') === '') throw wrong('a selector must be specified');
   if (least === '' && most === '') throw wrong('one of min-available or max-unavailable must be specified');
   if (least !== '' && most !== '') throw wrong('min-available and max-unavailable cannot be both specified');

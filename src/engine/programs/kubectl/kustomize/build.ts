@@ -222,10 +222,8 @@ function* generated(place: KustomizationFolder, kind: string, from: Generator, o
       if (why) throw wrong(`loading KV pairs: ${what}: [${entries.join(' ')}]: ${why}`);
     }
   // A key without a value is empty, whereas `kubectl create` takes it from the environment.
-  const [bare, sources] = [
-    { ...place, env: {} },
-    { literals, files, envs },
-  ];
+  const bare = { ...place, env: {} };
+  const sources = { literals, files, envs };
   const twice = literals.map((pair) => pair.split('=')[0]).find((key, i, keys) => keys.indexOf(key) < i);
   if (twice) throw wrong(`configmap ${name} illegally repeats the key \`${twice}\``);
   const plain = yield* kind === 'Secret' ? genericSecret(bare, name, type, sources) : configMap(bare, name, sources);

@@ -17,7 +17,8 @@ export function withReplacement(
   return (targets as NonNullable<Replacement['targets']>).reduce((before, target) => {
     const { select, reject = [], fieldPaths = ['metadata.name'], options = {} } = target;
     if (!select) throw wrong('target must specify resources to select');
-    const [isSelected, rejections] = [selectorOf(select), reject.map(selectorOf)];
+    const isSelected = selectorOf(select);
+    const rejections = reject.map(selectorOf);
     return before.map((item) => {
       if (!isSelected(item) || rejections.some((isRejected) => isRejected(item))) return item;
       const object = fieldPaths.reduce((whole, path) => {

@@ -41,7 +41,8 @@ const manualClaim = (name: string, storage: string): object =>
   object('v1', 'PersistentVolumeClaim', name, { spec: claim(storage, MANUAL) });
 
 function redis(role: string, replicas: number, image: string): Examples {
-  const [name, labels] = [`redis-${role}`, { app: 'redis', role, tier: 'backend' }];
+  const name = `redis-${role}`;
+  const labels = { app: 'redis', role, tier: 'backend' };
   return {
     [`application/guestbook/${name}-deployment`]: [
       deployment(name, labels, replicas, runs(role, image, { ...SMALL, ...listens(6379) }), true),

@@ -15,7 +15,9 @@ const FILES: Readonly<Record<string, string>> = {
   ...LINKS,
 };
 const tree = Object.entries(FILES).map(([path, text]) => ({
-  ...{ path, type: 'blob', size: text.length },
+  path,
+  type: 'blob',
+  size: text.length,
   mode: path in LINKS ? '120000' : '100644',
 }));
 

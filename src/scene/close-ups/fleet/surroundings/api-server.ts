@@ -39,7 +39,8 @@ export function apiServerBoxes(context: Context, area: Rect): Box[] {
   const isDown = shown?.running !== true;
   const strip = replicas.length > 1 ? replicaStrip(area, replicas.length) : undefined;
   const height = strip === undefined ? area.height : strip.y - area.y + 2;
-  const [isLarge, hasNote] = [area.width >= 200 && height >= 190, area.width >= 190 && height >= 150];
+  const isLarge = area.width >= 200 && height >= 190;
+  const hasNote = area.width >= 190 && height >= 150;
   const ink = isDown ? BAD : ON_BRAND;
   const number = roles.numberOf('apiserver');
   const y = isLarge ? 28 : 17;
@@ -58,7 +59,12 @@ export function apiServerBoxes(context: Context, area: Rect): Box[] {
     ...(isDown ? [] : objectCard(context, rect(pad, top, area.width - 2 * pad, height - top - pad))),
   ];
   const hub: Box = {
-    ...{ id: 'apiserver', layer: 'card', ...area, marks, term: 'API server', opens: 'control-plane' },
+    id: 'apiserver',
+    layer: 'card',
+    ...area,
+    marks,
+    term: 'API server',
+    opens: 'control-plane',
     label: `${TEXT.apiServer.title}, ${isDown ? TEXT.down : TEXT.running}`,
     selects: shown && { type: 'component', address: shown.address },
     handle: strip && rect(0, 0, area.width, strip.y - area.y),
@@ -71,7 +77,8 @@ function objectCard(context: Context, area: Rect): Mark[] {
   const { state, apps } = context;
   const paper: Mark = { type: 'rect', ...area, radius: 8, fill: SURFACE };
   const pad = area.width >= 200 ? 12 : 6;
-  const [from, to] = [area.x + pad, right(area) - pad];
+  const from = area.x + pad;
+  const to = right(area) - pad;
   const { key, answer } = inHand(context);
   if (key === undefined)
     return [

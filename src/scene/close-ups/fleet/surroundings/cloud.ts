@@ -26,7 +26,8 @@ export function cloud(context: Context, layout: Layout, places: Places): Drawing
     balancers[0];
   const width = 2 * Math.round(clamp(area.width * 0.16, 84, 170));
   const middle = rect(Math.round(centre(places.hub).x) - width / 2, area.y + 7, width, area.height - 14);
-  const [before, after] = [middle.x - area.x - 8, right(middle) - area.x + 12];
+  const before = middle.x - area.x - 8;
+  const after = right(middle) - area.x + 12;
   const trouble = api !== 'works' && text(TEXT.cloud.api[api], { size: SMALL, colour: BAD, isBold: true });
   const holds = TEXT.cloud.holds(counts.machines, counts.routes, counts.disks);
   const marks = [

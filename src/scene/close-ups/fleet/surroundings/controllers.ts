@@ -50,12 +50,10 @@ export function controllerManagerBoxes(context: Context, area: Rect): Box[] {
   const work = workOf(context, 'controller-manager') ?? restingWork(context);
   const figures = work?.figures.map((figure) => figure.join(' ')) ?? [];
   return partBoxes(context, area, {
-    ...{
-      component: 'controller-manager',
-      name: TEXT.controllers.title,
-      icon: 'controller-manager',
-      term: 'controller manager',
-    },
+    component: 'controller-manager',
+    name: TEXT.controllers.title,
+    icon: 'controller-manager',
+    term: 'controller manager',
     says: [TEXT.running, work && controllerTitle(work.controller), work?.name, ...figures].filter(Boolean).join(', '),
     content: (room) => (work === undefined ? paragraph(TEXT.controllers.does, room) : workMarks(context, work, room)),
   });
@@ -67,7 +65,11 @@ export function cloudControllerBoxes(context: Context, area: Rect): Box[] {
   if (addressOf(context.state, component) === undefined) return [absentBox(context, area)];
   const work = workOf(context, component);
   const [card, ...rest] = partBoxes(context, area, {
-    ...{ component, name, icon: 'cloud', term: 'cloud controller manager', says: TEXT.running },
+    component,
+    name,
+    icon: 'cloud',
+    term: 'cloud controller manager',
+    says: TEXT.running,
     content: (room) =>
       work === undefined ? paragraph(TEXT.cloudController.does, room) : workMarks(context, work, room, component),
   }) as [Box, ...Box[]];
@@ -90,7 +92,10 @@ function absentBox({ state }: Context, area: Rect): Box {
           [optional(2, text(why, { size }))],
         );
   return {
-    ...{ id: 'cloud-controller-manager', layer: 'card', ...area, term: 'cloud controller manager' },
+    id: 'cloud-controller-manager',
+    layer: 'card',
+    ...area,
+    term: 'cloud controller manager',
     marks: [ground(area, 10, ABSENT), ...marks],
     label: `${long}, ${why}`,
     selects: { type: 'ghost', component: 'cloud-controller-manager' },
@@ -168,7 +173,8 @@ function stateOf({ state, apps }: Context, object: KubernetesObject | undefined)
 
 function workMarks({ apps }: Context, work: Work, room: Rect, component = 'controller-manager'): Mark[] {
   const { controller, object, name = '', figures, pods } = work;
-  const [from, to] = [room.x, right(room)];
+  const from = room.x;
+  const to = right(room);
   const size = room.width >= 280 ? 13 : SMALL;
   const [first] = pods;
   const revision = object?.kind === 'ReplicaSet' && first !== undefined ? apps.revisionOf(first) : undefined;
@@ -210,10 +216,8 @@ function workMarks({ apps }: Context, work: Work, room: Rect, component = 'contr
 
 /** A large number with its word on the same baseline. */
 function figure(count: number, word: string, isLarge: boolean): Item {
-  const [number, unit] = [
-    title(TEXT.count(count), isLarge ? 28 : 14, INK),
-    text(word, { colour: SOFT, size: isLarge ? 14 : SMALL }),
-  ];
+  const number = title(TEXT.count(count), isLarge ? 28 : 14, INK);
+  const unit = text(word, { colour: SOFT, size: isLarge ? 14 : SMALL });
   const gap = isLarge ? 6 : 4;
   return {
     width: number.width + gap + unit.width,

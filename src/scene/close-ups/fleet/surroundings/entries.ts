@@ -88,7 +88,11 @@ function serviceEntry({ state, apps }: Context, key: string): Entry {
   const long = externalName ?? (all === 0 ? TEXT.lists.noEndpoints : TEXT.lists.endpoints(ready, all));
   const app = apps.of(key);
   return {
-    ...{ key, list: 'services', name, namespace, app },
+    key,
+    list: 'services',
+    name,
+    namespace,
+    app,
     addresses: [address, outside].flatMap((one) => one ?? []),
     kinds: [isHeadless ? TEXT.lists.headless : type],
     colour: app?.colour ?? (isSystemKey(key) ? SYSTEM_COLOUR : undefined),

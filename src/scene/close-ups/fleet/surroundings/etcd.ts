@@ -36,7 +36,10 @@ export function etcdBoxes(context: Context, area: Rect): Box[] {
     : either(1, group([warning, text(quorum, { colour: BAD, isBold: true })]), warning);
   const revision = TEXT.etcd.revisionIs(state.etcdRevision);
   return partBoxes(context, area, {
-    ...{ component: 'etcd', name: 'etcd', icon: 'etcd', term: 'etcd' },
+    component: 'etcd',
+    name: 'etcd',
+    icon: 'etcd',
+    term: 'etcd',
     says: members.length > 1 ? `${quorum}, ${revision}` : revision,
     note: [optional(4, group([text(TEXT.etcd.keysIn), code('/registry/', { colour: FAINT })]))],
     end: [members.length > 1 ? ofGroup : area.width >= 240 && optional(5, text(TEXT.etcd.revision))],

@@ -75,7 +75,12 @@ export function layoutOf(context: Context, room: Size, tilesHeight: (width: numb
   const beside = has('kubectl') ? 112 : 0;
   const strip = isOneStrip ? rect(left + beside, top + 2, right(you) - left - beside, 26) : band(top, 26);
   return {
-    ...{ width, height, hasSidebar, control, workers, cloud },
+    width,
+    height,
+    hasSidebar,
+    control,
+    workers,
+    cloud,
     you: has('kubectl') ? (hasSidebar || isOneStrip ? you : { ...you, y: top + listsHeight }) : undefined,
     lists: !hasLists ? undefined : hasSidebar ? rect(margin, listsTop, sidebar, listsEnd - listsTop) : strip,
     balancer: balancerGap === gap ? undefined : rect(middle - 118, bottom(control) + 8, 236, 28),

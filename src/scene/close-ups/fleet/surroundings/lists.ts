@@ -334,7 +334,11 @@ function details(
       const label = (by < 0 ? TEXT.lists.scaleDown : TEXT.lists.scaleUp)(app.object.metadata.name);
       const sign = centred(0, place.width, 12, [icon(by < 0 ? 'minus' : 'plus', INK, 15)]);
       return {
-        ...{ id: `scale/${by}/${key}`, layer: 'control', ...place, label, tooltip: label },
+        id: `scale/${by}/${key}`,
+        layer: 'control',
+        ...place,
+        label,
+        tooltip: label,
         marks: [ground(place, 6, { fill: SURFACE, stroke: LINE }), ...sign],
         action: { do: 'scale', key, replicas, by },
       };

@@ -22,7 +22,11 @@ export function schedulerBoxes(context: Context, area: Rect): Box[] {
     ? [optional(3, text(says), ...(waiting.length > 0 ? [text(TEXT.pods(waiting.length))] : []))]
     : stoppedNote(waiting.length);
   return partBoxes(context, area, {
-    ...{ component: 'scheduler', name: TEXT.scheduler.title, icon: 'scheduler', term: 'scheduler', says },
+    component: 'scheduler',
+    name: TEXT.scheduler.title,
+    icon: 'scheduler',
+    term: 'scheduler',
+    says,
     note,
     content: (room) => lastDecision(context, room),
     boxes: (room) => podCells(context, waiting, inset(room, -4, 0), waiting.length, 'scheduler').boxes,

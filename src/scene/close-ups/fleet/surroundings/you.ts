@@ -34,7 +34,11 @@ export function you(context: Context, layout: Layout, places: Places): Drawing {
   ];
   const boxes: Box[] = [
     {
-      ...{ id: 'kubectl', layer: 'card', ...kubectl, term: 'kubectl', isActive: acts },
+      id: 'kubectl',
+      layer: 'card',
+      ...kubectl,
+      term: 'kubectl',
+      isActive: acts,
       marks: [
         ground(kubectl, 8, acts ? acting(CARD, INK) : CARD),
         ...centred(4, kubectl.width - 4, height / 2, name, 5),

@@ -49,11 +49,9 @@ export function trying(
 const RBAC = 'rbac.authorization.k8s.io';
 
 export const role = (name: string, rules: readonly object[], namespace?: string): object => ({
-  ...{
-    apiVersion: `${RBAC}/v1`,
-    kind: namespace === undefined ? 'ClusterRole' : 'Role',
-    metadata: { name, namespace },
-  },
+  apiVersion: `${RBAC}/v1`,
+  kind: namespace === undefined ? 'ClusterRole' : 'Role',
+  metadata: { name, namespace },
   rules,
 });
 
@@ -61,7 +59,8 @@ export const binding = (kind: string, name: string, who: Identity, namespace?: s
   apiVersion: `${RBAC}/v1`,
   kind: namespace === undefined ? 'ClusterRoleBinding' : 'RoleBinding',
   metadata: { name: `${who.name.replace(/[^a-z0-9-]+/g, '-')}-${name}`, namespace },
-  ...{ roleRef: { apiGroup: RBAC, kind, name }, subjects: [who] },
+  roleRef: { apiGroup: RBAC, kind, name },
+  subjects: [who],
 });
 
 function granting({ who, verb, resource, namespace }: Attempt): Act {

@@ -100,7 +100,9 @@ export function addLink(sheet: Sheet, check: Check, link: Link, i: number, hasNo
   else sheet.add(`where/${i}`, text(place, caption, { width: 244, align: 'start', colour: SOFT, isName: true }));
   if (hasNote)
     note(sheet, 'bind', place, TEXT.tryBind, {
-      ...{ side: 'left', width: sheet.by(92, 170), lines: sheet.by(2, 1) },
+      side: 'left',
+      width: sheet.by(92, 170),
+      lines: sheet.by(2, 1),
     });
   addRole(sheet, check, link, card, i);
 }

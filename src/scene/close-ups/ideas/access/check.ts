@@ -26,7 +26,10 @@ import type { Request, Sent } from './request.ts';
 import { TEXT } from './text.ts';
 
 /** The moments at which a request reaches the API server, has been checked, has its effect, and has been seen. */
-const [ARRIVES, IS_CHECKED, HAS_EFFECT, IS_OVER] = [0.5, 1.4, 1.9, 3.2];
+const ARRIVES = 0.5;
+const IS_CHECKED = 1.4;
+const HAS_EFFECT = 1.9;
+const IS_OVER = 3.2;
 
 const cellOf = ({ verb, resource }: Request): string => `${verb}-${resource}`;
 
@@ -185,12 +188,10 @@ function addRequests(
     const victim = verb === 'delete' ? podsIn(sheet, namespace).findLast(isActive) : undefined;
     const words = victim ? ['delete', 'pod', victim.metadata.name, '--wait=false'] : ['get', resource];
     const choices = {
-      ...{
-        ...(isPlayed && { cell: cellOf(request), namespace }),
-        victim: victim ? keyIn(victim) : '',
-        pods: String(podsIn(sheet, namespace).filter(isActive).length),
-        [`tried/request/${i}`]: 'yes',
-      },
+      ...(isPlayed && { cell: cellOf(request), namespace }),
+      victim: victim ? keyIn(victim) : '',
+      pods: String(podsIn(sheet, namespace).filter(isActive).length),
+      [`tried/request/${i}`]: 'yes',
       ...(wasTried(sheet, 'bind') && { [`tried/bound/${i}`]: 'yes' }),
     };
     const id = `request/${isAway ? 'elsewhere' : cellOf(request)}`;
@@ -221,7 +222,8 @@ function addRequests(
 
 function addIdentity(sheet: Sheet, who: Identity): Rect {
   const area = sheet.by(rect(8, 140, 250, 116), rect(4, 148, 472, 56));
-  const [key, { y }] = [keyOfIdentity(who), centre(area)];
+  const key = keyOfIdentity(who);
+  const { y } = centre(area);
   const style = { width: area.width - 80, align: 'start', isName: true } as const;
   const at = point(area.x + 72, y);
   const words = sheet.isNarrow
@@ -254,7 +256,8 @@ function addServer(sheet: Sheet, sender: Rect, target: Rect, moments: number | u
     [point(x, bottom(sender)), point(x, server.y)],
   );
   const colour = isAllowed === undefined ? BRAND : isAllowed ? GOOD : BAD;
-  const [bend, end] = [(right(server) + target.x) / 2, point(target.x, sheet.by(target.y + 58, centre(target).y))];
+  const bend = (right(server) + target.x) / 2;
+  const end = point(target.x, sheet.by(target.y + 58, centre(target).y));
   const onward = [point(x, y), ...(end.y === y ? [] : [point(bend, y), point(bend, end.y)]), end];
   sheet.lines('way', [
     moments === undefined ? thinLine([start, door]) : pipe([start, door], colour, 22),

@@ -9,7 +9,9 @@ const READER = [role('reader', READING, 'dev'), binding('Role', 'reader', ROBOT,
 const RESTARTING = [{ apiGroups: [''], resources: ['pods'], verbs: ['delete'] }];
 
 const example = (name: keyof typeof TEXT.examples, ...objects: readonly object[]): Example => ({
-  ...{ name, title: TEXT.examples[name], subject: 'ServiceAccount/dev/robot' },
+  name,
+  title: TEXT.examples[name],
+  subject: 'ServiceAccount/dev/robot',
   steps: [
     apply(
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'dev' } },

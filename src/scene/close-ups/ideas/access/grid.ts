@@ -28,7 +28,9 @@ export interface Grid {
   readonly rows: readonly Row[];
 }
 
-const [HEAD, LEAST_ROW, LEAST_COLUMN] = [100, 50, 84];
+const HEAD = 100;
+const LEAST_ROW = 50;
+const LEAST_COLUMN = 84;
 
 const USUAL: readonly Verb[] = ['get', 'list', 'create', 'delete'];
 
@@ -36,7 +38,8 @@ export const cellId = (row: string, verb: Verb): string => `cell/${row}/${verb}`
 
 /** Enlarges the sheet for a table with these rows, and returns the place of the table. */
 export function areaFor(sheet: Sheet, names: readonly string[]): Rect {
-  const [margin, foot] = [sheet.by(8, 4), sheet.isStill ? 8 : sheet.by(96, 148)];
+  const margin = sheet.by(8, 4);
+  const foot = sheet.isStill ? 8 : sheet.by(96, 148);
   const columns = sheet.by(7 * LEAST_COLUMN, 4 * 72);
   sheet.grow(2 * margin + widestOf(names) + 40 + columns, margin + HEAD + LEAST_ROW * names.length + 9 + foot);
   return rect(margin, margin, sheet.width - 2 * margin, sheet.height - margin - foot);
@@ -54,7 +57,8 @@ export function addGrid(sheet: Sheet, { area, title, rows: all }: Grid): void {
   const verbs = fewOf(wanted, sheet.by(7, 4), (verb) => USUAL.includes(verb));
   const names = Math.max(150, widestOf(all.map(({ name }) => name)) + 40);
   const width = clamp((area.width - names) / verbs.length, sheet.by(LEAST_COLUMN, 72), sheet.by(170, 72));
-  const [left, top] = [right(area) - 10 - width * verbs.length, area.y + HEAD];
+  const left = right(area) - 10 - width * verbs.length;
+  const top = area.y + HEAD;
   const height = Math.min(94, (bottom(area) - 8 - top) / Math.max(1, rows.length));
   sheet.backdrop('table', [
     box(area, { radius: 20, fill: mix(BRAND, 8), stroke: BRAND, strokeWidth: 2 }),
@@ -96,7 +100,8 @@ export function addGrid(sheet: Sheet, { area, title, rows: all }: Grid): void {
 
 function addCell(sheet: Sheet, id: string, area: Rect, permit: Permit | undefined, options: BoxOptions): void {
   const isTried = sheet.choice('cell') === id;
-  const [at, ink] = [centre(area), permit?.isByName ? GOOD : INVERSE];
+  const at = centre(area);
+  const ink = permit?.isByName ? GOOD : INVERSE;
   const outline = isTried && { stroke: permit === undefined ? BAD : INK, strokeWidth: 4 };
   const drawing = [
     box(area, {

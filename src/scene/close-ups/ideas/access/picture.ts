@@ -66,7 +66,8 @@ function draw(sheet: Sheet): void {
   if (mode !== 'all') {
     const roles = access?.roles ?? [];
     addGrid(sheet, {
-      ...{ area: table, title: TEXT.may },
+      area: table,
+      title: TEXT.may,
       rows: entries.map((entry) => rowOf(sheet, entry, namespace, entry.resource.name, {})),
     });
     const rest = roles.every((role) => holdsIn(role, namespace)) ? TEXT.rest : TEXT.restElsewhere;
@@ -162,7 +163,8 @@ function drawHolders(sheet: Sheet, entries: readonly Entry[], namespace: string)
 function addNamespaces(sheet: Sheet, all: readonly string[], namespace: string, table: Rect): void {
   const at = point(right(table) - 10, table.y + 32);
   const width = sheet.by(290, 250);
-  const [type, room] = [{ size: SMALL, isBold: true }, width - 60];
+  const type = { size: SMALL, isBold: true };
+  const room = width - 60;
   const words = textWidth(TEXT.in(namespace), type) <= room ? TEXT.in(namespace) : shorten(namespace, type, room);
   const next = all[(all.indexOf(namespace) + 1) % all.length] as string;
   if (all.length > 1)

@@ -10,7 +10,9 @@ import { TITLE, text, widestOf } from '../../../kit/sheet/type.ts';
 import { type Account, accountsIn, someOf } from './accounts.ts';
 import { TEXT } from './text.ts';
 
-const [TOP, FOOT, SENTENCE] = [80, 64, 560];
+const TOP = 80;
+const FOOT = 64;
+const SENTENCE = 560;
 const PAINTS = { wide: [BAD, INVERSE], local: [WARN_SURFACE, WARN], none: [TRAY, SOFT] } as const;
 const FLOWING = { align: 'start', grows: 'down', isName: true } as const;
 
@@ -31,7 +33,8 @@ function rowOf(sheet: Sheet, account: Account, { names, places }: Columns, top: 
   ];
   let y = sheet.by(top + 14, bottom(boundsOf(head)) + 6);
   const grants = account.grants.map(({ danger, where, what, through }) => {
-    const [[fill, colour], x] = [PAINTS[danger], sheet.by(names, 12)];
+    const [fill, colour] = PAINTS[danger];
+    const x = sheet.by(names, 12);
     const at = sheet.by(point(x + places + 16, y + 16), point(x, y + 48));
     const drawing = [
       box(rect(x, y, places, 32), { radius: 9, fill }),
@@ -73,7 +76,8 @@ export function drawPowers(sheet: Sheet, namespace: string): void {
     0,
     rows.reduce((sum, { height }) => sum + height, TOP + FOOT),
   );
-  let [pages, y] = [1, TOP];
+  let pages = 1;
+  let y = TOP;
   const placed = rows.map(({ account, height }) => {
     if (y > TOP && y + height > sheet.height - FOOT) [pages, y] = [pages + 1, TOP];
     y += height;

@@ -29,7 +29,10 @@ export function sentInLesson({ state, focus }: Sheet, who: Identity): Sent | und
   const deletes = /^(?:kubectl|k) delete (pods?|po)[ /]\w/.test(command);
   if (!isTheirs || !(lists || deletes) || words.includes('-A') || words.includes('--all-namespaces')) return undefined;
   return {
-    ...{ verb: lists ? 'list' : 'delete', resource: lists?.startsWith('secret') ? 'secrets' : 'pods' },
-    ...{ namespace: after('-n', '--namespace') ?? 'default', at: mark.at, command },
+    verb: lists ? 'list' : 'delete',
+    resource: lists?.startsWith('secret') ? 'secrets' : 'pods',
+    namespace: after('-n', '--namespace') ?? 'default',
+    at: mark.at,
+    command,
   };
 }

@@ -43,7 +43,9 @@ export function addColumns(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rec
         : TEXT.heading(resource);
   sheet.add('heading', text(shifted(area, 0, -20), heading, { width: area.width, align: 'start', colour: SOFT }));
   for (let i = 0; i < count; i++) {
-    const [pod, use, at] = [pods[i], uses[i], point(area.x + (i + 0.5) * width, bottom(area) + 10 + size / 2)];
+    const pod = pods[i];
+    const use = uses[i];
+    const at = point(area.x + (i + 0.5) * width, bottom(area) + 10 + size / 2);
     if (pod === undefined) {
       const isBanned = stage === 'most' && i < recommended;
       if (isBanned) sheet.add(`slot/${i}`, glyph(at, GLYPHS.ban, size * 0.7, BAD));
@@ -80,7 +82,9 @@ function addTarget(sheet: Sheet, scaler: Scaler, area: Rect): void {
       target *
         (1 + ((side === 'scaleUp' ? 1 : -1) * cpuMillis(object.spec.behavior?.[side]?.tolerance ?? TOLERANCE)) / 1000),
     );
-  const [y, top, low] = [yOf(target), edge('scaleUp'), edge('scaleDown')];
+  const y = yOf(target);
+  const top = edge('scaleUp');
+  const low = edge('scaleDown');
   const words = TEXT.target(figureOf(scaler, target));
   sheet.add(
     'band',
@@ -103,7 +107,8 @@ function addTarget(sheet: Sheet, scaler: Scaler, area: Rect): void {
   const change = [{ op: 'replace', path: `/spec/metrics/${place}/resource/target/averageUtilization`, value: target }];
   const x = area.x - 22;
   knob(sheet, 'target', point(x, y), 'down', {
-    ...{ label: TEXT.targetKnob, value: String(target) },
+    label: TEXT.targetKnob,
+    value: String(target),
     stops: TARGETS.map((one) => ({ ...point(x, yOf(one)), value: String(one), label: TEXT.percent(one) })),
     acts: target === actual ? [] : patch(keyIn(object), change, 'json'),
   });

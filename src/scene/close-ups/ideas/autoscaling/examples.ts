@@ -10,9 +10,13 @@ const IMAGES = describedImages({ image: 'shop:1', ports: [8080], answerCpuMs: 19
 export const METRICS_SERVER: Act = { act: 'apply', text: metricsServer };
 
 export const scaler = (spec: object): object => ({
-  ...{ apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'shop' } },
+  apiVersion: 'autoscaling/v2',
+  kind: 'HorizontalPodAutoscaler',
+  metadata: { name: 'shop' },
   spec: {
-    ...{ scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'shop' }, minReplicas: 1, maxReplicas: 8 },
+    scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'shop' },
+    minReplicas: 1,
+    maxReplicas: 8,
     metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } }],
     ...spec,
   },
@@ -32,7 +36,9 @@ function example(
   const shop = workload('shop', { replicas: 2, image: 'shop:1', container: { resources } });
   const start = [METRICS_SERVER, apply(IMAGES, shop, service('shop')), UNTIL_READY, asking(10), { waitMs: 50_000 }];
   return {
-    ...{ name, title: TEXT.examples[name], choices: { ratePerUser: '5' } },
+    name,
+    title: TEXT.examples[name],
+    choices: { ratePerUser: '5' },
     steps: [...start, apply(scaler(spec)), { waitMs: then.length > 0 ? 60_000 : 182_000 }, ...then],
   };
 }

@@ -67,10 +67,8 @@ export function scalerOf(sheet: Sheet): Scaler | undefined {
   const pods =
     app?.pods.filter((pod) => takesRoom(pod) && pod.metadata.deletionTimestamp === undefined).sort(byAge) ?? [];
   const uses = pods.map((pod) => {
-    const [used, request] = [
-      amountIn(history.inUse[pod.metadata.uid ?? ''], resource),
-      amountIn(requestsOf(pod), resource),
-    ];
+    const used = amountIn(history.inUse[pod.metadata.uid ?? ''], resource);
+    const request = amountIn(requestsOf(pod), resource);
     return isPercent ? (request > 0 ? (100 * used) / request : undefined) : used;
   });
   return { object, app, history, resource, proposal, trouble, isPercent, pods, target, uses };

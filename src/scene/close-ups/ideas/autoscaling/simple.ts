@@ -21,7 +21,8 @@ import { TEXT } from './text.ts';
 const MOST_PODS = 8;
 /** A single pod's use swings around the target, so only a use well above it is marked. */
 const BUSY = 1.25;
-const [CALM, HOT] = ['#2fa866', '#ee7d18'];
+const CALM = '#2fa866';
+const HOT = '#ee7d18';
 
 export function drawSimply(sheet: Sheet, scaler: Scaler, stage: Stage, crowd: Crowd): void {
   const scenery = rect(6, 84, sheet.width - 12, 128);

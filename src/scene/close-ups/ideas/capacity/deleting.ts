@@ -12,11 +12,13 @@ import type { Room } from './room.ts';
 export function addDeleting(sheet: Sheet, { nodes }: Room): void {
   if (sheet.choice('pods') !== 'deletable') return;
   for (const { pod, app } of nodes.flatMap(({ tenants, own }) => tenants.concat(own ?? []))) {
-    const [key, id] = [keyIn(pod), `delete/${app?.object.metadata.name}`];
+    const key = keyIn(pod);
+    const id = `delete/${app?.object.metadata.name}`;
     const area = sheet.boxes.find((box) => box.id === key);
     if (!area || app?.isSystem || pod.metadata.deletionTimestamp) continue;
     if (!sheet.offers(id) || sheet.boxes.some((box) => box.id === id)) continue;
-    const [at, label] = [point(right(area) - 18, area.y + 4), KIT.deletePod(pod.metadata.name)];
+    const at = point(right(area) - 18, area.y + 4);
+    const label = KIT.deletePod(pod.metadata.name);
     const sign = [disc(at, 16, { fill: SURFACE, stroke: INK, strokeWidth: 2 }), glyph(at, GLYPHS.trash, 20, INK)];
     sheet.add(id, sign, { area, layer: 'control', label, tooltip: label, action: doing(remove(key)) });
   }

@@ -13,20 +13,28 @@ const subject = 'Deployment/default/shop';
 
 const asking = (name: string, requests: object, pod: object = {}): object =>
   workload(name, {
-    ...{ image: `${name}:1`, container: { resources: { requests } }, spec: { strategy: { type: 'Recreate' } } },
+    image: `${name}:1`,
+    container: { resources: { requests } },
+    spec: { strategy: { type: 'Recreate' } },
     pod: { terminationGracePeriodSeconds: 1, ...pod },
   });
 const on = (node: string): object => ({ nodeSelector: { 'kubernetes.io/hostname': node } });
 
 const example = (name: keyof typeof TEXT.examples, tenants: readonly object[], requests: object): Example => ({
-  ...{ name, title: TEXT.examples[name], cluster, subject },
+  name,
+  title: TEXT.examples[name],
+  cluster,
+  subject,
   steps: [apply(IMAGES, ...tenants), UNTIL_READY, apply(asking('shop', requests)), { waitMs: 8_000 }],
 });
 
 const STOCK = asking('stock', { cpu: '3' }, on('kind-worker'));
 const DATABASE = asking('database', { cpu: '2400m' }, on('kind-worker2'));
 const priority = (name: string, value: number): object => ({
-  ...{ apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name }, value },
+  apiVersion: 'scheduling.k8s.io/v1',
+  kind: 'PriorityClass',
+  metadata: { name },
+  value,
 });
 
 export const EXAMPLES: readonly Example[] = [

@@ -73,7 +73,10 @@ export function addNewPod(sheet: Sheet, room: Room): void {
       'resource',
       rect(sheet.by(750, 276), 2, 200, 44),
       (['cpu', 'memory'] as const).map((id) => ({
-        ...{ id, caption: TEXT.resource(id), isChosen: id === resource, action: choosing('resource', id) },
+        id,
+        caption: TEXT.resource(id),
+        isChosen: id === resource,
+        action: choosing('resource', id),
       })),
     );
   if (room.allNodes > room.nodes.length) {
@@ -88,11 +91,15 @@ export function addNewPod(sheet: Sheet, room: Room): void {
     .sort((one, other) => one - other)
     .map((one) => ({
       ...point(LEFT + Math.min(sheet.width - 44, length(one)), end.y),
-      ...{ value: String(one), label: amountText(resource, one) },
+      value: String(one),
+      label: amountText(resource, one),
     }));
   const acts = asked === room.requested ? [] : resize(room);
   knob(sheet, 'request', { ...end, x: Math.max(24, end.x) }, 'across', {
-    ...{ label: TEXT.knob, value: String(asked), stops, acts },
+    label: TEXT.knob,
+    value: String(asked),
+    stops,
+    acts,
     // A smaller request must not hand the picture to the other resource.
     choices: { resource },
   });
@@ -100,7 +107,9 @@ export function addNewPod(sheet: Sheet, room: Room): void {
   const width = Math.min(250, sheet.width - end.x - 40);
   if (width >= 150)
     note(sheet, 'request', point(end.x + 24, end.y), isStuck ? TEXT.tryLess : TEXT.tryMore, {
-      ...{ side: 'right', width, lines: 2 },
+      side: 'right',
+      width,
+      lines: 2,
     });
 }
 
@@ -117,7 +126,8 @@ const othersOf = (room: Room): number =>
 function resize(room: Room): Act {
   const { app, resource, asked } = room;
   const { name, resources } = firstOf(room) ?? {};
-  const [own, limit] = [asked - othersOf(room), parseAmount(resource, resources?.limits?.[resource])];
+  const own = asked - othersOf(room);
+  const limit = parseAmount(resource, resources?.limits?.[resource]);
   const value = { [resource]: quantityFor(resource, own) };
   const sorts = limit > 0 && limit < own ? ['requests', 'limits'] : ['requests'];
   const containers = [{ name, resources: Object.fromEntries(sorts.map((sort) => [sort, value])) }];

@@ -86,8 +86,15 @@ export function roomOf(sheet: Sheet): Room | undefined {
     ? !([TEXT.used(''), TEXT.assumedUse('')].some(figure.hides) || isRanked)
     : sheet.choice('use') !== 'hidden';
   return {
-    ...{ ...scheduling, resource, requested, asked: Number(dragged ?? requested), isDragged: dragged !== undefined },
-    ...{ nodes, isRanked, showsUse, decision: isSettled ? undefined : scheduling.decision },
+    ...scheduling,
+    resource,
+    requested,
+    asked: Number(dragged ?? requested),
+    isDragged: dragged !== undefined,
+    nodes,
+    isRanked,
+    showsUse,
+    decision: isSettled ? undefined : scheduling.decision,
     allNodes: all,
     hasOther: requestOf(app, scheduling.pod, resource === 'cpu' ? 'memory' : 'cpu') > 0 || requested === 0,
   };
@@ -129,7 +136,9 @@ function nodeRoom(sheet: Sheet, name: string, resource: Resource, newPod: Pod | 
     .filter(takesRoom)
     .sort(byAge)
     .map((pod) => ({
-      ...{ pod, app: sheet.apps.ofPod(pod), reserved: amountIn(requestsOf(pod), resource) },
+      pod,
+      app: sheet.apps.ofPod(pod),
+      reserved: amountIn(requestsOf(pod), resource),
       used: amountIn(use?.pods[pod.metadata.uid ?? ''], resource),
     }))
     .sort((one, other) => Number(other.app?.isSystem) - Number(one.app?.isSystem));

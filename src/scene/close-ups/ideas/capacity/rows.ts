@@ -50,7 +50,10 @@ export function fitting(area: Rect, colour: Colour, ...choices: readonly (readon
   const marksOf = (lines: readonly string[]): TextMark[] =>
     lines.flatMap((words, i) =>
       text(shifted(centre(area), 0, (i - (lines.length - 1) / 2) * 25), words, {
-        ...{ width: Math.max(1, area.width - 12), size: BODY, colour, isBold: i === lines.length - 1 },
+        width: Math.max(1, area.width - 12),
+        size: BODY,
+        colour,
+        isBold: i === lines.length - 1,
       }),
     );
   for (const lines of choices.filter(({ length }) => length * 25 <= area.height)) {
@@ -165,7 +168,8 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
   const { figure } = sheet.focus;
   const isLeaving = pod.metadata.deletionTimestamp !== undefined;
   const colour = app?.colour ?? SYSTEM_COLOUR;
-  const [key, amount] = [keyIn(pod), amountText(room.resource, reserved)];
+  const key = keyIn(pod);
+  const amount = amountText(room.resource, reserved);
   const name = isLeaving ? TEXT.leaving : isNew ? TEXT.newPod : TEXT.pod(app?.object.metadata.name ?? '');
   const isPushedOut = figure && isPreempted(pod);
   const isQueued = figure !== undefined && !pod.spec.nodeName;
@@ -238,7 +242,10 @@ export function addBlock(sheet: Sheet, room: Room, { pod, app, reserved }: Tenan
       !figure && !isLeaving && !app?.isSystem && iconIn(area, words, appTile(app).glyph),
     ],
     {
-      ...{ area, glides: true, selects: { type: 'object', key }, tooltip: pod.metadata.name },
+      area,
+      glides: true,
+      selects: { type: 'object', key },
+      tooltip: pod.metadata.name,
       isActive: figure && (isLeaving || !pod.spec.nodeName || !figure.settled.has(key)),
       label: `${podLabel(sheet.state, pod)}, ${claim}`,
     },
@@ -311,7 +318,8 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
   const starts = startsOfUse(all, sheet.focus.figure ? 0 : node.size);
   // The words go into the longest stretch that is all bar or all empty. A bar below its own pod is preferred.
   const stretches: Stretch[] = [];
-  let [from, x] = [lane.x, lane.x];
+  let from = lane.x;
+  let x = lane.x;
   for (const [i, { used, app }] of all.entries()) {
     const start = lane.x + length(starts[i] ?? 0);
     const width = Math.min(length(used), right(lane) - start);
@@ -348,7 +356,8 @@ function addUse(sheet: Sheet, { resource }: Room, node: NodeRoom, lane: Rect, le
       isBold: !isIdle,
     });
   const anywhere = (words: string): TextMark[][] => places.map((place) => written(words, place));
-  const [bar, before] = [stretches.at(-2), stretches.at(-3)];
+  const bar = stretches.at(-2);
+  const before = stretches.at(-3);
   const isLast = over !== undefined && all.findLast(({ used }) => length(used) > 3) === over;
   // What is too long for one stretch stands before the pod's bar and on it.
   const divided =
@@ -391,7 +400,8 @@ function addVerdict(sheet: Sheet, room: Room, node: NodeRoom, at: Point): void {
   if (victim) words = node.own ? TEXT.preempted : TEXT.preempting;
   const isMakingRoom = victim !== undefined && !node.own;
   const colour = isGreedy || isMakingRoom ? WARN : isGood ? GOOD : BAD;
-  const [place, radius] = [sheet.by(shifted(at, 18, 12), shifted(at, 54, -18)), sheet.by(18, 13)];
+  const place = sheet.by(shifted(at, 18, 12), shifted(at, 54, -18));
+  const radius = sheet.by(18, 13);
   const sign = isMakingRoom ? badge(place, GLYPHS.hourglass, WARN, radius) : (isGood ? tick : cross)(place, radius);
   const marks = sheet.isNarrow
     ? text(shifted(at, 54, 8), words, { width: 116, lines: 2, grows: 'down', colour, isBold: true })

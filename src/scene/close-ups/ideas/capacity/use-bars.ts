@@ -3,7 +3,8 @@ export function startsOfUse(
   pods: readonly { readonly reserved: number; readonly used: number }[],
   size: number,
 ): number[] {
-  let [reservedBefore, end] = [0, 0];
+  let reservedBefore = 0;
+  let end = 0;
   let rest = pods.reduce((sum, { used }) => sum + used, 0);
   return pods.map(({ reserved, used }) => {
     const start = Math.max(end, Math.min(reservedBefore, size - rest));

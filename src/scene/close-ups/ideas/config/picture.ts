@@ -94,7 +94,8 @@ function draw(sheet: Sheet): void {
     });
     if (stuck && !isFollowing && (!sheet.isNarrow || setting.count === 1))
       note(sheet, 'replace', point(sheet.by(area.x - 2, right(area) + 2), at.y), TEXT.tryReplace, {
-        ...{ side: sheet.by('left', 'right'), width: 270 },
+        side: sheet.by('left', 'right'),
+        width: 270,
       });
   }
   const story = copies.some(({ is }) => is === 'blocked')

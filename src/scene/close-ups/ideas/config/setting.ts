@@ -96,7 +96,8 @@ export function isReplacement(sheet: Sheet, pod: Pod): boolean {
 /** One line that stands for a value: of several, the first in which any of the others differs from the cluster's. */
 export function lineOf({ value: wanted, copies, isHidden }: Setting, value: string): string {
   if (isHidden) return '••••••';
-  const [lines, own] = [(wanted ?? '').split('\n'), value.split('\n')];
+  const lines = (wanted ?? '').split('\n');
+  const own = value.split('\n');
   const others = copies.flatMap((one) => (one.value === undefined ? [] : [one.value.split('\n')]));
   const differing = lines.findIndex((line, i) => others.some((other) => other[i] !== line));
   const line = (own[Math.max(0, differing)] ?? '').trim().split(/\s+/);

@@ -90,7 +90,8 @@ export function addSource(sheet: Sheet, setting: Setting, area: Rect): void {
   if (count > 1) {
     const next = choosing('setting', String((place + 1) % count));
     button(sheet, 'next', sheet.by(point(x, 50), point(474, 634)), TEXT.next(place + 1, count), next, {
-      ...{ width: sheet.by(240, 230), align: sheet.by('middle', 'end') },
+      width: sheet.by(240, 230),
+      align: sheet.by('middle', 'end'),
     });
   }
 }

@@ -40,7 +40,12 @@ export function usesOf(state: ClusterState, { metadata, spec }: Pod): Use[] {
   return spec.containers.flatMap((container) => {
     const { env = [], envFrom = [], volumeMounts = [] } = container;
     const use = (source: string, key: string, way: Use['way'], name: string, isOptional = false): Use => ({
-      ...{ source, key, container, way, name, isOptional },
+      source,
+      key,
+      container,
+      way,
+      name,
+      isOptional,
     });
     const single = env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => {
       const ref = configMapKeyRef ?? secretKeyRef;

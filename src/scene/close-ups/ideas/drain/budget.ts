@@ -18,7 +18,8 @@ import { type Drain, isStuck, type ReadyCount, readyCounts } from './progress.ts
 import { TEXT } from './text.ts';
 
 /** The chart begins a little before the drain, and stands still once nothing changes any more. */
-const [BEFORE_MS, LEAST_MS] = [12_000, 80_000];
+const BEFORE_MS = 12_000;
+const LEAST_MS = 80_000;
 const MOST_STOPS = 10;
 
 export function addReadiness(sheet: Sheet, drain: Drain): void {
@@ -35,7 +36,8 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   );
   const wanted = (app.object as Deployment).spec?.replicas ?? 0;
   const most = Math.max(1, wanted, budget?.status?.desiredHealthy ?? 0, ...counts.map((one) => one.ready));
-  const [xOf, yOf] = [scaleOf(from, to, area.x, right(area)), scaleOf(0, most, bottom(area), area.y)];
+  const xOf = scaleOf(from, to, area.x, right(area));
+  const yOf = scaleOf(0, most, bottom(area), area.y);
   const endOf = (i: number): number => counts[i + 1]?.at ?? (cordonedAt === undefined ? to : now);
   const points = counts.flatMap((one, i) => [point(xOf(one.at), yOf(one.ready)), point(xOf(endOf(i)), yOf(one.ready))]);
   const width = right(area) - (earlier.length > 0 && !sheet.isNarrow ? 320 : 138);
@@ -73,7 +75,8 @@ export function addReadiness(sheet: Sheet, drain: Drain): void {
   );
   const outage = counts.findIndex((one, i) => one.ready === 0 && i > 0);
   if (outage > 0) {
-    const [start, end] = [xOf(counts[outage]?.at ?? 0), xOf(endOf(outage))];
+    const start = xOf(counts[outage]?.at ?? 0);
+    const end = xOf(endOf(outage));
     const middle = Math.min(right(area) - 20, Math.max(start + 22, (start + end) / 2));
     sheet.add('outage', [
       line([point(start, bottom(area)), point(end, bottom(area))], { stroke: BAD, strokeWidth: 8 }),
@@ -136,7 +139,8 @@ function addBudget(sheet: Sheet, drain: Drain, area: Rect, yOf: (count: number) 
     'rule',
     captioned(at, TEXT.keep(least), 'PodDisruptionBudget', { ...style, width: sheet.by(304, 460), colour: WARN }),
     {
-      ...{ selects: { type: 'object', key: keyIn(budget) }, label: TEXT.keep(least) },
+      selects: { type: 'object', key: keyIn(budget) },
+      label: TEXT.keep(least),
     },
   );
   const values = Array.from({ length: MOST_STOPS + 1 }, (_, i) => Math.round((i * most) / MOST_STOPS));
@@ -145,7 +149,10 @@ function addBudget(sheet: Sheet, drain: Drain, area: Rect, yOf: (count: number) 
     .map((one) => ({ ...point(knobX, yOf(one)), value: String(one), label: TEXT.keep(one) }));
   const change = patch(keyIn(budget), { spec: { minAvailable: least, maxUnavailable: null } }, 'merge');
   knob(sheet, 'least', point(knobX, y), 'down', {
-    ...{ label: TEXT.knob, value: String(least), stops, acts: least === current ? [] : change },
+    label: TEXT.knob,
+    value: String(least),
+    stops,
+    acts: least === current ? [] : change,
   });
   if (!sheet.isNarrow && y < centre(area).y && (isEmptied(drain) || isStuck(drain)))
     note(sheet, 'least', point(knobX, y + 24), TEXT.tryLeast, { side: 'below', width: 240 });

@@ -4,7 +4,9 @@ import { apply, workload } from '../../../kit/sheet/examples.ts';
 import { TEXT } from './text.ts';
 
 export const budgetFor = (name: string, minAvailable: number, matchLabels: object, namespace = 'default'): object => ({
-  ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace } },
+  apiVersion: 'policy/v1',
+  kind: 'PodDisruptionBudget',
+  metadata: { name, namespace },
   spec: { minAvailable, selector: { matchLabels } },
 });
 
@@ -15,7 +17,9 @@ const second = (unschedulable: boolean) => ({ act: 'cordon', node: 'kind-worker2
 
 /** All of the shop's pods begin on the first worker. */
 const example = (name: keyof typeof TEXT.examples, more: readonly object[], then: Example['steps'] = []): Example => ({
-  ...{ name, title: TEXT.examples[name], cluster: { workers: 2 } },
+  name,
+  title: TEXT.examples[name],
+  cluster: { workers: 2 },
   steps: [second(true), apply(SHOP, ...more), { waitMs: 40_000 }, second(false), { waitMs: 1_000 }, ...then],
 });
 

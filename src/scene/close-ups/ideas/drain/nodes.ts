@@ -49,7 +49,8 @@ export function addNodes(sheet: Sheet, drain: Drain): void {
   const pitch = (from.height - BAR_HEIGHT - head - 4) / count;
   const size = Math.min(sheet.by(76, 58), pitch - 10);
   const yOf = (i: number): number => from.y + head + (i + 0.5) * pitch;
-  const [left, across] = [right(from) - 12 - size / 2, to.x + 10 + size / 2];
+  const left = right(from) - 12 - size / 2;
+  const across = to.x + 10 + size / 2;
   for (const [i, row] of rows.entries()) {
     addOld(sheet, drain, row, at(left, yOf(i)), size, left - size / 2 - from.x - 14, way);
     if (row.replacement === undefined) continue;

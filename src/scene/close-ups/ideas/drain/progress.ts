@@ -106,7 +106,12 @@ export function drainOf(sheet: Sheet): Drain | undefined {
   const staying = app.pods.filter((pod) => takesRoom(pod) && pod.metadata.deletionTimestamp === undefined);
   const workers = workersOf(sheet).filter((name) => name !== node);
   return {
-    ...{ app, node, rows, cordonedAt, isCordoned: isClosed, budget: budgetOf(sheet, app) },
+    app,
+    node,
+    rows,
+    cordonedAt,
+    isCordoned: isClosed,
+    budget: budgetOf(sheet, app),
     others: staying.filter(({ spec, metadata }) => spec.nodeName !== node && !replacements.has(metadata.uid)),
     daemons: [...new Set(present.map((row) => row.app))]
       .flatMap((one) => (one !== app && one?.object.kind === 'DaemonSet' ? one.sample : []))

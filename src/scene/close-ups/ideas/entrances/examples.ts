@@ -16,7 +16,9 @@ const steps = (spec: object, ...users: readonly UsersSpec[]): Example['steps'] =
 
 export const EXAMPLES: readonly Example[] = [
   {
-    ...{ name: 'types', title: TEXT.examples.types, cluster: { profile: 'cloud' } },
+    name: 'types',
+    title: TEXT.examples.types,
+    cluster: { profile: 'cloud' },
     steps: steps({}, INSIDE, byNode('kind-worker'), { name: 'internet', to, via: 'cloud' }),
   },
   {
@@ -25,11 +27,14 @@ export const EXAMPLES: readonly Example[] = [
     steps: steps({ type: 'LoadBalancer' }, INSIDE, byNode('kind-worker')),
   },
   {
-    ...{ name: 'local', title: TEXT.examples.local, cluster: { workers: 3 } },
+    name: 'local',
+    title: TEXT.examples.local,
+    cluster: { workers: 3 },
     steps: steps({ type: 'NodePort', externalTrafficPolicy: 'Local' }, ...WORKERS.map(byNode)),
   },
   {
-    ...{ name: 'headless', title: TEXT.examples.headless },
+    name: 'headless',
+    title: TEXT.examples.headless,
     steps: steps({ clusterIP: 'None' }, { ...INSIDE, to: 'http://shop.default:8080' }, byNode('kind-worker')),
   },
 ];

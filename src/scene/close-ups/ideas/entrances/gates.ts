@@ -88,7 +88,8 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
   for (const [i, way] of ways.entries()) {
     const isAtWall =
       way.name === 'internet' && way.address === undefined && !way.isPending && !isDirect && !sheet.isNarrow;
-    const [from, gate] = [places.caller(i), shifted(places.gate(i), isAtWall ? 136 : 0)];
+    const from = places.caller(i);
+    const gate = shifted(places.gate(i), isAtWall ? 136 : 0);
     const [half, halfDown] = sheet.by([places.gateSize[0] / 2, 0], [0, places.gateSize[1] / 2]) as [number, number];
     const isAside = isDirect && way.name === 'inside';
     // The Service's own address is no stop on the way, so it stands on the Service.

@@ -45,7 +45,8 @@ export function addNodes(sheet: Sheet, service: Service): void {
   const endpoints = endpointsOf(sheet.state, key).filter(({ isReady }) => isReady);
   const wayOn = (from: string, to: string): Point[] => curve(at(from, EXIT), at(to, POD), sheet.by('across', 'down'));
   for (const node of nodes) {
-    const [user, door] = [at(node, USER), at(node, DOOR)];
+    const user = at(node, USER);
+    const door = at(node, DOOR);
     const tray = sheet.by(rect(door.x - 100, door.y - 64, 636, 128), rect(door.x - 75, door.y - 42, 150, 314));
     sheet.backdrop(`node/${node}`, box(tray, { radius: 18, fill: TRAY }));
     const room = { width: sheet.by(186, 140), colour: ON_NODE_BAR };

@@ -18,7 +18,8 @@ const NAME = 'cloud-controller-manager';
 const CLUSTER = rect(460, 10, 494, 520);
 const CONTROLLER = rect(490, 76, 340, 110);
 const BALANCER = rect(190, 300, 240, 140);
-const [CALLER, SIGN] = [point(70, 370), point(630, 370)];
+const CALLER = point(70, 370);
+const SIGN = point(630, 370);
 
 export function addOrder(sheet: Sheet, service: Service, way: Way): void {
   const key = keyIn(service);
@@ -29,7 +30,8 @@ export function addOrder(sheet: Sheet, service: Service, way: Way): void {
     box(CLUSTER, { radius: 22, fill: mix(BRAND, 10), stroke: SOFT, strokeWidth: 4 }),
     text(point(right(CLUSTER) - 20, 42), TEXT.cluster, { width: 160, size: TITLE, isBold: true, align: 'end' }),
   ]);
-  const [door, hub] = [point(BALANCER.x, SIGN.y), shifted(SIGN, 90)];
+  const door = point(BALANCER.x, SIGN.y);
+  const hub = shifted(SIGN, 90);
   const onward = new Map<string | undefined, Point[]>();
   for (const [i, pod] of pods.entries()) {
     const at = point(890, SIGN.y + (i - (pods.length - 1) / 2) * 100);
@@ -78,7 +80,8 @@ function addController(sheet: Sheet, { address, isPending }: Way): void {
     },
   );
   sheet.lines('watch', arrow([shifted(SIGN, 0, -30), point(SIGN.x, bottom(CONTROLLER) + 10)], SERVICE, 4.5));
-  const [{ x }, { y }] = [centre(BALANCER), centre(CONTROLLER)];
+  const { x } = centre(BALANCER);
+  const { y } = centre(CONTROLLER);
   if (isOrdered)
     sheet.lines('order', arrow([point(CONTROLLER.x, y), point(x, y), point(x, BALANCER.y - 6)], hueOf(NAME), 6));
 }

@@ -36,7 +36,8 @@ function draw(sheet: Sheet): void {
 const stripOf = (sheet: Sheet) => sheet.by(rect(270, 16, 420, 56), rect(4, 4, 472, 50));
 
 function drawGates(sheet: Sheet, service: Service): void {
-  const [{ name }, type] = [service.metadata, service.spec?.type ?? 'ClusterIP'];
+  const { name } = service.metadata;
+  const type = service.spec?.type ?? 'ClusterIP';
   const ways = waysOf(sheet, service);
   if (ways[2] && sheet.focus.only?.includes('cloud') && hasCloud(sheet) && !sheet.isNarrow)
     addOrder(sheet, service, ways[2]);
@@ -51,7 +52,8 @@ function drawGates(sheet: Sheet, service: Service): void {
 }
 
 function addTypes(sheet: Sheet, service: Service, ways: readonly Way[]): void {
-  const [key, type] = [keyIn(service), service.spec?.type ?? 'ClusterIP'];
+  const key = keyIn(service);
+  const type = service.spec?.type ?? 'ClusterIP';
   const strip = stripOf(sheet);
   const next = TYPES[TYPES.indexOf(type as 'NodePort') + 1];
   if (isHeadless(service))
@@ -84,7 +86,8 @@ function addTypes(sheet: Sheet, service: Service, ways: readonly Way[]): void {
 }
 
 function drawNodes(sheet: Sheet, service: Service): void {
-  const [key, policy] = [keyIn(service), service.spec?.externalTrafficPolicy];
+  const key = keyIn(service);
+  const policy = service.spec?.externalTrafficPolicy;
   addNodes(sheet, service);
   const strip = sheet.by(rect(270, 16, 440, 56), rect(4, 4, 472, 50));
   sheet.add(

@@ -61,7 +61,9 @@ export function waysOf(sheet: Sheet, service: Service): Way[] {
   return WAYS.map((name) => {
     const users = all.find((one) => wayOf(one) === name);
     return {
-      ...{ name, users, address: addresses[name] },
+      name,
+      users,
+      address: addresses[name],
       isPending: name === 'internet' && spec?.type === 'LoadBalancer' && balancer === undefined,
       requests: (users && sheet.ask('requests', { users: users.name, most: 6 })) ?? [],
     };

@@ -28,7 +28,8 @@ function again(job: Job): Act[] {
   );
   const { name, namespace, labels: own, annotations } = job.metadata;
   const copy = {
-    ...{ apiVersion: 'batch/v1', kind: 'Job' },
+    apiVersion: 'batch/v1',
+    kind: 'Job',
     metadata: {
       name,
       namespace,
@@ -69,7 +70,9 @@ export function addJobControls(sheet: Sheet, job: Job, run: JobRun | undefined):
     captioned(point(area.x - 12, area.y + 24), TEXT.atATime, 'parallelism', { width: 200, align: 'end' }),
   );
   const all = [1, 2, 3, 4].slice(0, completions).map((count) => ({
-    ...{ id: String(count), caption: String(count), isChosen: count === parallelism },
+    id: String(count),
+    caption: String(count),
+    isChosen: count === parallelism,
     action: doing(patch(key, { spec: { parallelism: count } }), 'parallel'),
   }));
   segments(sheet, 'parallel', area, all);

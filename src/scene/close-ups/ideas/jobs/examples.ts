@@ -8,7 +8,8 @@ const jobSpec = (script: string, spec: object = {}, restartPolicy = 'Never'): ob
   ...spec,
   template: {
     spec: {
-      ...{ restartPolicy, terminationGracePeriodSeconds: 2 },
+      restartPolicy,
+      terminationGracePeriodSeconds: 2,
       containers: [
         {
           ...NAME,
@@ -26,7 +27,9 @@ const job = (spec: object) => apply({ apiVersion: 'batch/v1', kind: 'Job', metad
 
 const cronJob = (seconds: number, spec: object) =>
   apply({
-    ...{ apiVersion: 'batch/v1', kind: 'CronJob', metadata: NAME },
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: NAME,
     spec: { schedule: '* * * * *', jobTemplate: { spec: jobSpec(`sleep ${seconds}`) }, ...spec },
   });
 

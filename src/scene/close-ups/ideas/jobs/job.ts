@@ -119,7 +119,8 @@ export function addJob(sheet: Sheet, job: Job | undefined, run: JobRun, colour: 
       );
   } else if (state === 'active') addNow(sheet, timeline);
   else {
-    const [x, earlier] = [timeline.xOf(now), sheet.choice(`took/${run.key}`)];
+    const x = timeline.xOf(now);
+    const earlier = sheet.choice(`took/${run.key}`);
     const words = earlier && !sheet.isNarrow ? TEXT.tookAgain(tookWords(run), earlier) : TEXT.took(tookWords(run));
     const style = { width: area.width, isBold: true };
     const half = boundsOf(text(area, words, style)).width / 2;
@@ -161,13 +162,11 @@ function addCounts(sheet: Sheet, job: Job | undefined, run: JobRun): void {
         kindColour: colour,
       }),
       text(sheet.by(shifted(title, 912), shifted(title, 0, 30)), doing, {
-        ...{
-          width: sheet.by(600, 440),
-          size: sheet.by(TITLE, BODY),
-          isBold: true,
-          colour,
-          align: sheet.by('end', 'start'),
-        },
+        width: sheet.by(600, 440),
+        size: sheet.by(TITLE, BODY),
+        isBold: true,
+        colour,
+        align: sheet.by('end', 'start'),
       }),
     ],
     { label: doing, selects: { type: 'object', key } },

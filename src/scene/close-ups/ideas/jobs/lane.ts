@@ -32,7 +32,8 @@ export function attemptBar(
     failed: { fill: BAD_SURFACE, stroke: BAD },
     stopped: { fill: TRACK, stroke: OUTLINE },
   };
-  const [left, right] = [xOf(from), Math.max(xOf(to), xOf(from) + 8)];
+  const left = xOf(from);
+  const right = Math.max(xOf(to), xOf(from) + 8);
   const ink = state === 'failed' ? BAD : state === 'running' || state === 'succeeded' ? ON_APP : SOFT;
   const end = point(right, y);
   const caption = text(point((left + right) / 2 - 5, y), words, {

@@ -24,7 +24,8 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
   const runs = all.slice(-4);
   const { now } = sheet.state;
   const area = sheet.by(rect(150, 88, 790, 340), rect(36, 104, 424, 356));
-  const [first, last] = [runs[0]?.dueAt ?? now, runs.at(-1)?.dueAt ?? now];
+  const first = runs[0]?.dueAt ?? now;
+  const last = runs.at(-1)?.dueAt ?? now;
   const period = Math.max(60_000, last - (runs.at(-2)?.dueAt ?? last));
   const from = Math.min(first, now);
   const xOf = scaleOf(from, Math.max(last, from + 3 * period, now) + period / 2, area.x, right(area));
@@ -39,7 +40,8 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
     );
   let freeFrom = Number.NEGATIVE_INFINITY;
   for (const [i, run] of runs.entries()) {
-    const [x, y] = [xOf(run.dueAt), yOf(i)];
+    const x = xOf(run.dueAt);
+    const y = yOf(i);
     sheet.backdrop(`due/${i}`, line([point(x, area.y), point(x, bottom(area))], { stroke: LINE, strokeWidth: 2 }));
     if (x >= freeFrom)
       sheet.add(`clock/${i}`, text(point(x, area.y - 16), run.clock, { width: 70, size: BODY, isBold: true }));
@@ -111,7 +113,8 @@ function remarkOn(
   if (state === 'skipped' || state === 'held') return [TEXT.runs[state], WARN];
   if (state === 'failed' || state === 'deleted') return [TEXT.runs[state], state === 'failed' ? BAD : WARN, endedAt];
   const place = attempts.findLastIndex((one) => one.state === 'failed');
-  const [failed, next] = [attempts[place], attempts[place + 1]];
+  const failed = attempts[place];
+  const next = attempts[place + 1];
   if (failed?.to !== undefined)
     return [next ? TEXT.retried(pauseWords(next.from - failed.to)) : TEXT.willRetry, SOFT, failed.to];
   return isLate ? [TEXT.runs.late, WARN] : undefined;
@@ -131,7 +134,9 @@ export function addPolicy(sheet: Sheet, { key, object }: App): void {
     }),
   ]);
   const all = POLICIES.map((id) => ({
-    ...{ id, caption: TEXT.policies[id], isChosen: id === concurrencyPolicy },
+    id,
+    caption: TEXT.policies[id],
+    isChosen: id === concurrencyPolicy,
     action: doing(patch(key, { spec: { concurrencyPolicy: id } })),
   }));
   segments(sheet, 'policy', area, all);

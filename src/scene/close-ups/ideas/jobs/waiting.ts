@@ -9,7 +9,8 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { street } from '../../../kit/sheet/street.ts';
 
 const MOST_PEOPLE = 5;
-const [HEIGHT, PITCH] = [190, 168];
+const HEIGHT = 190;
+const PITCH = 168;
 
 /** Comes last, because it moves everything else down. */
 export function addWaitingPeople(sheet: Sheet, { spec: { completions = 1 }, status }: Job): void {
@@ -20,7 +21,8 @@ export function addWaitingPeople(sheet: Sheet, { spec: { completions = 1 }, stat
   sheet.backdrop('street', street(area, 100, true), { area });
   for (let i = 0; i < completions; i++) {
     const at = point(sheet.width / 2 - 28 + (i - (completions - 1) / 2) * PITCH, bottom(area) - 58);
-    const [paper, isDone] = [shifted(at, 64, -62), i < done];
+    const paper = shifted(at, 64, -62);
+    const isDone = i < done;
     const colour = isDone ? GOOD : OUTLINE;
     sheet.add(`waiting/${i}`, [
       person(at, !isDone, 1.6, i),

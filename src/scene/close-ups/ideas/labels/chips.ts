@@ -43,7 +43,8 @@ export function addPodChip(
   at: Point,
   width: number,
 ): void {
-  const [key, value] = [keyIn(pod), pod.metadata.labels?.[wanted.key]];
+  const key = keyIn(pod);
+  const value = pod.metadata.labels?.[wanted.key];
   const isMet = isFulfilled(wanted.operator, wanted.values, value);
   const words = value === undefined ? TEXT.lacks(wanted.key) : `${wanted.key}=${value}`;
   const drawing = faded(
@@ -62,7 +63,10 @@ export function addPodChip(
     `label/${wanted.key}/${key}`,
     [drawing, isAsked && !isMet && badge(point(right(area) + 6, area.y + area.height / 2), GLYPHS.notEqual, INK, 12)],
     {
-      ...{ area, glides: true, label: sheet.canAct ? label : words, tooltip: sheet.canAct ? label : words },
+      area,
+      glides: true,
+      label: sheet.canAct ? label : words,
+      tooltip: sheet.canAct ? label : words,
       action: doing(patch(key, { metadata: { labels: { [wanted.key]: next } } }, 'merge', line), 'relabel'),
     },
   );

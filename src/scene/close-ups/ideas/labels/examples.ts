@@ -4,7 +4,9 @@ import { TEXT } from './text.ts';
 
 /** No controller replaces such a pod when the reader changes its labels. */
 const barePod = (name: string, image: string, labels: object): object => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels },
   spec: { containers: [{ name, image }] },
 });
 
@@ -19,7 +21,9 @@ const USERS = [{ act: 'ask', users: { to: 'Service/default/website', perSecond: 
 const NEVER_READY = { readinessProbe: { httpGet: { path: '/', port: 9090 } } };
 
 const POLICY = {
-  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'released' } },
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: 'released' },
   spec: {
     podSelector: {
       matchExpressions: [
@@ -33,7 +37,8 @@ const POLICY = {
 export const EXAMPLES: readonly Example[] = [
   { name: 'service', title: TEXT.examples.service, steps: [apply(...APPS, SHOP), UNTIL_READY, ...USERS] },
   {
-    ...{ name: 'unready', title: TEXT.examples.unready },
+    name: 'unready',
+    title: TEXT.examples.unready,
     steps: [
       apply(
         workload('shop', { replicas: 2, labels: { track: 'stable' } }),

@@ -67,7 +67,9 @@ function rowsOf({ matching, others }: Shown): Group[] {
   const inside = Math.max(1, matching.length);
   const pitch = Math.min(110, 366 / (inside + others.length));
   const groupAt = (start: number, pods: readonly Pod[]): Group => ({
-    ...{ isMatching: pods === matching, pods, area: rect(8, start, 464, Math.max(1, pods.length) * pitch + 46) },
+    isMatching: pods === matching,
+    pods,
+    area: rect(8, start, 464, Math.max(1, pods.length) * pitch + 46),
     cells: pods.map((_, i) => rect(8, start + 42 + i * pitch, 464, pitch)),
   });
   return [groupAt(190, matching), ...(others.length > 0 ? [groupAt(240 + inside * pitch, others)] : [])];
@@ -76,7 +78,8 @@ function rowsOf({ matching, others }: Shown): Group[] {
 export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked: readonly Requirement[]): void {
   const { object, matching, others, spare } = selection;
   const groups = sheet.isNarrow ? rowsOf(shown) : columnsOf(selection, shown);
-  const [inside, outside] = [groups.filter((one) => one.isMatching), groups.filter((one) => !one.isMatching)];
+  const inside = groups.filter((one) => one.isMatching);
+  const outside = groups.filter((one) => !one.isMatching);
   const isService = object.kind === 'Service';
   const colour = isService ? SERVICE : INK;
   sheet.backdrop(

@@ -70,15 +70,16 @@ export function selectionOf(sheet: Sheet): Selection | undefined {
       ? []
       : equality(key, value),
   );
-  const [on, off] = [
-    unused.filter((one) => sheet.choice(dragName(one)) === 'on'),
-    stored.filter((one) => sheet.choice(dragName(one)) === 'off'),
-  ];
+  const on = unused.filter((one) => sheet.choice(dragName(one)) === 'on');
+  const off = stored.filter((one) => sheet.choice(dragName(one)) === 'off');
   const requirements = [...stored.filter((one) => !off.includes(one)), ...on];
   const here = all.filter(({ metadata }) => metadata.namespace === object.metadata.namespace);
   const next = here[(here.indexOf(object) + 1) % here.length];
   return {
-    ...{ key: keyIn(object), object, requirements, spare: off[0] ?? (on.length > 0 ? undefined : unused[0]) },
+    key: keyIn(object),
+    object,
+    requirements,
+    spare: off[0] ?? (on.length > 0 ? undefined : unused[0]),
     isPreview: on.length + off.length > 0,
     pods,
     matching: pods.filter((pod) => matches(requirements, pod.metadata.labels)),

@@ -25,7 +25,8 @@ export const signOf = (sheet: Sheet, selection: Selection): Rect =>
 
 export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requirement[]): void {
   const { key, object, requirements, spare, next } = selection;
-  const [area, isService] = [signOf(sheet, selection), object.kind === 'Service'];
+  const area = signOf(sheet, selection);
+  const isService = object.kind === 'Service';
   const { x } = centre(area);
   const colour = isService ? INK : SOFT;
   const y = bottom(area) - 31;
@@ -53,7 +54,8 @@ export function addSign(sheet: Sheet, selection: Selection, shown: readonly Requ
       selects: { type: 'object', key },
     },
   );
-  const [gap, hidden] = [textWidth(TEXT.and, { size: SMALL }) + 20, requirements.length - shown.length];
+  const gap = textWidth(TEXT.and, { size: SMALL }) + 20;
+  const hidden = requirements.length - shown.length;
   const room = area.width - 32 - (hidden > 0 ? 90 : 0) - gap * (shown.length - 1);
   const widthOf = (one: Requirement, most: number): number =>
     boundsOf(chip(sheet, point(0, 0), wordsOf(one), most, true)).width;
@@ -147,7 +149,8 @@ function addLabel(
   const isStored = selectorIn(object)?.some((one) => one.key === label.key);
   const selector = { [label.key]: value === 'on' ? label.values[0] : null };
   draggable(sheet, dragName(label), drawing, {
-    ...{ label: TEXT.drag(wordsOf(label)), value },
+    label: TEXT.drag(wordsOf(label)),
+    value,
     stops: (['on', 'off'] as const).map((stop) => ({ ...places[stop], value: stop, label: TEXT.stops[stop] })),
     acts: isStored === (value === 'on') ? [] : patch(key, { spec: { selector } }, 'merge'),
   });

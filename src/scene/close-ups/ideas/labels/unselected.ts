@@ -18,7 +18,9 @@ export function addUnselected(sheet: Sheet, pods: readonly Pod[]): void {
   const cells = columns(rect(8, 0, sheet.width - 16, sheet.height), shown.length, 12);
   for (const [i, pod] of shown.entries()) {
     const cell = cells[i] as Rect;
-    const [key, { x }, { width }] = [keyIn(pod), centre(cell), cell];
+    const key = keyIn(pod);
+    const { x } = centre(cell);
+    const { width } = cell;
     addPod(sheet, pod, point(x, 160), 110);
     sheet.add(`name/${key}`, text(point(x, 240), pod.metadata.name, { width, size: BODY, isBold: true, isName: true }));
     const labels = Object.entries(pod.metadata.labels ?? {});

@@ -19,7 +19,8 @@ import { TEXT } from './text.ts';
 export const WINDOW_MS = 60_000;
 const HEADROOM = 1.15;
 /** The room at the right of a chart for the values of this moment, and the height that each of them needs. */
-const [PRESENT, LABEL_PITCH] = [216, 28];
+const PRESENT = 216;
+const LABEL_PITCH = 28;
 
 export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const { resource, steps } = charted;
@@ -32,13 +33,15 @@ export function addChart(sheet: Sheet, charted: Charted, area: Rect): void {
   const limitAt = (step: UseStep): number => (isCpu ? step.cpuLimit : step.memoryLimit);
   const shown = steps.filter((_, i) => (steps[i + 1]?.at ?? now) > now - WINDOW_MS);
   // Earlier steps count too, so that a limit can always be dragged back to where it was.
-  const [need, allowed] = [Math.max(0, ...steps.map(wanted)), Math.max(charted.limit, ...steps.map(limitAt))];
+  const need = Math.max(0, ...steps.map(wanted));
+  const allowed = Math.max(charted.limit, ...steps.map(limitAt));
   // A limit above what is wanted needs no room to rise, so the scale stays when it is dragged to the top.
   const most = ceilingOf(
     charted,
     Math.max(need * HEADROOM, allowed * (isCpu || allowed > need * HEADROOM ? 1 : HEADROOM)),
   );
-  const [xOf, yOf] = [scaleOf(now - WINDOW_MS, now, plot.x, right(plot)), scaleOf(0, most, bottom(plot), plot.y)];
+  const xOf = scaleOf(now - WINDOW_MS, now, plot.x, right(plot));
+  const yOf = scaleOf(0, most, bottom(plot), plot.y);
   const trace = (value: (step: UseStep) => number): Point[] =>
     shown.flatMap((step, i) => [step.at, shown[i + 1]?.at ?? now].map((at) => point(xOf(at), yOf(value(step)))));
   const condition = conditionOf(charted, now - WINDOW_MS);
@@ -236,7 +239,8 @@ function addKnob(
   const isNext = resource === 'cpu' || wasTried(sheet, 'cpu');
   if (isNext && (condition === 'throttled' || condition === 'within'))
     note(sheet, resource, shifted(placeOf(limit), -24, 0), condition === 'within' ? TEXT.tryLower : TEXT.tryRaise, {
-      ...{ side: 'left', width: 206 },
+      side: 'left',
+      width: 206,
     });
 }
 

@@ -18,17 +18,22 @@ const app = (name: string, resources: object): object =>
   workload(name, { image: `${name}:1`, container: { resources } });
 
 const pod = (name: string, image: string, resources: object): object => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name },
   spec: { containers: [{ name, image, resources }] },
 });
 
 /** The kubelet does not lower the memory limit of a running container below its use, so this one restarts for that. */
 const STEADY = {
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shop' } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'shop' },
   spec: {
     containers: [
       {
-        ...{ name: 'shop', image: 'shop:3' },
+        name: 'shop',
+        image: 'shop:3',
         resources: { requests: { cpu: '100m', memory: '32Mi' }, limits: { memory: '224Mi' } },
         resizePolicy: [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }],
       },
@@ -57,7 +62,8 @@ export const EXAMPLES: readonly Example[] = [
     ],
   },
   {
-    ...{ name: 'limits', title: TEXT.examples.limits },
+    name: 'limits',
+    title: TEXT.examples.limits,
     steps: [
       apply(
         IMAGES,
@@ -73,7 +79,9 @@ export const EXAMPLES: readonly Example[] = [
     steps: [apply(IMAGES, app('encoder', {}), app('shop', {})), { waitMs: 125_000 }],
   },
   {
-    ...{ name: 'eviction', title: TEXT.examples.eviction, subject: 'Node/kind-worker' },
+    name: 'eviction',
+    title: TEXT.examples.eviction,
+    subject: 'Node/kind-worker',
     cluster: {
       machines: [
         { name: 'kind-control-plane', role: 'control-plane' },

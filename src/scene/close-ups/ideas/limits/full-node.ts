@@ -95,7 +95,8 @@ export function addFullNode(sheet: Sheet, name: string): void {
 }
 
 function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect): void {
-  const [key, isEvicted] = [keyIn(pod), wasEvicted(pod)];
+  const key = keyIn(pod);
+  const isEvicted = wasEvicted(pod);
   const reserved = requestsOf(pod).memoryBytes;
   const at = point(area.x + 38, area.y + 38);
   addPod(sheet, pod, at, 72, isEvicted ? { tile: { state: 'gone' } } : {});
@@ -125,7 +126,8 @@ function addRow(sheet: Sheet, pod: Pod, used: number, size: number, area: Rect):
   }
   // One pod seldom has more than two thirds of a node.
   const length = (amount: number): number => Math.min(lane.width, (1.5 * lane.width * amount) / size);
-  const [own, promised] = [length(used), length(reserved)];
+  const own = length(used);
+  const promised = length(reserved);
   const excess = used - reserved;
   const words = excess > 0 ? TEXT.beyond(amountText('memory', excess)) : TEXT.inside;
   const end = Math.max(own, promised);

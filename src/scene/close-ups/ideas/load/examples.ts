@@ -35,7 +35,9 @@ function example(
     pod: { terminationGracePeriodSeconds: 2 },
   });
   return {
-    ...{ name, title: TEXT.examples[name], choices: { ratePerUser: '6' } },
+    name,
+    title: TEXT.examples[name],
+    choices: { ratePerUser: '6' },
     steps: [apply(images, shop, service('shop')), { waitMs: 20_000 }, asking(12, users), { waitMs: 62_000 }, ...later],
   };
 }

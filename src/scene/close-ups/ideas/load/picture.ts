@@ -39,7 +39,10 @@ function draw(sheet: Sheet): void {
   const { replicas } = (app.object as { spec?: { replicas?: number } }).spec ?? {};
   if (replicas !== undefined)
     button(sheet, 'add', point(sheet.width - 6, 24), sheet.by(TEXT.add, ''), doing(scale(app.key, replicas + 1)), {
-      ...{ glyph: GLYPHS.plus, label: TEXT.add, align: 'end', width: 200 },
+      glyph: GLYPHS.plus,
+      label: TEXT.add,
+      align: 'end',
+      width: 200,
     });
   const senders = sheet.by(rect(8, 52, 180, hasChart ? 300 : 420), rect(8, 44, 464, top - 48));
   const gauge = gaugeOf(sheet, rows);

@@ -28,7 +28,8 @@ const BAD_TROUBLES: readonly Trouble[] = ['killed', 'outOfMemory', 'evicted', 'c
 export function addQueues(sheet: Sheet, app: App, crowd: Crowd, rows: readonly Row[], gauge: Gauge, area: Rect): Point {
   const pitch = Math.min(sheet.by(112, 84), area.height / Math.max(1, rows.length));
   const size = Math.min(sheet.by(72, 56), pitch - 7);
-  const [start, gauges] = [area.x + sheet.by(84, 34), right(area) - sheet.by(164, 86)];
+  const start = area.x + sheet.by(84, 34);
+  const gauges = right(area) - sheet.by(164, 86);
   const x = gauges - 14 - size / 2;
   const front = x - size / 2 - BEAD - 5;
   const yOf = (i: number): number => centre(area).y + (i - (rows.length - 1) / 2) * pitch;

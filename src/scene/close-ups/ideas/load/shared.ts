@@ -35,7 +35,8 @@ function figureOf({ what, used, size }: Strain): string {
 /** It is 48 high. */
 export function addStrain(sheet: Sheet, strain: Strain, area: Rect): void {
   const colour = isExhausted(strain) ? BAD : alarmOf(strain) >= 1 ? WARN : undefined;
-  const [name, figure] = [TEXT.strain(strain.what, shortHost(strain.node)), figureOf(strain)];
+  const name = TEXT.strain(strain.what, shortHost(strain.node));
+  const figure = figureOf(strain);
   const style = { isBold: true, isName: true, colour: colour ?? INK };
   sheet.add(
     'strain',

@@ -233,7 +233,9 @@ function addNames(sheet: Sheet, services: readonly Service[], home: string, send
   const strip = sheet.by(rect(436, 54, 512, 50), rect(8, 54, 464, 44));
   const host = traffic.requests.at(-1)?.host;
   const choices = names.map((name) => ({
-    ...{ id: name, caption: name, isChosen: name === host },
+    id: name,
+    caption: name,
+    isChosen: name === host,
     action: doing(sendingTo(name, sender, traffic), 'url'),
   }));
   segments(sheet, 'name', strip, choices);

@@ -17,7 +17,8 @@ export function addReading(sheet: Sheet, area: Rect, { host, names = [], lookUp 
   if (lookUp === undefined || full === undefined || rest.length > 0 || !sheet.state.object(`Namespace//${namespace}`))
     return false;
   if (isFound ? lookUp.name !== full : lookUp.rcode) return false;
-  const [y, width] = [area.y + sheet.by(62, 30), sheet.by(250, 210)];
+  const y = area.y + sheet.by(62, 30);
+  const width = sheet.by(250, 210);
   const [first, second] = sheet.by([area.x + 170, area.x + 440], [area.x + 116, area.x + 346]) as [number, number];
   const dot = (first + second) / 2;
   const part = (x: number, name: string, caption: string, colour: string, isDashed = false): Drawing => [

@@ -12,7 +12,9 @@ import { BODY, HUGE, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
 import { TEXT } from './text.ts';
 
 const MOST_SETS = 2;
-const [SETS_TOP, PODS_TOP, HEIGHT] = [200, 396, 124];
+const SETS_TOP = 200;
+const PODS_TOP = 396;
+const HEIGHT = 124;
 
 const owns = (owner: KubernetesObject, object: KubernetesObject): boolean =>
   controllerOf(object)?.uid === owner.metadata.uid;
@@ -49,7 +51,9 @@ export function drawChain(sheet: Sheet): void {
 }
 
 function addOwner(sheet: Sheet, owner: Deployment | ReplicaSet, title: string, area: Rect): void {
-  const [key, at, count] = [keyIn(owner), centre(area), owner.spec?.replicas ?? 1];
+  const key = keyIn(owner);
+  const at = centre(area);
+  const count = owner.spec?.replicas ?? 1;
   const colour = count === 0 ? SOFT : INK;
   const style = { width: area.width - 16, colour, isName: true };
   const image = owner.spec?.template?.spec?.containers[0]?.image ?? '';

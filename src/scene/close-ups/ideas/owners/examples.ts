@@ -15,7 +15,9 @@ const OTHERS = apply(
 const DATABASE = apply(
   service('db', { clusterIP: 'None' }),
   workload('db', {
-    ...{ kind: 'StatefulSet', replicas: 3, image: 'orrery/stock:1.0' },
+    kind: 'StatefulSet',
+    replicas: 3,
+    image: 'orrery/stock:1.0',
     container: { ...container, volumeMounts: [{ name: 'data', mountPath: '/data' }] },
     spec: { serviceName: 'db', volumeClaimTemplates: [CLAIM] },
   }),

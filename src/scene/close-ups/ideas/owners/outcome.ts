@@ -48,7 +48,9 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   const to = shifted(from, sheet.by(150, 104));
   const name = { width: sheet.by(144, 100), isMono: true, isName: true };
   sheet.add(tileId(kind, gone.key, gone.uid), tile(from, size, appTile(app, 'gone')), {
-    ...{ glides: true, label: gone.key, area: around(from, size) },
+    glides: true,
+    label: gone.key,
+    area: around(from, size),
   });
   const hasDisk = places.some(({ claim }) => claim);
   const verdict = !successor
@@ -67,7 +69,11 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
       text(shifted(to, 0, size / 2 + 17), shortPodName(successor.key), { ...name, colour: INK }),
     ],
     text(point(left, centre(area).y), verdict, {
-      ...{ ...style, width: right(area) - left - 10, lines: 3, align: 'start', colour: successor ? CONTROLLER : SOFT },
+      ...style,
+      width: right(area) - left - 10,
+      lines: 3,
+      align: 'start',
+      colour: successor ? CONTROLLER : SOFT,
     }),
   ]);
 }

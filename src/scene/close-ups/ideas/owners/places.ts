@@ -32,7 +32,9 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
         kindColour: CONTROLLER,
       }),
       text(sheet.by(shifted(title, 912), shifted(title, 0, 30)), TEXT.meanings[kind], {
-        ...{ width: sheet.by(650, 448), size: BODY, align: sheet.by('end', 'start') },
+        width: sheet.by(650, 448),
+        size: BODY,
+        align: sheet.by('end', 'start'),
       }),
     ],
     { label: `${kind} ${app.object.metadata.name}`, selects: { type: 'object', key: app.key } },

@@ -103,7 +103,8 @@ function namedPlaces({ state }: Sheet, { object, pods }: App): Pick<Row, 'places
   const places = all.slice(0, wanted);
   const spare = all.slice(wanted, all.findLastIndex(({ claim }) => claim) + 1);
   const first = places.findIndex(({ pod }) => pod === undefined || podState(pod).look !== 'running');
-  const [awaited, next] = [places[first], places.find(({ pod }, i) => i > first && pod === undefined)];
+  const awaited = places[first];
+  const next = places.find(({ pod }, i) => i > first && pod === undefined);
   const isOrdered = spec.podManagementPolicy !== 'Parallel';
   return {
     places: [...places, ...spare],

@@ -62,7 +62,9 @@ function addSelector(sheet: Sheet, placement: Placement, rule: Rule & { is: 'sel
     'selector',
     strip,
     [undefined, ...values].map((one) => ({
-      ...{ id: one ?? 'any', caption: one === undefined ? TEXT.any : `${key}=${one}`, isChosen: one === value },
+      id: one ?? 'any',
+      caption: one === undefined ? TEXT.any : `${key}=${one}`,
+      isChosen: one === value,
       action: doing(changing(placement, { nodeSelector: { [key]: one ?? null } }), 'selector'),
     })),
   );
@@ -111,7 +113,9 @@ function addTainting(sheet: Sheet, nodes: readonly Node[], area: Rect): void {
     'effect',
     strip,
     [undefined, 'NoSchedule', 'NoExecute'].map((effect) => ({
-      ...{ id: effect ?? 'none', caption: effect ?? TEXT.noTaint, isChosen: effect === current },
+      id: effect ?? 'none',
+      caption: effect ?? TEXT.noTaint,
+      isChosen: effect === current,
       action: doing(effect === current ? [] : setting(effect), 'effect'),
     })),
   );

@@ -17,7 +17,9 @@ const clusterOf = (...workers: readonly Partial<MachineSpec>[]): Example['cluste
 const shop = (pod: object, replicas = 1, container?: object) =>
   apply(
     workload('shop', {
-      ...{ replicas, container, spec: { strategy: { type: 'Recreate' } } },
+      replicas,
+      container,
+      spec: { strategy: { type: 'Recreate' } },
       pod: { terminationGracePeriodSeconds: 1, ...pod },
     }),
   );
@@ -40,7 +42,8 @@ const TAINT = patch('Node//kind-worker', { spec: { taints: [{ key: 'repair', eff
 
 export const EXAMPLES: readonly Example[] = [
   {
-    ...{ name: 'label', title: TEXT.examples.label },
+    name: 'label',
+    title: TEXT.examples.label,
     cluster: clusterOf(
       { labels: { disk: 'hdd' }, cpu: '8' },
       { labels: { disk: 'ssd' }, cpu: '4' },
@@ -55,7 +58,8 @@ export const EXAMPLES: readonly Example[] = [
     steps: [shop({ nodeSelector: { disk: 'ssd' } }), UNTIL_READY],
   },
   {
-    ...{ name: 'permits', title: TEXT.examples.permits },
+    name: 'permits',
+    title: TEXT.examples.permits,
     // The scheduler prefers the node on which the pod takes the smallest share.
     cluster: clusterOf(
       { labels: { disk: 'hdd' } },
@@ -68,15 +72,21 @@ export const EXAMPLES: readonly Example[] = [
     ],
   },
   {
-    ...{ name: 'evicts', title: TEXT.examples.evicts, cluster: { workers: 3 } },
+    name: 'evicts',
+    title: TEXT.examples.evicts,
+    cluster: { workers: 3 },
     steps: [shop({}, 3), UNTIL_READY, TAINT, { waitMs: 2_000 }, scale(SHOP, 4), UNTIL_READY],
   },
   {
-    ...{ name: 'apart', title: TEXT.examples.apart, cluster: { workers: 3 } },
+    name: 'apart',
+    title: TEXT.examples.apart,
+    cluster: { workers: 3 },
     steps: [shop({ affinity: { podAntiAffinity: APART } }), UNTIL_READY, scale(SHOP, 2), UNTIL_READY],
   },
   {
-    ...{ name: 'zones', title: TEXT.examples.zones, cluster: clusterOf({ zone: 'a' }, { zone: 'a' }, { zone: 'b' }) },
+    name: 'zones',
+    title: TEXT.examples.zones,
+    cluster: clusterOf({ zone: 'a' }, { zone: 'a' }, { zone: 'b' }),
     steps: [shop({ topologySpreadConstraints: [SPREAD] }, 3), UNTIL_READY, scale(SHOP, 4), UNTIL_READY],
   },
 ];

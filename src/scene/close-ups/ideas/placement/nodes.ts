@@ -46,7 +46,8 @@ export function addPlace(sheet: Sheet, placement: Placement, node: Node, area: R
   );
   if (hasPoints)
     addPoints(sheet, placement, name, verdict, rect(area.x + 10, area.y + wordsHeight - 24, area.width - 20, 28));
-  let [top, low] = [area.y + wordsHeight + 8, bottom(area) - BAR_HEIGHT - 6];
+  let top = area.y + wordsHeight + 8;
+  let low = bottom(area) - BAR_HEIGHT - 6;
   if (taint) {
     // A pod that was placed before the taint was set has not passed it.
     const mayPass = placement.pod?.spec.tolerations?.some(({ key = taint.key }) => key === taint.key) === true;
@@ -124,7 +125,8 @@ function addBarrier(sheet: Sheet, name: string, { key, effect }: Taint, area: Re
 function addLabel(sheet: Sheet, { rule }: Placement, node: Node, at: Point, width: number): boolean {
   if (rule.key === undefined || rule.key === HOSTNAME) return false;
   const { name, labels } = node.metadata;
-  const [value, key] = [labels?.[rule.key], rule.key.slice(rule.key.lastIndexOf('/') + 1)];
+  const value = labels?.[rule.key];
+  const key = rule.key.slice(rule.key.lastIndexOf('/') + 1);
   if (value === undefined) {
     sheet.add(`label/${name}`, text(at, TEXT.noLabel(key), { width, colour: SOFT, isName: true }));
     return true;

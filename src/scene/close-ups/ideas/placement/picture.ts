@@ -69,7 +69,11 @@ function addScheduler(sheet: Sheet, placement: Placement, area: Rect): void {
       step(1, TEXT.steps.score, stage === 'score'),
       outcome !== undefined &&
         text(sheet.by(shifted(area, 16, 140), shifted(area, 136, 83)), outcome, {
-          ...{ width: 320, lines: sheet.by(2, 1), size: BODY, align: 'start', isBold: true },
+          width: 320,
+          lines: sheet.by(2, 1),
+          size: BODY,
+          align: 'start',
+          isBold: true,
           colour: isStuck ? BAD : SCHEDULER,
         }),
     ],

@@ -59,7 +59,10 @@ export function addCard(
       ],
       own !== undefined && ownFiles(rect(right(area) - 122, area.y + 8, 114, sheet.by(58, 52)), own, hasLostFiles),
       text(rowAt(0), name, {
-        ...{ ...heading, size: by(TITLE, BODY), isBold: true, isName: true },
+        ...heading,
+        size: by(TITLE, BODY),
+        isBold: true,
+        isName: true,
       }),
       text(rowAt(1), TEXT.roles[role], { ...heading, colour: SOFT }),
       isRestarted && box(area, { radius: 16, stroke: hueOf('kubelet'), strokeWidth: 5 }),
@@ -69,13 +72,11 @@ export function addCard(
       look === 'waits' &&
         badge(sign, member.doing === 'pulls' ? GLYPHS.download : GLYPHS.hourglass, SOFT, radius * 0.9),
       text(rowAt(2), words, {
-        ...{
-          ...style,
-          lines: own !== undefined && sheet.isNarrow ? 1 : 2,
-          size: by(BODY, 19),
-          colour,
-          isBold: true,
-        },
+        ...style,
+        lines: own !== undefined && sheet.isNarrow ? 1 : 2,
+        size: by(BODY, 19),
+        colour,
+        isBold: true,
       }),
     ],
     { area, label: `${name}, ${TEXT.roles[role]}: ${words}`, tooltip: image },

@@ -67,7 +67,9 @@ const leader = (from: Point, x: number): Drawing => [
 
 function addShell(sheet: Sheet, pod: Pod, { look }: Member): void {
   const { node, at, size, left, rows } = sheet.by(WIDE, NARROW);
-  const [key, area, { colour, state }] = [keyIn(pod), around(at, size), tileOf(sheet, pod)];
+  const key = keyIn(pod);
+  const area = around(at, size);
+  const { colour, state } = tileOf(sheet, pod);
   // The pod outlives its container, so it keeps its colour while that is down.
   const shell = state === 'gone' ? state : pod.spec.nodeName === undefined ? 'pending' : 'ready';
   const fill = look === 'fails' ? BAD_SURFACE : mix(colour, 14);
@@ -115,7 +117,9 @@ function addContainer(sheet: Sheet, member: Member): void {
       named(point(left, rows.container), TEXT.container, name, { ...style, size: sheet.by(30, TITLE) }),
       text(point(left, rows.container + rows.pitch), image, { ...style, size: BODY, colour: SOFT, isMono: true }),
       pill(status, words, {
-        ...{ width: 452, align: 'start', size: sheet.by(23, BODY) },
+        width: 452,
+        align: 'start',
+        size: sheet.by(23, BODY),
         tone: look === 'fails' ? 'bad' : doing === 'runs' ? 'good' : 'plain',
       }),
     ],

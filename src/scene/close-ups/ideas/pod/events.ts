@@ -121,15 +121,14 @@ export function addReplace(sheet: Sheet, pod: Pod, files: readonly string[], has
 export function addAftermath(sheet: Sheet, pod: Pod, placed: readonly Placed[]): void {
   const before = memoryOf(sheet, pod);
   if (sheet.isNarrow || before === undefined) return;
-  const [at, style] = [
-    point(placed.length === 1 ? 920 : 954, 514),
-    { width: 560, align: 'end', isName: true } as const,
-  ];
+  const at = point(placed.length === 1 ? 920 : 954, 514);
+  const style = { width: 560, align: 'end', isName: true } as const;
   if (before.act === 'replace' && before.uid !== pod.metadata.uid)
     sheet.add('old-pod', pill(at, TEXT.oldPod(before.ip ?? '–', before.files), { ...style, colour: SOFT }));
   const crashed = placed.find(({ container }) => container.name === before.container);
   if (!wasCrashed(sheet, pod) || crashed === undefined || pod.spec.restartPolicy !== 'Always') return;
-  const [words, colour] = [TEXT.restarts(crashed.look === 'runs' && crashed.restarts > 0), hueOf('kubelet')];
+  const words = TEXT.restarts(crashed.look === 'runs' && crashed.restarts > 0);
+  const colour = hueOf('kubelet');
   sheet.add('kubelet', pill(at, words, { ...style, colour, paint: { stroke: colour } }), {
     label: words,
     term: 'kubelet',
@@ -138,7 +137,8 @@ export function addAftermath(sheet: Sheet, pod: Pod, placed: readonly Placed[]):
 
 /** The pod that the reader has replaced stands in its empty place for a moment, before the new one is drawn. */
 export function addGap(sheet: Sheet, pod: Pod, frame: Rect): boolean {
-  const [before, app] = [memoryOf(sheet, pod), sheet.apps.ofPod(pod)];
+  const before = memoryOf(sheet, pod);
+  const app = sheet.apps.ofPod(pod);
   if (before?.act !== 'replace' || before.uid === pod.metadata.uid || !app || pod.spec.initContainers) return false;
   if (!isJustCreated(sheet, pod, livesOf(sheet, app))) return false;
   sheet.isSlowed = true;

@@ -4,7 +4,10 @@ import { TEXT } from './text.ts';
 
 const volumeMounts = [{ name: 'shared', mountPath: '/shared' }];
 const script = (name: string, lines: string, more: object = {}): object => ({
-  ...{ name, image: 'busybox:1.37', command: ['sh', '-c', lines], volumeMounts },
+  name,
+  image: 'busybox:1.37',
+  command: ['sh', '-c', lines],
+  volumeMounts,
   ...more,
 });
 

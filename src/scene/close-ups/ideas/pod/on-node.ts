@@ -77,7 +77,9 @@ const runs = ({ state }: Sheet, address: string): boolean => state.component(add
 
 function addApiServer(sheet: Sheet, node: string, area: Rect): void {
   const { isReady } = nodeStatus(sheet.state, node);
-  const [{ y }, colour, size] = [centre(area), hueOf('apiserver'), sheet.by(28, BODY)];
+  const { y } = centre(area);
+  const colour = hueOf('apiserver');
+  const size = sheet.by(28, BODY);
   const status = `Node: ${isReady ? 'Ready' : 'NotReady'}`;
   sheet.add(
     'apiserver',
@@ -111,7 +113,8 @@ function addAgent(sheet: Sheet, agent: 'kubelet' | 'containerd', node: string, a
 /** Each arrow begins at the part that calls. */
 function addCalls(sheet: Sheet, node: string): void {
   const { apiserver, kubelet, containerd, pod } = sheet.by(WIDE, NARROW);
-  const [from, to] = [centre(kubelet), centre(containerd)];
+  const from = centre(kubelet);
+  const to = centre(containerd);
   const up = [point(from.x, kubelet.y), point(from.x, bottom(apiserver) + 3)];
   const over = sheet.by(
     [point(from.x, bottom(kubelet)), point(from.x, containerd.y - 6)],

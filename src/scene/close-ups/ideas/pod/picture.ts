@@ -237,7 +237,8 @@ function addFailure(sheet: Sheet, { container, doing: what, failure }: Member, a
     .split(/\s+/);
   const cause = `${words.length > MESSAGE_WORDS ? '…' : ''}${words.slice(-MESSAGE_WORDS).join(' ')}`;
   const heading = `${OF_POD.includes(what) ? 'Pod' : container.name}: ${reason}${exitCode === undefined ? '' : `, ${TEXT.exitCode(String(exitCode))}`}`;
-  const [{ x, y }, { width }] = [centre(area), inset(area, 12)];
+  const { x, y } = centre(area);
+  const { width } = inset(area, 12);
   const lines = cause.length < 22 && exitCode === undefined ? 1 : area.height > 100 ? 3 : 2;
   const style = { width, colour: BAD, isName: true };
   sheet.add(

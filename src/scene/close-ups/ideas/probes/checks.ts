@@ -92,7 +92,8 @@ function addArrow(sheet: Sheet, { card, tileSize, columnWidth }: Layout, past: P
   const type = types.find((one) => failuresOf(past, one) > 0) ?? types[0];
   if (type === undefined || past.details?.usage === undefined) return;
   const isAsking = sheet.state.now - (past.checks.at(-1)?.at ?? -Infinity) < ASKING_MS;
-  const [from, to] = [point(tile.x, card.y), shifted(tile, 0, tileSize / 2 + 38)];
+  const from = point(tile.x, card.y);
+  const to = shifted(tile, 0, tileSize / 2 + 38);
   const { httpGet } = probeOf(past.container, type) ?? {};
   const style = { width: 186, align: 'start', colour: SOFT, isName: true } as const;
   sheet.add(`asks/${keyIn(past.pod)}`, [
@@ -128,7 +129,8 @@ function addHearts(sheet: Sheet, id: string, past: Past, type: ProbeType, at: Po
     .flatMap((one, i): (ProbeCheck | 'restart')[] => (runs[i] === runs[i + 1] ? [one] : [one, 'restart']))
     .slice(-slots);
   const marks = Array.from({ length: slots }, (_, i) => {
-    const [one, place] = [shown[i], shifted(at, (i - (slots - 1) / 2) * pitch)];
+    const one = shown[i];
+    const place = shifted(at, (i - (slots - 1) / 2) * pitch);
     if (one === undefined) return disc(place, 4, { fill: OUTLINE });
     return one === 'restart' ? badge(place, GLYPHS.refreshCw, WARN, 15 * scale) : checkMark(place, one, scale);
   });
@@ -147,7 +149,8 @@ const checkMark = (at: Point, { type, hasPassed, isDecisive }: ProbeCheck, scale
 
 function verdictOf(past: Past, type: ProbeType): readonly [words: string, colour: Colour] {
   const { container, restarts, isReady } = past;
-  const [failures, limit] = [failuresOf(past, type), probeOf(container, type)?.failureThreshold ?? 3];
+  const failures = failuresOf(past, type);
+  const limit = probeOf(container, type)?.failureThreshold ?? 3;
   const wait = waitsOf(past).find(({ to }) => to === undefined);
   const isLast = PROBE_TYPES.findLast((one) => probeOf(container, one)) === type;
   if (wait && isLast) return [TEXT.waitsToRestart(wait.seconds), BAD];

@@ -3,7 +3,9 @@ import { apply, service, workload } from '../../../kit/sheet/examples.ts';
 import { TEXT } from './text.ts';
 
 const every = (periodSeconds: number, port: number, path: string, failureThreshold = 3): object => ({
-  ...{ httpGet: { path, port }, periodSeconds, failureThreshold },
+  httpGet: { path, port },
+  periodSeconds,
+  failureThreshold,
 });
 
 const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 6 } } as const;
@@ -25,7 +27,8 @@ export const EXAMPLES: readonly Example[] = [
     'broken',
     [
       workload('shop', {
-        ...{ image: 'nginx:1.27', replicas: 2 },
+        image: 'nginx:1.27',
+        replicas: 2,
         container: { readinessProbe: every(4, 80, '/'), livenessProbe: every(10, 80, '/') },
       }),
       service('shop', { type: 'NodePort', ports: [{ port: 80 }] }),

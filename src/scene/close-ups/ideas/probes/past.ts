@@ -40,9 +40,13 @@ export function pastOf(sheet: Sheet, pod: Pod, container: Container): Past {
   ];
   const status = statusOf(pod, container);
   return {
-    ...{ pod, container, details, runs: sheet.ask('containerRuns', name) ?? [] },
+    pod,
+    container,
+    details,
+    runs: sheet.ask('containerRuns', name) ?? [],
     checks: (details?.checks ?? []).toSorted((one, other) => one.at - other.at),
-    ...{ restarts: status?.restartCount ?? 0, isReady: status?.ready === true },
+    restarts: status?.restartCount ?? 0,
+    isReady: status?.ready === true,
   };
 }
 
@@ -79,7 +83,8 @@ export const isStarting = ({ pod, container }: Past): boolean =>
 /** The last run that has ended failed every check, and its liveness probe killed it as early as it could. */
 export function wasKilledStarting(past: Past): boolean {
   const last = past.runs.findLastIndex(({ end }) => end !== undefined);
-  const [run, checks] = [past.runs[last], checksOf(past, last)];
+  const run = past.runs[last];
+  const checks = checksOf(past, last);
   const kill = checks.find(({ type, isDecisive }) => isDecisive && type === 'liveness');
   if (run === undefined || kill === undefined || checks.some(({ hasPassed }) => hasPassed)) return false;
   const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = past.container.livenessProbe ?? {};

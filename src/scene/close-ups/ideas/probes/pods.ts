@@ -57,11 +57,14 @@ export function addMorePods(sheet: Sheet, { sign }: Layout, count: number): void
 
 export function addPipes(sheet: Sheet, layout: Layout, service: Service, pods: readonly Pod[]): void {
   const { sign, fork, tiles, tileSize } = layout;
-  const [key, { name }] = [keyIn(service), service.metadata];
+  const key = keyIn(service);
+  const { name } = service.metadata;
   const ready = endpointsOf(sheet.state, key).filter(({ isReady }) => isReady);
   const isRecent = ({ sentAt }: PastRequest): boolean => sheet.state.now - sentAt < FAILURE_MS;
   for (const [i, pod] of pods.entries()) {
-    const [own, at, { colour }] = [keyIn(pod), tiles[i] as Point, tileOf(sheet, pod)];
+    const own = keyIn(pod);
+    const at = tiles[i] as Point;
+    const { colour } = tileOf(sheet, pod);
     const wayTo = (end: Point): Point[] => [sign, ...(at.x === fork.x ? [] : [fork, point(at.x, fork.y)]), end];
     if (!ready.some((one) => one.pod === own)) {
       sheet.backdrop(`pipe/${own}`, thinLine(wayTo(at)));

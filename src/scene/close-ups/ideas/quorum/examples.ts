@@ -15,7 +15,9 @@ const FIVE = ['control-plane', 'control-plane2', 'control-plane3', 'control-plan
 );
 
 const example = (name: keyof typeof TEXT.examples, members: number, ...steps: Example['steps']): Example => ({
-  ...{ name, title: TEXT.examples[name], steps: [...SERVING, ...steps] },
+  name,
+  title: TEXT.examples[name],
+  steps: [...SERVING, ...steps],
   cluster: { workers: 1, controlPlanes: members },
 });
 

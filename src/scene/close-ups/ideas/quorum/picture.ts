@@ -92,7 +92,9 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
   const least = sheet.by(320, 216);
   const [start, end] = between(gap === 0 ? cut : clamp(cut, least, sheet.width - least));
   const height = sheet.by(104, 122);
-  const [x, width, y] = [(start + end) / 2, end - start - 12, low - height];
+  const x = (start + end) / 2;
+  const width = end - start - 12;
+  const y = low - height;
   const { voters, needed } = group;
   const pitch = Math.min(40, (width - 16) / voters);
   const placeOf = (i: number) => point(x + (i - (voters - 1) / 2) * pitch, y + 25);
@@ -132,7 +134,8 @@ function addCut(sheet: Sheet, group: Group, hasNote: boolean): void {
       : { ...point(left + (i + 1) * room, y), value: String(i + 1), label: TEXT.cutAt(i + 1, members.length - i - 1) },
   );
   const at = stops.find((one) => one.value === value) ?? point(sheet.width - 28, y);
-  const [from, to] = [top, low - sheet.by(110, 128)];
+  const from = top;
+  const to = low - sheet.by(110, 128);
   // The cut stays where it is until the reader lets go.
   if (value !== actual && value !== NO_CUT)
     sheet.lines('cut/planned', line([point(at.x, from), point(at.x, to)], { stroke: SOFT, isDashed: true }));

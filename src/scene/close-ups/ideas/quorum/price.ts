@@ -12,7 +12,9 @@ import { TEXT } from './text.ts';
 const PLACE = { namespace: 'default', name: 'orrery-price' };
 
 export const prices = (price: number): object => ({
-  ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: PLACE },
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: PLACE,
   data: { price: String(price) },
 });
 

@@ -84,11 +84,11 @@ export function addMember(
       role === 'candidate' && badge(shifted(at, radius * 0.7, -radius * 0.7), GLYPHS.question, WARN, 13),
     ],
     {
-      ...{ area: around(at, 2 * radius), label: sheet.canAct ? `${label}. ${hint}` : label, tooltip: label },
-      ...{
-        selects: { type: 'component', address },
-        action: acts.length > 0 ? doing(acts, 'stop') : undefined,
-      },
+      area: around(at, 2 * radius),
+      label: sheet.canAct ? `${label}. ${hint}` : label,
+      tooltip: label,
+      selects: { type: 'component', address },
+      action: acts.length > 0 ? doing(acts, 'stop') : undefined,
     },
   );
   if (room >= 130)

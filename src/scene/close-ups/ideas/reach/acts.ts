@@ -26,7 +26,9 @@ export function connect(sheet: Sheet, from: Party, to: Party, { open, closed }: 
 }
 
 export const policy = (name: string, spec: object, namespace = 'default'): object => ({
-  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: name.slice(0, 200), namespace } },
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'NetworkPolicy',
+  metadata: { name: name.slice(0, 200), namespace },
   spec,
 });
 

@@ -52,7 +52,8 @@ export function addKey(sheet: Sheet, used: readonly Look[], top: number): void {
   const entries = (Object.keys(LOOKS) as Look[])
     .filter((look) => used.includes(look))
     .map((look) => {
-      const [[fill, ink, sign], width] = [LOOKS[look], widestOf([TEXT.key[look]])];
+      const [fill, ink, sign] = LOOKS[look];
+      const width = widestOf([TEXT.key[look]]);
       const here = at.x + 24 + width > sheet.width ? point(22, at.y + 27) : at;
       at = shifted(here, width + 46);
       return [

@@ -5,7 +5,9 @@ import { TEXT } from './text.ts';
 
 /** Pods without a workload keep their names, so that they can be named as senders. */
 const pod = (name: string, namespace = 'default'): object => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels: { app: name } } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, namespace, labels: { app: name } },
   spec: { containers: [{ name, image: 'orrery/stock:1.0' }] },
 });
 
@@ -32,7 +34,9 @@ function example(
     ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'ops' } }]
     : [];
   return {
-    ...{ name, title: TEXT.examples[name], subject: 'Pod/default/db' },
+    name,
+    title: TEXT.examples[name],
+    subject: 'Pod/default/db',
     steps: [
       apply(...namespaces),
       { waitMs: 1_000 },
@@ -46,7 +50,8 @@ function example(
 
 const TIERS = ['stock', 'shop', 'client'];
 const MONITORS = ['monitor.ops', 'backup.ops', 'monitor'];
-const [MONITOR, OPS] = [{ podSelector: app('monitor') }, { namespaceSelector: inNamespace('ops') }];
+const MONITOR = { podSelector: app('monitor') };
+const OPS = { namespaceSelector: inNamespace('ops') };
 const TO_DB = { to: [{ podSelector: app('db') }] };
 
 export const EXAMPLES: readonly Example[] = [

@@ -26,7 +26,8 @@ interface FlowLayout {
 
 /** One app calls all the others, or all call it. Each flow has a row of its own, from left to right. */
 export function asFan(sheet: Sheet, hub: End, flows: readonly Flow[]): FlowLayout {
-  const [pitch, height] = [sheet.by(126, 158), sheet.by(106, 148)];
+  const pitch = sheet.by(126, 158);
+  const height = sheet.by(106, 148);
   const isOutgoing = flows[0]?.from === hub;
   const widthOf = (end: End): number => (end === hub ? sheet.by(190, 136) : sheet.by(290, 136));
   const middle = sheet.height / 2 - 10;
@@ -75,7 +76,8 @@ export function inLine(sheet: Sheet, ends: readonly End[], flows: readonly Flow[
   const wayOf = (flow: Flow): Point[] => {
     if (!arcs.includes(flow)) return [at(placeOf(flow.from) + long / 2), at(placeOf(flow.to) - long / 2)];
     const height = thick / 2 + step * (arcs.indexOf(flow) + 1);
-    const [start, end] = [slotOf(flow, flow.from), slotOf(flow, flow.to)];
+    const start = slotOf(flow, flow.from);
+    const end = slotOf(flow, flow.to);
     return [at(start, thick / 2), at(start, height), at(end, height), at(end, thick / 2)];
   };
   return {

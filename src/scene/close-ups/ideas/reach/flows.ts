@@ -92,7 +92,8 @@ export function drawFlows(sheet: Sheet, all: readonly Flow[]): void {
 }
 
 function addEnd(sheet: Sheet, end: End, area: Rect, hasNamespace: boolean): void {
-  const [at, { width, height }] = [centre(area), area];
+  const at = centre(area);
+  const { width, height } = area;
   const isUpright = width < 200;
   const size = Math.min(isUpright && hasNamespace ? 48 : 64, height - 22);
   const [face, name] = isUpright

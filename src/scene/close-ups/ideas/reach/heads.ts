@@ -4,7 +4,8 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { text, widestOf } from '../../../kit/sheet/type.ts';
 
 const SLANT = 36;
-const [ACROSS, UP] = [Math.cos((SLANT * Math.PI) / 180), Math.sin((SLANT * Math.PI) / 180)];
+const ACROSS = Math.cos((SLANT * Math.PI) / 180);
+const UP = Math.sin((SLANT * Math.PI) / 180);
 export const LEVEL_HEADS = { top: 66, overhang: 8 };
 
 const longestOn = (sheet: Sheet): number => (sheet.isStill ? 640 : sheet.by(300, 150));

@@ -100,7 +100,8 @@ export interface Pair {
 }
 
 export function pairOf(reach: Reach | undefined, from: End, to: End): Pair | undefined {
-  const [passage, names] = [reach?.[from.key]?.[to.key], reach?.[from.key]?.[DNS]];
+  const passage = reach?.[from.key]?.[to.key];
+  const names = reach?.[from.key]?.[DNS];
   if (passage === undefined) return undefined;
   const { egress, ingress, open, closed } = passage;
   const isAway = to.namespace && from.namespace && to.namespace !== from.namespace;

@@ -15,7 +15,8 @@ import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { text } from '../../../kit/sheet/type.ts';
 import { TEXT } from './text.ts';
 
-const [HEAD, LINE] = [31, 24];
+const HEAD = 31;
+const LINE = 24;
 
 const wordsOf = (selector: LabelSelector): string =>
   selectorText(selectorOf(selector))
@@ -27,7 +28,8 @@ function conditionsOf(
   { ports }: PolicyRule,
   hasStrangers: boolean,
 ): string[] {
-  const [pods, namespaces] = [podSelector && wordsOf(podSelector), namespaceSelector && wordsOf(namespaceSelector)];
+  const pods = podSelector && wordsOf(podSelector);
+  const namespaces = namespaceSelector && wordsOf(namespaceSelector);
   const who = [ipBlock?.cidr, pods, namespaces && TEXT.namespace(namespaces)].filter(Boolean) as string[];
   if (hasStrangers && pods && namespaceSelector === undefined) who.push(TEXT.here);
   const everybody = namespaceSelector ? TEXT.anyNamespace : podSelector ? TEXT.ownPods : TEXT.anybody;
@@ -72,7 +74,8 @@ export function addRuleList(sheet: Sheet, area: Rect, policies: readonly Network
     const lines =
       all.length === 0 ? [TEXT.nobody] : all.length > room ? [...all.slice(0, room - 1), `${all[room - 1]} …`] : all;
     const card = rect(area.x, y, area.width, HEAD + lines.length * LINE);
-    const [key, { name }] = [keyIn(policy), policy.metadata];
+    const key = keyIn(policy);
+    const { name } = policy.metadata;
     const style = { width: card.width - 20, align: 'start', isName: true } as const;
     const paint = all.length === 0 ? { fill: TRAY, stroke: INK } : { fill: GOOD_SURFACE, stroke: GOOD };
     sheet.add(
@@ -90,7 +93,11 @@ export function addRuleList(sheet: Sheet, area: Rect, policies: readonly Network
     const label = TEXT.remove(name);
     if (sheet.canAct)
       sheet.add(`remove/${name}`, glyph(corner, GLYPHS.trash, 22, INK), {
-        ...{ layer: 'control', area: around(corner, 36), label, tooltip: label, action: doing(remove(key)) },
+        layer: 'control',
+        area: around(corner, 36),
+        label,
+        tooltip: label,
+        action: doing(remove(key)),
       });
     y = bottom(card) + 6;
   }

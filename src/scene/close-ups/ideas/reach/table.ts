@@ -34,7 +34,8 @@ import {
 } from './parties.ts';
 import { TEXT } from './text.ts';
 
-const [LEAST_CELL, WIDEST_CELL] = [36, 150];
+const LEAST_CELL = 36;
+const WIDEST_CELL = 150;
 /** If more Jobs have the same row, they share one. */
 const MOST_ALIKE = 3;
 
@@ -68,16 +69,15 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
   const names = senders.map(nameOf);
   const prefix = sharedPrefixOf(names);
   const headOf = (to: End): string => shortNameOf(nameOf(to), prefix, names);
-  const [usual, foot] = [
-    sheet.by(280, 186),
-    sheet.isStill && !sheet.choice('cell') ? sheet.by(62, 116) : sheet.by(116, 202),
-  ];
+  const usual = sheet.by(280, 186);
+  const foot = sheet.isStill && !sheet.choice('cell') ? sheet.by(62, 116) : sheet.by(116, 202);
   const wanted = Math.max(usual, widestOf(callers.map(labelOf)) + 76);
   const level = widestOf(receivers.map(headOf)) + 10;
   const isSlanted = level > Math.min(WIDEST_CELL, (sheet.width - wanted - 8) / receivers.length);
   const { top, overhang } = isSlanted ? roomForSlanted(sheet, receivers.map(headOf), LEAST_CELL) : LEVEL_HEADS;
   const cells = LEAST_CELL * receivers.length + overhang + 1;
-  const [before, tall] = [sheet.width, top + 1 + LEAST_CELL * callers.length + foot];
+  const before = sheet.width;
+  const tall = top + 1 + LEAST_CELL * callers.length + foot;
   sheet.grow(Math.max(wanted + cells, sheet.by(1.5 * tall, 0)), tall);
   // Beads that are still on their way must not show through the table.
   sheet.add('ground', box(rect(0, 0, sheet.width, sheet.height), { fill: CANVAS }));
@@ -89,7 +89,8 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
       ? roomForSlanted(sheet, receivers.map(headOf), 0).overhang - LEAST_CELL / 2
       : overhang;
   const area = rect(left, top, sheet.width - left - margin, sheet.height - top - foot);
-  const [mostRows, mostColumns] = [Math.floor(area.height / LEAST_CELL), Math.floor(area.width / LEAST_CELL)];
+  const mostRows = Math.floor(area.height / LEAST_CELL);
+  const mostColumns = Math.floor(area.width / LEAST_CELL);
   const across = Math.ceil(receivers.length / mostColumns);
   const pages = Math.max(1, Math.ceil(callers.length / mostRows) * across);
   const page = Number(sheet.choice('page') ?? 0) % pages;
@@ -100,10 +101,8 @@ export function drawTable(sheet: Sheet, target: Party, parties: readonly Party[]
     outsiders,
     to: [...new Set([...columns.map(({ key }) => key), DNS])],
   });
-  const [width, height] = [
-    Math.min(WIDEST_CELL, area.width / columns.length),
-    Math.min(88, area.height / Math.max(1, rows.length)),
-  ];
+  const width = Math.min(WIDEST_CELL, area.width / columns.length);
+  const height = Math.min(88, area.height / Math.max(1, rows.length));
   if (!sheet.isNarrow && !sheet.focus.guided)
     sheet.add(
       'question',

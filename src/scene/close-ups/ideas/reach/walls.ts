@@ -97,7 +97,8 @@ function addTarget(
       text(sheet.by(point(800, 280), centre(rules)), TEXT.open, { width: 250, lines: 3, size: BODY, isBold: true }),
     );
     const area = button(sheet, 'wall', place, TEXT.addWall, doing(buildWall(target), 'wall'), {
-      ...{ width: sheet.by(280, 230), isPrimary: isAllOpen },
+      width: sheet.by(280, 230),
+      isPrimary: isAllOpen,
     });
     if (isAllOpen) note(sheet, 'wall', point(centre(area).x, area.y - 2), TEXT.tryWall, { side: 'above', width: 280 });
     return false;
@@ -137,10 +138,8 @@ function addCaller(sheet: Sheet, call: Call): void {
   );
   if (wallOf(sheet, caller, 'Egress').length > 0)
     sheet.backdrop(`wall/${caller.key}`, box(around(at, 88), { radius: 26, ...WALL, strokeWidth: 6 }));
-  const [name, home] = [
-    sheet.by(shifted(at, 0, 60), shifted(at, 0, -84)),
-    sheet.by(shifted(at, 0, 83), shifted(at, 0, -61)),
-  ];
+  const name = sheet.by(shifted(at, 0, 60), shifted(at, 0, -84));
+  const home = sheet.by(shifted(at, 0, 83), shifted(at, 0, -61));
   const isAway = caller.namespace !== target.namespace;
   sheet.add(`name/${caller.key}`, [
     named(isAway ? name : sheet.by(name, home), 'Pod', caller.name, {
@@ -163,10 +162,8 @@ function addCaller(sheet: Sheet, call: Call): void {
 function addWay(sheet: Sheet, { caller, target, at, places, hasWall, hasNote }: Call, pair: Pair): void {
   const { verdict } = pair;
   const { wall, target: end } = places;
-  const [exit, gate] = [
-    sheet.by(shifted(at, 46), shifted(at, 0, 46)),
-    sheet.by(point(wall.x, at.y), point(at.x, wall.y)),
-  ];
+  const exit = sheet.by(shifted(at, 46), shifted(at, 0, 46));
+  const gate = sheet.by(point(wall.x, at.y), point(at.x, wall.y));
   const inside = sheet.by([point(644, at.y), point(644, end.y)], [point(at.x, 352), point(end.x, 352)]);
   const stop = verdict === 'in' ? gate : isBlocked(pair) ? exit : undefined;
   const way = stop === undefined ? [at, ...inside, end] : [at, stop];

@@ -41,10 +41,15 @@ export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
       heading === TEXT.deploymentWants ? { ...style, size: BODY } : style,
     ),
     text(sheet.by(point(116, 180), point(174, 44)), `${desired ?? '?'}`, {
-      ...{ width: sheet.by(216, 84), size: sheet.by(112, 64), isBold: true, colour: INK },
+      width: sheet.by(216, 84),
+      size: sheet.by(112, 64),
+      isBold: true,
+      colour: INK,
     }),
     text(sheet.by(point(116, 250), point(220, 44)), TEXT.units[unit](desired ?? 0), {
-      ...{ ...style, width: sheet.by(216, isScaled ? 120 : 250), align: sheet.by('middle', 'start') },
+      ...style,
+      width: sheet.by(216, isScaled ? 120 : 250),
+      align: sheet.by('middle', 'start'),
     }),
   ]);
   if (!isScaled || desired === undefined) return;
@@ -92,7 +97,11 @@ export function addController(sheet: Sheet, loop: Loop): void {
       sheet.focus.figure ? glyph(face, GLYPHS.refreshCw, 32, ink) : robot(shifted(face, 4), 56, CONTROLLER, mode),
       [job, name].map((one, i) =>
         text(point(words.x + 8, words.y + words.height / 2 + (i === 0 ? -14 : 15)), one, {
-          ...{ width: words.width - 10, align: 'start', isName: i === 1, isBold: i === 0, size: i === 0 ? 23 : 19 },
+          width: words.width - 10,
+          align: 'start',
+          isName: i === 1,
+          isBold: i === 0,
+          size: i === 0 ? 23 : 19,
           colour: mode === 'idle' ? (i === 0 ? INK : SOFT) : ink,
         }),
       ),

@@ -7,7 +7,9 @@ import { OPERATOR, TEXT } from './text.ts';
 const SHOP = apply(workload('shop', { replicas: 3, container: readyAfter(3) }), service('shop'));
 const SETTLED = { waitMs: 30_000 };
 const BARE = {
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shop' } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'shop' },
   spec: { containers: [{ name: 'shop', image: 'orrery/shop:1.0' }] },
 };
 const WEBSITE = 'apiVersion: example.com/v1\nkind: Website\nmetadata: { name: blog }\nspec: { replicas: 2 }\n';
@@ -16,7 +18,8 @@ export const EXAMPLES: readonly Example[] = [
   { name: 'deployment', title: TEXT.examples.deployment, steps: [SHOP, SETTLED] },
   { name: 'bare', title: TEXT.examples.bare, steps: [apply(BARE), SETTLED] },
   {
-    ...{ name: 'down', title: TEXT.examples.down },
+    name: 'down',
+    title: TEXT.examples.down,
     steps: [
       ...[SHOP, SETTLED],
       {
@@ -28,7 +31,8 @@ export const EXAMPLES: readonly Example[] = [
   },
   { name: 'service', title: TEXT.examples.service, steps: [SHOP, SETTLED], subject: 'Service/default/shop' },
   {
-    ...{ name: 'operator', title: OPERATOR.example },
+    name: 'operator',
+    title: OPERATOR.example,
     steps: [{ act: 'apply', text: operator }, { waitMs: 10_000 }, { act: 'apply', text: WEBSITE }, SETTLED],
   },
 ];

@@ -101,7 +101,9 @@ export function loopOf(sheet: Sheet, object: KubernetesObject): Loop {
   const related = objectsOf(sheet.state, own?.related ?? []);
   const things = related.some(({ kind }) => kind === 'Pod') ? related.filter(({ kind }) => kind === 'Pod') : related;
   return {
-    ...{ ...common, comparison: own?.comparison, things },
+    ...common,
+    comparison: own?.comparison,
+    things,
     controller: CONTROLLERS[object.kind] ?? object.kind,
     thingCount: (own?.relatedCount ?? 0) - (related.length - things.length),
   };
@@ -136,7 +138,11 @@ function replicaLoop(sheet: Sheet, app: App, lives: readonly PodLife[]): Omit<Lo
     isNews(sheet, restart?.at, TOLD_MS) && (restart?.at ?? 0) > (last?.at ?? 0) ? restart?.key : undefined;
   const awaited = isUpdating ? [] : things.filter((pod) => isJustCreated(sheet, pod, lives)).map(keyIn);
   return {
-    ...{ things, thingCount: things.length, isUpdating, restarted, awaited },
+    things,
+    thingCount: things.length,
+    isUpdating,
+    restarted,
+    awaited,
     hasJustCrashed: isJustNow(sheet, restart?.at),
     controller: CONTROLLERS[app.object.kind] ?? app.object.kind,
     comparison: { of: 'pods', desired, actual: things.length },

@@ -105,7 +105,8 @@ export function addChildren(sheet: Sheet, parent: string, children: readonly Chi
     }
     return;
   }
-  const [pitch, size] = [room.width / Math.max(sheet.by(3, 2), all.length), sheet.by(100, 72)];
+  const pitch = room.width / Math.max(sheet.by(3, 2), all.length);
+  const size = sheet.by(100, 72);
   const bins = all.flatMap((child, i) => {
     const at = point(centre(room).x + (i - (all.length - 1) / 2) * pitch, room.y + size / 2);
     addTile(sheet, { child, at, size });
@@ -157,7 +158,8 @@ const MOST_NAMED = 3;
 
 /** Beside each tile stands the end of its name, which is what tells it from the others, and how it is doing. */
 function namedRow(sheet: Sheet, room: Rect, members: readonly Child[]): PlacedChild[] {
-  const [pitch, size] = [room.width / members.length, Math.min(room.height, members.length < MOST_NAMED ? 56 : 40)];
+  const pitch = room.width / members.length;
+  const size = Math.min(room.height, members.length < MOST_NAMED ? 56 : 40);
   return members.map((child, i) => {
     const at = point(room.x + i * pitch + size / 2, centre(room).y);
     const { name } = splitKey(child.key);
@@ -173,7 +175,8 @@ function namedRow(sheet: Sheet, room: Rect, members: readonly Child[]): PlacedCh
 function rowsByKind(sheet: Sheet, room: Rect, all: readonly Child[]): PlacedChild[] {
   const kinds = [...new Set(all.map(({ key }) => splitKey(key).kind))];
   const count = Math.min(kinds.length, Math.floor(room.height / 52));
-  const [height, indent] = [room.height / count, 170];
+  const height = room.height / count;
+  const indent = 170;
   return kinds.slice(0, count).flatMap((kind, i) => {
     const own = i < count - 1 ? [kind] : kinds.slice(i);
     const members = all.filter(({ key }) => own.includes(splitKey(key).kind));

@@ -49,7 +49,12 @@ export function operatorLoops(sheet: Sheet, object: KubernetesObject): OperatorL
     const loop = sheet.questions.ask({ ask: 'controller', address, name, about: [key] });
     const { comparison, operator } = (loop?.subject === key && loop) || {};
     return {
-      ...{ name, childKinds, pod: `Pod/${namespace}/${pod}`, desired: comparison?.desired, missing: [], ...operator },
+      name,
+      childKinds,
+      pod: `Pod/${namespace}/${pod}`,
+      desired: comparison?.desired,
+      missing: [],
+      ...operator,
       problem: operator?.problem ?? problems.find(({ parent }) => parent === undefined),
     };
   });

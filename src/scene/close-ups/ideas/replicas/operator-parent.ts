@@ -101,7 +101,8 @@ function sideBySide(wanted: readonly string[], reported: readonly string[] | und
 
 export function addParent(sheet: Sheet, object: KubernetesObject): void {
   const { kind, metadata, spec, status } = object as KubernetesObject & { spec?: object; status?: object };
-  const [area, key] = [parentArea(sheet), keyIn(object)];
+  const area = parentArea(sheet);
+  const key = keyIn(object);
   const isEnding = metadata.deletionTimestamp !== undefined;
   const colour = isEnding ? WARN : CONTROLLER;
   const reported = fieldsOf(status);
@@ -113,11 +114,14 @@ export function addParent(sheet: Sheet, object: KubernetesObject): void {
       sheet.by(stacked, sideBySide)(fieldsOf(spec), isEnding ? undefined : reported.length > 0 ? reported : ['–']),
       isEnding &&
         pill(sheet.by(point(156, 270), point(240, 144)), TEXT.held, {
-          ...{ tone: 'warn', width: sheet.by(276, 450), lines: sheet.by(3, 1) },
+          tone: 'warn',
+          width: sheet.by(276, 450),
+          lines: sheet.by(3, 1),
         }),
     ],
     {
-      ...{ label: `${kind} ${metadata.name}`, selects: { type: 'object', key } },
+      label: `${kind} ${metadata.name}`,
+      selects: { type: 'object', key },
       tooltip: reported.join('\n').slice(0, 4 * MOST_CHARACTERS) || undefined,
     },
   );

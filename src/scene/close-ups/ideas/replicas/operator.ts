@@ -129,7 +129,10 @@ function addOperators(
     sheet.add(
       'does',
       text(sheet.by(point(792, 386), point(268, 362)), does, {
-        ...{ ...style, width: sheet.by(162, 204), lines: 3, colour: isIdle ? GOOD : CONTROLLER },
+        ...style,
+        width: sheet.by(162, 204),
+        lines: 3,
+        colour: isIdle ? GOOD : CONTROLLER,
       }),
     );
 }

@@ -37,7 +37,8 @@ function draw(sheet: Sheet): void {
   const owner = object.kind === 'Deployment' ? TEXT.ofDeployment : object.kind;
   const [kind, name] = loop.app ? [owner, object.metadata.name] : [TEXT.actual, TEXT.units[of](actual)];
   sheet.backdrop(`group/${key}`, grouping(groupOf(sheet), kind, name), {
-    ...{ label: `${object.kind} ${object.metadata.name}`, selects: { type: 'object', key } },
+    label: `${object.kind} ${object.metadata.name}`,
+    selects: { type: 'object', key },
   });
   if (!sheet.isNarrow && loop.app) addQuestion(sheet, TEXT.question, 390);
   const target = addThings(sheet, loop);
@@ -60,7 +61,8 @@ function draw(sheet: Sheet): void {
       sheet.by(target.x > clearOfTitle ? target : point(640, 60), point(Math.max(240, target.x), 530)),
       TEXT.tryDelete,
       {
-        ...{ side: sheet.by('above', 'below'), width: 330 },
+        side: sheet.by('above', 'below'),
+        width: 330,
       },
     );
   const running = (loop.things as Pod[]).find((one) => one.kind === 'Pod' && podState(one).look === 'running');
@@ -69,7 +71,10 @@ function draw(sheet: Sheet): void {
     sheet.add(
       'restart',
       pill(sheet.by(point(954, 24), point(476, 618)), TEXT.byKubelet, {
-        ...{ tone: 'warn', width: sheet.by(540, 330), lines: sheet.by(1, 3), align: 'end' },
+        tone: 'warn',
+        width: sheet.by(540, 330),
+        lines: sheet.by(1, 3),
+        align: 'end',
       }),
       { layer: 'control' },
     );

@@ -126,7 +126,10 @@ export function addGone(
       align: sheet.by('middle', 'start'),
     }),
     text(sheet.by(shifted(at, 0, 68), point(8, 646)), podName(sheet, gone.key, 130), {
-      ...{ width: 130, colour: SOFT, isName: true, align: sheet.by('middle', 'start') },
+      width: 130,
+      colour: SOFT,
+      isName: true,
+      align: sheet.by('middle', 'start'),
     }),
   ]);
 }

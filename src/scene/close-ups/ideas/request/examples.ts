@@ -5,7 +5,8 @@ import { TEXT } from './text.ts';
 const NEVER_READY = { readinessProbe: { httpGet: { path: '/', port: 9090 } } };
 
 const example = (name: keyof typeof TEXT.examples, url: string, targetPort = 8080, container = {}): Example => ({
-  ...{ name, title: TEXT.examples[name] },
+  name,
+  title: TEXT.examples[name],
   steps: [
     apply(
       workload('shop', { replicas: 2, container }),

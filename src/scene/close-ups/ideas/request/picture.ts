@@ -85,7 +85,9 @@ function draw(sheet: Sheet): void {
 const deadEnd = (sheet: Sheet, { service }: Trip): Point => layoutOf(sheet)[service ? 'gate' : 'targetPort'];
 
 function beadWay(sheet: Sheet, trip: Trip, request: PastRequest, doors: ReadonlyMap<string, Door>): Point[] {
-  const [stage, door, { sender, fork }] = [stageOf(sheet, request), doors.get(podOf(request) ?? ''), layoutOf(sheet)];
+  const stage = stageOf(sheet, request);
+  const door = doors.get(podOf(request) ?? '');
+  const { sender, fork } = layoutOf(sheet);
   if (stage === 'name') return [sender, dnsEnd(sheet)];
   if (stage === 'before' || stage === 'port') return wayIn(sheet, deadEnd(sheet, trip));
   if (door && trip.service === undefined) return wayStraight(sheet, door.at);
@@ -103,7 +105,8 @@ function addDns(sheet: Sheet, { host, lookUp, failure }: PastRequest, isUnknown:
   const isLarge = hidesPorts(sheet) && !sheet.isNarrow;
   const dns = isLarge ? { ...usual, width: 460, height: 86 } : usual;
   const [size, offset] = isLarge ? [30, 19] : [BODY, 16];
-  const [at, width] = [centre(dns), dns.width - 16];
+  const at = centre(dns);
+  const width = dns.width - 16;
   const heading = !isUnknown
     ? TEXT[sheet.focus.guided?.isPresented ? 'coreDns' : 'dns']
     : failure?.because === 'no-name' && !lookUp?.rcode

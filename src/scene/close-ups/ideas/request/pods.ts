@@ -34,7 +34,10 @@ export function addPods(sheet: Sheet, trip: Trip): Map<string, Door> {
     sheet.add('no-pods', [
       tileBody(at, size, 'pending', OUTLINE),
       text(shifted(at, 0, size / 2 + 22), TEXT.noPods, {
-        ...{ width: sheet.by(170, 350), lines: sheet.by(4, 1), grows: 'down', colour: SOFT },
+        width: sheet.by(170, 350),
+        lines: sheet.by(4, 1),
+        grows: 'down',
+        colour: SOFT,
       }),
     ]);
   }

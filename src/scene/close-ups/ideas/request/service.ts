@@ -27,7 +27,8 @@ export function addAbsentService(sheet: Sheet): void {
 }
 
 export function addService(sheet: Sheet, service: Service, port: ServicePort | undefined): void {
-  const [key, places] = [keyIn(service), layoutOf(sheet)];
+  const key = keyIn(service);
+  const places = layoutOf(sheet);
   const area = places.service;
   const caption = (at: Point, meaning: string, term: string) =>
     captioned(shifted(at, 0, -56), meaning, term, { width: 160 });

@@ -88,7 +88,13 @@ export function tripOf(sheet: Sheet): Trip | undefined {
     service?.spec?.selector !== undefined &&
     (isRedirected || !endpointsOf(sheet.state, keyIn(service)).some(({ isReady }) => isReady));
   return {
-    ...{ ...traffic, last, stage, service, port, isRedirected, app },
+    ...traffic,
+    last,
+    stage,
+    service,
+    port,
+    isRedirected,
+    app,
     sender: last?.sender ?? callerFor(sheet, key ?? app?.key ?? '') ?? 'outside',
     isOutdated: stage === 'app' && (isGone || hasChanged),
     ...(key === undefined ? podsOf(app, reached) : podsBehind(sheet, key, MOST_PODS, reached)),

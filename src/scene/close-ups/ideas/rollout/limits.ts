@@ -47,14 +47,12 @@ export function addDeployment(sheet: Sheet, deployment: Deployment, now: Rollout
         kindColour: CONTROLLER,
       }),
       text(sheet.by(shifted(top, 216), shifted(top, 0, 40)), words, {
-        ...{
-          width: sheet.by(704, 444),
-          lines: sheet.by(1, 2),
-          size: sheet.by(23, 19),
-          isBold: true,
-          colour,
-          align: 'start',
-        },
+        width: sheet.by(704, 444),
+        lines: sheet.by(1, 2),
+        size: sheet.by(23, 19),
+        isBold: true,
+        colour,
+        align: 'start',
       }),
     ],
     {
@@ -87,8 +85,10 @@ function addLimit(
   i: 0 | 1,
   area: Rect,
 ): void {
-  const [limit, other] = [LIMITS[i], LIMITS[i === 0 ? 1 : 0]];
-  const [sign, value] = [i === 0 ? 1 : -1, now[limit]];
+  const limit = LIMITS[i];
+  const other = LIMITS[i === 0 ? 1 : 0];
+  const sign = i === 0 ? 1 : -1;
+  const value = now[limit];
   const bound = now.replicas + sign * value;
   const count = i === 0 ? total(now) : now.pods.reduce((sum, { ready }) => sum + ready, 0);
   const isBlocking = phase !== 'done' && sign * count >= sign * bound;
@@ -118,7 +118,8 @@ function addLimit(
     const change = patch(keyIn(deployment), { spec: { strategy: { rollingUpdate: changes } } });
     const at = point(right(area) - 64 + by * 29, y);
     button(sheet, `${limit}/${wanted > value ? 'more' : 'less'}`, at, '', doing([change, ...next], 'again'), {
-      ...{ glyph: by > 0 ? GLYPHS.plus : GLYPHS.minus, label: `${limit}: ${wanted}` },
+      glyph: by > 0 ? GLYPHS.plus : GLYPHS.minus,
+      label: `${limit}: ${wanted}`,
     });
   }
 }

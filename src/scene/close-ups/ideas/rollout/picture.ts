@@ -71,7 +71,8 @@ const updateOf = (app: App): Act =>
 
 function addControls(sheet: Sheet, app: App, phase: Phase, { versions }: Rollout): void {
   if (!sheet.canAct) return;
-  const [own, y] = [shopTag(app), 78];
+  const own = shopTag(app);
+  const y = 78;
   const isStuck = phase === 'stuck' || phase === 'overdue';
   let end: number;
   if (own === undefined) {
@@ -86,7 +87,9 @@ function addControls(sheet: Sheet, app: App, phase: Phase, { versions }: Rollout
         text(point(8, y), TEXT.version, { width: 106, size: BODY, isBold: true, align: 'start' }),
       );
     const all = ['1.0', '1.1', BROKEN].map((tag) => ({
-      ...{ id: tag, caption: tag === BROKEN ? TEXT.broken(tag) : ` ${tag} `, isChosen: tag === own },
+      id: tag,
+      caption: tag === BROKEN ? TEXT.broken(tag) : ` ${tag} `,
+      isChosen: tag === own,
       action: doing(
         setImage(tag, app.key, containerOf(app)?.name),
         tag === BROKEN ? 'break' : phase === 'done' ? 'again' : 'update',

@@ -40,7 +40,8 @@ function entriesOf(sheet: Sheet, app: App, { versions, steps }: Rollout): Entry[
   const since = steps.length > 1 ? (steps[0]?.at ?? 0) : Infinity;
   const births = new Map(lives.map(({ key, createdAt = 0 }) => [key, createdAt]));
   const living = app.pods.filter(isActive).map((pod): Entry => {
-    const [key, { look, restarts }] = [keyIn(pod), podState(pod)];
+    const key = keyIn(pod);
+    const { look, restarts } = podState(pod);
     const state = look === 'running' ? 'ready' : look === 'crash-loop' || restarts > 0 ? 'failing' : 'starting';
     const createdAt = births.get(key) ?? (pod.status?.phase === 'Pending' ? Number.MAX_SAFE_INTEGER : 0);
     return { key, pod, state, createdAt, version: versionOf(controllerOf(pod)?.name) };
@@ -73,7 +74,9 @@ export function addRows(sheet: Sheet, app: App, rollout: Rollout, tiles: readonl
   ];
   const most = sheet.by(6, 5);
   const columns = Math.max(4, Math.min(most, Math.max(replicas, ...rows.map(({ length }) => length))));
-  const [left, y, size] = [sheet.by(286, 70), pipeY(sheet), sheet.by(80, 58)];
+  const left = sheet.by(286, 70);
+  const y = pipeY(sheet);
+  const size = sheet.by(80, 58);
   const pitch = (sheet.width - 6 - left) / columns;
   const places = new Map<string, Point>();
   for (const [row, all] of rows.entries()) {

@@ -8,7 +8,9 @@ import { box, type Drawing, shifted } from '../../../kit/sheet/marks.ts';
 import { BODY, text, typeSize } from '../../../kit/sheet/type.ts';
 import { TEXT } from './text.ts';
 
-const [INDENT, PITCH, GAP] = [60, 36, 5];
+const INDENT = 60;
+const PITCH = 36;
+const GAP = 5;
 
 const prefixOf = ({ match: { path } }: RouteRule): string | undefined =>
   path === undefined ? '/' : path.type === 'PathPrefix' ? path.value.replace(/(.)\/$/, '$1') : undefined;
@@ -40,7 +42,8 @@ export function comparison(
   const type = { size: typeSize(BODY), isMono: true, isBold: true };
   const url = last.host + (last.path || '/');
   if ([url, written].some((one) => textWidth(one, type) > width - INDENT - 2 * GAP)) return undefined;
-  const [matches, near] = [rule.verdict === 'wins' || rule.verdict === 'matches', nearMissOf(rule, last)];
+  const matches = rule.verdict === 'wins' || rule.verdict === 'matches';
+  const near = nearMissOf(rule, last);
   const end = last.host.length + prefix.length;
   const start = near ? end - near[1].length : 0;
   const stop = near ? start + near[0].length : matches ? end : 0;

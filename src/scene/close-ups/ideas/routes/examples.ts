@@ -19,7 +19,9 @@ const path = (prefix: string, name: string): object => ({
 });
 const rule = (host: string, ...paths: readonly object[]): object => ({ host, http: { paths } });
 const ingress = (rules: readonly object[], more: object = {}): object => ({
-  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: 'shop' } },
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'Ingress',
+  metadata: { name: 'shop' },
   spec: { ingressClassName: 'nginx', rules, ...more },
 });
 const BY_PATH = [rule(HOST, path('/', 'shop'), path('/api', 'stock'))];
@@ -28,19 +30,27 @@ const BY_PATH = [rule(HOST, path('/', 'shop'), path('/api', 'stock'))];
 const pem = (kind: string, content: string): string =>
   `-----BEGIN ${kind}-----\n${btoa(`0${content}`)}\n-----END ${kind}-----\n`;
 const CERTIFICATE = {
-  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'shop-tls' }, type: 'kubernetes.io/tls' },
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'shop-tls' },
+  type: 'kubernetes.io/tls',
   stringData: { 'tls.crt': pem('CERTIFICATE', `CN=${HOST}`), 'tls.key': pem('PRIVATE KEY', 'none') },
 };
 
 const GATEWAY = [
   {
-    ...{ apiVersion: 'gateway.networking.k8s.io/v1', kind: 'Gateway', metadata: { name: 'web' } },
+    apiVersion: 'gateway.networking.k8s.io/v1',
+    kind: 'Gateway',
+    metadata: { name: 'web' },
     spec: { gatewayClassName: 'orrery', listeners: [{ name: 'http', protocol: 'HTTP', port: 80 }] },
   },
   {
-    ...{ apiVersion: 'gateway.networking.k8s.io/v1', kind: 'HTTPRoute', metadata: { name: 'shop' } },
+    apiVersion: 'gateway.networking.k8s.io/v1',
+    kind: 'HTTPRoute',
+    metadata: { name: 'shop' },
     spec: {
-      ...{ parentRefs: [{ name: 'web' }], hostnames: [HOST] },
+      parentRefs: [{ name: 'web' }],
+      hostnames: [HOST],
       rules: [
         {
           backendRefs: [
@@ -61,7 +71,8 @@ const asking = (to: string, perSecond = 1.5): Example['steps'] => [
 ];
 
 const example = (name: keyof typeof TEXT.examples, asked: string, ...objects: readonly object[]): Example => ({
-  ...{ name, title: TEXT.examples[name] },
+  name,
+  title: TEXT.examples[name],
   steps: [apply(...objects), ...asking(`http://kind-control-plane${asked}`)],
 });
 
@@ -86,7 +97,8 @@ export const EXAMPLES: readonly Example[] = [
     ingress(BY_PATH, { tls: [{ hosts: [HOST], secretName: 'shop-tls' }] }),
   ),
   {
-    ...{ name: 'gateway', title: TEXT.examples.gateway },
+    name: 'gateway',
+    title: TEXT.examples.gateway,
     steps: [
       apply(...gatewayApi(), ...SHOP, workload('canary', { image: 'orrery/shop:1.1' }), service('canary')),
       ...[UNTIL_READY, apply(...GATEWAY)],

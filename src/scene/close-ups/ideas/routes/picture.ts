@@ -160,7 +160,9 @@ function addPaths(sheet: Sheet, site: Site, origin: string): boolean {
     .sort((one, other) => other.length - one.length);
   if (prefix === '/' || prefix.length > 6 || sheet.isNarrow || !sheet.canAct) return false;
   const choices = [`${prefix}/items`, '/cart', `${prefix}ary`].map((path) => ({
-    ...{ id: path, caption: path, isChosen: path === site.last?.path },
+    id: path,
+    caption: path,
+    isChosen: path === site.last?.path,
     action: doing(asking(sheet, site, origin + path), 'url'),
   }));
   segments(sheet, 'path', rect(556, 44, 396, 48), choices);

@@ -30,7 +30,8 @@ export interface Site extends Traffic {
 const isIngress = (object: KubernetesObject | undefined): object is Ingress => object?.kind === 'Ingress';
 
 function writtenRules(object: Ingress | HTTPRoute): RouteRule[] {
-  const [source, { namespace }] = [keyIn(object), object.metadata];
+  const source = keyIn(object);
+  const { namespace } = object.metadata;
   if (!isIngress(object))
     return (object.spec.rules ?? []).flatMap(({ matches = [{}], backendRefs = [] }) => {
       const backends = backendRefs.map((one) => ({
@@ -44,7 +45,9 @@ function writtenRules(object: Ingress | HTTPRoute): RouteRule[] {
   return [...rules, ...fallback].flatMap(({ host = '', http }) =>
     (http?.paths ?? []).map(
       ({ path: value = '/', pathType, backend: { service } }): RouteRule => ({
-        ...{ source, host, match: { path: { type: pathType === 'Exact' ? 'Exact' : 'PathPrefix', value } } },
+        source,
+        host,
+        match: { path: { type: pathType === 'Exact' ? 'Exact' : 'PathPrefix', value } },
         backends: service ? [{ service: keyOf('Service', namespace, service.name), weight: 1 }] : [],
       }),
     ),

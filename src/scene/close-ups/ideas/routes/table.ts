@@ -165,7 +165,8 @@ function addRule(sheet: Sheet, site: Site, rule: RouteRule, area: Rect, i: numbe
           : TEXT.verdict(
               wins && !site.rules.some((other) => other.verdict === 'matches') ? 'alone' : verdict.replace('-', '_'),
             );
-  const [left, half] = [area.x + 16, (area.width - 32) / 2];
+  const left = area.x + 16;
+  const half = (area.width - 32) / 2;
   const colour = verdict === undefined || wins ? INK : SOFT;
   const words = `${host}${wordsOf(rule)}`;
   const compared = area.height > 130 && comparison(point(left, area.y + 30), area.width - 24, rule, words, site.last);
@@ -228,7 +229,8 @@ function addBackend(
   exits: Map<string, readonly Point[]>,
   size: number,
 ): void {
-  const [way, { name }] = [exits.get(service), splitKey(service)];
+  const way = exits.get(service);
+  const { name } = splitKey(service);
   const exists = sheet.state.object(service) !== undefined;
   const width = sheet.focus.figure ? 200 : sheet.by(180, 200);
   const isLong = name.includes('-') && textWidth(reworded(name), { size: SMALL, isBold: true }) > width - 24;

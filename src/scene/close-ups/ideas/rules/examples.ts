@@ -14,7 +14,8 @@ const ELSEWHERE = {
 };
 
 const example = (name: keyof typeof TEXT.examples, replicas: number, keepAlive = false): Example => ({
-  ...{ name, title: TEXT.examples[name] },
+  name,
+  title: TEXT.examples[name],
   steps: [
     apply(clientPod(), workload('shop', { replicas, pod: ELSEWHERE }), service('shop')),
     UNTIL_READY,

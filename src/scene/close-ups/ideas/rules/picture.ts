@@ -40,7 +40,8 @@ function draw(sheet: Sheet): void {
   addList(sheet, table);
   addRows(sheet, table);
   addControls(sheet, table);
-  const [name, host] = [service.metadata.name, nodeName(sheet, node)];
+  const name = service.metadata.name;
+  const host = nodeName(sheet, node);
   if (tree === undefined) sheet.say(TEXT.leadNone(name, host), TEXT.restNone);
   else if (kept !== undefined) sheet.say(TEXT.leadKept, TEXT.restKept);
   else if (total === 0) sheet.say(TEXT.leadEmpty(name), TEXT.restEmpty);
@@ -89,7 +90,8 @@ function addControls(sheet: Sheet, { service, users, sender, requests, total }: 
   const app = sheet.apps.of(key);
   const replicas = (app?.object as Deployment | undefined)?.spec?.replicas;
   if (app !== undefined && replicas !== undefined) {
-    const [y, x] = [sheet.by(26, 68), sheet.width - 38];
+    const y = sheet.by(26, 68);
+    const x = sheet.width - 38;
     const fewer = point(x - 166, y);
     if (replicas > 0)
       button(sheet, 'fewer', fewer, '', doing(scale(app.key, replicas - 1), 'scale'), {

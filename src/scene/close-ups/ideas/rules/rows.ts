@@ -120,7 +120,9 @@ function addRule(sheet: Sheet, { isNftables, kept, total }: RuleTable, { address
     text(point(x + 12, y + 13), address, { ...room, isMono: true, isName: true, colour: SOFT }),
   ];
   sheet.add(`rule/${address}`, faded(drawing, kept !== undefined && kept !== address), {
-    ...{ label: `${words}: ${address}`, tooltip: rule?.chain, glides: true },
+    label: `${words}: ${address}`,
+    tooltip: rule?.chain,
+    glides: true,
   });
 }
 
@@ -149,7 +151,8 @@ function addErased(sheet: Sheet, { service }: RuleTable, life: Life, at: Point):
     box(around(at, area.width, RULE_HEIGHT), { radius: 10, stroke: OUTLINE, isDashed: true }),
     text(at, TEXT.erased, { width: area.width - 16, size: BODY, colour: SOFT }),
   ]);
-  const [place, size] = [point(pod, at.y), sheet.by(76, 50)];
+  const place = point(pod, at.y);
+  const size = sheet.by(76, 50);
   sheet.add(life.key, tile(place, size, appTile(app, 'gone')), { area: around(place, size), glides: true });
 }
 
@@ -200,7 +203,9 @@ function addEndpoint(sheet: Sheet, { requests, node, isStopped }: RuleTable, row
 
 function addRejection(sheet: Sheet, { tree, requests, service }: RuleTable): void {
   const { panel, die, sender, pod } = layoutOf(sheet);
-  const [left, width, y] = [panel.x + sheet.by(40, 8), panel.width - sheet.by(60, 16), die.y];
+  const left = panel.x + sheet.by(40, 8);
+  const width = panel.width - sheet.by(60, 16);
+  const y = die.y;
   const stop = sheet.by(point(left - 4, y), point(sender.x, y - 50));
   const way = [sender, stop];
   const jump = tree?.entries.find((one) => one.jump === 'REJECT' || one.jump === 'DROP')?.jump;

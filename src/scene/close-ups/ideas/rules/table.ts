@@ -73,14 +73,25 @@ export function tableOf(sheet: Sheet): RuleTable | undefined {
   const kept = last?.isKept ? last.endpoint : undefined;
   const pods = new Map(endpointsOf(state, key).map(({ ip, pod }) => [ip, pod]));
   const rowOf = (address: string, place: number, rule?: EndpointRule): Row => ({
-    ...{ address, place, rule, node: rule?.node, pod: pods.get(address.split(':')[0] ?? '') },
+    address,
+    place,
+    rule,
+    node: rule?.node,
+    pod: pods.get(address.split(':')[0] ?? ''),
     count: requests.filter(({ endpoint }) => endpoint === address).length,
   });
   const isUnlisted = kept !== undefined && !rules.some(({ address }) => address === kept);
   const room = (rules.length + Number(isUnlisted) > MOST_ROWS ? MOST_ROWS - 1 : MOST_ROWS) - Number(isUnlisted);
   const shown = fewOf(rules, room, (one) => one.address === kept || one === rules.at(-1));
   return {
-    ...{ service, sender, node, tree, users, requests, kept, total: rules.length },
+    service,
+    sender,
+    node,
+    tree,
+    users,
+    requests,
+    kept,
+    total: rules.length,
     latest: all.slice(-16).filter(({ places }) => places.includes(node)),
     isNftables: sheet.questions.ask({ ask: 'nodeDetails', node })?.mode === 'nftables',
     rows: [

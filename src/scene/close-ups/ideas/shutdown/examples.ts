@@ -10,7 +10,9 @@ export const visitors = (to: string, from: string): Act => ({
 });
 
 const SLOW_IMAGE = {
-  ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'orrery-images' } },
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'orrery-images' },
   data: {
     shop: 'image: slow-shop\nports: [8080]\nroutes:\n  - {path: /healthz, body: ok}\n  - {delayMs: 700, body: ok}\n',
   },

@@ -92,7 +92,8 @@ export function addPanel(
   ]);
   const visible = requests.filter(({ sentAt }) => xOf(sentAt) > left + 8 && xOf(sentAt) < end);
   const stride = Math.ceil(visible.length / MOST_DRAWN);
-  const [from, to] = [routingY + LANE / 2 + 3, appY - LANE / 2 - 11];
+  const from = routingY + LANE / 2 + 3;
+  const to = appY - LANE / 2 - 11;
   const drawn = visible.filter(({ isLost }, i) => isLost || i % stride === 0);
   const radius = Math.max(4, Math.min(11, (xOf(drawn.at(-1)?.sentAt) - left) / (drawn.length || 1) / 2));
   sheet.lines(
@@ -148,8 +149,10 @@ function appBars(
   colour: Colour,
 ): Drawing {
   const zero = after(0);
-  const [signal, exit] = [hasPreStop ? xOf(signalledAt ?? exitedAt) : zero, xOf(exitedAt)];
-  const [ink, alive] = [{ colour: ON_APP }, { fill: colour, stroke: ON_APP }];
+  const signal = hasPreStop ? xOf(signalledAt ?? exitedAt) : zero;
+  const exit = xOf(exitedAt);
+  const ink = { colour: ON_APP };
+  const alive = { fill: colour, stroke: ON_APP };
   // An app that exits within a moment of its signal gets no bar of its own for that.
   const isPrompt = exit - signal < 30;
   const ending = wasKilled ? 'SIGKILL' : signalledAt === undefined ? TEXT.stopped : TEXT.signalled;

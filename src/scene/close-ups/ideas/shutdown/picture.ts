@@ -66,7 +66,8 @@ function draw(sheet: Sheet): void {
       .filter(({ end }) => end === 'answered')
       .map(({ sentAt }) => ({ sentAt, endedAt: sentAt, isLost: false }));
     addPanel(sheet, timeline, app, service !== undefined, undefined, requests);
-    const [from, words] = [timeline.xOf(0) + 20, isOutdated ? TEXT.preparing : isReplacing ? TEXT.starting : ''];
+    const from = timeline.xOf(0) + 20;
+    const words = isOutdated ? TEXT.preparing : isReplacing ? TEXT.starting : '';
     const at = point((from + timeline.end) / 2, (timeline.routingY + timeline.appY) / 2);
     const future = around(at, timeline.end - from, timeline.appY - timeline.routingY + 56);
     sheet.add('next', [
@@ -79,7 +80,8 @@ function draw(sheet: Sheet): void {
   const setting = shown ? shown.sleepSeconds : sleepOf(container);
   const place = known.findLastIndex(({ sleepSeconds }) => sleepSeconds !== setting);
   // The last pod with the earlier setting only made way for the new one. The reader has watched the one before it.
-  const [watched, last] = [known[place - 1], known[place]];
+  const watched = known[place - 1];
+  const last = known[place];
   const earlier = watched?.sleepSeconds === last?.sleepSeconds ? watched : last;
   addVerdict(sheet, shown, earlier);
   addReplace(sheet, app, service);

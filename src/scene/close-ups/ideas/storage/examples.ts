@@ -15,7 +15,9 @@ const CACHE = { name: 'cache', emptyDir: {} };
 
 /** A StatefulSet makes a new claim when the old one has been deleted. */
 const STATEFUL = workload('shop', {
-  ...{ kind: 'StatefulSet', container: MOUNTS, pod: { volumes: [CACHE] } },
+  kind: 'StatefulSet',
+  container: MOUNTS,
+  pod: { volumes: [CACHE] },
   spec: { serviceName: 'shop', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }] },
 });
 
@@ -37,7 +39,10 @@ const written = (target: string, ...objects: readonly object[]): Example['steps'
 const WRITTEN = written('shop-0', STATEFUL);
 
 const example = (name: keyof typeof TEXT.examples, steps: Example['steps'], workers = 1): Example => ({
-  ...{ name, title: TEXT.examples[name], cluster: { workers }, steps },
+  name,
+  title: TEXT.examples[name],
+  cluster: { workers },
+  steps,
 });
 
 export const EXAMPLES: readonly Example[] = [

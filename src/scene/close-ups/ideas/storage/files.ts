@@ -24,7 +24,8 @@ export function files(
   whenNew = TEXT.startsEmpty,
 ): Drawing {
   if (place.files === undefined) return [];
-  const [count, size] = [place.files.length, sheet.by(72, 52)];
+  const count = place.files.length;
+  const size = sheet.by(72, 52);
   const drawn = Math.min(count, MOST_DRAWN);
   const isLost = count === 0 && place.isSuccessor;
   const words = isLost ? whenNew : isOld && count > 0 ? TEXT.survived(count) : TEXT.files(count);

@@ -79,7 +79,8 @@ function draw(sheet: Sheet): void {
   }
   if (claimed) {
     const claim = claimArea(sheet);
-    const [{ x }, y] = [centre(claim), 358];
+    const { x } = centre(claim);
+    const y = 358;
     const way = sheet.by(
       [point(right(isPlaced ? container : frame), y), point(claim.x, y)],
       [point(x, bottom(isPlaced ? container : frame)), point(x, claim.y)],
@@ -175,7 +176,9 @@ function addControls(sheet: Sheet, places: Places, frame: Rect): void {
     const area = button(sheet, name, at, TEXT.acts[name], doing(act || [], name), { width: 232, isDisabled: !act });
     if (name === next && isRunning(places))
       note(sheet, name, sheet.by(point(area.x - 2, at.y), point(at.x, area.y + 4)), TEXT.tries[name], {
-        ...{ side: sheet.by('left', 'above'), width: sheet.by(150, 220), lines: sheet.by(2, 1) },
+        side: sheet.by('left', 'above'),
+        width: sheet.by(150, 220),
+        lines: sheet.by(2, 1),
       });
   }
   // Deleting the claim is another lesson, so it is offered only where the claim is the subject.

@@ -95,20 +95,30 @@ export function placesOf(sheet: Sheet): Places | undefined {
   const scratch = mounts.find(({ claim }) => claim === undefined);
   const claimed =
     mounts.find(({ claim }) => claim && sheet.subject?.endsWith(`/${claim}`)) ?? mounts.find(({ claim }) => claim);
-  const [{ uid }, restarts] = [pod.metadata, statusOf(pod, container)?.restartCount ?? 0];
+  const { uid } = pod.metadata;
+  const restarts = statusOf(pod, container)?.restartCount ?? 0;
   const formerId =
     restarts > 0
       ? `container/${uid}/${restarts - 1}`
       : former && `container/${former.uid}/${former.changes.at(-1)?.restarts ?? 0}`;
   return {
-    ...{ pod, container, isNewPod, formerPod: restarts === 0 ? former?.key : undefined },
+    pod,
+    container,
+    isNewPod,
+    formerPod: restarts === 0 ? former?.key : undefined,
     own: {
-      ...{ path: '/tmp', files: written?.own, isSuccessor: formerId !== undefined },
-      ...{ id: `container/${uid}/${restarts}`, formerId },
+      path: '/tmp',
+      files: written?.own,
+      isSuccessor: formerId !== undefined,
+      id: `container/${uid}/${restarts}`,
+      formerId,
     },
     scratch: scratch && {
-      ...{ path: scratch.path, files: written?.volumes[scratch.name], isSuccessor: isNewPod },
-      ...{ id: `folder/${uid}`, formerId: former && `folder/${former.uid}` },
+      path: scratch.path,
+      files: written?.volumes[scratch.name],
+      isSuccessor: isNewPod,
+      id: `folder/${uid}`,
+      formerId: former && `folder/${former.uid}`,
     },
     claimed: claimed?.claim
       ? claimedOf(sheet, pod, claimed.claim, claimed.path, written?.volumes[claimed.name])
@@ -129,7 +139,11 @@ function claimedOf(sheet: Sheet, pod: Pod, name: string, path: string, mounted?:
       claimRef.name === name,
   );
   return {
-    ...{ name, path, claim, volume, node: volume && nodeOf(sheet, volume) },
+    name,
+    path,
+    claim,
+    volume,
+    node: volume && nodeOf(sheet, volume),
     files: (volume && filesIn(sheet, volume)) ?? (volume && mounted),
     isSuccessor: left === undefined && sheet.ask('wasVolumeDeleted', { namespace, claim: name }) === true,
     kept: left && { volume: left, files: filesIn(sheet, left) },
@@ -146,7 +160,8 @@ function nodeOf({ state }: Sheet, { spec }: PersistentVolume): Node | undefined 
 }
 
 function filesIn(sheet: Sheet, volume: PersistentVolume): readonly string[] | undefined {
-  const [node, path] = [nodeOf(sheet, volume)?.metadata.name, (volume.spec.hostPath ?? volume.spec.local)?.path];
+  const node = nodeOf(sheet, volume)?.metadata.name;
+  const path = (volume.spec.hostPath ?? volume.spec.local)?.path;
   return node === undefined || path === undefined ? undefined : (sheet.ask('filesOnNode', { node, path }) ?? undefined);
 }
 

@@ -45,11 +45,17 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
     [
       cylinder(area, paint),
       text(point(x, area.y + 22), volume && isSecond(claimed) ? TEXT.newDisk : TEXT.disk, {
-        ...{ width: width - 30, size: 23, isBold: true },
+        width: width - 30,
+        size: 23,
+        isBold: true,
       }),
       text(point(x, area.y + sheet.by(66, 60)), 'PersistentVolume', { width, colour: SOFT }),
       text(point(x, area.y + sheet.by(90, 84)), fate, {
-        ...{ width, lines: sheet.by(2, 1), grows: 'down', isBold: true, colour: isDoomed ? WARN : INK },
+        width,
+        lines: sheet.by(2, 1),
+        grows: 'down',
+        isBold: true,
+        colour: isDoomed ? WARN : INK,
       }),
       files(sheet, middle, claimed, width, hasOutlived(sheet, places, claimed)),
     ],
@@ -84,7 +90,8 @@ export function addClaimed(sheet: Sheet, places: Places, claimed: Claimed): void
 function addOldDisk(sheet: Sheet, kept: Claimed['kept']): void {
   const area = sheet.by(rect(574, 84, 150, 180), rect(4, 404, 216, 90));
   const at = centre(area);
-  const [words, key] = [kept ? TEXT.kept : TEXT.oldDeleted, kept && keyIn(kept.volume)];
+  const words = kept ? TEXT.kept : TEXT.oldDeleted;
+  const key = kept && keyIn(kept.volume);
   const file = sheet.by(point(at.x, at.y - 14), point(32, at.y + 14));
   sheet.add(
     key ?? 'old-disk',
@@ -92,7 +99,10 @@ function addOldDisk(sheet: Sheet, kept: Claimed['kept']): void {
       cylinder(area, kept ? { fill: TRAY, stroke: INK } : { fill: TRACK, stroke: OUTLINE }),
       kept ? Boolean(kept.files?.length) && glyph(file, GLYPHS.fileText, sheet.by(48, 36), INK) : cross(file),
       text(sheet.by(point(at.x, at.y + 44), point(136, at.y + 14)), words, {
-        ...{ width: sheet.by(136, 156), lines: 2, isBold: true, colour: kept ? INK : BAD },
+        width: sheet.by(136, 156),
+        lines: 2,
+        isBold: true,
+        colour: kept ? INK : BAD,
       }),
     ],
     { area, label: words, selects: key === undefined ? undefined : { type: 'object', key } },
@@ -101,7 +111,9 @@ function addOldDisk(sheet: Sheet, kept: Claimed['kept']): void {
 
 /** A claim is a ticket, with a notch in each side: whichever pod shows it gets the disk. */
 function ticket({ x, y, width, height }: Rect, paint: Paint): Drawing {
-  const [far, low, notch] = [x + width, y + height, y + 40];
+  const far = x + width;
+  const low = y + height;
+  const notch = y + 40;
   const left = [point(x, notch + 10), point(x + 11, notch), point(x, notch - 10)];
   const opposite = [point(far, notch - 10), point(far - 11, notch), point(far, notch + 10)];
   const corners = [point(x, y), point(far, y), ...opposite, point(far, low), point(x, low), ...left, point(x, y)];
@@ -117,7 +129,8 @@ function addClaim(sheet: Sheet, claimed: Claimed, area: Rect): void {
     claim === undefined ? 'missing' : claim.metadata.deletionTimestamp ? 'inUse' : volume ? 'bound' : 'pending';
   const colour = { missing: BAD, inUse: WARN, bound: INK, pending: WARN }[is];
   const { x } = centre(area);
-  const [key, width] = [claimKey(claimed), area.width - 12];
+  const key = claimKey(claimed);
+  const width = area.width - 12;
   sheet.add(
     key ?? 'claim',
     [

@@ -24,8 +24,10 @@ function lineOf(mark: Mark): Line | undefined {
   // A curve's control points do not lie on it.
   if (mark.type !== 'path' || mark.stroke === undefined || mark.d.includes('C')) return undefined;
   const points = pointsOfPath(mark.d);
-  const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
-  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
+  const x = Math.min(...xs);
+  const y = Math.min(...ys);
   return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y, points };
 }
 
@@ -62,7 +64,8 @@ function areaOf({ x, y, width, size, slant }: TextMark): Rect {
 }
 
 function turned({ x, y }: Point, degrees: number): Point {
-  const [cos, sin] = [Math.cos((degrees * Math.PI) / 180), Math.sin((degrees * Math.PI) / 180)];
+  const cos = Math.cos((degrees * Math.PI) / 180);
+  const sin = Math.sin((degrees * Math.PI) / 180);
   return point(x * cos - y * sin, x * sin + y * cos);
 }
 

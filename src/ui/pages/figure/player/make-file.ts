@@ -30,7 +30,8 @@ function* framesOf(film: Film, format: MovieFormat, setting: string | undefined)
 
 export async function makeFile(order: FileOrder): Promise<File> {
   const { format, film, ms, title, setting, look, signal, onProgress } = order;
-  const [scene, caption] = [sceneAt(film, ms), captionOf(frameAt(film, ms).caption, setting)];
+  const scene = sceneAt(film, ms);
+  const caption = captionOf(frameAt(film, ms).caption, setting);
   const { width, height } = scene;
   const heights = [...new Set(film.frames.map((frame) => frame.caption))].map((text) => {
     const band = captionOf(text, setting);

@@ -325,7 +325,10 @@ export class Playback implements FigurePlayer {
   }
 
   #draw(): void {
-    const [view, film, ms, before] = [this.#view, this.#film as Film, this.#ms, this.#told];
+    const view = this.#view;
+    const film = this.#film as Film;
+    const ms = this.#ms;
+    const before = this.#told;
     const frame = frameAt(film, ms);
     const isOver = ms >= film.durationMs;
     const scene = REDUCED_MOTION.matches ? frame.scene : sceneAt(film, ms);

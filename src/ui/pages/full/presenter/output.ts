@@ -11,8 +11,11 @@ export interface Row {
 }
 
 /** So many rows fit a slide in the smallest type, and so many fit below its sentence. */
-const [MOST_ROWS, MOST_BRIEF] = [18, 3];
-const [PAGE_WIDTH, BRIEF_WIDTH, LARGE_WIDTH] = [100, 82, 66];
+const MOST_ROWS = 18;
+const MOST_BRIEF = 3;
+const PAGE_WIDTH = 100;
+const BRIEF_WIDTH = 82;
+const LARGE_WIDTH = 66;
 const GAP = / {3,}/;
 const CONFIRMATION =
   /^(evicting pod |Warning: ignoring DaemonSet|\S+ "\S+" deleted|\S+\/\S+ (already |image )?[a-z]+ed$)/;

@@ -10,8 +10,13 @@ const visit: Visit = { at: 0, from: 0, names: {}, marks: [{ isDone: true }] };
 const lesson = lessonAt('src/lessons/basics/first-pod.yaml');
 
 const atCrash = (answer: number, change?: Partial<Visit>): LessonState => ({
-  ...{ ...NO_LESSON, lesson, id: 'first-pod', index: 2, phase: 'reached' },
-  ...{ answers: { 2: answer }, visits: [visit, visit, { ...visit, ...change }] },
+  ...NO_LESSON,
+  lesson,
+  id: 'first-pod',
+  index: 2,
+  phase: 'reached',
+  answers: { 2: answer },
+  visits: [visit, visit, { ...visit, ...change }],
 });
 
 it('rewards a right prediction and own work, once the step is over', () => {

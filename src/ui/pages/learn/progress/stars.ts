@@ -23,7 +23,8 @@ export const starsOf = ({ stops }: Lesson): string[] =>
 
 /** What the present stop has earned. Before its end a star would give away whether the prediction is right. */
 export function earnedIn({ lesson, index, phase, answers, visits, moves = 0, sawSolution }: LessonState): Feat[] {
-  const [stop, visit] = [lesson?.stops[index], visits[index]];
+  const stop = lesson?.stops[index];
+  const visit = visits[index];
   if (stop === undefined || visit === undefined || phase !== 'reached' || visit.isSkipped) return [];
   const solved = areAllDone(visit.marks) && !visit.sawSolution;
   const isEarned: Record<Feat, boolean> = {

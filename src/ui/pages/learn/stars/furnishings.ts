@@ -2,8 +2,16 @@
 
 export type Piece = readonly (readonly [fill: string, path: string])[];
 
-const [WHITE, CREAM, WOOD, GLASS] = ['#ffffff', '#fff3dc', '#c98a52', '#c9f3fb'];
-const [AQUA, GREEN, GOLD, CORAL, LILAC, SLATE] = ['#5edcee', '#5fcf8f', '#ffc933', '#ff8f7a', '#c3a8ff', '#3a4658'];
+const WHITE = '#ffffff';
+const CREAM = '#fff3dc';
+const WOOD = '#c98a52';
+const GLASS = '#c9f3fb';
+const AQUA = '#5edcee';
+const GREEN = '#5fcf8f';
+const GOLD = '#ffc933';
+const CORAL = '#ff8f7a';
+const LILAC = '#c3a8ff';
+const SLATE = '#3a4658';
 
 const box = (x: number, y: number, width: number, height: number): string => `M${x} ${y}h${width}v${height}h${-width}z`;
 const ring = (x: number, y: number, r: number): string =>

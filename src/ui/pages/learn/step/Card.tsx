@@ -75,7 +75,8 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     const element = card.current;
     if (element === null || !isAtWork) return;
     const column = element.closest('main');
-    let [height, hasActed] = [element.offsetHeight, false];
+    let height = element.offsetHeight;
+    let hasActed = false;
     const show = (): void => element.scrollIntoView({ block: 'start' });
     const act = (): void => {
       hasActed = true;

@@ -10,7 +10,9 @@ import { useSession } from '../../../session/context.ts';
 import styles from './cook.module.css';
 import { TEXT } from './text.ts';
 
-const [SKIN, HAIR, CHEEK] = ['#ffd9b8', '#5a3420', '#ff9f8a'];
+const SKIN = '#ffd9b8';
+const HAIR = '#5a3420';
+const CHEEK = '#ff9f8a';
 
 /** His brows and eyes as lines, his pupils, and his mouth. */
 const FACES = {

@@ -6,7 +6,9 @@ import { OwnPieces } from '../stars/OwnShop.tsx';
 import styles from './picture.module.css';
 
 /** The width of the shop in the units of `Furnishing.beside`, and the room that the pieces need around it. */
-const [SHOP_WIDTH, ROOM_LEFT, ROOM_ABOVE] = [320, 300, 32];
+const SHOP_WIDTH = 320;
+const ROOM_LEFT = 300;
+const ROOM_ABOVE = 32;
 
 /** What the reader's stars have bought, around the shop of a picture that has a street with room for it. */
 export default function Furniture({ scene }: { readonly scene: Scene }): ReactNode {

@@ -56,7 +56,8 @@ function ringsAround(controls: readonly Ring[]): Ring[] {
     );
     if (near === undefined) rings.push({ ...one });
     else {
-      const [x, y] = [Math.min(near.x, one.x), Math.min(near.y, one.y)];
+      const x = Math.min(near.x, one.x);
+      const y = Math.min(near.y, one.y);
       Object.assign(near, rect(x, y, Math.max(right(near), right(one)) - x, Math.max(bottom(near), bottom(one)) - y));
     }
   }

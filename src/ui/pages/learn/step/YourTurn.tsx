@@ -57,7 +57,8 @@ function Prompt({ command, onRun }: { readonly command: string; onRun(): void })
   const [problem, setProblem] = useState<string>();
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const [typed, wanted] = [wordsOf(line), wordsOf(command)];
+    const typed = wordsOf(line);
+    const wanted = wordsOf(command);
     const wrong = [...wanted, undefined].findIndex((word, i) => kindIn(word) !== kindIn(typed[i]));
     if (wrong < 0) onRun();
     else setProblem(TEXT.yourTurn.mistyped(wanted.slice(0, wrong).join(' ') || 'none'));

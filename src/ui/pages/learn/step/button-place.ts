@@ -2,7 +2,9 @@ import { bottom, centre, type Point, type Rect, rect, right } from '../../../../
 import type { Scene } from '../../../../scene/kit/scene.ts';
 
 /** About the size of the button, in pixels. */
-const [HEIGHT, PADDING, LETTER] = [36, 52, 8];
+const HEIGHT = 36;
+const PADDING = 52;
+const LETTER = 8;
 
 /** The middle of a button at the edge of a part: below it, unless it would hide fewer words and pods elsewhere. */
 export function placeBeside(part: Rect, label: string, scene: Pick<Scene, 'boxes' | 'width'>): Point {

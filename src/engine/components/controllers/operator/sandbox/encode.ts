@@ -1,7 +1,14 @@
 /** JSON data in QuickJS's binary format, which it reads several times faster than text. Source: quickjs.c (JS_ReadObject) */
 
 const VERSION = 5;
-const [NULL, FALSE, TRUE, INT32, FLOAT64, STRING, OBJECT, ARRAY] = [1, 3, 4, 5, 6, 7, 8, 9];
+const NULL = 1;
+const FALSE = 3;
+const TRUE = 4;
+const INT32 = 5;
+const FLOAT64 = 6;
+const STRING = 7;
+const OBJECT = 8;
+const ARRAY = 9;
 
 /** The table of keys, and then the value. */
 export function encoded(data: unknown): readonly [Uint8Array, Uint8Array] {
@@ -64,7 +71,8 @@ class Writer {
     const start = this.length;
     this.count(2 * text.length + width - 1);
     const bytes = this.makeRoom(width * text.length + 1);
-    let [at, all] = [this.length, 0];
+    let at = this.length;
+    let all = 0;
     for (let i = 0; i < text.length; i++, at += width) {
       const code = text.charCodeAt(i);
       all |= code;

@@ -22,7 +22,8 @@ export type Startup = (launch: Launch, usual: Behaviour) => Behaviour;
 
 /** A variable, or the content of the file that `NAME_FILE` names. */
 export function secret({ env, read }: Pick<Launch, 'env' | 'read'>, name: string): string | undefined {
-  const [value, path] = [env(name), env(`${name}_FILE`)];
+  const value = env(name);
+  const path = env(`${name}_FILE`);
   if (value && path) fail(`error: both ${name} and ${name}_FILE are set (but are exclusive)`);
   if (!path) return value || undefined;
   const text = read(path) ?? fail(`/usr/local/bin/docker-entrypoint.sh: ${path}: No such file or directory`);

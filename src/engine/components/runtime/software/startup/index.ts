@@ -64,7 +64,11 @@ const needs =
 
 /** By the image's name. */
 const STARTUPS: Readonly<Record<string, Startup>> = {
-  ...{ postgres, mysql, mariadb: mysql, mongo, redis },
+  postgres,
+  mysql,
+  mariadb: mysql,
+  mongo,
+  redis,
   couchdb: needs(
     'COUCHDB_PASSWORD',
     '/opt/couchdb/etc',

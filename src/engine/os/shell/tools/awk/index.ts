@@ -37,7 +37,8 @@ class Run {
   all(rules: readonly Rule[], paths: readonly string[]): number {
     const named = (name: string): Rule[] =>
       rules.filter(({ when: [first] }) => first?.is === 'name' && first.text === name);
-    const [first, last] = [named('BEGIN'), named('END')];
+    const first = named('BEGIN');
+    const last = named('END');
     const hasLeft = this.block(first.map(({ action }) => action)) === 'exit';
     // As names that nobody has set, BEGIN and END hold for no line.
     if (!hasLeft && first.length < rules.length) paths.every((path) => this.file(rules, path));

@@ -90,7 +90,8 @@ function summary(url: Url, report: BenchmarkReport, done: number, workers: numbe
   const answers = sum(Object.values(statuses));
   const bytes = has('i') ? 0 : report.bytes;
   const allBytes = bytes + answers * headBytes(first);
-  const [unanswered, lengths] = [done - answers, has('l', 'i') ? 0 : report.otherLengths];
+  const unanswered = done - answers;
+  const lengths = has('l', 'i') ? 0 : report.otherLengths;
   const others = sum(Object.entries(statuses).map(([status, count]) => (status.startsWith('2') ? 0 : count)));
   const refused = troubles.refused ?? 0;
   return [

@@ -42,7 +42,8 @@ export function* hey(argv: readonly string[], io: Io, network: Network): Run {
   };
   const [typed] = operands;
   if (typed === undefined) return refuse('');
-  const [requests, workers] = [Math.floor(number('n', 200)), Math.floor(number('c', 50))];
+  const requests = Math.floor(number('n', 200));
+  const workers = Math.floor(number('c', 50));
   const forMs = durationMs(value('z') ?? '0');
   if (forMs === undefined) throw new Failure(`invalid value "${value('z')}" for flag -z: parse error`, 2);
   if (workers < 1 || (forMs <= 0 && requests < 1))
@@ -133,7 +134,8 @@ function summary({ times, elapsedMs, bytes, statuses }: BenchmarkReport, done: n
   ];
 }
 
-const [BUCKETS, BAR] = [10, 40];
+const BUCKETS = 10;
+const BAR = 40;
 
 function histogram({ rows, min, max }: Statistics): string[] {
   if (rows.length === 0) return [];

@@ -71,7 +71,13 @@ export function* nextReport(
 }
 
 const NOTHING_SENT: BenchmarkReport = {
-  ...{ isOver: true, elapsedMs: 1, isCapped: false, statuses: {}, troubles: {}, otherLengths: 0, bytes: 0 },
+  isOver: true,
+  elapsedMs: 1,
+  isCapped: false,
+  statuses: {},
+  troubles: {},
+  otherLengths: 0,
+  bytes: 0,
   times: { total: {}, connect: {}, processing: {}, lookup: {} },
 };
 

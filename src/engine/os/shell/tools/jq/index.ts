@@ -57,7 +57,8 @@ function inputsOf(io: Io, options: Options, files: readonly string[]): unknown[]
 /** JSON values, one after another. */
 function documentsIn(text: string): unknown[] {
   const documents: unknown[] = [];
-  let [depth, start] = [0, 0];
+  let depth = 0;
+  let start = 0;
   for (const { 0: token, index } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s"[\]{}]+/g)) {
     depth += token === '[' || token === '{' ? 1 : token === ']' || token === '}' ? -1 : 0;
     if (depth > 0) continue;

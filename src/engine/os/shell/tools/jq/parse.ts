@@ -164,7 +164,8 @@ class Reader {
   }
 
   private choice(): Filter {
-    const [test, then] = [this.until(/then\b/y), this.expression()];
+    const test = this.until(/then\b/y);
+    const then = this.expression();
     const word = this.need(/(elif|else|end)\b/y);
     return call('#if', test, then, word === 'elif' ? this.choice() : word === 'else' ? this.until(/end\b/y) : SAME);
   }
@@ -172,7 +173,8 @@ class Reader {
   private fold(name: string): Filter {
     const source = this.postfix();
     const [, around] = [this.need(/as\b/y), this.pattern(variable('#item')), this.need(/\(/y)];
-    const [start, step] = [this.until(/;/y), this.expression()];
+    const start = this.until(/;/y);
+    const step = this.expression();
     const shown = this.need(/[;)]/y) === ';' ? this.until(/\)/y) : SAME;
     return { ...call(`#${name}`, source, start, around(step), around(shown)), value: '#item' };
   }
