@@ -96,6 +96,7 @@ export class Machines extends Traffic {
     const disk = disks[component];
     // What a process read from the disk is its own from now on; its end writes it back.
     delete disks[component];
+    const version = versionIn(config) ?? versionIn(machine.config);
     const process: Process = {
       address,
       host,
@@ -104,6 +105,7 @@ export class Machines extends Traffic {
       parent,
       tag,
       startedAt: this.now,
+      ...(version !== undefined && { version }),
     };
     this.processes.set(address, process);
     this.turnover++;
@@ -193,3 +195,5 @@ export class Machines extends Traffic {
       if (address === to || component === to) this.submit(address, body);
   }
 }
+
+const versionIn = (config: { readonly version?: string }): string | undefined => config.version;

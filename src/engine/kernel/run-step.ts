@@ -101,6 +101,7 @@ class StepEnv implements Env {
   readonly now: number;
   readonly self: Address;
   readonly host: string;
+  readonly version: string | undefined;
   readonly messageId: number;
   readonly periodic: boolean;
   private readonly kernel: Machines;
@@ -110,6 +111,7 @@ class StepEnv implements Env {
     this.now = kernel.now;
     this.self = process.address;
     this.host = process.host;
+    this.version = process.version;
     this.messageId = message.id;
     this.periodic = message.periodic;
   }

@@ -193,6 +193,8 @@ export interface Env {
   readonly wallNow: number;
   readonly self: Address;
   readonly host: string;
+  /** The version of the program that this process runs; see `Process`. */
+  readonly version?: string | undefined;
   /** Id of the message being handled: the default cause of every effect. */
   readonly messageId: number;
   readonly periodic: boolean;
@@ -271,6 +273,8 @@ export interface Process {
   readonly parent: Address | undefined;
   readonly tag: string;
   readonly startedAt: number;
+  /** The `version` in the configuration that it was started with, or else in its machine's. */
+  readonly version?: string;
 }
 
 /** All effects of a kind have the same fields, which lets the kernel read them several times faster. */

@@ -79,7 +79,7 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
     }
     // A kubelet that was away while the manifest changed has left the earlier container running.
     const effects = others.flatMap((other) => finish(runtime, other, 0, env));
-    return { program: running, config: { ...config, version: /:(v[\d.]+)/.exec(image)?.[1] }, effects };
+    return { program: running, config, effects };
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     return failure(runtime, container, error, log, env);

@@ -99,7 +99,7 @@ function attempt(
     const settings = readKubeletConfig(args, files, machine, env.wallNow, log);
     const manifests = readManifests(files, machine, settings.staticPodPath);
     for (const line of manifestComplaints(manifests, files, settings.staticPodPath)) log(`E ${line}`);
-    return { ...settings, manifests: manifests.pods, kubeletVersion, argv };
+    return { ...settings, manifests: manifests.pods, kubeletVersion, version: kubeletVersion, argv };
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     log(`E run.go:72] "command failed" err=${JSON.stringify(error.message)}`);

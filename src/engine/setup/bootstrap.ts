@@ -16,6 +16,7 @@ import { accounts, addons, cloudAccounts } from '../os/node/addons.ts';
 import { configMaps } from './config-maps.ts';
 import { LAPTOP, type MachineLayout } from './machines.ts';
 import { autoscalerAddon } from './node-autoscaler.ts';
+import { installedVersion } from './options.ts';
 
 /** Virtual time that bootstrapping takes at most before now = 0: a minute or two, and more for many nodes. */
 const lead = (nodes: number, withAddons: boolean): number => 120_000 + nodes * (withAddons ? 160 : 20);
@@ -81,7 +82,7 @@ export function switchOn(
   const kernel = new Kernel(definitions, options.seed ?? 1, start);
   kernel.choices = new Choices(kernel, saved);
   const { server } = layout;
-  kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside' }).powered = true;
+  kernel.addMachine(LAPTOP, { name: LAPTOP, role: 'outside', ...installedVersion(options) }).powered = true;
   kernel.spawn('kubectl', LAPTOP, { server }, undefined, '');
   if (!options.bare) startKubeadm(kernel, layout, options);
   for (const machine of layout.machines) kernel.addMachine(machine.name, machine);
@@ -107,11 +108,12 @@ export function takeShortcuts(kernel: Kernel, interruptedAt: number | null = ker
 /** The addons and ConfigMaps of a new cluster. In a cloud, volumes come from its disk driver. */
 function installed(layout: MachineLayout, options: ClusterOptions): KubernetesObject[] {
   const { server, podSubnet, serviceSubnet, machines } = layout;
+  const { version } = installedVersion(options);
   const dnsIP = dnsAddress(serviceSubnet);
   const endpoint = `${server.split('@')[1]}:6443`;
   return [
-    ...addons(podSubnet, dnsIP, { endpoint, config: options.proxyConfig }),
-    ...configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }),
+    ...addons(podSubnet, dnsIP, { endpoint, config: options.proxyConfig }, version),
+    ...configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP, version }),
     ...(options.profile === 'cloud' ? autoscalerAddon(machines, options) : localPathAddon()),
   ];
 }

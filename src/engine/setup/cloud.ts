@@ -44,7 +44,7 @@ export function inCloud(
 function withManager(machine: MachineConfig): MachineConfig {
   const { name, role, manifests, agents = [], apiServer: server, podSubnet } = machine;
   if (role === 'control-plane' && !machine.copied)
-    return { ...machine, manifests: [...manifests, cloudControllerManifest(podSubnet)] };
+    return { ...machine, manifests: [...manifests, cloudControllerManifest(podSubnet, machine.kubeletVersion)] };
   const manager = { component: 'cloud-controller-manager', config: { server, identity: `${name}_0` } };
   return { ...machine, agents: [...agents, manager] };
 }

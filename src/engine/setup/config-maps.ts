@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { gitVersionOf } from '../../model/versions/releases.ts';
 import { encodeBase64 } from '../api/base64.ts';
 import { rulesFrom } from '../api/policy-rules.ts';
 import { ROOT_CA_BUNDLE } from '../api/tokens.ts';
-import { KUBERNETES_VERSION } from '../os/node/manifests.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
 
@@ -12,20 +12,21 @@ export interface ClusterFacts {
   readonly podSubnet: string;
   readonly serviceSubnet: string;
   readonly dnsIP: string;
+  readonly version?: string;
 }
 
 /**
  * What kubeadm leaves for nodes that join later, with the roles that let them read it.
  * Source: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken/clusterinfo}
  */
-export function configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP }: ClusterFacts): KubernetesObject[] {
+export function configMaps({ endpoint, podSubnet, serviceSubnet, dnsIP, version }: ClusterFacts): KubernetesObject[] {
   const ClusterConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
 certificatesDir: /etc/kubernetes/pki
 clusterName: kind
 controlPlaneEndpoint: ${endpoint}
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: ${KUBERNETES_VERSION}
+kubernetesVersion: ${gitVersionOf(version)}
 networking:
   dnsDomain: cluster.local
   podSubnet: ${podSubnet}

@@ -1,12 +1,13 @@
 import type { ClusterOptions, MachineSpec } from '../../model/cluster.ts';
 import { LARGE } from '../../model/runs/sizes.ts';
+import { gitVersionOf } from '../../model/versions/releases.ts';
 import { extended } from '../api/share.ts';
 import { DISK_DRIVER, LOCAL_PATH } from '../api/volumes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MachineConfig } from '../os/node/config.ts';
-import { controlPlaneManifests, type EtcdFlags, KUBERNETES_VERSION } from '../os/node/manifests.ts';
+import { controlPlaneManifests, type EtcdFlags } from '../os/node/manifests.ts';
 import { CLOUD_ZONES, inCloud } from './cloud.ts';
-import { checkOptions, etcdMembersOf } from './options.ts';
+import { checkOptions, etcdMembersOf, installedVersion } from './options.ts';
 
 /** The user's own computer, where kubectl runs. */
 export const LAPTOP = 'laptop';
@@ -41,6 +42,8 @@ export interface MachineLayout {
 export function planMachines(options: ClusterOptions): MachineLayout {
   checkOptions(options);
   const serviceSubnet = options.serviceSubnet ?? SERVICE_SUBNET;
+  const installed = installedVersion(options);
+  const release = gitVersionOf(installed.version);
   const specs = options.machines ?? defaultSpecs(options);
   const podSubnet = options.podSubnet ?? (specs.length > MAX_KIND_NODES ? LARGE_POD_SUBNET : POD_SUBNET);
   const controlPlanes = specs.filter(({ role }) => role === 'control-plane').map(({ name }) => name);
@@ -87,11 +90,14 @@ export function planMachines(options: ClusterOptions): MachineLayout {
       ...hosts,
       ...manyNodes,
       manifests: [
-        ...(isControlPlane ? controlPlaneManifests(spec.name, internalIP, podSubnet, serviceSubnet, etcd) : []),
+        ...(isControlPlane
+          ? controlPlaneManifests(spec.name, internalIP, podSubnet, serviceSubnet, etcd, release)
+          : []),
         ...(spec.copied?.staticPods ?? []),
       ],
       ...(spec.copied && { copied: spec.copied }),
-      kubeletVersion: KUBERNETES_VERSION,
+      ...installed,
+      kubeletVersion: release,
       ...(options.bare && ({ isBare: true } as const)),
       podSubnet,
       serviceSubnet,
@@ -101,7 +107,15 @@ export function planMachines(options: ClusterOptions): MachineLayout {
       ...(options.addons === false && { agents: agents(spec.name, internalIP, server, podSubnet, options, manyNodes) }),
     });
   });
-  const common = { ...DEFAULT_SIZE, apiServer: server, manifests: [], kubeletVersion: '', podSubnet, serviceSubnet };
+  const common = {
+    ...DEFAULT_SIZE,
+    ...installed,
+    apiServer: server,
+    manifests: [],
+    kubeletVersion: '',
+    podSubnet,
+    serviceSubnet,
+  };
   const peers = etcdHosts.map((name) => ({ name, host: name }));
   for (const name of extra) {
     const member = { component: 'etcd', config: { name, peers } };

@@ -2,6 +2,7 @@ import { checkSubdomain } from '../../model/api/names.ts';
 import { parseQuantity } from '../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
 import type { NodeAutoscalerOptions } from '../../model/runs/options.ts';
+import { DEFAULT_VERSION, isVersion, RELEASES, unknownVersion } from '../../model/versions/releases.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { isCIDR } from '../api/ip.ts';
 import { conntrackConfigOf } from '../os/network/conntrack.ts';
@@ -20,6 +21,8 @@ const MOST_NODES = 5_000;
 /** Throws an `OptionsError` for options that make no sense or would have no effect. */
 export function checkOptions(options: ClusterOptions): void {
   const { profile, controlPlanes, workers, etcdMembers, machines = [], seed, nodeResources } = options;
+  if (options.version !== undefined && !isVersion(options.version))
+    throw new OptionsError(unknownVersion(options.version));
   if (options.cloudController !== undefined && profile !== 'cloud')
     throw new OptionsError("cloudController needs a cloud: use profile 'cloud'");
   if (profile !== undefined && !PROFILES.includes(profile)) {
@@ -114,6 +117,10 @@ function checkCount(name: string, value: unknown, least: number, most: number): 
   if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most) return;
   throw new OptionsError(`${name} has to be a whole number from ${least} to ${most}, not ${String(value)}`);
 }
+
+/** The part of a machine's configuration that says which release it is set up with. */
+export const installedVersion = ({ version = DEFAULT_VERSION }: ClusterOptions): { version?: string } =>
+  version === DEFAULT_VERSION ? {} : { version: RELEASES[version].kubernetes };
 
 /** How many etcd members the options ask for: as many as given, else 3 in profile `ha`, else one on each control plane. */
 export function etcdMembersOf({ etcdMembers, profile }: ClusterOptions, controlPlanes: number): number {

@@ -1,5 +1,7 @@
 /** The cluster that a lesson begins with, and what it can do to it. */
+
 import { FAULT_KINDS } from '../../engine/inputs/faults/catalogue.ts';
+import { VERSIONS } from '../../model/versions/releases.ts';
 import { conditions, OUTCOME } from './conditions.ts';
 import { choice, either, type Fields, fields, list, map, number, oneOf, type Schema, text, whole } from './forms.ts';
 import { SHORT_ACTIONS } from './short-actions.ts';
@@ -91,6 +93,7 @@ export const steps = (description: string): Schema =>
 
 export const CLUSTER = fields('The cluster to begin with. The default has one control-plane node and three workers.', {
   seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  version: choice('The version of Kubernetes. The default is 1.35.', VERSIONS),
   profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud']),
   controlPlanes: whole('Control-plane nodes.', 0, 7),
   workers: whole('Worker nodes.', 0, 200),

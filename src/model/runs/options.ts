@@ -1,4 +1,5 @@
 import type { NodeStatus, Pod } from '../api/generated/types.ts';
+import type { KubernetesVersion } from '../versions/releases.ts';
 
 /** `etcd`: only an etcd member runs there; `outside`: not a part of the cluster (the load balancer, a hosted control plane). */
 export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'outside';
@@ -39,6 +40,8 @@ export interface NodeAutoscalerOptions {
 
 export interface ClusterOptions {
   readonly seed?: number;
+  /** The version of Kubernetes that the cluster begins with. Default: 1.35. */
+  readonly version?: KubernetesVersion;
   // `large` is the same as `kind`; programs that name it keep working.
   readonly profile?: 'kind' | 'ha' | 'cloud' | 'large';
   /** 0: the control plane is hosted outside the cluster's nodes, as managed clusters do; it has no Node. */
@@ -58,7 +61,7 @@ export interface ClusterOptions {
   readonly nodeResources?: { readonly cpu?: string; readonly memory?: string; readonly pods?: string };
   readonly podSubnet?: string;
   readonly serviceSubnet?: string;
-  /** Gates that are off in v1.35 unless switched on. */
+  /** Overrides what the version does by default. */
   readonly featureGates?: { readonly MaxUnavailableStatefulSet?: boolean };
   readonly schedulerConfig?: object;
   /** A KubeProxyConfiguration, for example `{ mode: 'nftables' }`. */

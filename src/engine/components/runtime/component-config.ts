@@ -103,6 +103,12 @@ export function componentProcess(
   }
 }
 
+/** A component of Kubernetes has the version of its image. It is left out where the machine has the same. */
+export function versionOfImage(image: string, machine: MachineConfig): { version?: string } {
+  const version = /\/(?:kube-[a-z-]+|cloud-controller-manager):(v1\.\d+\.\d+)/.exec(image)?.[1];
+  return version === undefined || version === machine.kubeletVersion ? {} : { version };
+}
+
 /** Members of `--initial-cluster`: a member is named after its machine. */
 function groupOf(cluster: string): { peers?: { name: string; host: string }[] } {
   if (cluster === '') return {};

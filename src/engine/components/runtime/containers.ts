@@ -17,7 +17,7 @@ import { isQuestion } from '../../os/shell/network.ts';
 import { startShell } from '../../os/shell/state.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { addOnConfigOf, isAddOn } from './add-ons.ts';
-import { componentProcess } from './component-config.ts';
+import { componentProcess, versionOfImage } from './component-config.ts';
 import { setUpConntrack } from './connection-table.ts';
 import { asInRealCluster } from './copied-programs.ts';
 import { reload } from './corefile-reload.ts';
@@ -238,7 +238,8 @@ function componentOf(state: ContainerdState, row: Container) {
   if (isOperator(row)) return { component: row.program.component, config: operatorConfigOf(state, row) };
   if (isAddOn(row.program.component)) return { component: row.program.component, config: addOnConfigOf(state, row) };
   const machine = state.config;
-  return componentProcess(row.program.component, row.program.argv, machine, row.id);
+  const process = componentProcess(row.program.component, row.program.argv, machine, row.id);
+  return process && { ...process, config: { ...process.config, ...versionOfImage(row.image, machine) } };
 }
 
 /** Timers of containers: a script goes on, a program ends, memory runs out, grace is over. */

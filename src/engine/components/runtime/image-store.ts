@@ -1,6 +1,7 @@
 import { lastResultOf, sharingEqual } from '../../api/share.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { RuntimeImage } from '../../os/cri/messages.ts';
+import { coreDNSImage, etcdImage, pauseImage } from '../../os/node/manifests.ts';
 import { parseImageReference } from './image-reference.ts';
 import { imageDigest, imageFor } from './images.ts';
 
@@ -44,9 +45,9 @@ function preloadedNames(version: string): string[] {
   const parts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'];
   return [
     ...parts.map((name) => `registry.k8s.io/${name}:${version}`),
-    'registry.k8s.io/etcd:3.6.6-0',
-    'registry.k8s.io/coredns/coredns:v1.13.1',
-    'registry.k8s.io/pause:3.10.1',
+    etcdImage(version),
+    coreDNSImage(version),
+    pauseImage(version),
     'docker.io/kindest/kindnetd:v20250512-df8de77b',
     'docker.io/kindest/local-path-helper:v20241212-8ac705d0',
     'docker.io/kindest/local-path-provisioner:v20250214-acbabc1a',

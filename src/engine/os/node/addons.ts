@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { gitVersionOf } from '../../../model/versions/releases.ts';
 import { KUBEADM_COREFILE } from '../network/corefile.ts';
-import { COREDNS_IMAGE, KINDNET_IMAGE, KUBERNETES_VERSION } from './manifests.ts';
+import { coreDNSImage, KINDNET_IMAGE } from './manifests.ts';
 import { PROXY_DIRECTORY, type ProxySetup, proxyCommand, proxyFiles } from './proxy-files.ts';
 
 /** Accounts of the node agents and of CoreDNS, and what they may do. Created also where no addon pods are. */
@@ -52,7 +53,7 @@ const system = (name: string) => ({ name, namespace: 'kube-system' });
  * What kubeadm and kind apply once the API server answers: kube-proxy, CoreDNS and kindnet.
  * Source: cmd/kubeadm/app/phases/addons/{dns,proxy}/manifests.go; kind's pkg/build/nodeimage/const_cni.go
  */
-export function addons(podSubnet: string, dnsIP: string, proxy: ProxySetup): KubernetesObject[] {
+export function addons(podSubnet: string, dnsIP: string, proxy: ProxySetup, version?: string): KubernetesObject[] {
   const objects: object[] = [
     {
       apiVersion: 'v1',
@@ -68,9 +69,9 @@ export function addons(podSubnet: string, dnsIP: string, proxy: ProxySetup): Kub
         Corefile: KUBEADM_COREFILE,
       },
     },
-    kubeProxy(system('kube-proxy')),
+    kubeProxy(system('kube-proxy'), gitVersionOf(version)),
     kindnet(system('kindnet'), podSubnet),
-    coreDNS(system('coredns')),
+    coreDNS(system('coredns'), gitVersionOf(version)),
     {
       apiVersion: 'v1',
       kind: 'Service',
@@ -124,7 +125,7 @@ const NETFILTER_MOUNTS = [
   { name: 'lib-modules', mountPath: '/lib/modules', readOnly: true },
 ];
 
-function kubeProxy(metadata: object): object {
+function kubeProxy(metadata: object, version: string): object {
   const labels = { 'k8s-app': 'kube-proxy' };
   return {
     apiVersion: 'apps/v1',
@@ -138,7 +139,7 @@ function kubeProxy(metadata: object): object {
           containers: [
             {
               name: 'kube-proxy',
-              image: `registry.k8s.io/kube-proxy:${KUBERNETES_VERSION}`,
+              image: `registry.k8s.io/kube-proxy:${version}`,
               command: proxyCommand('$(NODE_NAME)'),
               env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
               securityContext: { privileged: true },
@@ -194,7 +195,7 @@ function kindnet(metadata: object, podSubnet: string): object {
   };
 }
 
-function coreDNS(metadata: object): object {
+function coreDNS(metadata: object, version: string): object {
   const labels = { 'k8s-app': 'kube-dns' };
   return {
     apiVersion: 'apps/v1',
@@ -230,7 +231,7 @@ function coreDNS(metadata: object): object {
           containers: [
             {
               name: 'coredns',
-              image: COREDNS_IMAGE,
+              image: coreDNSImage(version),
               imagePullPolicy: 'IfNotPresent',
               resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
               args: ['-conf', '/etc/coredns/Corefile'],

@@ -23,6 +23,9 @@ export interface MachineConfig {
   readonly hosts?: Readonly<Record<string, string>>;
   /** Files in /etc/kubernetes/manifests: the kubelet's static pods. */
   readonly manifests: readonly Pod[];
+  /** The release that it was set up with, such as `v1.36.3`, unless that is the default. */
+  readonly version?: string;
+  /** Empty on a machine without a kubelet. */
   readonly kubeletVersion: string;
   /** So many nodes that kindnet does not watch all of them. */
   readonly manyNodes?: boolean;

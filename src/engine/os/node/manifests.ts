@@ -1,10 +1,15 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { releaseOf } from '../../../model/versions/releases.ts';
 
 /** Versions that kubeadm v1.35 installs (cmd/kubeadm/app/constants). */
 export const KUBERNETES_VERSION = 'v1.35.6';
 export const PKI = '/etc/kubernetes/pki';
 export const ETCD_IMAGE = 'registry.k8s.io/etcd:3.6.6-0';
 export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1';
+export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${releaseOf(version).etcd}-0`;
+export const coreDNSImage = (version: string): string =>
+  `registry.k8s.io/coredns/coredns:v${releaseOf(version).coreDNS}`;
+export const pauseImage = (version: string): string => `registry.k8s.io/pause:${releaseOf(version).pause}`;
 export const KINDNET_IMAGE = 'docker.io/kindest/kindnetd:v20250512-df8de77b';
 
 interface StaticPod {
@@ -38,8 +43,9 @@ export function controlPlaneManifests(
   podSubnet: string,
   serviceSubnet: string,
   { members, isLocal }: EtcdFlags,
+  version: string,
 ): Pod[] {
-  const kubernetes = (name: string): string => `registry.k8s.io/${name}:${KUBERNETES_VERSION}`;
+  const kubernetes = (name: string): string => `registry.k8s.io/${name}:${version}`;
   const url = (address: string, port = 2379): string => `https://${address}:${port}`;
   const kubeconfig = (name: string): string => `/etc/kubernetes/${name}.conf`;
   const client = (name: string): string =>
@@ -49,7 +55,7 @@ export function controlPlaneManifests(
   const pods: StaticPod[] = [
     {
       component: 'etcd',
-      image: ETCD_IMAGE,
+      image: etcdImage(version),
       flags: `advertise-client-urls=${url(ip)} cert-file=~/etcd/server.crt client-cert-auth=true data-dir=/var/lib/etcd
         feature-gates=InitialCorruptCheck=true initial-advertise-peer-urls=${url(ip, 2380)}
         initial-cluster=${members.map((member) => `${member.name}=${url(member.ip, 2380)}`).join()}
@@ -115,11 +121,11 @@ export function controlPlaneManifests(
 }
 
 /** The file that is added to them in a cloud. */
-export function cloudControllerManifest(podSubnet: string): Pod {
+export function cloudControllerManifest(podSubnet: string, version: string): Pod {
   const component = 'cloud-controller-manager';
   return staticPod({
     component,
-    image: `registry.k8s.io/${component}:${KUBERNETES_VERSION}`,
+    image: `registry.k8s.io/${component}:${version}`,
     flags: `cloud-provider=cloud cluster-cidr=${podSubnet} concurrent-node-syncs=5 configure-cloud-routes=true
       leader-elect=true use-service-account-credentials=true`,
     volumes: {},
