@@ -3,6 +3,11 @@ const MAX_WORK = {
   help: 'the work limit of each figure, seed, hand-in or picture, in millions of units; by default 8',
 };
 
+const KUBERNETES_VERSION = {
+  choices: ['1.35', '1.36', '1.37'],
+  help: 'the version of Kubernetes: 1.35 (the default), 1.36 or 1.37',
+};
+
 /** For the commands that import an app. */
 const IMPORT_FLAGS = {
   source: {
@@ -106,6 +111,10 @@ gives the same bytes.`,
       value: { help: 'for a figure: on or off for its switch, or a number for its slider' },
       seed: { range: [0, 2 ** 32 - 1], help: 'for manifests and lessons: another seed' },
       ...IMPORT_FLAGS,
+      'kubernetes-version': {
+        ...KUBERNETES_VERSION,
+        help: "for manifests and lessons: 1.35, 1.36 or 1.37; by default 1.35, or the lesson's own",
+      },
       profile: { help: 'for manifests: which cluster: kind (the default), ha or cloud' },
       workers: { range: [0, 200], help: 'for manifests: how many worker nodes' },
       cpu: { help: 'for manifests: the CPUs of each node; by default 4, or more if the app of a folder needs that' },
@@ -123,6 +132,7 @@ exceeded, and 2 if the input cannot be used or a threshold depends on something 
     flags: {
       details: { isSwitch: true, help: 'also print causes, advice, every failure, the assumptions and the patches' },
       format: { choices: ['text', 'markdown', 'json'], help: 'text (the default), markdown or json' },
+      'kubernetes-version': KUBERNETES_VERSION,
       workers: { range: [1, 200], help: 'how many worker nodes; by default 3' },
       cpu: { help: 'the CPUs of each node; by default 4' },
       memory: { help: 'the memory of each node; by default 8Gi' },
@@ -214,6 +224,7 @@ serves the API of the cluster that is open in the page, for kubectl and other pr
       flags: {
         port: { range: PORT, help: 'where the API is; by default, any free port' },
         seed: { range: [0, 2 ** 32 - 1], help: 'the same seed makes the same cluster; by default 1' },
+        'kubernetes-version': KUBERNETES_VERSION,
         profile: { help: 'which cluster: kind (the default), ha or cloud' },
         workers: { range: [0, 5000], help: 'how many worker nodes' },
         speed: { range: [1, 1000], hasFraction: true, help: 'how many times as fast as real time; by default 1' },

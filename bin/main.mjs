@@ -69,7 +69,7 @@ async function serveCluster(asked) {
   const api = await listening(openApi, asked, 'port');
   let cluster;
   try {
-    cluster = createClusterToday({ seed, profile, workers });
+    cluster = createClusterToday({ seed, version: asked['kubernetes-version'], profile, workers });
   } catch (error) {
     stop(error.message, 2);
   }

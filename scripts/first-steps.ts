@@ -4,6 +4,7 @@ import { createCluster, Lookahead } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
 import { answered, watchCluster } from '../src/headless/scene.ts';
 import { filled, type Lesson, type Stop } from '../src/model/lessons/lesson.ts';
+import { CURRENT_VERSION } from '../src/model/versions/releases.ts';
 import type { Size } from '../src/scene/kit/geometry.ts';
 import type { View } from '../src/scene/kit/scene.ts';
 import { framed } from '../src/scene/map/framed.ts';
@@ -22,7 +23,7 @@ const EMPTY: Readonly<Record<string, Stop>> = { empty: { name: '' }, workers: { 
 
 export function firstSteps(lessons: readonly (readonly [name: string, lesson: Lesson])[]) {
   loadAllParts();
-  const fresh = createCluster({ seed: 1 });
+  const fresh = createCluster({ seed: 1, version: CURRENT_VERSION });
   const empty = Object.entries(EMPTY).map(([name, stop]): [string, Lesson] => [
     name,
     { lesson: 1, title: '', stops: [stop] },

@@ -12,6 +12,7 @@ const SPEED = 'Step by step, or so many seconds in the cluster for each real sec
 
 const OF_FULL: Readonly<Record<string, string>> = {
   seed: 'The same seed gives the same run.',
+  version: "The [version of Kubernetes](versions.md). It also replaces a lesson's own.",
   workers: 'The number of worker nodes.',
   zones: 'The number of zones that they are spread over.',
   pods: 'The number of pods of example apps. The nodes must have room for them.',
@@ -39,6 +40,7 @@ const OF_EMBED: Readonly<Record<string, string>> = {
   to: 'Where it ends.',
   picture: 'The still picture before Play.',
   seed: "It replaces a lesson's own. A run brings its seed with it.",
+  version: "It replaces a lesson's own [version of Kubernetes](versions.md). A run keeps its version.",
   view: 'The view to begin in. The still picture shows the map, unless “Copy embed” wrote it.',
   layers:
     "The map's layers. Without it, the map shows `traffic`, or what a lesson names. A story opens further layers in a frame of at least 1000 × 760 px, or at a `level` other than `gist`.",

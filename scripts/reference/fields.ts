@@ -34,7 +34,7 @@ function typeOf(schema: Schema, sections: Sections): string {
   if (schema.enum) return codes(schema.enum);
   if (anyOf) {
     const single = anyOf.filter((form) => !form.items).map((form) => typeOf(form, sections));
-    return [...single, ...(anyOf.some((form) => form.items) ? ['a list'] : [])].join(' or ');
+    return [...new Set(single), ...(anyOf.some((form) => form.items) ? ['a list'] : [])].join(' or ');
   }
   if (items) {
     const entries = typeOf(items, sections).replace(/^(text|number|map|\[\w+[^s\]](?=\]))/, '$1s');

@@ -1,8 +1,10 @@
 /** The pages of docs/reference/, from the code. `npm run reference` writes them, through src/reference.test.ts. */
+
 import { addressesPage } from './addresses.ts';
 import { commandsPage, faultsPage, picturesPage } from './catalogues.ts';
 import { conditionsPage, figuresPage, lessonsPage } from './formats.ts';
 import { page } from './markdown.ts';
+import { versionsPage } from './versions.ts';
 
 /** Their texts by their file names. */
 export function referencePages(): Record<string, string> {
@@ -14,6 +16,7 @@ export function referencePages(): Record<string, string> {
     'faults.md': faultsPage(),
     'pictures.md': picturesPage(),
     'addresses.md': addressesPage(),
+    'versions.md': versionsPage(),
   };
   const items = Object.entries(pages).map(([name, text]) => {
     const [, title, sentence] = /^# (.*)\n\n(.*?\.)\s/m.exec(text) ?? [];

@@ -2,7 +2,8 @@
 
 import { parseYaml } from '../engine/api/yaml.ts';
 import { type Complaint, complaintsOf } from '../lessons/check.ts';
-import { lineIn, readLesson } from '../lessons/read.ts';
+import { lineIn, readLesson, spelledOut } from '../lessons/read.ts';
+import { CLUSTER } from '../lessons/schema/actions.ts';
 import { typeOf } from '../lessons/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { actionListsOf, controlActions } from '../model/figures/controls.ts';
@@ -130,7 +131,7 @@ function figureOf(
     text,
     namespace,
     files,
-    cluster: { seed: 1, ...written.cluster },
+    cluster: { seed: 1, ...(spelledOut(written.cluster, CLUSTER) as Written['cluster']) },
     let: written.let ?? {},
     users: written.users ?? written.traffic,
     until: written.until,

@@ -103,7 +103,7 @@ export async function importInto(
     throw new PictureError([...lines, last, ...othersOf(plan, allOf)].map((what) => ({ what })));
   }
   check?.(plan);
-  if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed });
+  if (plan.copy) await replay.create({ ...plan.copy.options, seed: wanted.seed, version: cluster.version });
   const { shortage } = plan;
   const enlarges = shortage && mayEnlarge && !(shortage.apart && cluster.workers !== undefined);
   if (enlarges) await replay.create(enlarged(cluster, shortage));

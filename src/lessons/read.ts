@@ -15,6 +15,7 @@ import {
 import { variablesOf } from '../model/lessons/variation.ts';
 import { type Complaint, complaintsOf } from './check.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
+import { VERSION } from './schema/actions.ts';
 import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
 import { LESSON_SCHEMA } from './schema/lesson.ts';
 import { longFormOf } from './schema/short-actions.ts';
@@ -60,9 +61,10 @@ const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, mes
 
 const mistakeAt = (line: number, what: string): Mistake => ({ line, message: TEXT.at(line, what), what });
 
-/** A valid value, with the long form of each action in it. */
-function spelledOut(value: unknown, schema: Schema | undefined): unknown {
+/** A valid value, with the long form of each action in it, and each version as a text. */
+export function spelledOut(value: unknown, schema: Schema | undefined): unknown {
   if (schema?.title === 'action') return longFormOf(value);
+  if (schema === VERSION) return String(value);
   const form = schema && formOf(schema, typeOf(value));
   if (form?.items) return (value as unknown[]).map((item) => spelledOut(item, form.items));
   if (form?.properties === undefined) return value;

@@ -2,6 +2,7 @@ import { type Crash, createCluster, type SimulatedCluster } from '../engine/clus
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
+import { CURRENT_VERSION } from '../model/versions/releases.ts';
 import { History } from './history.ts';
 import { type LongTasks, PROGRESS_MS } from './long-tasks.ts';
 import { type ClusterOrder, Making } from './making.ts';
@@ -101,7 +102,10 @@ export class Opening {
 
   /** What is shown when the first cluster was cancelled. */
   openDefault(): void {
-    this.host.begin(this.historyOf(createCluster({ seed: 1 })), { playing: true, speed: 'story' });
+    this.host.begin(this.historyOf(createCluster({ seed: 1, version: CURRENT_VERSION })), {
+      playing: true,
+      speed: 'story',
+    });
   }
 
   historyOf(cluster: SimulatedCluster): History {

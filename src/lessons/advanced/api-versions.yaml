@@ -17,7 +17,7 @@ commands:
     text: List the kinds that have been added
   - run: kubectl explain sale.spec
     text: Show the fields of a kind
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: extensions/v1beta1

@@ -15,7 +15,7 @@ commands:
   - { run: kubectl logs deployment/shop-operator --tail=5, text: Read why an operator is stuck }
   - { run: 'kubectl auth can-i create services --as=system:serviceaccount:default:shop-operator', text: Check a permission of an operator }
   - { run: "kubectl get shop berlin -o jsonpath='{.metadata.finalizers}'", text: See what a deletion is waiting for }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   role.yaml: |
     apiVersion: rbac.authorization.k8s.io/v1

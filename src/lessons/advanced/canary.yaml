@@ -16,7 +16,7 @@ commands:
     text: List pods with a column for one label
   - run: kubectl set selector service shop app=shop,track=stable
     text: Point a Service at other pods
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   canary.yaml: |
     apiVersion: apps/v1

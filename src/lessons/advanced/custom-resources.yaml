@@ -14,7 +14,7 @@ commands:
   - { run: kubectl get crds, text: List the kinds that were added to the cluster }
   - { run: kubectl explain shop.spec, text: Show the fields of a custom kind }
   - { run: kubectl logs deployment/shop-operator, text: See what an operator has done }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: example.com/v1

@@ -15,7 +15,7 @@ commands:
     text: List the DaemonSets of all namespaces
   - run: kubectl describe node kind-worker2
     text: Show a node's labels, taints and pods
-cluster: { controlPlanes: 0, workers: 2 }
+cluster: { version: '1.36', controlPlanes: 0, workers: 2 }
 files:
   agent.yaml: |
     apiVersion: apps/v1

@@ -18,7 +18,7 @@ commands:
     text: Open it again
   - run: kubectl get pdb
     text: Show how many pods each budget lets go
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   budget.yaml: |
     apiVersion: policy/v1

@@ -16,7 +16,7 @@ commands:
     text: Replace all pods, as a release would
   - run: kubectl delete pod NAME --grace-period=5
     text: Give one pod only five seconds to stop
-cluster: { workers: 1 }
+cluster: { version: '1.36', workers: 1 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -20,7 +20,7 @@ commands:
     text: Change one value, and keep the others
   - run: helm rollback shop
     text: Go back to the previous revision
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   Chart.yaml: |
     apiVersion: v2

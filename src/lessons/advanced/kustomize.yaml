@@ -15,7 +15,7 @@ commands:
     text: Print what the overlay in this folder would apply
   - run: kubectl apply -k .
     text: Apply an overlay
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

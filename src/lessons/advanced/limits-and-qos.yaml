@@ -17,6 +17,7 @@ commands:
   - run: kubectl get events --field-selector reason=Evicted
     text: List recent evictions
 cluster:
+  version: '1.36'
   machines:
     - { name: kind-control-plane, role: control-plane }
     - { name: kind-worker, role: worker, memory: 2Gi }

@@ -17,6 +17,7 @@ commands:
   - run: kubectl logs -n kube-system deploy/cluster-autoscaler
     text: Show why each node stays
 cluster:
+  version: '1.36'
   profile: cloud
   workers: 1
   nodeResources: { cpu: '2' }

@@ -19,6 +19,7 @@ commands:
   - run: kubectl taint node kind-worker3 reserved-
     text: Remove that taint
 cluster:
+  version: '1.36'
   machines:
     - { name: kind-control-plane, role: control-plane }
     - { name: kind-worker, role: worker, cpu: '8', labels: { disk: hdd } }

@@ -15,7 +15,7 @@ commands:
     text: Show what a namespace has used of its quota
   - run: kubectl get events -n lab
     text: Find out why pods were refused
-cluster: { workers: 1, nodeResources: { cpu: '4' } }
+cluster: { version: '1.36', workers: 1, nodeResources: { cpu: '4' } }
 files:
   quota.yaml: |
     apiVersion: v1

@@ -15,7 +15,7 @@ commands:
     text: Show the user that a container runs as
   - run: kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
     text: Refuse unsafe pods in a namespace
-cluster: { workers: 1 }
+cluster: { version: '1.36', workers: 1 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -15,7 +15,7 @@ commands:
     text: Show types, node ports and public addresses
   - run: kubectl expose deployment shop --port=80 --target-port=8080 --type=LoadBalancer
     text: Give an app a public address
-cluster: { profile: cloud, workers: 3 }
+cluster: { version: '1.36', profile: cloud, workers: 3 }
 files:
   service.yaml: |
     apiVersion: v1

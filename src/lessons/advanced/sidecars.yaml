@@ -16,7 +16,7 @@ commands:
     text: Read the log of one container in a pod
   - run: kubectl exec deploy/shop -c prices -- ls /page
     text: Run a command in one container of a pod
-cluster: { workers: 1 }
+cluster: { version: '1.36', workers: 1 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -16,7 +16,7 @@ commands:
     text: List the kinds of disk on offer
   - run: kubectl get pvc,pv
     text: List claims and disks, with their access modes and reclaim policies
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   class.yaml: |
     apiVersion: storage.k8s.io/v1

@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl logs deployment/shop-operator, text: 'Read the errors of an operator, and what it has logged' }
   - { run: kubectl get shop berlin -o yaml, text: Show a custom resource with its status }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   code.yaml: |
     apiVersion: v1

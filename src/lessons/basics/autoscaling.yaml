@@ -7,7 +7,7 @@ description: A rush overwhelms the shop. You let an autoscaler choose the number
 minutes: 7
 parts: [controller-manager, kubelet]
 explainedIn: [controller-manager]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Let a HorizontalPodAutoscaler choose the number of pods.
   - Tell how it reacts when the load rises and when it falls.

@@ -15,7 +15,7 @@ commands:
   - { run: kubectl exec deployment/shop -- printenv GREETING, text: Show the value that a container really has }
   - { run: kubectl get configmaps, text: List the ConfigMaps }
   - { run: kubectl rollout restart deployment shop, text: Replace all pods of a Deployment }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   config.yaml: |
     apiVersion: v1

@@ -16,7 +16,7 @@ commands:
   - { run: kubectl logs deployment/shop, text: Show what the program itself printed }
   - { run: 'kubectl port-forward deployment/shop 8080:8080', text: Open a tunnel from your computer to a pod }
   - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

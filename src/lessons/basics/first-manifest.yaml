@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl apply -f shop.yaml, text: Make the cluster match a file }
   - { run: kubectl describe pod shop, text: Show a pod's details and what has happened to it }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: v1

@@ -7,7 +7,7 @@ description: Customers on the internet cannot reach your shop. You open one fron
 minutes: 10
 parts: [services, cloud]
 explainedIn: [request, cloud-controller]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Explain why an Ingress needs a controller.
   - Add a path to an Ingress, and tell which rule a URL matches.

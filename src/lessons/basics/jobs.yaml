@@ -7,7 +7,7 @@ description: Your customers are waiting for their invoices. You send them with a
 minutes: 9
 parts: [controller-manager]
 explainedIn: [controller-manager]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Run work that has an end as a Job.
   - Tell what a Job does when a pod fails.

@@ -7,7 +7,7 @@ description: The stock app has moved to another team's namespace, and the shop h
 minutes: 7
 parts: [dns, apiserver]
 explainedIn: [dns]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Look into another namespace with `-n`.
   - Run a second copy of an app in a namespace of its own.

@@ -7,7 +7,7 @@ description: A hacked blog is reading your stock. You build a wall around it, an
 minutes: 7
 parts: [cni, services]
 explainedIn: [cni]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Explain how a NetworkPolicy puts a wall around pods.
   - Let in only the pods that have a certain label.

@@ -7,7 +7,7 @@ description: Your support tool cannot help a customer, because it may do nothing
 minutes: 8
 parts: [apiserver]
 explainedIn: [api-server]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - List permissions in a Role, and hand them out with a RoleBinding.
   - Try what another account may do.

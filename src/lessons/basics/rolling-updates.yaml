@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl rollout history deployment shop, text: List the earlier versions of a Deployment }
   - { run: kubectl rollout undo deployment shop, text: Go back to the previous version }
-cluster: { workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -14,7 +14,7 @@ learned:
 commands:
   - { run: kubectl create secret generic payment --from-literal=key=teapot123, text: Store a value in a Secret }
   - { run: "kubectl get secret payment -o jsonpath='{.data.key}' | base64 -d", text: Read a value of a Secret }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

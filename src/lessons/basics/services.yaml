@@ -16,7 +16,7 @@ commands:
   - { run: kubectl get pods --show-labels, text: List pods with their labels }
   - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
   - { run: kubectl exec client -- curl shop, text: Call a Service from inside the cluster }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   service.yaml: |
     apiVersion: v1

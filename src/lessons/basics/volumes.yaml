@@ -7,7 +7,7 @@ description: The shop loses its orders whenever it crashes. You move them to saf
 minutes: 8
 parts: [controller-manager, kubelet]
 explainedIn: [kubelet, controller-manager]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 learned:
   - Tell which files survive a crash, and which survive a new pod.
   - Give a pod a disk with a PersistentVolumeClaim.

@@ -6,6 +6,7 @@ description: The cluster has run for a year, and now kubectl fails.
 topic: cluster
 difficulty: medium
 domains: [cka/architecture, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   days: 370..400
 stops:

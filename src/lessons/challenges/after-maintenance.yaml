@@ -6,6 +6,7 @@ description: The nodes are healthy, and the pods wait.
 topic: cluster
 difficulty: easy
 domains: [cka/architecture, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -6,6 +6,7 @@ description: One pod refuses to leave its node.
 topic: cluster
 difficulty: medium
 domains: [cka/architecture, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

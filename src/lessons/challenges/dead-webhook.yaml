@@ -6,6 +6,7 @@ description: Everything that runs is fine, and nothing new starts.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting, cka/architecture, ckad/configuration]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   checker: [policy-check, image-check, label-check]

@@ -6,6 +6,7 @@ description: The containers are killed, and their logs show no error.
 topic: pods
 difficulty: medium
 domains: [ckad/configuration, ckad/observability, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [resizer, indexer, encoder, importer]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: A Job has given up, and applying it again changes nothing.
 topic: workloads
 difficulty: medium
 domains: [ckad/design, ckad/observability]
+cluster: { version: '1.36' }
 vary:
   job: [migrate, upgrade-db, add-indexes]
   version: 12..98

@@ -6,6 +6,7 @@ description: The Role, the binding and the account all exist.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, cka/architecture]
+cluster: { version: '1.36' }
 vary:
   account: [watcher, reporter, dashboard, auditor]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: The app has a persistent volume, and loses its data with every pod.
 topic: storage
 difficulty: medium
 domains: [cka/storage, ckad/design]
+cluster: { version: '1.36' }
 vary:
   app: [notes, guestbook, diary, journal]
   data: [/var/lib/app, /srv/state, /opt/store]

@@ -6,6 +6,7 @@ description: A new version went out, and nothing came up.
 topic: workloads
 difficulty: easy
 domains: [ckad/deployment, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -6,6 +6,7 @@ description: A namespace was deleted, and only a snapshot of etcd still has it.
 topic: cluster
 difficulty: hard
 domains: [cka/architecture, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: One file was added, and the others disappeared.
 topic: configuration
 difficulty: medium
 domains: [ckad/configuration, ckad/design]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   page: [robots.txt, terms.txt, contact.txt]

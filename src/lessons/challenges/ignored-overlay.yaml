@@ -6,6 +6,7 @@ description: Kustomize reports no error, and changes nothing.
 topic: workloads
 difficulty: medium
 domains: [ckad/deployment, cka/architecture]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   tag: ['1.27', '1.28', '1.29']

@@ -6,6 +6,7 @@ description: One path of an Ingress works, and the new one does not.
 topic: services
 difficulty: medium
 domains: [ckad/networking, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   port: [8000, 8081, 8888, 9000]

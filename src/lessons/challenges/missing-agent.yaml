@@ -6,6 +6,7 @@ description: A DaemonSet is complete, and still misses a node.
 topic: scheduling
 difficulty: easy
 domains: [cka/workloads, ckad/design]
+cluster: { version: '1.36' }
 vary:
   agent: [node-agent, log-agent, probe-agent]
   node: [kind-worker, kind-worker2, kind-worker3]

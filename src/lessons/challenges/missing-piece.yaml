@@ -6,6 +6,7 @@ description: The image is there, but the containers are never created.
 topic: configuration
 difficulty: easy
 domains: [ckad/configuration, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

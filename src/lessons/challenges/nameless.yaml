@@ -6,6 +6,7 @@ description: The pods, the Service and its endpoints are all as they should be.
 topic: cluster
 difficulty: medium
 domains: [cka/networking, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

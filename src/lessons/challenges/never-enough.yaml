@@ -10,7 +10,7 @@ vary:
   town: [berlin, lisbon, oslo, vienna, dublin]
   tools: [tools, platform, finance]
   old: [housekeeper, tidy-up, night-shift]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: Never enough pods
     prepare:

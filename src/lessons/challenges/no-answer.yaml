@@ -6,6 +6,7 @@ description: All pods are running, and every request is refused.
 topic: services
 difficulty: easy
 domains: [ckad/networking, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   site:
     - { app: shop, typo: shpo }

@@ -6,6 +6,7 @@ description: The Deployment wants three, and there is not even a pending one.
 topic: configuration
 difficulty: medium
 domains: [ckad/configuration, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

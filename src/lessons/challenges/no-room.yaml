@@ -6,6 +6,7 @@ description: Three empty nodes, and no pod fits.
 topic: scheduling
 difficulty: easy
 domains: [ckad/configuration, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -6,6 +6,7 @@ description: The containers fail, and there is no log to read.
 topic: pods
 difficulty: easy
 domains: [ckad/design, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [greeter, banner, notice, motd]
   word: [welcome, open, hello, soon]

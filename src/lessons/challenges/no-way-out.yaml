@@ -6,6 +6,7 @@ description: The policy permits exactly this call, and the call fails.
 topic: services
 difficulty: hard
 domains: [ckad/networking, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: New pods stay Pending, and have no events at all.
 topic: cluster
 difficulty: medium
 domains: [cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
 stops:

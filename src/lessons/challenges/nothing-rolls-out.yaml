@@ -6,6 +6,7 @@ description: The Deployment has the new image, and the pods have the old one.
 topic: workloads
 difficulty: easy
 domains: [ckad/deployment, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   release: [{ old: '1.26', new: '1.27' }, { old: '1.27', new: '1.28' }, { old: '1.25', new: '1.28' }]

@@ -6,6 +6,7 @@ description: Three requests in four are answered.
 topic: services
 difficulty: medium
 domains: [ckad/networking, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

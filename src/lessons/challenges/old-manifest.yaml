@@ -6,6 +6,7 @@ description: It worked for years, and this cluster rejects it.
 topic: workloads
 difficulty: easy
 domains: [ckad/observability, ckad/deployment]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   version: [extensions/v1beta1, apps/v1beta1]

@@ -6,6 +6,7 @@ description: The same request works on two workers, and fails on the third.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   node: [kind-worker, kind-worker2, kind-worker3]

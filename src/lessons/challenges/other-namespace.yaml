@@ -6,6 +6,7 @@ description: The Service exists, and its caller cannot find it.
 topic: services
 difficulty: easy
 domains: [ckad/networking, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

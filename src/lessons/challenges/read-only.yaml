@@ -6,6 +6,7 @@ description: Since the security review, the app exits at once.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, ckad/design]
+cluster: { version: '1.36' }
 vary:
   app: [thumbnails, invoices, exports, reports]
   directory: [/tmp, /var/tmp, /home]

@@ -6,6 +6,7 @@ description: kubectl cannot reach the cluster after an edit.
 topic: cluster
 difficulty: hard
 domains: [cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   typo: [authorisation-mode, authorization-modes, authorization-node]
 stops:

@@ -6,6 +6,7 @@ description: A claim was deleted by mistake, and the new one does not bind.
 topic: storage
 difficulty: hard
 domains: [cka/storage, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

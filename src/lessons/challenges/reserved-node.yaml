@@ -6,6 +6,7 @@ description: A node was set aside for one app, and that app waits.
 topic: scheduling
 difficulty: medium
 domains: [cka/workloads, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [ledger, payments, trainer, vault]
   node: [kind-worker, kind-worker2, kind-worker3]

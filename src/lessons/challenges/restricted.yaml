@@ -6,6 +6,7 @@ description: The Deployment was accepted, and its pods are not.
 topic: security
 difficulty: medium
 domains: [ckad/configuration, cka/architecture]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: The rollout began, and has not moved since.
 topic: scheduling
 difficulty: hard
 domains: [cka/workloads, ckad/deployment]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: Both containers run, and no log line gets out.
 topic: pods
 difficulty: medium
 domains: [ckad/design, ckad/observability]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   directory: [/var/log/app, /logs, /srv/log]

@@ -6,6 +6,7 @@ description: The app needs time to start, and never gets it.
 topic: pods
 difficulty: hard
 domains: [ckad/observability, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

@@ -6,6 +6,7 @@ description: The ConfigMap was changed, and the app has not noticed.
 topic: configuration
 difficulty: easy
 domains: [ckad/configuration, cka/workloads]
+cluster: { version: '1.36' }
 vary:
   app: [shop, tickets, bakery, cinema]
   old: 10..19

@@ -6,6 +6,7 @@ description: The pods have a node and an address, and their app never starts.
 topic: pods
 difficulty: medium
 domains: [ckad/design, ckad/observability]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   store: [cache, sessions, queue]

@@ -6,6 +6,7 @@ description: Every other visitor sees the old version.
 topic: workloads
 difficulty: medium
 domains: [ckad/deployment, ckad/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   label: [slot, track, colour]

@@ -6,6 +6,7 @@ description: A pod waits for its claim, and the claim for nothing.
 topic: storage
 difficulty: easy
 domains: [cka/storage, ckad/design]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   class: [fast-ssd, gp3, premium, managed-disk]

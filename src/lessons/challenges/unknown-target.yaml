@@ -6,6 +6,7 @@ description: One pod is busy, and no second one comes.
 topic: workloads
 difficulty: medium
 domains: [cka/workloads, ckad/configuration]
+cluster: { version: '1.36' }
 vary:
   app: [encoder, renderer, solver, crawler]
   percent: [50, 60, 70]

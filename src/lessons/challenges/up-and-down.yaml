@@ -6,6 +6,7 @@ description: The containers start, and are gone a moment later.
 topic: pods
 difficulty: easy
 domains: [ckad/observability, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

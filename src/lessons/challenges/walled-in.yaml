@@ -6,6 +6,7 @@ description: Requests are not refused. They just vanish.
 topic: services
 difficulty: medium
 domains: [ckad/networking, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

@@ -8,7 +8,7 @@ difficulty: medium
 domains: [ckad/configuration, cka/architecture]
 vary:
   town: [berlin, lisbon, oslo, vienna, dublin]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: Deleted, but still there
     prepare:

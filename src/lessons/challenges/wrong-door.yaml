@@ -6,6 +6,7 @@ description: The Service has three endpoints, and none of them answers.
 topic: services
 difficulty: easy
 domains: [ckad/networking, cka/networking]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   nodePort: 30080..32000

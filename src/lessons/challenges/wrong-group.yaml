@@ -6,6 +6,7 @@ description: A Role lists the right verbs and the right resource.
 topic: security
 difficulty: hard
 domains: [cka/architecture, ckad/configuration]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

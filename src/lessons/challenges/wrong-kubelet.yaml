@@ -6,6 +6,7 @@ description: A node is NotReady, and restarting its kubelet does not help.
 topic: cluster
 difficulty: medium
 domains: [cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   node: [kind-worker, kind-worker2, kind-worker3]
 stops:

@@ -6,6 +6,7 @@ description: The Secret looks correct, and the database disagrees.
 topic: configuration
 difficulty: hard
 domains: [ckad/configuration, cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   ns: [retail, billing, media, support, research]

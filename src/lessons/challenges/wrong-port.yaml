@@ -6,6 +6,7 @@ description: A kubelet runs, and its node is NotReady all the same.
 topic: cluster
 difficulty: medium
 domains: [cka/troubleshooting]
+cluster: { version: '1.36' }
 vary:
   node: [kind-worker, kind-worker2, kind-worker3]
 stops:

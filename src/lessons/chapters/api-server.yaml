@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get deployment shop -o yaml, text: Show an object as it is stored }
   - { run: kubectl get pods --watch, text: Be told of every change to pods }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: Everything is an object
     view: map

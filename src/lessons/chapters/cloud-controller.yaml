@@ -11,7 +11,7 @@ learned:
   - Say what the cloud controller manager does about a lost machine.
 commands:
   - { run: kubectl get service shop, text: See whether a Service has its public address }
-cluster: { profile: cloud }
+cluster: { version: '1.36', profile: cloud }
 stops:
   - name: A public address, please
     view: map

@@ -11,7 +11,7 @@ learned:
   - Keep other pods out with a NetworkPolicy.
 commands:
   - { run: kubectl get pods -o wide, text: List pods with their IP addresses }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: An address for each pod
     view: map

@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get pods, text: See how often containers have restarted }
   - { run: kubectl rollout restart deployment shop, text: Replace the pods with fresh ones }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: v1

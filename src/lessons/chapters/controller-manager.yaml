@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl scale deployment shop --replicas=3, text: Change how many pods you want }
   - { run: kubectl get replicasets, text: Compare the desired and the actual number }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: A pod on its own
     view: map

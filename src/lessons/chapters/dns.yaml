@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl exec client -- nslookup shop, text: Look up a name from inside a pod }
   - { run: kubectl get deployment coredns -n kube-system, text: Check the cluster’s name server }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: Call it by its name
     view: map

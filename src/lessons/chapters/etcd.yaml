@@ -9,7 +9,7 @@ parts: [etcd]
 learned:
   - Work out how many members etcd can lose.
   - Say what stops without a majority, and what keeps running.
-cluster: { etcdMembers: 3, workers: 2 }
+cluster: { version: '1.36', etcdMembers: 3, workers: 2 }
 stops:
   - name: The only data store
     view: map

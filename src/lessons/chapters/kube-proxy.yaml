@@ -10,7 +10,7 @@ learned:
   - Explain how a request to a Service reaches a pod.
   - Recognize a node whose rules are out of date.
   - Say why one pod can get all of a client’s requests.
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

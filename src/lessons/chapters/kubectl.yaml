@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl get nodes, text: List the cluster’s computers }
   - { run: kubectl get pods, text: See what became of your pods }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 stops:
   - name: You and the API server
     view: map

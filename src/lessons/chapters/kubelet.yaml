@@ -13,7 +13,7 @@ learned:
 commands:
   - { run: kubectl get pods, text: Show what the kubelets report about their pods }
   - { run: kubectl get nodes, text: Show which nodes still send heartbeats }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -14,7 +14,7 @@ commands:
   - { run: kubectl describe node kind-worker, text: Show how much of a node is reserved }
   - { run: kubectl cordon kind-worker, text: Close a node to new pods }
   - { run: kubectl uncordon kind-worker, text: Open it again }
-cluster: { workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
+cluster: { version: '1.36', workers: 2, nodeResources: { cpu: '4', memory: 8Gi } }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -12,7 +12,7 @@ learned:
 commands:
   - { run: kubectl get endpointslices, text: List the pods behind each Service }
   - { run: kubectl rollout undo deployment shop, text: Go back to the version before }
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   shop.yaml: |
     apiVersion: apps/v1

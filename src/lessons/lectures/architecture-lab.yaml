@@ -5,7 +5,7 @@ title: 'Lab: who does what in a cluster'
 tagline: Find out whose turn it is
 description: The lab for the lecture on the architecture of Kubernetes. Students deploy an app, predict what components do, take over the scheduler’s job, and repair a cluster twice. Each student gets other names.
 minutes: 60
-cluster: { workers: 3 }
+cluster: { version: '1.36', workers: 3 }
 vary:
   app: [bakery, books, flowers, games, music, tickets, tools, travel]
   job: [audit, export, import, invoice, report, survey]

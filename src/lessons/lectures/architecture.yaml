@@ -3,9 +3,9 @@ title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
 description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop first restores the healthy shop, so any of them can be dropped or moved.
 minutes: 90
-revision: 2
+revision: 3
 independentStops: true
-cluster: { profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a] }
+cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a] }
 files:
   shop.yaml: |
     apiVersion: apps/v1

@@ -1,10 +1,11 @@
 lesson: 1
+revision: 2
 title: Connections ignore the new pods
 tagline: After Jamf, 2023
 description: Two pods drown while two others have nothing to do, behind the same Service.
 minutes: 4
 parts: [kube-proxy]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,10 +1,11 @@
 lesson: 1
+revision: 2
 title: A node runs out of memory
 tagline: After NU.nl, 2019
 description: An alerting tool without a memory limit reads too much. The kernel kills the shop.
 minutes: 4
 parts: [kubelet]
-cluster: { workers: 1, nodeResources: { memory: 4Gi } }
+cluster: { version: '1.36', workers: 1, nodeResources: { memory: 4Gi } }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,10 +1,11 @@
 lesson: 1
+revision: 2
 title: A liveness probe kills a busy app
 tagline: After Daniel Martins, 2017
 description: A short rush makes the shop slow. Its liveness probe takes slow for dead.
 minutes: 4
 parts: [kubelet]
-cluster: { workers: 3 }
+cluster: { version: '1.36', workers: 3 }
 files:
   setup.yaml: |
     apiVersion: v1

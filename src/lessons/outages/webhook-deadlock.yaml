@@ -1,10 +1,11 @@
 lesson: 1
+revision: 2
 title: A webhook blocks the recovery
 tagline: After Heureka, 2022
 description: Every new pod needs the approval of a webhook, which is a pod too.
 minutes: 4
 parts: [apiserver, controller-manager]
-cluster: { workers: 2 }
+cluster: { version: '1.36', workers: 2 }
 files:
   setup.yaml: |
     apiVersion: v1

@@ -1,10 +1,11 @@
 lesson: 1
+revision: 2
 title: A silent webhook stops the controllers
 tagline: After Jetstack, 2019
 description: A webhook checks every write, also those of the control plane. When its node dies, nobody is left to notice.
 minutes: 5
 parts: [apiserver, controller-manager]
-cluster: { workers: 3 }
+cluster: { version: '1.36', workers: 3 }
 files:
   setup.yaml: |
     apiVersion: apps/v1

@@ -1,4 +1,5 @@
 lesson: 1
+revision: 2
 title: A node dies
 description: A computer that fails cannot announce it. See how long the cluster takes to notice, what users lose meanwhile, and which pods come back.
 minutes: 5
@@ -6,6 +7,7 @@ parts: [kubelet, apiserver, controller-manager, kube-proxy, scheduler]
 learned:
   - Say how long a lost node costs requests, and when its pods are replaced.
   - Explain why the cluster waits before it gives up on a node.
+cluster: { version: '1.36' }
 stops:
   - name: Silence
     prepare:

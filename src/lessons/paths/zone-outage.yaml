@@ -1,4 +1,5 @@
 lesson: 1
+revision: 2
 title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
 minutes: 8
@@ -6,7 +7,7 @@ parts: [scheduler, controller-manager, kubelet]
 learned:
   - Say what spreading over zones protects, and what it costs.
   - Explain why evictions slow down when many nodes fail.
-cluster: { controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
+cluster: { version: '1.36', controlPlanes: 0, workers: 18, zones: [zone-a, zone-b, zone-c], addons: false }
 files:
   apps.yaml: |
     apiVersion: apps/v1

@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A rolling update to an image that does not exist
+cluster: { version: '1.36' }
 stops:
   - name: A rolling update to an image that does not exist
     prepare:

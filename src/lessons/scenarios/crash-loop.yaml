@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A container that keeps failing
+cluster: { version: '1.36' }
 stops:
   - name: A container that keeps failing
     do:

@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A Deployment and its Service
+cluster: { version: '1.36' }
 stops:
   - name: A Deployment and its Service
     do:

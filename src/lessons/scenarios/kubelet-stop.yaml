@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A kubelet stops, its containers do not
+cluster: { version: '1.36' }
 stops:
   - name: A kubelet stops, its containers do not
     prepare:

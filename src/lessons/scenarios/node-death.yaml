@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A node loses its power
+cluster: { version: '1.36' }
 stops:
   - name: A node loses its power
     prepare:

@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: From three replicas to six
+cluster: { version: '1.36' }
 stops:
   - name: From three replicas to six
     prepare:

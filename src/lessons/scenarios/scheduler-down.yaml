@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A Deployment while the scheduler is down
+cluster: { version: '1.36' }
 stops:
   - name: A Deployment while the scheduler is down
     do:

@@ -1,5 +1,7 @@
 lesson: 1
+revision: 2
 title: A pod that fits nowhere
+cluster: { version: '1.36' }
 stops:
   - name: A pod that fits nowhere
     do:

@@ -91,9 +91,16 @@ export const steps = (description: string): Schema =>
     wait: conditions('Waits until this condition holds. It is not allowed in the "do" of a stop.', OUTCOME),
   });
 
+/** Without quotes, YAML reads a version as a number. */
+export const VERSION = either(
+  'The version of Kubernetes. The default is 1.35.',
+  { type: 'string', enum: VERSIONS },
+  { type: 'number', enum: VERSIONS.map(Number) },
+);
+
 export const CLUSTER = fields('The cluster to begin with. The default has one control-plane node and three workers.', {
   seed: whole('The same seed gives the same run.', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-  version: choice('The version of Kubernetes. The default is 1.35.', VERSIONS),
+  version: VERSION,
   profile: choice('The kind of cluster.', ['kind', 'ha', 'cloud']),
   controlPlanes: whole('Control-plane nodes.', 0, 7),
   workers: whole('Worker nodes.', 0, 200),

@@ -3,9 +3,10 @@
 import type { PastRequest } from '../pictures/past.ts';
 import type { Act } from '../protocol/act.ts';
 import type { Frame } from '../protocol/frame.ts';
+import { CURRENT_VERSION } from '../versions/releases.ts';
 import type { ClusterOptions } from './options.ts';
 
-export const VISIT_CLUSTER: ClusterOptions = { seed: 1 };
+export const VISIT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 export const SHOP_PODS = 3;
 
 const SHOP = `apiVersion: apps/v1

@@ -18,11 +18,27 @@ export interface Release {
   readonly etcd: string;
   readonly coreDNS: string;
   readonly pause: string;
+  /** The model was compared with its real components. Otherwise it follows the release notes. */
+  readonly isVerified?: true;
 }
 
 export const RELEASES: Readonly<Record<KubernetesVersion, Release>> = {
-  '1.35': { kubernetes: 'v1.35.6', newest: 'v1.35.7', etcd: '3.6.6', coreDNS: '1.13.1', pause: '3.10.1' },
-  '1.36': { kubernetes: 'v1.36.3', newest: 'v1.36.3', etcd: '3.6.8', coreDNS: '1.14.2', pause: '3.10.2' },
+  '1.35': {
+    kubernetes: 'v1.35.6',
+    newest: 'v1.35.7',
+    etcd: '3.6.6',
+    coreDNS: '1.13.1',
+    pause: '3.10.1',
+    isVerified: true,
+  },
+  '1.36': {
+    kubernetes: 'v1.36.3',
+    newest: 'v1.36.3',
+    etcd: '3.6.8',
+    coreDNS: '1.14.2',
+    pause: '3.10.2',
+    isVerified: true,
+  },
   '1.37': { kubernetes: 'v1.37.0', newest: 'v1.37.0', etcd: '3.7.0', coreDNS: '1.14.6', pause: '3.10.2' },
 };
 

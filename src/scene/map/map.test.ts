@@ -5,13 +5,14 @@ import { answered } from '../../headless/scene.ts';
 import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { zoneNames } from '../../model/runs/sizes.ts';
 import '../../words/index.ts';
-import { BAD } from '../kit/colours.ts';
+import { BAD, BRAND, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { centre, right } from '../kit/geometry.ts';
 import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
 import { manifestsOf, type Watched, watch } from '../testing/clusters.ts';
 import { textOf } from '../testing/flaws.ts';
 import { appManifest, denyAll, THREE_TIERS, type Tier } from '../testing/random-apps.ts';
+import { upgradeTargetOf, versionNotes } from './contents/versions.ts';
 import { mapAt } from './index.ts';
 import { falseClaims } from './test-claims.ts';
 
@@ -402,4 +403,23 @@ it('the checks notice a missing pod, drop, rule or fault, and a pod on the wrong
   );
   const { x } = centre(scene.box('node/kind-worker')!);
   expect(claimsOf(scene.boxes.map((box) => (box.pods ? { ...box, x } : box)))).toContain('is not on kind-worker2');
+});
+
+it('each node shows the version of its kubelet, and the newest stands out while they differ', () => {
+  const watched = running([WEB], { workers: 2 });
+  const versions = () =>
+    ['kind-control-plane', 'kind-worker', 'kind-worker2'].map(
+      (node) => /v1[\d.]+/.exec(look(watched).text(`node/${node}`))?.[0],
+    );
+  expect(versions()).toEqual(['v1.35.6', 'v1.35.6', 'v1.35.6']);
+  expect(upgradeTargetOf(watched.state)).toBeUndefined();
+  watched.cluster.run(
+    "ssh kind-worker 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet'",
+  );
+  watched.cluster.advance(15_000);
+  expect(versions()).toEqual(['v1.35.6', 'v1.35.7', 'v1.35.6']);
+  expect(versionNotes(watched.state, watched.state.machineNames(), upgradeTargetOf(watched.state))).toMatchObject([
+    { words: 'v1.35.7: 1', colour: BRAND },
+    { words: 'v1.35.6: 2', colour: SOFT },
+  ]);
 });

@@ -29,6 +29,7 @@ import { type ImportArguments, importOf } from './repository.ts';
 export interface DrillArguments extends ImportArguments, LimitArguments, Thresholds {
   readonly details?: boolean;
   readonly format?: keyof typeof FORMATS;
+  readonly 'kubernetes-version'?: ClusterOptions['version'];
   readonly workers?: number;
   readonly cpu?: string;
   readonly memory?: string;
@@ -104,9 +105,11 @@ function assumedOf({ assumed }: ImportResult): string[] {
   ];
 }
 
-function clusterOf({ seed = 1, workers = 3, cpu, memory, zones, cloud }: DrillArguments): ClusterOptions {
+function clusterOf(given: DrillArguments): ClusterOptions {
+  const { seed = 1, 'kubernetes-version': version, workers = 3, cpu, memory, zones, cloud } = given;
   const options = {
     seed,
+    ...(version && { version }),
     workers,
     shortcuts: true,
     ...(cloud && IN_CLOUD),

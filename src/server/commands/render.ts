@@ -37,6 +37,7 @@ export interface RenderArguments extends LimitArguments, ImportArguments {
   readonly block?: number;
   readonly value?: string;
   readonly seed?: number;
+  readonly 'kubernetes-version'?: ClusterOptions['version'];
   readonly profile?: ClusterOptions['profile'];
   readonly workers?: number;
   readonly cpu?: string;
@@ -133,6 +134,7 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
   block: ['figure'],
   value: ['figure'],
   seed: ['manifest', 'lesson'],
+  'kubernetes-version': ['manifest', 'lesson'],
   ...Object.fromEntries(
     [
       'source',
@@ -157,7 +159,7 @@ const ONLY_FOR: Readonly<Partial<Record<keyof RenderArguments, readonly Kind[]>>
 };
 
 async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly title: string }> {
-  const { files, seed, profile, workers, cpu, memory } = given;
+  const { files, seed, 'kubernetes-version': version, profile, workers, cpu, memory } = given;
   const wanted = wantedOf(given);
   const input = files.includes('-') ? readFileSync(0) : undefined;
   const isWhole = (path: string): boolean => isFolder(path) || ARCHIVE_NAME.test(path);
@@ -178,12 +180,13 @@ async function pictureOf(given: RenderArguments): Promise<Rendering & { readonly
       return (await import('./render-figure.ts')).pictureOfFigure(path, figuresIn(path, text) ?? [], given, wanted);
     }
     case 'lesson':
-      return ofLesson(text, seed, wanted);
+      return ofLesson(text, { ...(seed !== undefined && { seed }), ...(version && { version }) }, wanted);
     case 'run':
       return ofRun(text, wanted);
     case 'manifest': {
       const cluster = {
         seed: seed ?? 1,
+        ...(version && { version }),
         ...(profile && { profile }),
         ...(workers !== undefined && { workers }),
         ...((cpu ?? memory) !== undefined && { nodeResources: { ...(cpu && { cpu }), ...(memory && { memory }) } }),
@@ -211,10 +214,10 @@ function read(path: string, file: number, input?: Uint8Array): string {
   return text;
 }
 
-async function ofLesson(text: string, seed: number | undefined, wanted: Wanted): ReturnType<typeof pictureOf> {
+async function ofLesson(text: string, overrides: ClusterOptions, wanted: Wanted): ReturnType<typeof pictureOf> {
   const read = readLesson(text, EXAMPLES);
   if ('mistakes' in read) throw new PictureError(read.mistakes.map(({ line, what }) => ({ file: 0, line, what })));
-  const lesson = seed === undefined ? read.lesson : { ...read.lesson, cluster: { ...read.lesson.cluster, seed } };
+  const lesson = { ...read.lesson, cluster: { ...read.lesson.cluster, ...overrides } };
   try {
     return { ...(await pictureOfLesson(lesson, wanted)), title: lesson.title };
   } catch (error) {

@@ -45,29 +45,38 @@ interface ChoiceProps {
   /** The values of the options in the form; their places by default. */
   readonly values?: readonly string[];
   readonly chosen: number;
+  readonly hint?: ReactNode;
   onChoose(place: number): void;
 }
 
 /** One of several options, with its label. */
-export function Choice({ name, label, options, values, chosen, onChoose }: ChoiceProps): ReactNode {
+export function Choice({ name, label, options, values, chosen, hint, onChoose }: ChoiceProps): ReactNode {
   const id = useId();
   const valueAt = (place: number): string => values?.[place] ?? `${place}`;
   return (
     <div className={parts.field}>
       <label htmlFor={id}>{label}</label>
-      <select
-        id={id}
-        name={name}
-        className={parts.input}
-        value={valueAt(chosen)}
-        onChange={(event) => onChoose(event.target.selectedIndex)}
-      >
-        {options.map((option, place) => (
-          <option key={valueAt(place)} value={valueAt(place)}>
-            {option}
-          </option>
-        ))}
-      </select>
+      <div>
+        <select
+          id={id}
+          name={name}
+          className={parts.input}
+          aria-describedby={hint ? `${id}-note` : undefined}
+          value={valueAt(chosen)}
+          onChange={(event) => onChoose(event.target.selectedIndex)}
+        >
+          {options.map((option, place) => (
+            <option key={valueAt(place)} value={valueAt(place)}>
+              {option}
+            </option>
+          ))}
+        </select>
+        {hint && (
+          <p id={`${id}-note`} className={parts.note}>
+            {hint}
+          </p>
+        )}
+      </div>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { MAP_LAYERS, parseLayers, shownLayers } from '../../model/map-layers.ts';
+import { CURRENT_VERSION, isVersion, type KubernetesVersion, VERSIONS } from '../../model/versions/releases.ts';
 import { isViewAddress, VIEW_LIST } from '../../model/view-addresses.ts';
 import { isLanguage, LANGUAGES, type LanguageCode } from '../../words/languages.ts';
 import { TEXT } from './address-text.ts';
@@ -77,6 +78,13 @@ export const SEED = {
     return seed === undefined ? undefined : { seed };
   },
   inForce: ({ seed }: { readonly seed: number }): string => `${seed}`,
+};
+
+export const KUBERNETES_VERSION = {
+  allowed: TEXT.oneOf(VERSIONS.join(', ')),
+  read: (version: string): { readonly version: KubernetesVersion } | undefined =>
+    isVersion(version) ? { version } : undefined,
+  inForce: ({ version = CURRENT_VERSION }: { readonly version?: KubernetesVersion }): string => version,
 };
 
 export const LANGUAGE = {

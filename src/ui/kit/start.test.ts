@@ -4,7 +4,7 @@ import { startOptions } from './start.ts';
 
 it('plays the default cluster at Story pace', () => {
   expect(startOptions('')).toEqual({
-    options: { seed: 1, workers: undefined },
+    options: { seed: 1, version: '1.36', workers: undefined },
     playing: true,
     speed: 'story',
     inPage: false,
@@ -15,8 +15,8 @@ it('plays the default cluster at Story pace', () => {
 });
 
 it('does what the address asks for', () => {
-  expect(startOptions('?seed=7&workers=10&paused&speed=0.5&engine=page')).toEqual({
-    options: { seed: 7, workers: 10 },
+  expect(startOptions('?seed=7&version=1.35&workers=10&paused&speed=0.5&engine=page')).toEqual({
+    options: { seed: 7, version: '1.35', workers: 10 },
     playing: false,
     speed: 0.5,
     inPage: true,
@@ -28,7 +28,12 @@ it('does what the address asks for', () => {
 });
 
 it('makes a control plane of several machines', () => {
-  expect(startOptions('?profile=ha&etcd=5').options).toEqual({ seed: 1, profile: 'ha', etcdMembers: 5 });
+  expect(startOptions('?profile=ha&etcd=5').options).toEqual({
+    seed: 1,
+    version: '1.36',
+    profile: 'ha',
+    etcdMembers: 5,
+  });
 });
 
 it('says what of it is wrong, and what it does instead', () => {
@@ -43,7 +48,10 @@ it('says what of it is wrong, and what it does instead', () => {
     '“profile=mega” is not used: profile has to be kind, ha or cloud. Instead it is kind.',
     '“etcd=9” is not used: etcd has to be a whole number from 1 to 7. Instead it is 1.',
     '“engine=gpu” is not used: engine has to be worker or page. Instead it is worker.',
-    '“colour=red” is not a known option. The options are seed, workers, zones, pods, profile, etcd, proxy, paused, shop, speed, lang, view, layers, lesson, engine.',
+    '“colour=red” is not a known option. The options are seed, version, workers, zones, pods, profile, etcd, proxy, paused, shop, speed, lang, view, layers, lesson, engine.',
+  ]);
+  expect(startOptions('?version=1.34').problems).toEqual([
+    '“version=1.34” is not used: version has to be one of 1.35, 1.36, 1.37. Instead it is 1.36.',
   ]);
   expect(startOptions('?workers=2.5&seed=').problems).toHaveLength(2);
   expect(startOptions('?engine=toString&paused=valueOf').problems).toHaveLength(2);

@@ -7,10 +7,22 @@ import {
   speedFor,
   zoneNames,
 } from '../../model/runs/sizes.ts';
+import { CURRENT_VERSION, type KubernetesVersion } from '../../model/versions/releases.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
 import type { Speed } from '../../worker/protocol.ts';
-import { type Grammar, LANGUAGE, LAYERS, readAddress, SEED, SPEED, VIEW, wholeNumber, wordFor } from './address.ts';
+import {
+  type Grammar,
+  KUBERNETES_VERSION,
+  LANGUAGE,
+  LAYERS,
+  readAddress,
+  SEED,
+  SPEED,
+  VIEW,
+  wholeNumber,
+  wordFor,
+} from './address.ts';
 import { TEXT } from './address-text.ts';
 
 /** What the address asks for: `index.html?seed=7&workers=10&profile=ha&etcd=5&paused&speed=1&engine=page`. */
@@ -31,6 +43,7 @@ export interface StartOptions {
 interface Asked {
   readonly lang?: LanguageCode;
   readonly seed: number;
+  readonly version: KubernetesVersion;
   readonly workers: number | undefined;
   readonly zones?: number;
   readonly pods?: number;
@@ -47,6 +60,7 @@ interface Asked {
 
 export const DEFAULTS: Asked = {
   seed: 1,
+  version: CURRENT_VERSION,
   workers: undefined,
   profile: 'kind',
   proxy: 'iptables',
@@ -65,6 +79,7 @@ const STANDARD_MEMBERS = { kind: 1, ha: 3, cloud: 1 };
 
 export const GRAMMAR: Grammar<Asked> = {
   seed: SEED,
+  version: KUBERNETES_VERSION,
   workers: {
     allowed: TEXT.whole(0, MOST_WORKERS),
     read: (text) => given('workers', wholeNumber(text, 0, MOST_WORKERS)),
@@ -135,10 +150,11 @@ export function startOptions(search: string): StartOptions {
   const grammar = { ...GRAMMAR, pods: podsOption(Math.min(MOST_PODS, nodes * MOST_PODS_PER_NODE)) };
   const defaults = { ...DEFAULTS, speed: speedFor({ workers: nodes }, DEFAULTS.speed) };
   const { options: asked, problems } = readAddress(own.toString(), grammar, defaults);
-  const { seed, workers, zones, pods, profile, proxy, etcd, playing, speed, inPage, view, hasShop } = asked;
+  const { seed, version, workers, zones, pods, profile, proxy, etcd, playing, speed, inPage, view, hasShop } = asked;
   return {
     options: {
       seed,
+      version,
       workers,
       ...(zones ? { zones: zoneNames(zones) } : {}),
       ...(profile !== 'kind' && { profile }),

@@ -1,5 +1,8 @@
+import { CURRENT_VERSION, type KubernetesVersion } from '../../model/versions/releases.ts';
+
 /** The form as it is written; each value is text. */
 export interface NewClusterForm {
+  readonly version: KubernetesVersion;
   readonly profile: 'kind' | 'ha';
   /** Empty: as many as the profile has. */
   readonly controlPlanes: string;
@@ -21,6 +24,7 @@ export interface NewClusterForm {
 }
 
 export const DEFAULT_FORM: NewClusterForm = {
+  version: CURRENT_VERSION,
   profile: 'kind',
   controlPlanes: '',
   workers: '3',

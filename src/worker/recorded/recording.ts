@@ -1,7 +1,8 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
+import { CURRENT_VERSION } from '../../model/versions/releases.ts';
 
 /** The cluster that the full page shows when its address asks for nothing else. */
-export const RECORDED: ClusterOptions = { seed: 1 };
+export const RECORDED: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 
 /**
  * The scripts with what the engine said during the build (scripts/recorded-start.ts): the first frame of that cluster, and
@@ -12,7 +13,7 @@ export const RECORDED_VISIT_SCRIPT = 'recorded-visit';
 
 export function isRecorded(options: ClusterOptions): boolean {
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  return given.length === 1 && options.seed === RECORDED.seed;
+  return given.length === 2 && options.seed === RECORDED.seed && options.version === RECORDED.version;
 }
 
 /** A recording, as soon as the page has it. Undefined if src/boot.ts has not asked for it, or it did not arrive. */

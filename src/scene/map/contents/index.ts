@@ -28,6 +28,7 @@ import { byArrival, type Call, callsAmong, enteredFirst, inOrder, settledOrder }
 import { forProjector, type Plane, planeOf } from './parts.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
+import { upgradeTargetOf } from './versions.ts';
 
 export interface Contents {
   /** See ../plain/picture.ts. */
@@ -44,6 +45,8 @@ export interface Contents {
   readonly nodes: readonly string[];
   /** The nodes that should not be folded, the most important first. */
   readonly important: readonly string[];
+  /** The newest version of the nodes, while they have different ones. */
+  readonly upgradeTarget?: string;
   readonly plane?: Plane;
   readonly agents: readonly string[];
   /** Whether the users' corner is drawn. */
@@ -165,6 +168,7 @@ export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Content
     arrivals: unordered.map(({ id }) => id),
     nodes,
     important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
+    upgradeTarget: upgradeTargetOf(state),
     plane: plane && focus.guided?.isPresented && !focus.only ? forProjector(sheet, plane) : plane,
     agents: ['kube-proxy', 'kubelet', 'containerd', 'cni']
       .filter(hasComponent)

@@ -15,13 +15,14 @@ import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
+import { versionNotes } from '../contents/versions.ts';
 import { GAP } from '../measures.ts';
 import { PLAIN } from '../plain/text.ts';
 import { heightOf, PART_HEIGHT, type PlacedPart, type PlaneLayout } from '../plane-layout.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addCard } from './cards.ts';
 import { namePlate } from './name-plate.ts';
-import { addPlug, barColour, machineBar } from './nodes.ts';
+import { addPlug, barColour, machineBar, showsSharedVersion } from './nodes.ts';
 import { type MapDrawing, selecting, stepsBack } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
@@ -57,7 +58,7 @@ function addGround(sheet: Sheet, { grounds, title }: PlaneLayout): void {
 }
 
 function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among: number): void {
-  const { sheet, layout } = map;
+  const { sheet, layout, contents } = map;
   const { state } = sheet;
   const title = name !== undefined && among > 1 ? shortHost(name) : SHARED.controlPlane.title;
   const fill = barColour(state, name);
@@ -72,7 +73,11 @@ function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among
   const hasPlug = addPlug(map, name, area);
   // A machine without power is red, and has its plug pulled.
   const saysStatus = colour !== FAINT && !isOff(state, name);
-  sheet.add(`node/${name}`, machineBar(area, saysStatus ? shown : '', saysStatus ? word : shown, fill, hasPlug), {
+  const [version] = contents.upgradeTarget || showsSharedVersion(map) ? versionNotes(state, [name], undefined) : [];
+  const bar = saysStatus
+    ? machineBar(area, shown, word, fill, hasPlug)
+    : machineBar(area, '', shown, fill, hasPlug, version?.short);
+  sheet.add(`node/${name}`, bar, {
     area,
     layer: 'card',
     label: nodeLabel(state, name),

@@ -1,6 +1,5 @@
 /** The columns: each has a head that stays in sight, and a tray for its pods. */
 
-import type { Node } from '../../../model/api/generated/types.ts';
 import { LINK_FAULTS } from '../../../model/machines/links.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
@@ -12,15 +11,16 @@ import { groupBy } from '../../kit/group-by.ts';
 import { verdictOnNode } from '../../kit/node-verdicts.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, SCHEDULER, SERVICE, TRAY } from '../../kit/sheet/colours.ts';
-import { boundsOf, box, type Drawing, line, marksOf } from '../../kit/sheet/marks.ts';
+import { boundsOf, box, type Drawing, line, marksOf, shifted } from '../../kit/sheet/marks.ts';
 import { addNodePlug, nodeBar, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
-import { named, SMALL } from '../../kit/sheet/type.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import { type Column, isOff } from '../contents/columns.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, type Verdict, verdictOn } from '../contents/verdicts.ts';
+import { versionNotes } from '../contents/versions.ts';
 import { LINE, NODE_HEAD } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, noteText, selecting } from './shared.ts';
@@ -121,16 +121,29 @@ const fitsIn = ({ words, short = words, colour }: Note, width: number): boolean 
 export const barColour = (state: ClusterState, machine: string | undefined): Colour =>
   isOff(state, machine) ? DEAD_BAR : NODE_BAR;
 
-export const machineBar = (area: Rect, kind: string, name: string, fill: Colour, hasPlug: boolean): Drawing => [
-  box(area, { radius: 12, fill }),
-  named(point(area.x + 12, centre(area).y), kind, name, {
-    width: area.width - 16 - (hasPlug ? PLUG_WIDTH : 0),
-    size: 20,
-    align: 'start',
-    colour: ON_NODE_BAR,
-    kindColour: ON_NODE_BAR,
-  }),
-];
+/** The version stands beside the name if there is room, and otherwise below it. */
+export function machineBar(
+  area: Rect,
+  kind: string,
+  name: string,
+  fill: Colour,
+  hasPlug: boolean,
+  version?: string,
+): Drawing {
+  const start = point(area.x + 12, centre(area).y);
+  const width = area.width - 16 - (hasPlug ? PLUG_WIDTH : 0);
+  const style = { width, align: 'start', colour: ON_NODE_BAR, kindColour: ON_NODE_BAR } as const;
+  const bar = box(area, { radius: 12, fill });
+  const title = named(start, kind, name, { ...style, size: 20 });
+  if (version === undefined) return [bar, title];
+  const beside = text(shifted(start, width - 6, 0), version, { ...style, size: SMALL, align: 'end' });
+  if (boundsOf(beside).x > right(boundsOf(title)) + 8) return [bar, title, beside];
+  return [
+    bar,
+    named(shifted(start, 0, -10), kind, name, { ...style, size: SMALL }),
+    text(shifted(start, 0, 10), version, { ...style, size: SMALL }),
+  ];
+}
 
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */
 export function addPlug({ sheet, contents }: MapDrawing, machine: string, bar: Rect, isPinned = false): boolean {
@@ -159,20 +172,20 @@ export function headNotes(
   const keptBy = verdictOnNode(foremost(replicasOf(sheet.state, 'cluster-autoscaler')), column.node ?? '')?.pod;
   if (keptBy !== undefined)
     notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
-  // During an upgrade, its kubelet has another version than that of the first node.
-  const version = versionOf(sheet.state, column.node);
-  if (version !== undefined && version !== (versionOf(sheet.state, sheet.state.machineNames()[0]) ?? version))
-    notes.push({ words: version, colour: WARN });
+  const versions = versionNotes(sheet.state, column.nodes, contents.upgradeTarget);
+  if (contents.upgradeTarget) notes.push(...versions);
   if (layers.has('rules') && users?.isAsking && column.nodes.includes(entryOf(sheet.state, users) ?? ''))
     notes.push({ words: TEXT.node.entry, short: TEXT.node.entryShort, colour: SERVICE });
   if (column.node === undefined && column.nodes.length <= 2)
     notes.push(...column.nodes.map((node) => ({ words: shortHost(node), colour: SOFT })));
   if (column.zone !== undefined) notes.push({ words: column.zone, colour: SOFT });
+  if (showsSharedVersion({ sheet, contents })) notes.push(...versions);
   return notes;
 }
 
-const versionOf = (state: ClusterState, node: string | undefined): string | undefined =>
-  state.object<Node>(`Node//${node}`)?.status?.nodeInfo?.kubeletVersion;
+/** Figures and slides leave out a version that all nodes share. */
+export const showsSharedVersion = ({ sheet, contents }: Omit<MapDrawing, 'layout'>): boolean =>
+  !contents.upgradeTarget && !contents.isCompact && !contents.isPlain && !sheet.focus.guided?.isPresented;
 
 function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   if (node === undefined) {

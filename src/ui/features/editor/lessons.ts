@@ -38,13 +38,14 @@ export async function playLesson(session: Session, text: string): Promise<void> 
 export async function playLessonOfAddress(session: Session): Promise<void> {
   if (location.hash.startsWith('#homework=')) return location.replace(`learn/index.html${location.hash}`);
   const isEdited = location.hash === '#edit';
-  const seed = new URLSearchParams(location.search).has('seed')
-    ? startOptions(location.search).options.seed
-    : undefined;
+  const named = new URLSearchParams(location.search);
+  const { options } = startOptions(location.search);
+  const seed = named.has('seed') ? options.seed : undefined;
+  const version = named.has('version') ? options.version : undefined;
   const found = await lessonOfAddress(location.href);
   showColumn(session);
   if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });
-  else if (!(await openLesson(session, found.source, { id: found.id, seed })))
+  else if (!(await openLesson(session, found.source, { id: found.id, seed, version })))
     openLessonEditor(session, String(found.source));
   else if (isEdited) editLesson(session);
 }

@@ -35,6 +35,10 @@ it("erases the user's work only when asked to, even for an app that does not fit
 
 it('gives a copy its own cluster, but never replaces that of a lesson', () => {
   const copy = { options: { copy: '[]' } } as CopyPlan;
-  expect(destinationOf(situation('work'), { ...APP, copy }).options).toBe(copy.options);
+  const present = { holds: 'work', options: { version: '1.37', workers: 9 } } as const;
+  expect(destinationOf({ ...situation('work'), present }, { ...APP, copy }).options).toEqual({
+    ...copy.options,
+    version: '1.37',
+  });
   expect(destinationOf(situation(undefined, { empty: true }), { ...APP, copy }).options).toBeUndefined();
 });

@@ -40,7 +40,7 @@ export function destinationOf(
 ): Destination {
   const { present, wishes } = situation;
   if (present === undefined) return { isLarger: false };
-  if (plan.copy) return { options: plan.copy.options, isLarger: false };
+  if (plan.copy) return { options: { ...plan.copy.options, version: present.options.version }, isLarger: false };
   // Files without workloads may be meant for the demo.
   const empties = wishes.empty ?? (isSpare(situation) && plan.workloads.length > 0);
   // Larger nodes need a new cluster, so they are the default only where nothing is lost that was to be kept.

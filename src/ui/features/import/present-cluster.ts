@@ -18,7 +18,7 @@ export async function presentCluster(session: Session, name: string): Promise<Pr
   if (lessonStore(session).getState().lesson !== undefined || session.playback.getState().led) return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
   if (!run) return undefined;
-  if (run.options.copy !== undefined) return { options: {}, holds: 'work' };
+  if (run.options.copy !== undefined) return { options: { version: run.options.version }, holds: 'work' };
   const acts = run.inputs.map(({ input }) => input);
   const last = lastImport(session).alone;
   const isOnlyImport =

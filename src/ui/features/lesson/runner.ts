@@ -6,6 +6,7 @@ import { isPlayed } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { DROPPED, Walk } from '../../../stepping/walk.ts';
 import '../../../words/index.ts';
@@ -39,6 +40,8 @@ export interface Opening {
   readonly release?: string;
   /** In the place of the lesson's own. */
   readonly seed?: number;
+  /** Replaces the lesson's own version of Kubernetes. */
+  readonly version?: KubernetesVersion;
   readonly speed?: Speed;
   readonly auto?: LessonState['auto'];
   /** False: whoever shows the lesson says its sentences, not the diagram. */
@@ -71,6 +74,7 @@ export async function openLesson(
     id,
     release,
     seed,
+    version,
     speed = 'story',
     auto = 'beats',
     saysOnStage = !session.view.getState().presenting,
@@ -83,7 +87,7 @@ export async function openLesson(
     set(session, { problems: read.mistakes.map(({ message }) => message) });
     return false;
   }
-  const { lesson } = read;
+  const lesson = version ? { ...read.lesson, cluster: { ...read.lesson.cluster, version } } : read.lesson;
   const options = takeOptions(lesson, seed);
   const variables = lesson.vary && variablesOf(lesson, place ? undefined : options.seed);
   // A run that was saved before its lesson varied has the first value of each variable.

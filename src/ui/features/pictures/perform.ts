@@ -1,5 +1,7 @@
 /** Carries out what the reader does in the picture of an idea. */
+
 import type { Speed } from '../../../model/protocol/playback.ts';
+import { CURRENT_VERSION } from '../../../model/versions/releases.ts';
 import type { Action, Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
 import { attemptOf, commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
@@ -120,7 +122,7 @@ export async function startExample(session: Session, example: Example): Promise<
   const { speed } = session.playback.getState();
   const isReaders = speed !== 'story' && speed !== watchingOf(session).set;
   setChoice(session, 'preparing', 'yes');
-  createCluster(session, { seed: 1, ...example.cluster }, { playing: false, speed: 1 });
+  createCluster(session, { seed: 1, version: CURRENT_VERSION, ...example.cluster }, { playing: false, speed: 1 });
   // The engine answers in order, so the new cluster is there when this returns.
   await call(session, 'pass', 1);
   await setUp(session, example, isReaders ? speed : undefined);

@@ -7,6 +7,7 @@ export const OPTIONS: readonly string[] = [
   'to',
   'picture',
   'seed',
+  'version',
   'view',
   'layers',
   'level',

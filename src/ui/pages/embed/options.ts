@@ -1,9 +1,11 @@
 import type { Telling } from '../../../model/protocol/story.ts';
+import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import type { LanguageCode } from '../../../words/languages.ts';
 import type { Speed } from '../../../worker/protocol.ts';
 import {
   type AddressOption,
   type Grammar,
+  KUBERNETES_VERSION,
   LANGUAGE,
   LAYERS,
   readAddress,
@@ -29,6 +31,7 @@ export interface EmbedOptions {
   readonly picture?: string;
   /** In the place of a lesson's own. */
   readonly seed?: number;
+  readonly version?: KubernetesVersion;
   /** The view that the story begins in. */
   readonly view: string;
   readonly layers?: string;
@@ -99,6 +102,7 @@ export const GRAMMAR: Grammar<Asked> = {
   to: matching('to', 'a stop of the lesson or a second of the run'),
   picture: matching('picture', 'as “Copy embed” wrote it'),
   seed: { ...SEED, inForce: ({ seed = 1 }) => `${seed}` },
+  version: { ...KUBERNETES_VERSION, inForce: ({ version }) => version ?? 'left out' },
   view: VIEW,
   layers: LAYERS,
   level: {
@@ -138,12 +142,13 @@ export function embedOptions(search: string, hash = ''): EmbedOptions {
 const isScenario = (text: string): text is ScenarioName => (SCENARIO_NAMES as readonly string[]).includes(text);
 
 /** The address of the whole page with the same story, from its beginning. */
-export function linkOf({ run, scenario, lesson = scenario, seed, view, layers, lang }: EmbedOptions): string {
+export function linkOf({ run, scenario, lesson = scenario, seed, version, view, layers, lang }: EmbedOptions): string {
   // A payload has capitals, and neither dots nor slashes.
   const isNamed = run === undefined && /^[a-z\d-]+$|[./]/.test(lesson);
   const search = {
     ...(isNamed && { lesson }),
     ...(seed !== undefined && { seed: `${seed}` }),
+    ...(version && { version }),
     ...(view !== DEFAULTS.view && { view }),
     ...(layers !== undefined && { layers }),
     ...(lang !== 'en' && { lang }),

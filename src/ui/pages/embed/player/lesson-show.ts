@@ -19,11 +19,11 @@ export async function openLessonShow(
   options: EmbedOptions,
   bookmark: Bookmark | undefined,
 ): Promise<Show> {
-  const { seed, speed } = options;
+  const { seed, version, speed } = options;
   const found = await lessonOfAddress(new URL(linkOf(options), location.href).href, { isAgreed: true });
   if ('problem' in found) throw new Error(found.problem);
   const { source, id, release } = await withStops(found, [options.from ?? 1, options.to ?? 1]);
-  await runner.openLesson(session, source, { id, release, seed, speed, auto: 'nothing' });
+  await runner.openLesson(session, source, { id, release, seed, version, speed, auto: 'nothing' });
   const { lesson, problems } = state(session);
   if (lesson === undefined || problems.length > 0) throw new Error(problems[0]);
   const from = stopIn(lesson, options.from ?? 1);

@@ -11,6 +11,7 @@ import type { Session } from '../../../session/session.ts';
 import { openView } from '../../../session/view.ts';
 import { type FormErrors, readForm, SIZES } from './new-cluster-form.ts';
 import { TEXT } from './new-cluster-text.ts';
+import { VersionChoice } from './VersionChoice.tsx';
 
 const close = (session: Session): void => session.view.setState({ dialog: null });
 
@@ -52,7 +53,7 @@ export default function NewClusterDialog({ isLarge = false }: { readonly isLarge
       openView(session, isLargeCluster(options) ? 'machines' : 'fleet');
     close(session);
   };
-  const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile'>) => ({
+  const field = (name: Exclude<keyof NewClusterForm, Switch | 'profile' | 'version'>) => ({
     name,
     value: form[name],
     error: errors[name],
@@ -93,6 +94,7 @@ export default function NewClusterDialog({ isLarge = false }: { readonly isLarge
           placeholder="0"
           hint={TEXT.podsHint(MOST_PODS)}
         />
+        <VersionChoice version={form.version} onChoose={(version) => change({ version })} />
         <Choice
           name="profile"
           label={TEXT.profile}

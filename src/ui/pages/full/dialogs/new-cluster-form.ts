@@ -66,6 +66,7 @@ export function readForm(
     ...(Number(form.pods) > 0 && { pods: Number(form.pods) }),
     options: {
       seed: Number(form.seed),
+      version: form.version,
       workers: Number(form.workers),
       profile: form.cloud ? 'cloud' : form.profile === 'kind' ? undefined : form.profile,
       controlPlanes: numberOf(form.controlPlanes) ?? (form.cloud && form.profile === 'ha' ? 3 : undefined),

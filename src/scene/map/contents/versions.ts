@@ -1,0 +1,33 @@
+import type { Node } from '../../../model/api/generated/types.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { BRAND, SOFT } from '../../kit/colours.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Note } from './notes.ts';
+
+/** A node's version is that of its kubelet, as in `kubectl get nodes`. */
+const versionsOf = (state: ClusterState, nodes: readonly string[]): string[] =>
+  nodes.flatMap((node) => state.object<Node>(`Node//${node}`)?.status?.nodeInfo?.kubeletVersion || []);
+
+const newestFirst = (one: string, other: string): number => other.localeCompare(one, 'en', { numeric: true });
+
+/** The newest version among the nodes, if some have another one. */
+export function upgradeTargetOf(state: ClusterState): string | undefined {
+  const versions = [...new Set(versionsOf(state, state.machineNames()))];
+  return versions.length > 1 ? versions.sort(newestFirst)[0] : undefined;
+}
+
+/** The versions of some nodes, counted if they differ. The target of an upgrade stands out. */
+export function versionNotes(state: ClusterState, nodes: readonly string[], target: string | undefined): Note[] {
+  const groups = [...groupBy(versionsOf(state, nodes), (version) => version)];
+  return groups
+    .sort(([one], [other]) => newestFirst(one, other))
+    .map(([version, all]) => {
+      const count = groups.length > 1 ? `: ${all.length}` : '';
+      return {
+        words: version + count,
+        // Providers append their own build, as in v1.36.3-eks-a1b2c3.
+        short: version.replace(/[-+].*/, '') + count,
+        colour: version === target ? BRAND : SOFT,
+      };
+    });
+}
