@@ -101,7 +101,7 @@ export class Machines extends Traffic {
       address,
       host,
       component,
-      state: definition.create(config, disk, host),
+      state: definition.create(config, disk, host, version),
       parent,
       tag,
       startedAt: this.now,

@@ -226,7 +226,7 @@ export interface ComponentDefinition<State = unknown, B extends Body = Body, Con
    */
   readonly inPlace?: boolean;
   /** State of a fresh process; `disk` is what `save` kept when the last one on this host ended. */
-  create(config: Config, disk: unknown, host: string): State;
+  create(config: Config, disk: unknown, host: string, version?: string): State;
   readonly step: Step<State, B>;
   /** Types of the messages to it that a bad wire loses silently; all others travel over TCP. */
   readonly datagrams?: readonly string[];

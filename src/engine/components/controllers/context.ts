@@ -52,6 +52,10 @@ export class Context implements ControllerContext {
     return this.state.config;
   }
 
+  get version(): string | undefined {
+    return this.env.version;
+  }
+
   get shortcuts(): Env {
     return this.env;
   }

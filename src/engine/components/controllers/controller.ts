@@ -60,6 +60,8 @@ export interface ControllerContext {
   readonly now: number;
   /** For times in objects: see `Env.wallNow`. */
   readonly wallNow: number;
+  /** The controller manager's version: see `Env.version`. */
+  readonly version?: string;
   /** How the process was started. */
   readonly config: ControllerManagerConfig;
   /** Absent in a cluster that sends every heartbeat. */

@@ -1,3 +1,4 @@
+import { type Feature, hasFeature } from '../../../model/versions/features.ts';
 import type { Plugin } from './framework.ts';
 import { LocalScores, type WeightedPlugin } from './local-scores.ts';
 import { PlacementVerdicts } from './placement-verdicts.ts';
@@ -5,6 +6,7 @@ import { dynamicResources } from './plugins/dynamic-resources.ts';
 import { imageLocality } from './plugins/image-locality.ts';
 import { interPodAffinity } from './plugins/inter-pod-affinity.ts';
 import { nodeAffinity } from './plugins/node-affinity.ts';
+import { nodeDeclaredFeatures } from './plugins/node-declared-features.ts';
 import { nodeName } from './plugins/node-name.ts';
 import { nodePorts } from './plugins/node-ports.ts';
 import { nodeResourcesBalancedAllocation } from './plugins/node-resources-balanced-allocation.ts';
@@ -48,6 +50,7 @@ export interface PluginSet {
 /** One scheduler name with its plugins, ready to run; made from the configuration, never kept in a snapshot. */
 export interface Profile {
   readonly schedulerName: string;
+  readonly version: string | undefined;
   /** 0 adapts to the number of nodes. */
   readonly percentageOfNodesToScore: number;
   readonly preFilters: readonly Plugin[];
@@ -64,7 +67,9 @@ export interface Profile {
 interface DefaultPlugin {
   readonly name: string;
   readonly weight?: number;
-  readonly make?: (args: object) => Plugin;
+  readonly make?: (args: object, version?: string) => Plugin;
+  /** Without it, the plugin can be named, but does nothing. */
+  readonly feature?: Feature;
 }
 
 /**
@@ -91,25 +96,27 @@ export const DEFAULT_PLUGINS: readonly DefaultPlugin[] = [
   { name: 'NodeResourcesBalancedAllocation', weight: 1, make: nodeResourcesBalancedAllocation },
   { name: 'ImageLocality', weight: 1, make: imageLocality },
   { name: 'DefaultBinder' },
+  { name: 'NodeDeclaredFeatures', make: nodeDeclaredFeatures, feature: 'NodeDeclaredFeatures' },
 ];
 
 const DEFAULT_SCHEDULER = 'default-scheduler';
 
 /** Profiles of a configuration, the first being the one that the others fall back to in views. */
-export function makeProfiles(configuration: SchedulerConfiguration = {}): Profile[] {
+export function makeProfiles(configuration: SchedulerConfiguration = {}, version?: string): Profile[] {
   const profiles = configuration.profiles?.length ? configuration.profiles : [{}];
-  return profiles.map((profile) => makeProfile(profile, configuration.percentageOfNodesToScore ?? 0));
+  return profiles.map((profile) => makeProfile(profile, configuration.percentageOfNodesToScore ?? 0, version));
 }
 
-function makeProfile(profile: ProfileConfiguration, percentage: number): Profile {
+function makeProfile(profile: ProfileConfiguration, percentage: number, version: string | undefined): Profile {
   const { plugins = {}, pluginConfig = [] } = profile;
   const enabled = merged(
     DEFAULT_PLUGINS.map(({ name, weight }) => ({ name, weight })),
     plugins.multiPoint,
   );
   const byName = new Map<string, Plugin>();
-  for (const { name, make } of DEFAULT_PLUGINS) {
-    if (make) byName.set(name, make(pluginConfig.find((entry) => entry.name === name)?.args ?? {}));
+  for (const { name, make, feature } of DEFAULT_PLUGINS) {
+    if (feature && !hasFeature(version, feature)) continue;
+    if (make) byName.set(name, make(pluginConfig.find((entry) => entry.name === name)?.args ?? {}, version));
   }
   const at = (set: PluginSet | undefined, takesPart: (plugin: Plugin) => boolean) =>
     merged(enabled, set)
@@ -120,6 +127,7 @@ function makeProfile(profile: ProfileConfiguration, percentage: number): Profile
   const preScores = new Set(at(plugins.preScore, ({ preScore }) => !!preScore).map(({ plugin }) => plugin.name));
   return {
     schedulerName: profile.schedulerName ?? DEFAULT_SCHEDULER,
+    version,
     percentageOfNodesToScore: profile.percentageOfNodesToScore ?? percentage,
     preFilters: at(plugins.preFilter, ({ preFilter }) => !!preFilter).map(({ plugin }) => plugin),
     filters,

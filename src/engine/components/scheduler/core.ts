@@ -41,8 +41,10 @@ interface CoreDump {
   readonly head: CoreHead;
 }
 
-/** The small things that change with every cycle. */
+/** The small part of the state, which a snapshot keeps as it is. */
 export interface CoreHead {
+  /** The scheduler's version, from which a snapshot's profiles are rebuilt. */
+  readonly version?: string;
   /** Where the next cycle begins to look. */
   nextStartIndex: number;
   /** Every informer has had its first list. */
@@ -76,7 +78,7 @@ export class SchedulerCore {
   constructor(configuration: SchedulerConfiguration, head: CoreHead) {
     this.configuration = configuration;
     this.head = head;
-    this.profiles = makeProfiles(configuration);
+    this.profiles = makeProfiles(configuration, head.version);
     this.queue = new SchedulingQueue({
       initialBackoffMs: (configuration.podInitialBackoffSeconds ?? 1) * SECOND_MS,
       maxBackoffMs: (configuration.podMaxBackoffSeconds ?? 10) * SECOND_MS,
@@ -141,8 +143,9 @@ export class SchedulerCore {
   }
 }
 
-export function newCore(configuration: SchedulerConfiguration, host: string): SchedulerCore {
+export function newCore(configuration: SchedulerConfiguration, host: string, version?: string): SchedulerCore {
   return new SchedulerCore(configuration, {
+    ...(version !== undefined && { version }),
     nextStartIndex: 0,
     isSynced: false,
     limiter: newLimiter(QPS, BURST),

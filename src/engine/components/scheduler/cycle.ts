@@ -5,7 +5,7 @@ import type { DecisionTable, ScoreColumn } from './decision.ts';
 import { type Diagnosis, fitErrorMessage, NO_NODES } from './fit-error.ts';
 import type { Cycle, Feasible, FilterStatus, Plugin } from './framework.ts';
 import type { NodeVerdicts } from './placement-verdicts.ts';
-import { type PostFilter, preempt } from './preemption.ts';
+import { type PostFilter, postFilterMessage, preempt } from './preemption.ts';
 import { refusalsForNominees, trialOf } from './trial.ts';
 
 export interface Attempt extends Omit<PostFilter, 'message'> {
@@ -320,13 +320,11 @@ function nothingFits(
   const refusedBy = new Set(refusals.map(({ plugin }) => plugin));
   if (absentStatus) refusedBy.add(absentStatus.plugin);
   const refused = names(cycle.cache, refusedSlots, refusedSlots.length);
-  const postFilter = profile.preempts
-    ? preempt(cycle, diagnosis, trialOf(cycle, profile), random)
-    : { message: 'no new claims to deallocate' };
+  const postFilter = profile.preempts ? preempt(cycle, diagnosis, trialOf(cycle, profile), random) : { message: '' };
   return {
     ...postFilter,
     node: undefined,
-    message: fitErrorMessage(diagnosis, postFilter.message),
+    message: fitErrorMessage(diagnosis, postFilterMessage(postFilter, profile.version)),
     refusedBy: [...refusedBy].sort(),
     table: { refused, refusals, absentStatus, passed: [], scores: [] },
   };

@@ -1,4 +1,5 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import { deepEqual } from '../../api/share.ts';
 import { sameRecord, sameTaints } from './node-changes.ts';
 import { keyOfTolerations } from './placement.ts';
 
@@ -24,6 +25,7 @@ export interface NodeChanges {
   /** `spec.unschedulable` counts as a taint, as upstream. */
   readonly taints: boolean;
   readonly allocatable: boolean;
+  readonly features: boolean;
 }
 
 export function nodeChanges(old: Node, node: Node): NodeChanges {
@@ -31,13 +33,14 @@ export function nodeChanges(old: Node, node: Node): NodeChanges {
     labels: !sameRecord(old.metadata.labels, node.metadata.labels),
     taints: !sameTaints(old.spec.taints, node.spec.taints) || !!old.spec.unschedulable !== !!node.spec.unschedulable,
     allocatable: !sameRecord(old.status?.allocatable, node.status?.allocatable),
+    features: !deepEqual(old.status?.declaredFeatures, node.status?.declaredFeatures),
   };
 }
 
 /** Whether a node update matters to scheduling at all; heartbeats do not. */
 export function isNodeEvent(old: Node, node: Node): boolean {
-  const { labels, taints, allocatable } = nodeChanges(old, node);
-  return labels || taints || allocatable;
+  const { labels, taints, allocatable, features } = nodeChanges(old, node);
+  return labels || taints || allocatable || features;
 }
 
 export function hasNewTolerations(old: Pod, pod: Pod): boolean {

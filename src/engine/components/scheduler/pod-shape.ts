@@ -66,7 +66,8 @@ export interface PodShape {
   readonly placement: Placement;
   readonly hostPorts: readonly HostPort[];
   readonly images: readonly string[];
-  readonly containerCount: number;
+  readonly volumeImages: readonly string[];
+  readonly restartsAllContainers: boolean;
   readonly hasClaims: boolean;
   readonly spread: readonly SpreadConstraint[];
   readonly requiredAffinity: readonly AffinityTerm[];
@@ -106,7 +107,7 @@ export class PodShapes {
 }
 
 const PLACED_BY = ['tolerations', 'nodeSelector', 'topologySpreadConstraints', 'overhead', 'resources'] as const;
-const NEEDS = ['image', 'restartPolicy', 'resources', 'ports'] as const;
+const NEEDS = ['image', 'restartPolicy', 'restartPolicyRules', 'resources', 'ports'] as const;
 
 /** The shape of a pod that differs from another of its controller at most in its node affinity, as a DaemonSet's do. */
 function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): PodShape | undefined {
@@ -119,6 +120,7 @@ function shapeOfReplica(pod: Pod, { metadata, spec: b }: Pod, shape: PodShape): 
     agreeIn(PLACED_BY, a, b) &&
     deepEqual(a.affinity?.podAffinity, b.affinity?.podAffinity) &&
     deepEqual(a.affinity?.podAntiAffinity, b.affinity?.podAntiAffinity) &&
+    deepEqual(volumeImagesOf(a), shape.volumeImages) &&
     claimKeysOf(pod).length > 0 === shape.hasClaims;
   if (!isAlike) return undefined;
   return deepEqual(a.affinity?.nodeAffinity, b.affinity?.nodeAffinity)
@@ -161,6 +163,7 @@ function signatureOf(pod: Pod, labelsKey: string): string {
   if (spec.affinity) text += `|a${JSON.stringify(spec.affinity)}`;
   if (spec.topologySpreadConstraints) text += `|s${JSON.stringify(spec.topologySpreadConstraints)}`;
   if (claimKeysOf(pod).length > 0) text += '|p';
+  for (const image of volumeImagesOf(spec)) text += `|m${image}`;
   if (spec.overhead) text += `|v${keyOfRecord(spec.overhead)}`;
   if (spec.resources?.requests) text += `|r${keyOfRecord(spec.resources.requests)}`;
   return text;
@@ -168,6 +171,7 @@ function signatureOf(pod: Pod, labelsKey: string): string {
 
 function keyOfContainer(container: Container): string {
   let text = `|c${container.image ?? ''}`;
+  if (restartsAllContainers(container)) text += '!';
   if (container.resources?.requests) text += `~${keyOfRecord(container.resources.requests)}`;
   for (const { hostPort, hostIP, protocol } of container.ports ?? []) {
     if (hostPort) text += `~${protocol ?? ''}/${hostIP ?? ''}/${hostPort}`;
@@ -191,6 +195,7 @@ function makeShape(pod: Pod, signature: string, labelsKey: string): PodShape {
   const containers = [...(spec.initContainers ?? []), ...spec.containers];
   const requests = podRequests(spec);
   const images = containers.map(({ image }) => normalizedImageName(image ?? ''));
+  const volumeImages = volumeImagesOf(spec);
   const termsOf = (terms: readonly PodAffinityTerm[] | undefined) => (terms ?? []).map((t) => termOf(t, namespace));
   return {
     signature,
@@ -199,11 +204,12 @@ function makeShape(pod: Pod, signature: string, labelsKey: string): PodShape {
     labelsKey,
     controller: controller && { kind: controller.kind, name: controller.name, uid: controller.uid },
     requests,
-    localKey: JSON.stringify([requests, images, ...(requests.actual.scalars ?? [])]),
+    localKey: JSON.stringify([requests, images, volumeImages, ...(requests.actual.scalars ?? [])]),
     placement: placementOf(spec),
     hostPorts: hostPortsOf(spec),
     images,
-    containerCount: containers.length,
+    volumeImages,
+    restartsAllContainers: containers.some(restartsAllContainers),
     hasClaims: claimKeysOf(pod).length > 0,
     spread: (spec.topologySpreadConstraints ?? []).map((constraint) => spreadOf(constraint, labels)),
     requiredAffinity: termsOf(affinity?.requiredDuringSchedulingIgnoredDuringExecution),
@@ -257,6 +263,16 @@ function termOf(term: PodAffinityTerm, podNamespace: string): AffinityTerm {
     namespaces,
     namespaceSelector,
   };
+}
+
+const restartsAllContainers = ({ restartPolicyRules }: Container): boolean =>
+  restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') === true;
+
+const NO_IMAGES: readonly string[] = [];
+
+function volumeImagesOf({ volumes }: PodSpec): readonly string[] {
+  if (!volumes?.some(({ image }) => image)) return NO_IMAGES;
+  return volumes.flatMap(({ image }) => (image ? normalizedImageName(image.reference ?? '') : []));
 }
 
 function hostPortsOf(spec: PodSpec): HostPort[] {

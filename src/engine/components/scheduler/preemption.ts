@@ -1,5 +1,6 @@
 import type { Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
 import { selects } from '../../../model/api/selectors.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { Candidate, Preemption } from '../../../model/views/scheduler.ts';
 import { timeOf } from '../../api/time.ts';
 import { isEmptySelector } from '../../api/validation/labels.ts';
@@ -9,7 +10,7 @@ import type { Cycle, FilterStatus } from './framework.ts';
 
 /** What came of looking for victims. */
 export interface PostFilter {
-  /** The end of the FailedScheduling sentence; empty when there are victims. */
+  /** Why preemption does not help; empty when there are victims. */
   readonly message: string;
   readonly preemption?: Preemption;
   /** The node that the pod waits for from now on, '' for none; absent when that stays as it is. */
@@ -20,8 +21,7 @@ export interface PostFilter {
 export type Trial = (slot: number) => FilterStatus | undefined;
 
 export const PREEMPTED = 'PreemptionByScheduler';
-/** DynamicResources has its say first. */
-const PREFIX = 'no new claims to deallocate, preemption:';
+const PREFIX = 'preemption:';
 const status = (reason: string): FilterStatus => ({
   plugin: 'DefaultPreemption',
   reasons: [reason],
@@ -55,6 +55,14 @@ export function preempt(cycle: Cycle, diagnosis: Diagnosis, trial: Trial, random
     };
   const why = fitErrorMessage({ ...diagnosis, preFilterStatus: undefined, refusals, absentStatus: NOT_HELPFUL }, '');
   return { message: `${PREFIX} ${why}`, nominated: '' };
+}
+
+/** The end of the FailedScheduling sentence, from all PostFilter plugins. DynamicResources runs before preemption. */
+export function postFilterMessage({ message, preemption }: PostFilter, version: string | undefined): string {
+  if (!hasFeature(version, 'PreemptionMessage'))
+    return preemption ? '' : `no new claims to deallocate${message && `, ${message}`}`;
+  if (preemption === undefined) return message;
+  return `${PREFIX} found a potential placement for pod on node ${preemption.node}, preempting ${preemption.victims.length} victims`;
 }
 
 /** Room is being made for it already. */

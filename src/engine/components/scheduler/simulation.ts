@@ -14,10 +14,11 @@ export type Amounts = Readonly<Record<'cpu' | 'memory', number>>;
  */
 export class Simulation {
   private readonly cache = new SchedulerCache();
-  private readonly profile = makeProfiles()[0] as Profile;
+  private readonly profile: Profile;
 
   /** `storage` has the claims, volumes and storage classes. */
-  constructor(namespaces: Iterable<KubernetesObject>, storage: Iterable<KubernetesObject>) {
+  constructor(namespaces: Iterable<KubernetesObject>, storage: Iterable<KubernetesObject>, version?: string) {
+    this.profile = makeProfiles({}, version)[0] as Profile;
     for (const { metadata } of namespaces) this.cache.groups.setNamespace(metadata.name, metadata.labels ?? {});
     for (const object of storage) this.cache.storage.set(object);
   }

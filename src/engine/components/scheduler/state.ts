@@ -44,8 +44,9 @@ export function createScheduler(
   { server, identity, config, credentials }: SchedulerConfig,
   _disk: unknown,
   host: string,
+  version?: string,
 ): SchedulerState {
-  const core = newCore(config ?? {}, host);
+  const core = newCore(config ?? {}, host, version);
   return {
     client: newClient(server, USER, 'kube-scheduler', informers, credentials),
     // Events of the election are in the name of the first profile. Source: cmd/kube-scheduler/app/options/options.go

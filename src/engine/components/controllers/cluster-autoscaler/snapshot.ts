@@ -30,11 +30,12 @@ export const isUnschedulable = ({ metadata, spec, status }: Pod): boolean =>
 
 export function snapshotOf(scan: Scan): Snapshot {
   const { context, settings, groups } = scan;
-  const simulation = new Simulation(context.store('namespaces').values(), [
+  const storage = [
     ...context.store('persistentvolumeclaims').values(),
     ...context.store('persistentvolumes').values(),
     ...context.store('storageclasses').values(),
-  ]);
+  ];
+  const simulation = new Simulation(context.store('namespaces').values(), storage, context.version);
   const starting = new Set(groups.flatMap((group) => group.starting));
   const present = [...context.store<Node>('nodes').values()].filter((node) => !starting.has(node));
   for (const node of present) simulation.addNode(node);
@@ -91,6 +92,6 @@ function templateOf({ ready, template }: Group, name: string): Node {
     kind: 'Node',
     metadata: { name, labels: { ...labels, [HOSTNAME]: name } },
     spec: { taints: taints?.filter(({ key }) => !isTemporaryTaint(key)) },
-    status: { allocatable },
+    status: { allocatable, declaredFeatures: model?.status?.declaredFeatures },
   };
 }

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
 import { CPU_AND_MEMORY, type ResourceColumn, type ResourceWeight, resourceColumn } from './node-resources.ts';
 
@@ -5,11 +6,14 @@ export interface BalancedAllocationArgs {
   readonly resources?: readonly ResourceWeight[];
 }
 
+const HALF = MAX_NODE_SCORE / 2;
+
 /**
- * Prefers nodes where the shares of the resources in use would be alike.
+ * Prefers nodes where the shares of the resources in use would be alike, or in newer versions, more alike than before.
  * Source: pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go
  */
-export function nodeResourcesBalancedAllocation({ resources }: BalancedAllocationArgs = {}): Plugin {
+export function nodeResourcesBalancedAllocation({ resources }: BalancedAllocationArgs, version?: string): Plugin {
+  const scoresImprovement = hasFeature(version, 'BalanceImprovementScore');
   const names = (resources?.length ? resources : CPU_AND_MEMORY).map(({ name }) => name);
   let columns: ResourceColumn[] = [];
   return {
@@ -24,36 +28,34 @@ export function nodeResourcesBalancedAllocation({ resources }: BalancedAllocatio
       return columns.some(({ podRequest }) => podRequest > 0);
     },
     score(_cycle, { slots, count }, out) {
-      const [first, second] = columns;
-      if (first && second && columns.length === 2) return scorePairs(first, second, slots, count, out);
       for (let i = 0; i < count; i++) {
-        const slot = slots[i]!;
-        const fractions: number[] = [];
-        for (const column of columns) if (column.allocatable[slot] !== 0) fractions.push(fractionOf(column, slot));
-        out[i] = Math.trunc((1 - deviation(fractions)) * MAX_NODE_SCORE);
+        const after = balanceOf(columns, slots[i]!, 1);
+        out[i] = scoresImprovement ? HALF + Math.trunc((HALF + after - balanceOf(columns, slots[i]!, 0)) / 2) : after;
       }
     },
   };
 }
 
-/** The common case, without an array per node. */
-function scorePairs(
-  first: ResourceColumn,
-  second: ResourceColumn,
-  slots: Int32Array,
-  count: number,
-  out: Float64Array,
-): void {
-  for (let i = 0; i < count; i++) {
-    const slot = slots[i]!;
-    const isPair = first.allocatable[slot] !== 0 && second.allocatable[slot] !== 0;
-    const distance = isPair ? Math.abs((fractionOf(first, slot) - fractionOf(second, slot)) / 2) : 0;
-    out[i] = Math.trunc((1 - distance) * MAX_NODE_SCORE);
-  }
+/** From 50 to 100, with the incoming pod counted once or not at all. */
+function balanceOf(columns: readonly ResourceColumn[], slot: number, pods: 0 | 1): number {
+  const distance =
+    columns.length === 2
+      ? pairDeviation(columns[0]!, columns[1]!, slot, pods)
+      : deviation(fractionsOf(columns, slot, pods));
+  return Math.trunc((1 - distance) * MAX_NODE_SCORE);
 }
 
-function fractionOf({ allocatable, requested, podRequest }: ResourceColumn, slot: number): number {
-  const fraction = (requested[slot]! + podRequest) / allocatable[slot]!;
+/** The common case, without an array per node. */
+function pairDeviation(first: ResourceColumn, second: ResourceColumn, slot: number, pods: number): number {
+  if (first.allocatable[slot] === 0 || second.allocatable[slot] === 0) return 0;
+  return Math.abs((fractionOf(first, slot, pods) - fractionOf(second, slot, pods)) / 2);
+}
+
+const fractionsOf = (columns: readonly ResourceColumn[], slot: number, pods: number): number[] =>
+  columns.filter(({ allocatable }) => allocatable[slot] !== 0).map((column) => fractionOf(column, slot, pods));
+
+function fractionOf({ allocatable, requested, podRequest }: ResourceColumn, slot: number, pods: number): number {
+  const fraction = (requested[slot]! + podRequest * pods) / allocatable[slot]!;
   return fraction > 1 ? 1 : fraction;
 }
 
