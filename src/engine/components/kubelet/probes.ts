@@ -1,10 +1,11 @@
 import type { Container, HTTPGetAction, Probe } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { cancel } from '../../kernel/types.ts';
 import type { ExecSync, ExecSyncResponse, NetworkProbe, NetworkProbeResponse } from '../../os/cri/messages.ts';
 import { goDuration } from './backoff.ts';
 import { expand } from './env.ts';
 import { connectionError, type NetworkTarget, noSuchPort } from './hooks.ts';
-import { after, callRuntime, grpcError, isRestoring, type Kubelet, podEvent } from './kubelet.ts';
+import { after, callRuntime, grpcError, isRestoring, type Kubelet, podEvent, relistAfter } from './kubelet.ts';
 import { recordAfter, withResult } from './probe-history.ts';
 import { keyOf, type ProbeType, probeResult } from './probe-results.ts';
 import { containerOf, containersOf, initContainersOf, isSidecar } from './resources.ts';
@@ -65,10 +66,16 @@ function startFor(k: Kubelet, worker: PodWorker, container: Container): boolean 
  * a readiness probe comes as soon as the container is seen running, and in its period from then on. Before the initial
  * delay is over they ask nothing.
  */
-function firstProbe({ env }: Kubelet, { observedAt }: PodWorker, type: ProbeType, spec: Probe, run: Run): number {
+function firstProbe(k: Kubelet, { observedAt }: PodWorker, type: ProbeType, spec: Probe, run: Run): number {
+  const { env } = k;
   const period = (spec.periodSeconds ?? 10) * 1000;
   const delay = Math.max(0, run.startedAt + (spec.initialDelaySeconds ?? 0) * 1000 - env.wallNow);
-  if (type === 'readiness') return Math.ceil(delay / period) * period;
+  if (type === 'readiness') {
+    // A relist on demand comes before a server listens. The probe that counts is the one after the next regular relist.
+    const relistAt = relistAfter(k, run.startedAt + env.now - env.wallNow);
+    const wait = hasFeature(env.version, 'PLEGOnDemandRelist') ? Math.max(0, relistAt - env.now) : 0;
+    return wait + Math.ceil(Math.max(0, delay - wait) / period) * period;
+  }
   const since = env.now - observedAt;
   return Math.max(Math.floor(since / period) + 1, Math.ceil((since + delay) / period)) * period - since;
 }

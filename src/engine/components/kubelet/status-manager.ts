@@ -1,6 +1,8 @@
 import type { Pod, PodStatus } from '../../../model/api/generated/types.ts';
 import type { Answer } from '../../api/client/index.ts';
 import { deepEqual } from '../../api/share.ts';
+import { toRFC3339 } from '../../api/time.ts';
+import { keepOrMake } from './conditions.ts';
 import { holdsStatus } from './copied-pods.ts';
 import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
@@ -17,6 +19,15 @@ export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
 
 const statusNow = ({ state, env }: Kubelet, worker: PodWorker): PodStatus =>
   podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env.wallNow);
+
+/** Changes this one condition. The pod's address follows with the next sync. Source: kubelet.go (OnPodSandboxReady) */
+export function reportSandboxReady(k: Kubelet, worker: PodWorker): PodWorker {
+  const { status, pod } = worker;
+  const old = status.conditions ?? [];
+  const type = 'PodReadyToStartContainers';
+  const ready = keepOrMake({ type, status: 'True' }, old, pod.metadata.generation, toRFC3339(k.env.wallNow));
+  return setStatus(k, worker, { ...status, conditions: old.map((one) => (one.type === type ? ready : one)) });
+}
 
 /** The status of a pod that has ended: nothing more will be said of it. */
 export function finishStatus(k: Kubelet, worker: PodWorker): PodWorker {

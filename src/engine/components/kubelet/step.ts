@@ -8,7 +8,7 @@ import { checkDisk } from './disk-pressure.ts';
 import { diskMounted, lookForDisks } from './disks.ts';
 import { diskMeasured, evictionDue, memoryNotified } from './eviction.ts';
 import { pullProgress } from './image-pulls.ts';
-import { after, type Kubelet, type Tag } from './kubelet.ts';
+import { after, type Kubelet, type Tag, update } from './kubelet.ts';
 import { hasUsualLease, leaseAnswered, renewLease } from './lease.ts';
 import { kubeletRequested, passDown, passUp } from './logs.ts';
 import {
@@ -264,6 +264,9 @@ function fireRare(k: Kubelet, key: string): void {
   const [name = '', uid = '', container = ''] = key.split('/');
   const worker = uid === '' ? undefined : state.pods.get(uid);
   switch (name) {
+    case 'relist':
+      if (worker?.stage === 'sync') syncSoon(k, update(k, worker, { endedAt: -1 }).uid);
+      break;
     case 'retry':
     case 'mount':
     case 'deadline':

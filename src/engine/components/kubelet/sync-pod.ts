@@ -1,4 +1,5 @@
 import type { PodDNSConfig } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type {
   DnsConfig,
   PodSandboxConfig,
@@ -22,7 +23,7 @@ import { containersOf } from './resources.ts';
 import { settingsOf } from './settings.ts';
 import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
-import { refreshStatus } from './status-manager.ts';
+import { refreshStatus, reportSandboxReady } from './status-manager.ts';
 import { beginTermination, killContainers } from './termination.ts';
 import { mountProblem } from './volumes.ts';
 import { endSync, fail, NO_PLAN } from './work.ts';
@@ -214,5 +215,6 @@ export function sandboxCreated(k: Kubelet, worker: PodWorker, answer: RunPodSand
 export function sandboxInspected(k: Kubelet, worker: PodWorker, ip: string): void {
   if (worker.sandbox === null) return;
   const plan = { ...(worker.plan ?? NO_PLAN), createSandbox: false, started: true };
-  goOn(k, update(k, worker, { sandbox: { ...worker.sandbox, ip }, plan }));
+  const ready = update(k, worker, { sandbox: { ...worker.sandbox, ip }, plan });
+  goOn(k, hasFeature(k.env.version, 'SandboxReadyBeforePull') ? reportSandboxReady(k, ready) : ready);
 }

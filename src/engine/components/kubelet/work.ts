@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import { after, type Kubelet, relistAfter, syncAtRelist, update } from './kubelet.ts';
 import type { PodWorker, SyncPlan } from './state.ts';
 
@@ -13,6 +14,9 @@ const MAX_WAIT_MS = 60_000;
  */
 const BACK_OFF_JITTER = 1.25;
 const RETRY_JITTER = 1.15;
+
+/** An estimate of the calls to the runtime with which one pod is relisted. Source: pkg/kubelet/pleg/generic.go */
+const POD_RELIST_MS = 10;
 
 export const NO_PLAN: SyncPlan = {
   createSandbox: false,
@@ -58,6 +62,10 @@ export function endSync(k: Kubelet, worker: PodWorker): void {
   if (ended.stage !== 'sync') {
     // A pod that is to end does not wait for the relist that would show what its last sync did.
     syncSoon(k, update(k, ended, { endedAt: -1 }).uid);
+    return;
+  }
+  if (started && !failed && backOffUntil === 0 && hasFeature(env.version, 'PLEGOnDemandRelist')) {
+    after(k, `relist/${uid}`, POD_RELIST_MS);
     return;
   }
   if (started || again) {
