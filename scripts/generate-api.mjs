@@ -2,9 +2,22 @@
 // Run it with `npm run generate` after a kind came to src/engine/api/kinds, or the record or the tables below changed.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { KINDS } from '../src/engine/api/kinds/index.ts';
+import { isServedBy, KINDS } from '../src/engine/api/kinds/index.ts';
 import { ON_DEMAND } from '../src/engine/api/kinds/on-demand/names.ts';
+import { applyMergePatch } from '../src/engine/api/patch/merge-patch.ts';
+import { FEATURES } from '../src/model/versions/features.ts';
+import { DEFAULT_VERSION, VERSIONS } from '../src/model/versions/releases.ts';
 import { API_SERVICE_SCHEMAS } from './apiservice-schemas.mjs';
+import { DISABLED_FIELDS } from './disabled-fields.mjs';
+import {
+  NULL_LISTS,
+  NULL_TIMES,
+  ODD_NUMBERS,
+  PLAIN_BOOLEANS,
+  PLAIN_NUMBERS,
+  POINTER_NUMBERS,
+  POINTER_STRINGS,
+} from './go-field-traits.mjs';
 
 const RECORDS = ['schemas', 'resource'].map((name) => `src/engine/testdata/golden/openapi-${name}-v1.35.json`);
 const TYPES = 'src/model/api/generated/types.ts';
@@ -12,11 +25,23 @@ const SCHEMAS = 'src/engine/api/generated/schemas.ts';
 
 const ON_DEMAND_SCHEMAS = 'src/engine/api/generated/on-demand-schemas.ts';
 
-const schemas = Object.assign(
-  {},
-  ...RECORDS.map((path) => JSON.parse(readFileSync(resolve(path), 'utf8'))),
-  API_SERVICE_SCHEMAS,
-);
+const readJson = (path) => JSON.parse(readFileSync(resolve(path), 'utf8'));
+
+/** The schemas of each version. A later version is recorded as a merge patch of the one before it. */
+const documents = { [DEFAULT_VERSION]: Object.assign({}, ...RECORDS.map(readJson), API_SERVICE_SCHEMAS) };
+const LATER_VERSIONS = VERSIONS.slice(1);
+for (const [index, version] of LATER_VERSIONS.entries()) {
+  const changes = readJson(`src/engine/testdata/golden/openapi-changes-v${version}.json`);
+  documents[version] = applyMergePatch(documents[VERSIONS[index]], changes);
+}
+
+/** The union of all versions. Where they disagree, the oldest decides, so that no type changes under a program. */
+const schemas = {};
+for (const [name, schema] of Object.values(documents).flatMap(Object.entries)) {
+  const older = schemas[name] ?? schema;
+  const added = Object.entries(schema.properties ?? {}).filter(([field]) => !(field in older.properties));
+  schemas[name] = { ...older, properties: { ...older.properties, ...Object.fromEntries(added) } };
+}
 
 /** Bodies that are sent to a modelled resource without being stored. */
 const REQUEST_BODIES = [
@@ -59,89 +84,6 @@ const SCALARS = {
   'apimachinery.pkg.apis.meta.v1.Patch': 'Json',
 };
 
-// What the document does not say about the Go types behind it. A pointer keeps its zero value in the stored object,
-// a plain `omitempty` field loses it.
-
-/** Strings that are pointers; those of a whole struct as `Struct.*`. */
-const POINTER_STRINGS = new Set(
-  `Container.restartPolicy EphemeralContainer.restartPolicy LeaseSpec.* AppArmorProfile.* CSIVolumeSource.fsType
-  ClusterTrustBundleProjection.name ClusterTrustBundleProjection.signerName ContainerStatus.stopSignal
-  HostPathVolumeSource.type Lifecycle.stopSignal LoadBalancerIngress.ipMode PersistentVolumeClaimSpec.storageClassName
-  PersistentVolumeClaimSpec.volumeAttributesClassName PersistentVolumeClaimSpec.volumeMode PodDNSConfigOption.value
-  PodResourceClaim.resourceClaimName PodResourceClaim.resourceClaimTemplateName PodResourceClaimStatus.resourceClaimName
-  PodSecurityContext.* PodSpec.hostnameOverride PodSpec.preemptionPolicy PodSpec.runtimeClassName PortStatus.error
-  SeccompProfile.localhostProfile SecurityContext.* ServicePort.appProtocol ServiceSpec.internalTrafficPolicy
-  ServiceSpec.ipFamilyPolicy ServiceSpec.loadBalancerClass ServiceSpec.trafficDistribution
-  TopologySpreadConstraint.nodeAffinityPolicy TopologySpreadConstraint.nodeTaintsPolicy
-  TypedLocalObjectReference.apiGroup TypedObjectReference.apiGroup TypedObjectReference.namespace
-  VolumeMount.mountPropagation VolumeMount.recursiveReadOnly VolumeMountStatus.recursiveReadOnly
-  WindowsSecurityContextOptions.* Endpoint.* EndpointPort.* PodDisruptionBudgetSpec.unhealthyPodEvictionPolicy
-  PriorityClass.preemptionPolicy DeleteOptions.propagationPolicy Preconditions.*
-  AzureFilePersistentVolumeSource.secretNamespace CronJobSpec.timeZone EndpointAddress.nodeName
-  GlusterfsPersistentVolumeSource.endpointsNamespace HPAScalingRules.selectPolicy HTTPIngressPath.pathType
-  ISCSIPersistentVolumeSource.initiatorName IngressClassParametersReference.apiGroup
-  IngressClassParametersReference.namespace IngressClassParametersReference.scope IngressPortStatus.error
-  IngressSpec.ingressClassName JobSpec.* JobStatus.failedIndexes LocalVolumeSource.fsType MutatingWebhook.failurePolicy
-  MutatingWebhook.matchPolicy MutatingWebhook.reinvocationPolicy MutatingWebhook.sideEffects NetworkPolicyPort.protocol
-  PersistentVolumeClaimStatus.currentVolumeAttributesClassName PersistentVolumeSpec.volumeAttributesClassName
-  PersistentVolumeSpec.volumeMode PodFailurePolicyOnExitCodesRequirement.containerName ServiceReference.path
-  StorageClass.reclaimPolicy StorageClass.volumeBindingMode SuccessPolicyRule.succeededIndexes
-  ValidatingWebhook.failurePolicy ValidatingWebhook.matchPolicy ValidatingWebhook.sideEffects
-  WebhookClientConfig.url CSIDriverSpec.fsGroupPolicy EndpointsPort.appProtocol RuleWithOperations.scope
-  VolumeAttachmentSource.persistentVolumeName DeviceAttribute.* ResourceSliceSpec.nodeName Device.nodeName
-  Validation.reason`.split(/\s+/),
-);
-
-/** Numbers that are not pointers, by field name; the other optional ones are. */
-const PLAIN_NUMBERS = new Set(
-  `minReadySeconds numberAvailable numberUnavailable observedGeneration updatedNumberScheduled availableReplicas
-  readyReplicas replicas unavailableReplicas updatedReplicas fullyLabeledReplicas partition sizeBytes hostPort signal
-  count failureThreshold initialDelaySeconds periodSeconds successThreshold timeoutSeconds nodePort
-  healthCheckNodePort generation active failed succeeded number currentReplicas`.split(/\s+/),
-);
-const POINTER_NUMBERS = new Set([
-  'DeploymentSpec.replicas',
-  'ReplicaSetSpec.replicas',
-  'ClientIPConfig.timeoutSeconds',
-  'HorizontalPodAutoscalerStatus.observedGeneration',
-  'MutatingWebhook.timeoutSeconds',
-  'ReplicationControllerSpec.replicas',
-  'RollingUpdateStatefulSetStrategy.partition',
-  'StatefulSetSpec.replicas',
-  'ValidatingWebhook.timeoutSeconds',
-]);
-
-/** Numbers that are stored otherwise than the document lets expect. */
-const ODD_NUMBERS = {
-  'HorizontalPodAutoscalerStatus.currentReplicas': '',
-  'ReplicationControllerSpec.minReadySeconds': '',
-};
-
-/** Booleans that are not pointers, by field name. */
-const PLAIN_BOOLEANS = new Set(
-  `paused readOnly stdin stdinOnce tty chapAuthDiscovery chapAuthSession unschedulable hostIPC hostNetwork hostPID
-  deprecated preserveUnknownFields nullable uniqueItems exclusiveMinimum exclusiveMaximum
-  sslEnabled insecureSkipTLSVerify publishNotReadyAddresses globalDefault`.split(/\s+/),
-);
-
-/** Times that are stored as null while they are not set. */
-const NULL_TIMES = new Set(
-  `ContainerStateRunning.startedAt ContainerStateTerminated.startedAt ContainerStateTerminated.finishedAt
-  Event.firstTimestamp Event.lastTimestamp Event.eventTime EventSeries.lastObservedTime
-  NamespaceCondition.lastTransitionTime NodeCondition.lastHeartbeatTime NodeCondition.lastTransitionTime
-  PodCondition.lastProbeTime PodCondition.lastTransitionTime Condition.lastTransitionTime
-  DaemonSetCondition.lastTransitionTime DeploymentCondition.lastUpdateTime DeploymentCondition.lastTransitionTime
-  ReplicaSetCondition.lastTransitionTime`.split(/\s+/),
-);
-
-/** Optional lists that are stored as null while they are empty. */
-const NULL_LISTS = new Set([
-  'Role.rules',
-  'ClusterRole.rules',
-  'EndpointSlice.ports',
-  'HorizontalPodAutoscalerStatus.currentMetrics',
-]);
-
 const longName = (short) => {
   const [group] = short.split('.');
   return group === 'meta' ? `io.k8s.apimachinery.pkg.apis.${short}` : `io.k8s.api.${short}`;
@@ -163,12 +105,12 @@ const scalarOf = (name) => SCALARS[name.replace(/^io\.k8s\./, '')];
 const isInterface = (name) => schemas[name]?.type === 'object' && !scalarOf(name);
 
 /** All object schemas that can be reached from the given roots, roots first. */
-function reachable(roots) {
+function reachable(roots, document = schemas) {
   const found = new Set();
   const visit = (name) => {
     if (found.has(name) || !isInterface(name)) return;
     found.add(name);
-    for (const property of Object.values(schemas[name].properties ?? {})) visitNode(property);
+    for (const property of Object.values(document[name].properties ?? {})) visitNode(property);
   };
   const visitNode = (node) => {
     if (node.$ref) visit(refName(node.$ref));
@@ -176,7 +118,7 @@ function reachable(roots) {
     if (node.additionalProperties) visitNode(node.additionalProperties);
   };
   for (const root of roots) {
-    if (!schemas[root]) throw new Error(`the record has no schema ${root}`);
+    if (!document[root]) throw new Error(`the record has no schema ${root}`);
     visit(root);
   }
   return found;
@@ -232,7 +174,7 @@ function interfaceOf(name, isRoot) {
   return `export interface ${nameOf(name)} {\n${lines.join('\n')}\n}\n`;
 }
 
-const HEADER = `// Generated by scripts/generate-api.mjs from the recorded OpenAPI document of Kubernetes v1.35.6. Do not edit.
+const HEADER = `// Generated by scripts/generate-api.mjs from the recorded OpenAPI documents of Kubernetes. Do not edit.
 `;
 
 function writeTypes() {
@@ -303,8 +245,10 @@ function presence(struct, field, node, required) {
   return node.$ref && node.default !== undefined ? '!' : '*';
 }
 
-function fieldLine(struct, field, node, required) {
-  const parts = [field, presence(struct, field, node, required) + typeCode(node)];
+function fieldLine(name, field, node, required) {
+  // How a field is stored follows from its Go type, which stays when a later version calls the field optional.
+  const wasRequired = schemas[name].required?.includes(field) ?? false;
+  const parts = [field, presence(nameOf(name), field, node, wasRequired) + typeCode(node)];
   const strategy = (node['x-kubernetes-patch-strategy'] ?? '').split(',');
   const mergeKey = node['x-kubernetes-patch-merge-key'] ?? '';
   if (required) parts.push('r');
@@ -320,37 +264,89 @@ function fieldLine(struct, field, node, required) {
   return parts.join(' ');
 }
 
-function writeSchemas(path, name, names) {
-  const lines = [...names]
-    .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
-    .map((name) => {
-      const schema = schemas[name];
-      const struct = nameOf(name);
-      const required = new Set(schema.required ?? []);
-      const fields = Object.entries(schema.properties ?? {}).map(([field, node]) =>
-        fieldLine(struct, field, node, required.has(field)),
-      );
-      if (schema['x-kubernetes-map-type'] === 'atomic') fields.unshift('A');
-      return `  ${struct}: () => ${quoted(fields.join(';'))},`;
-    });
+/** The parts of a struct's line in one version, by field name. */
+function fieldLines(name, version) {
+  const schema = documents[version][name] ?? {};
+  const lines = new Map(schema['x-kubernetes-map-type'] === 'atomic' ? [['A', 'A']] : []);
+  for (const [field, node] of Object.entries(schema.properties ?? {})) {
+    const isDisabled = DISABLED_FIELDS[version]?.includes(`${nameOf(name)}.${field}`);
+    lines.set(field, fieldLine(name, field, node, schema.required?.includes(field)) + (isDisabled ? ' X' : ''));
+  }
+  return lines;
+}
+
+const sorted = (names) => [...names].sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+
+function writeSchemas(path, constant, names, more = '') {
+  const lines = sorted(names).map(
+    (name) => `  ${nameOf(name)}: () => ${quoted([...fieldLines(name, DEFAULT_VERSION).values()].join(';'))},`,
+  );
   const text = `${HEADER}
 /**
  * One line per struct, fields separated by semicolons; \`schema.ts\` says how to read it. Behind functions, so that the
  * lines which nobody reads at first can be loaded later.
  */
-export const ${name}: Readonly<Record<string, () => string>> = {
+export const ${constant}: Readonly<Record<string, () => string>> = {
 ${lines.join('\n')}
 };
-`;
+${more}`;
   writeFileSync(resolve(path), text);
   console.log(`${path}: ${lines.length} structs`);
 }
 
-const first = reachable([...STORED.filter((name) => !LATER.includes(name)), ...BODIES]);
-writeSchemas(SCHEMAS, 'SCHEMAS', first);
+function structsOf(version) {
+  const unserved = STORED.filter((_, index) => !isServedBy(version, KINDS[index]));
+  const roots = [...STORED, ...BODIES, ...LATER].filter((name) => !unserved.includes(name));
+  return reachable(roots, documents[version]);
+}
+
+function writeChanges(version) {
+  const added = [];
+  const changed = [];
+  for (const name of sorted(structsOf(version))) {
+    const before = oldest.has(name) ? fieldLines(name, DEFAULT_VERSION) : new Map();
+    const after = fieldLines(name, version);
+    const removed = [...before.keys()].filter((field) => !after.has(field));
+    const lines = [...after].filter(([field, line]) => before.get(field) !== line).map(([, line]) => line);
+    const row = `    ${nameOf(name)}: ${quoted([...lines, ...removed].join(';'))},`;
+    if (!oldest.has(name)) added.push(row);
+    else if (lines.length + removed.length > 0) changed.push(row);
+  }
+  const text = `${HEADER}
+/** How the schemas of ${version} differ from those of ${DEFAULT_VERSION}; \`schema.ts\` says how to read it. */
+export const SCHEMA_CHANGES = {
+  added: {
+${added.join('\n')}
+  },
+  changed: {
+${changed.join('\n')}
+  },
+};
+`;
+  writeFileSync(resolve(`src/engine/api/generated/changes-${version.replace('.', '-')}.ts`), text);
+}
+
+function firstVersions() {
+  const rows = KINDS.flatMap(({ feature }, index) =>
+    [...reachable(feature ? [STORED[index]] : [])]
+      .filter((name) => !oldest.has(name))
+      .map((name) => `  ${nameOf(name)}: '${FEATURES[feature]}',`),
+  );
+  return `
+/** The structs of kinds that ${DEFAULT_VERSION} lacks, each with the first version that has it. */
+export const FIRST_VERSIONS: Readonly<Record<string, string>> = {
+${[...new Set(rows)].join('\n')}
+};
+`;
+}
+
+const oldest = structsOf(DEFAULT_VERSION);
+const first = reachable([...STORED.filter((name) => !LATER.includes(name)), ...BODIES], documents[DEFAULT_VERSION]);
+writeSchemas(SCHEMAS, 'SCHEMAS', first, firstVersions());
 writeSchemas(
   ON_DEMAND_SCHEMAS,
   'ON_DEMAND_SCHEMAS',
-  [...reachable(LATER)].filter((name) => !first.has(name)),
+  [...oldest].filter((name) => !first.has(name)),
 );
+for (const version of LATER_VERSIONS) writeChanges(version);
 console.log(`types.ts: ${writeTypes()} interfaces`);

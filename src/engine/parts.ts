@@ -28,6 +28,8 @@ import routing from './parts/routing.ts';
 import serverStartup from './parts/server-startup.ts';
 import shellTools from './parts/shell-tools.ts';
 import terminal from './parts/terminal.ts';
+import version136 from './parts/version-1-36.ts';
+import version137 from './parts/version-1-37.ts';
 import workshopImages from './parts/workshop-images.ts';
 import workshopTools from './parts/workshop-tools.ts';
 
@@ -62,6 +64,8 @@ export const PARTS: Parts = {
   routing,
   'shell-tools': shellTools,
   terminal,
+  'version-1-36': version136,
+  'version-1-37': version137,
   'workshop-images': workshopImages,
   'workshop-tools': workshopTools,
 };

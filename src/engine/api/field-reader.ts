@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { goPath, goType } from './go-types.ts';
+import { perVersion } from './per-version.ts';
 import { DecodeError, describe, isIntOrString, isRecord, readBase64, readQuantity, readTime } from './scalars.ts';
 import { type FieldSchema, schemaOf, type TypeSchema } from './schema.ts';
 import { extended, without } from './share.ts';
@@ -16,9 +17,15 @@ export class FieldReader {
   private kind = '';
   /** How many parts were taken for granted because the stored object has them. */
   private skipped = 0;
+  private readonly layouts: ReadonlyMap<string, Layout>;
 
   /** `isImmutable`: nobody will change the body. A program may change an object that it has sent, and send it again. */
-  constructor(private readonly isImmutable = false) {}
+  constructor(
+    private readonly isImmutable = false,
+    private readonly version: string | undefined = undefined,
+  ) {
+    this.layouts = layoutsIn(version);
+  }
 
   readRoot(
     body: Record<string, unknown>,
@@ -27,10 +34,14 @@ export class FieldReader {
     prior: KubernetesObject | undefined,
   ): KubernetesObject {
     this.kind = kind;
-    const read = this.readStruct(layoutOf(kind), body, prior as Record<string, unknown> | undefined);
+    const read = this.readStruct(this.layoutOf(kind), body, prior as Record<string, unknown> | undefined);
     const object = read as unknown as KubernetesObject;
     if (object.apiVersion === apiVersion && object.kind === kind) return object;
     return { ...object, apiVersion, kind };
+  }
+
+  private layoutOf(struct: string): Layout {
+    return this.layouts.get(struct) ?? newLayout(struct, this.version);
   }
 
   private readStruct(
@@ -69,7 +80,7 @@ export class FieldReader {
     if (present < always.length) {
       for (const { name, schema } of always) {
         if (value[name] !== undefined && value[name] !== null) continue;
-        const empty = emptyOf(schema);
+        const empty = emptyOf(schema, this.version);
         if (value[name] === empty) continue;
         out ??= extended(value, NOTHING);
         out[name] = empty;
@@ -88,7 +99,7 @@ export class FieldReader {
     this.struct = layout.name;
     const read = sent === null || sent === undefined ? undefined : this.readValue(schema.type, sent, prior);
     this.path.pop();
-    const kept = isEmptyValue(schema, read) ? emptyOf(schema) : read;
+    const kept = schema.isDisabled || isEmptyValue(schema, read) ? emptyOf(schema, this.version) : read;
     const isCertain = this.firstError === undefined && doubts === this.skipped + this.unknown.length;
     if (isCertain && (this.isImmutable || typeof sent !== 'object')) {
       field.lastSent = sent;
@@ -109,7 +120,7 @@ export class FieldReader {
         return this.readInteger(type, value);
       case 'struct':
         if (!isRecord(value)) return this.wrongType(type, value);
-        return this.readStruct(layoutOf(type.struct), value, isRecord(prior) ? prior : undefined);
+        return this.readStruct(this.layoutOf(type.struct), value, isRecord(prior) ? prior : undefined);
       case 'list':
         return this.readList(type.item, value, prior);
       case 'map':
@@ -187,7 +198,7 @@ export class FieldReader {
   }
 
   private mismatch(type: TypeSchema, found: string, isPlain = false): string {
-    const names = goPath(this.kind, this.path);
+    const names = goPath(this.kind, this.path, this.version);
     const field = isPlain ? '' : (names[names.length - 1] ?? '');
     const target = names.length === 0 ? 'value' : `struct field ${this.struct}.${names.join('.')}`;
     return `json: cannot unmarshal ${found} into Go ${target} of type ${goType(type, this.struct, field)}`;
@@ -225,20 +236,16 @@ interface Field {
   lastKept: unknown;
 }
 
-const layouts = new Map<string, Layout>();
+const layoutsIn = perVersion(() => new Map<string, Layout>());
 
-function layoutOf(struct: string): Layout {
-  return layouts.get(struct) ?? newLayout(struct);
-}
-
-function newLayout(struct: string): Layout {
+function newLayout(struct: string, version: string | undefined): Layout {
   const fields = new Map<string, Field>();
-  for (const [name, schema] of schemaOf(struct).fields) {
+  for (const [name, schema] of schemaOf(struct, version).fields) {
     const isAlways = schema.presence === 'always' || schema.presence === 'null';
     fields.set(name, {
       name,
       schema,
-      isText: schema.type.kind === 'string',
+      isText: schema.type.kind === 'string' && !schema.isDisabled,
       isAlways,
       lastSent: NOTHING,
       lastKept: undefined,
@@ -246,7 +253,7 @@ function newLayout(struct: string): Layout {
   }
   const always = [...fields.values()].filter(({ isAlways }) => isAlways);
   const layout = { name: struct, isRemembered: REMEMBERED.has(struct), fields, always };
-  layouts.set(struct, layout);
+  layoutsIn(version).set(struct, layout);
   return layout;
 }
 
@@ -273,9 +280,9 @@ function isEmptyValue(field: FieldSchema, value: unknown): boolean {
 }
 
 /** What a stored object shows of an empty field; undefined: nothing. */
-function emptyOf(field: FieldSchema): unknown {
+function emptyOf(field: FieldSchema, version: string | undefined): unknown {
   if (field.presence === 'null') return null;
-  return field.presence === 'always' ? emptyValue(field.type) : undefined;
+  return field.presence === 'always' ? emptyValue(field.type, version) : undefined;
 }
 
 /** What a stored object shows of a struct that holds nothing: `{ replicas: 0 }` for a ReplicaSetStatus. Shared, frozen. */
@@ -283,16 +290,17 @@ export function emptyObject(struct: string): Record<string, unknown> {
   return emptyValue({ kind: 'struct', struct }) as Record<string, unknown>;
 }
 
-const emptyStructs = new Map<string, Record<string, unknown>>();
+const emptyStructsIn = perVersion(() => new Map<string, Record<string, unknown>>());
 
 /** Empty structs are made once and shared: nothing in an API object is ever changed. */
-function emptyValue(type: TypeSchema): unknown {
+function emptyValue(type: TypeSchema, version?: string): unknown {
   if (type.kind !== 'struct') return zeroOf(type);
-  let empty = emptyStructs.get(type.struct);
+  let empty = emptyStructsIn(version).get(type.struct);
   if (empty === undefined) {
     empty = {};
-    for (const field of layoutOf(type.struct).always) empty[field.name] = emptyOf(field.schema);
-    emptyStructs.set(type.struct, Object.freeze(empty));
+    const { always } = layoutsIn(version).get(type.struct) ?? newLayout(type.struct, version);
+    for (const field of always) empty[field.name] = emptyOf(field.schema, version);
+    emptyStructsIn(version).set(type.struct, Object.freeze(empty));
   }
   return empty;
 }

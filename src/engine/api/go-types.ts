@@ -102,7 +102,7 @@ const EMBEDDED: Readonly<Record<string, readonly [name: string, own: string]>> =
 };
 
 /** The names on the way from an object of a kind to a field, as Go tells them: those of embedded structs too. */
-export function goPath(kind: string, path: readonly (string | number)[]): string[] {
+export function goPath(kind: string, path: readonly (string | number)[], version?: string): string[] {
   const names: string[] = [];
   let type: TypeSchema | undefined = { kind: 'struct', struct: kind };
   for (const part of path) {
@@ -110,7 +110,7 @@ export function goPath(kind: string, path: readonly (string | number)[]): string
       const [inner, own] = EMBEDDED[type.struct] ?? [];
       if (inner !== undefined && own?.split(' ').includes(String(part)) === false) names.push(inner);
       names.push(String(part));
-      type = schemaOf(type.struct).fields.get(String(part))?.type;
+      type = schemaOf(type.struct, version).fields.get(String(part))?.type;
     } else if (type?.kind === 'list' || type?.kind === 'map') type = type.item;
   }
   return names;

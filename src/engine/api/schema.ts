@@ -1,5 +1,7 @@
+import { nearestVersion } from '../../model/versions/releases.ts';
 import { part } from '../kernel/parts.ts';
-import { SCHEMAS } from './generated/schemas.ts';
+import { FIRST_VERSIONS, SCHEMAS } from './generated/schemas.ts';
+import { perVersion } from './per-version.ts';
 
 /** Kinds of value a field can hold; a scalar's letter is its code in the generated table. */
 export type TypeSchema =
@@ -32,6 +34,8 @@ export interface FieldSchema {
   readonly replace: boolean;
   readonly enum?: readonly string[];
   readonly default?: string;
+  /** Its feature gate is off, so the server reads it and then drops it. */
+  readonly isDisabled: boolean;
 }
 
 export interface StructSchema {
@@ -55,15 +59,36 @@ const SCALARS: Readonly<Record<string, TypeSchema>> = {
 };
 const PRESENCES: Readonly<Record<string, Presence>> = { '!': 'always', '*': 'pointer', '0': 'null' };
 
-const lineOf = (struct: string): (() => string) | undefined => SCHEMAS[struct] ?? part('rare-kinds').schemas[struct];
+/** How a version differs from 1.35. The line of a changed struct has only the fields that differ; a bare name removes one. */
+interface SchemaChanges {
+  readonly added: Readonly<Record<string, string>>;
+  readonly changed: Readonly<Record<string, string>>;
+}
 
-const parsed = new Map<string, StructSchema>();
+const PARTS = { '1.35': undefined, '1.36': 'version-1-36', '1.37': 'version-1-37' } as const;
+
+function changesIn(version: string | undefined): SchemaChanges | undefined {
+  const name = PARTS[nearestVersion(version)];
+  return name && part(name);
+}
+
+function lineOf(struct: string, version: string | undefined): string | undefined {
+  const changes = changesIn(version);
+  // A client may handle a kind that is newer than itself.
+  const added = changes?.added[struct] ?? changesIn(FIRST_VERSIONS[struct])?.added[struct];
+  const line = added ?? (SCHEMAS[struct] ?? part('rare-kinds').schemas[struct])?.();
+  const changed = changes?.changed[struct];
+  return changed === undefined ? line : `${line};${changed}`;
+}
+
+const parsedIn = perVersion(() => new Map<string, StructSchema>());
 
 /** The schema of a struct by its short name (`Pod`, `PodSpec`); parsed when first asked for. */
-export function schemaOf(struct: string): StructSchema {
+export function schemaOf(struct: string, version?: string): StructSchema {
+  const parsed = parsedIn(version);
   let schema = parsed.get(struct);
   if (schema === undefined) {
-    const line = lineOf(struct)?.();
+    const line = lineOf(struct, version);
     if (line === undefined) throw new Error(`no schema ${struct}`);
     schema = parseStruct(struct, line);
     parsed.set(struct, schema);
@@ -71,8 +96,8 @@ export function schemaOf(struct: string): StructSchema {
   return schema;
 }
 
-export function hasSchema(struct: string): boolean {
-  return lineOf(struct) !== undefined;
+export function hasSchema(struct: string, version?: string): boolean {
+  return parsedIn(version).has(struct) || lineOf(struct, version) !== undefined;
 }
 
 function parseStruct(name: string, line: string): StructSchema {
@@ -81,7 +106,8 @@ function parseStruct(name: string, line: string): StructSchema {
   const fields = new Map<string, FieldSchema>();
   for (const text of isAtomic ? parts.slice(1) : parts) {
     const field = parseField(text);
-    fields.set(field.name, field);
+    if (text === field.name) fields.delete(text);
+    else fields.set(field.name, field);
   }
   return { name, isAtomic, fields };
 }
@@ -105,6 +131,7 @@ function parseField(part: string): FieldSchema {
     replace: marks.includes('P'),
     enum: values?.split('|'),
     default: mark('d'),
+    isDisabled: marks.includes('X'),
   };
 }
 
@@ -116,6 +143,8 @@ function parseType(code: string): TypeSchema {
 
 declare module '../kernel/parts.ts' {
   interface Parts {
+    'version-1-36': SchemaChanges;
+    'version-1-37': SchemaChanges;
     /** The schemas of the kinds in kinds/on-demand/, and their behaviour by plural. */
     'rare-kinds': { readonly schemas: typeof SCHEMAS; readonly behaviours: Readonly<Record<string, object>> };
   }

@@ -70,6 +70,12 @@ const KINDS: Readonly<Record<KindName, KindTraits>> = {
   ResourceSlice: {},
   FlowSchema: {},
   PriorityLevelConfiguration: {},
+  MutatingAdmissionPolicy: {},
+  MutatingAdmissionPolicyBinding: {},
+  ClusterTrustBundle: {},
+  PodCertificateRequest: {},
+  DeviceTaintRule: {},
+  StorageVersionMigration: {},
 };
 
 const ORDER = Object.keys(KINDS) as readonly KindName[];

@@ -9,6 +9,16 @@ export const FEATURES = {
 
   /** A StatefulSet keeps and honours its `maxUnavailable`. */
   MaxUnavailableStatefulSet: '1.37',
+  /** MutatingAdmissionPolicies and their bindings are served, and change objects with CEL. */
+  MutatingAdmissionPolicy: '1.36',
+  /** ClusterTrustBundles are stored, with a warning that nothing acts on them. */
+  ClusterTrustBundle: '1.37',
+  /** PodCertificateRequests are stored, with a warning that nothing acts on them. */
+  PodCertificateRequest: '1.37',
+  /** DeviceTaintRules are stored, with a warning that nothing acts on them. */
+  DRADeviceTaintRules: '1.37',
+  /** StorageVersionMigrations are stored, with a warning that nothing acts on them. */
+  StorageVersionMigrator: '1.37',
 
   // Admission and authorization
 
@@ -37,6 +47,19 @@ export const FEATURES = {
   // kube-proxy
 
   // kubeadm
+
+  /** `kubeadm config validate` checks an UpgradeConfiguration, and warns of `v1beta3` without `--allow-deprecated-api`. */
+  KubeadmStricterValidation: '1.36',
+  /** The control plane accepts `--tls-curve-preferences`, which has no effect in Orrery. */
+  TLSCurvePreferencesFlag: '1.36',
+  /** The controller manager accepts `--concurrent-resourceclaim-syncs`, which has no effect in Orrery. */
+  ResourceClaimSyncsFlag: '1.36',
+  /** The controller manager accepts `--concurrent-disruption-syncs`, which has no effect in Orrery. */
+  DisruptionSyncsFlag: '1.37',
+  /** kubeadm refuses configuration files of `v1beta3`. */
+  KubeadmWithoutV1beta3: '1.37',
+  /** kubeadm sets an empty `mode` of kube-proxy to `iptables`, and warns about `ipvs`. */
+  KubeadmExplicitProxyMode: '1.37',
 
   // kubectl
 } as const satisfies Record<string, KubernetesVersion>;

@@ -16,6 +16,8 @@ export interface DecodeOptions {
   readonly prior?: KubernetesObject;
   /** Nobody will change the body, so what was made of its parts can be remembered. */
   readonly isImmutable?: boolean;
+  /** The version of the program that decodes, which decides what fields exist. */
+  readonly version?: string | undefined;
 }
 
 export type DecodeResult =
@@ -56,7 +58,7 @@ export function decode(endpoint: KindInfo, body: unknown, options: DecodeOptions
   }
   const mismatch = (endpoint.custom ? checkCustomKind : checkKind)(endpoint, value);
   if (mismatch !== undefined) return { status: mismatch };
-  const reader = new FieldReader(options.isImmutable);
+  const reader = new FieldReader(options.isImmutable, options.version);
   let object: KubernetesObject;
   try {
     object =

@@ -1,4 +1,5 @@
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { storageKey } from '../storage-keys.ts';
 import { apiService } from './apiservice.ts';
 import { horizontalPodAutoscaler } from './autoscaler/index.ts';
@@ -46,7 +47,7 @@ import { storageClass } from './storageclass.ts';
 
 const { mutatingwebhookconfigurations, validatingwebhookconfigurations, ...others } = ON_DEMAND;
 
-/** Every kind that the API server serves, by the name of its collections, in the order of discovery. */
+/** Every kind that any version serves, by the name of its collections, in the order of discovery. */
 export const kinds = {
   configmaps: configMap,
   endpoints: endpoints,
@@ -99,7 +100,7 @@ export const KINDS: readonly Kind[] = Object.values(kinds) as readonly unknown[]
 
 const FIRST_GROUPS = ['', 'apiregistration.k8s.io', 'apps'];
 
-/** Also those that only answer; in the order of discovery. */
+/** The kinds of all versions, including those that are not stored, in the order of discovery. */
 export const SERVED_KINDS: readonly Kind[] = [
   ...KINDS.filter(({ group }) => FIRST_GROUPS.includes(group)),
   eventsV1,
@@ -108,6 +109,14 @@ export const SERVED_KINDS: readonly Kind[] = [
     one.kind === autoscalerV1.kind ? [one, autoscalerV1] : one,
   ),
 ];
+
+/** Whether an API server of this version serves the kind. */
+export const isServedBy = (version: string | undefined, { feature }: Pick<Kind, 'feature'>): boolean =>
+  feature === undefined || hasFeature(version, feature);
+
+/** The built-in kinds of one version, in the order of discovery. */
+export const kindsServedBy = (version: string | undefined): Kind[] =>
+  SERVED_KINDS.filter((kind) => isServedBy(version, kind));
 
 const byName = new Map(KINDS.map((kind) => [kind.kind, kind]));
 const byPath = new Map(SERVED_KINDS.map((kind) => [`${kind.apiVersion}/${kind.plural}`, kind]));

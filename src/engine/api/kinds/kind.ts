@@ -7,6 +7,7 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import type { Complaints } from '../../../model/api/names.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Feature } from '../../../model/versions/features.ts';
 import type { FieldReader } from '../field-reader.ts';
 import type { FieldType } from '../patch/field-type.ts';
 import type { Resource, Subresource } from '../resources.ts';
@@ -17,7 +18,10 @@ import type { Columns } from './columns.ts';
  * All that the API server and those who look after its objects have to know of one kind. Functions are pure; an object
  * that needs no change comes back as the very same reference.
  */
-export interface Kind<Object extends KubernetesObject = KubernetesObject> extends Resource, Behaviour<Object> {}
+export interface Kind<Object extends KubernetesObject = KubernetesObject> extends Resource, Behaviour<Object> {
+  /** Only versions that have this feature serve the kind. */
+  readonly feature?: Feature;
+}
 
 export interface Behaviour<Object extends KubernetesObject> {
   /** What is wrong with an object, beside its metadata. */

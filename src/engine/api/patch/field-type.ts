@@ -1,3 +1,4 @@
+import { perVersion } from '../per-version.ts';
 import { type FieldSchema, schemaOf, type TypeSchema } from '../schema.ts';
 
 /**
@@ -40,20 +41,21 @@ export const isWhole = (type: FieldType, value: unknown): boolean =>
   type.atomic || (type.shape !== 'list' && Array.isArray(value));
 
 const SCALAR: FieldType = { shape: 'scalar', atomic: true, deep: false };
-const known = new Map<string, FieldType>();
+const knownIn = perVersion(() => new Map<string, FieldType>());
 
 /** The type of a kind's objects, or of a struct inside it, by its short name. */
-export function fieldTypeOf(struct: string): FieldType {
+export function fieldTypeOf(struct: string, version?: string): FieldType {
+  const known = knownIn(version);
   let type = known.get(struct);
   if (type === undefined) {
-    type = structType(struct, false);
+    type = structType(struct, false, version);
     known.set(struct, type);
   }
   return type;
 }
 
-function structType(struct: string, atomicField: boolean): FieldType {
-  const schema = schemaOf(struct);
+function structType(struct: string, atomicField: boolean, version: string | undefined): FieldType {
+  const schema = schemaOf(struct, version);
   const fields = new Map<string, Field>();
   let deep = false;
   for (const field of schema.fields.values()) if (field.listKeys !== undefined) deep = true;
@@ -66,17 +68,17 @@ function structType(struct: string, atomicField: boolean): FieldType {
       if (known !== undefined) return known;
       const found = schema.fields.get(name);
       if (found === undefined) return undefined;
-      const field = fieldOf(name, found);
+      const field = fieldOf(name, found, version);
       fields.set(name, field);
       return field;
     },
   };
 }
 
-function fieldOf(name: string, schema: FieldSchema): Field {
+function fieldOf(name: string, schema: FieldSchema, version: string | undefined): Field {
   const { mergeKey } = schema;
   return {
-    type: typeOf(schema.type, schema),
+    type: typeOf(schema.type, schema, version),
     element: `f:${name}`,
     order: ORDER + name,
     always: schema.presence === 'always' || schema.presence === 'null',
@@ -86,17 +88,17 @@ function fieldOf(name: string, schema: FieldSchema): Field {
   };
 }
 
-function typeOf(type: TypeSchema, field: FieldSchema): FieldType {
+function typeOf(type: TypeSchema, field: FieldSchema, version: string | undefined): FieldType {
   switch (type.kind) {
     case 'struct':
-      return field.isAtomic && !schemaOf(type.struct).isAtomic
-        ? structType(type.struct, true)
-        : fieldTypeOf(type.struct);
+      return field.isAtomic && !schemaOf(type.struct, version).isAtomic
+        ? structType(type.struct, true, version)
+        : fieldTypeOf(type.struct, version);
     case 'map':
-      return { shape: 'map', atomic: field.isAtomic, deep: false, element: elementOf(type.item) };
+      return { shape: 'map', atomic: field.isAtomic, deep: false, element: elementOf(type.item, version) };
     case 'list': {
-      const element = elementOf(type.item);
-      const keys = field.listKeys && keysOf(field.listKeys, type.item);
+      const element = elementOf(type.item, version);
+      const keys = field.listKeys && keysOf(field.listKeys, type.item, version);
       const atomic = keys === undefined && !field.isSet;
       return { shape: 'list', atomic, deep: element.deep, element, ...(keys && { keys }) };
     }
@@ -105,16 +107,16 @@ function typeOf(type: TypeSchema, field: FieldSchema): FieldType {
   }
 }
 
-function elementOf(type: TypeSchema): FieldType {
-  if (type.kind === 'struct') return fieldTypeOf(type.struct);
+function elementOf(type: TypeSchema, version: string | undefined): FieldType {
+  if (type.kind === 'struct') return fieldTypeOf(type.struct, version);
   if (type.kind === 'list' || type.kind === 'map') {
-    return { shape: type.kind, atomic: type.kind === 'list', deep: false, element: elementOf(type.item) };
+    return { shape: type.kind, atomic: type.kind === 'list', deep: false, element: elementOf(type.item, version) };
   }
   return SCALAR;
 }
 
-function keysOf(names: readonly string[], item: TypeSchema): FieldType['keys'] {
-  const fields = item.kind === 'struct' ? schemaOf(item.struct).fields : undefined;
+function keysOf(names: readonly string[], item: TypeSchema, version: string | undefined): FieldType['keys'] {
+  const fields = item.kind === 'struct' ? schemaOf(item.struct, version).fields : undefined;
   return [...names].sort().map((name) => {
     const fallback = fields?.get(name)?.default;
     return fallback === undefined ? { name } : { name, default: fallback };

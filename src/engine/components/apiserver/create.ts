@@ -58,7 +58,7 @@ export function create(handling: Handling): Result {
 
 /** Reads a body as the resource's kind; warnings of unknown fields go to the answer. */
 export function decodeBody(
-  { info, request, warnings, record }: Handling,
+  { info, request, warnings, record, env }: Handling,
   body: unknown,
   prior?: KubernetesObject,
 ): { object: KubernetesObject } | { status: Status } {
@@ -67,7 +67,12 @@ export function decodeBody(
   const isImmutable = request.query === undefined && request.user.startsWith('system:');
   const read = typeof body === 'string' && request.contentType?.includes('yaml') ? fromYaml(body) : { value: body };
   if ('status' in read) return read;
-  const decoded = decode(info.resource, read.value ?? '', { fieldValidation, prior, isImmutable });
+  const decoded = decode(info.resource, read.value ?? '', {
+    fieldValidation,
+    prior,
+    isImmutable,
+    version: env.version,
+  });
   if ('status' in decoded) return decoded;
   warnings.push(...decoded.warnings);
   const { object } = decoded;
@@ -119,7 +124,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
     return refuse(
       forbidden(resource, sent.metadata.name, 'create not allowed while custom resource definition is terminating'),
     );
-  const type = fieldsOfKind(resource);
+  const type = fieldsOfKind(resource, env.version);
   const entries = track ? entriesForCreate(sent, type, writerOf(handling)) : (sent.metadata.managedFields ?? []);
   let object = withSystemFields(sent, info.namespace, entries, env);
   // A real server sets these fields after mutating admission, just before it validates.

@@ -1,27 +1,27 @@
-import { SERVED_KINDS } from '../../api/kinds/index.ts';
+import { gitVersionOf, minorOf } from '../../../model/versions/releases.ts';
 import { groupVersionPath, type Resource, type Subresource } from '../../api/resources.ts';
 
 /** What `kubectl version` prints of the server. Source: staging/src/k8s.io/apimachinery/pkg/version/types.go */
-export const VERSION = {
+export const versionInfo = (version: string | undefined): object => ({
   major: '1',
-  minor: '35',
+  minor: String(minorOf(version)),
   emulationMajor: '1',
-  emulationMinor: '35',
+  emulationMinor: String(minorOf(version)),
   minCompatibilityMajor: '1',
-  minCompatibilityMinor: '34',
-  gitVersion: 'v1.35.6',
+  minCompatibilityMinor: String(minorOf(version) - 1),
+  gitVersion: gitVersionOf(version),
   gitCommit: '',
   gitTreeState: 'clean',
   buildDate: '2026-01-01T00:00:00Z',
   goVersion: '',
   compiler: '',
   platform: 'linux/amd64',
-} as const;
+});
 
 const ADVERTISED = { singularName: '' };
 
 /** `GET /`: where there is something to read. Source: staging/src/k8s.io/apiserver/pkg/server/routes/index.go */
-export function rootPaths(served: readonly Resource[] = SERVED_KINDS): object {
+export function rootPaths(served: readonly Resource[]): object {
   const paths = new Set(['/api', '/apis', '/healthz', '/livez', '/openapi/v3', '/readyz', '/version']);
   for (const resource of served) {
     paths.add(groupVersionPath(resource));
@@ -40,18 +40,18 @@ export function apiVersions(serverAddress: string): object {
 }
 
 /** `GET /apis`: every other group. */
-export function apiGroupList(served: readonly Resource[] = SERVED_KINDS): object {
+export function apiGroupList(served: readonly Resource[]): object {
   return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups(served).map(groupEntry) };
 }
 
 /** `GET /apis/<group>`; undefined for a group that is not served. */
-export function apiGroup(group: string, served: readonly Resource[] = SERVED_KINDS): object | undefined {
+export function apiGroup(group: string, served: readonly Resource[]): object | undefined {
   const entry = groups(served).find((candidate) => candidate.group === group);
   return entry && { kind: 'APIGroup', apiVersion: 'v1', ...groupEntry(entry) };
 }
 
 /** `GET /api/v1` and `GET /apis/<group>/<version>`; undefined for a version that is not served. */
-export function apiResourceList(apiVersion: string, served: readonly Resource[] = SERVED_KINDS): object | undefined {
+export function apiResourceList(apiVersion: string, served: readonly Resource[]): object | undefined {
   const own = served.filter((resource) => resource.apiVersion === apiVersion);
   if (own.length === 0) return undefined;
   const resources = own.flatMap((resource) => [
@@ -63,7 +63,7 @@ export function apiResourceList(apiVersion: string, served: readonly Resource[] 
 }
 
 /** Aggregated discovery (`apidiscovery.k8s.io/v2`): of the core group under /api, of all others under /apis. */
-export function aggregatedDiscovery(root: '/api' | '/apis', served: readonly Resource[] = SERVED_KINDS): object {
+export function aggregatedDiscovery(root: '/api' | '/apis', served: readonly Resource[]): object {
   const wanted = groups(served, root === '/api');
   return {
     kind: 'APIGroupDiscoveryList',
@@ -81,7 +81,7 @@ export function aggregatedDiscovery(root: '/api' | '/apis', served: readonly Res
 }
 
 /** `GET /openapi/v3`: which documents there are. */
-export function openApiIndex(served: readonly Resource[] = SERVED_KINDS): object {
+export function openApiIndex(served: readonly Resource[]): object {
   const paths: Record<string, object> = {};
   for (const resource of served) {
     const path = groupVersionPath(resource).slice(1);

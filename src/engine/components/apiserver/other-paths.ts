@@ -10,7 +10,7 @@ import {
   apiVersions,
   openApiIndex,
   rootPaths,
-  VERSION,
+  versionInfo,
 } from './discovery.ts';
 import { negotiate } from './negotiation.ts';
 import type { OtherPath } from './request-info.ts';
@@ -21,13 +21,13 @@ export function answerOtherPath(
   request: ApiRequest,
   { path, underVersion }: OtherPath,
   served: readonly Kind[],
-  { internalIP, serving }: ApiServerConfig,
+  { internalIP, serving, version }: ApiServerConfig,
 ): { code: number; body: unknown } {
   const trimmed = path.replace(/\/$/, '');
   const namesServer = trimmed === '/api' && negotiate(request.accept) !== 'discovery';
   const document = namesServer
     ? apiVersions(`${internalIP}:${serving?.port ?? 6443}`)
-    : sharedDocument(trimmed, request, served);
+    : sharedDocument(trimmed, request, served, version);
   if (document !== undefined && request.method === 'GET') return { code: 200, body: document };
   if (document !== undefined || underVersion) {
     const status = document === undefined ? unknownResource() : methodNotAllowed();
@@ -40,16 +40,26 @@ let described: readonly Kind[] = [];
 const documents = new Map<string, unknown>();
 
 /** Clients ask for the same large documents again and again, and the message log keeps every answer. */
-function sharedDocument(path: string, request: ApiRequest, served: readonly Kind[]): unknown {
+function sharedDocument(
+  path: string,
+  request: ApiRequest,
+  served: readonly Kind[],
+  version: string | undefined,
+): unknown {
   if (served.length !== described.length || served.some((kind, at) => kind !== described[at])) documents.clear();
   described = served;
-  const key = `${negotiate(request.accept)} ${path}`;
-  const document = documents.get(key) ?? documentAt(path, request, served);
+  const key = `${version} ${negotiate(request.accept)} ${path}`;
+  const document = documents.get(key) ?? documentAt(path, request, served, version);
   if (document !== undefined) documents.set(key, document);
   return document;
 }
 
-function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[]): unknown {
+function documentAt(
+  path: string,
+  { accept }: ApiRequest,
+  served: readonly Kind[],
+  version: string | undefined,
+): unknown {
   const aggregated = negotiate(accept) === 'discovery';
   switch (path) {
     case '':
@@ -59,11 +69,11 @@ function documentAt(path: string, { accept }: ApiRequest, served: readonly Kind[
     case '/apis':
       return aggregated ? aggregatedDiscovery('/apis', served) : apiGroupList(served);
     case '/version':
-      return VERSION;
+      return versionInfo(version);
     case '/openapi/v3':
       return openApiIndex(served);
   }
-  if (/^\/(openapi|\.well-known)\//.test(path)) return part('full-api').openApiDocument(path, served);
+  if (/^\/(openapi|\.well-known)\//.test(path)) return part('full-api').openApiDocument(path, served, version);
   const [, root, first, second, ...rest] = path.split('/');
   if (rest.length > 0) return undefined;
   if (root === 'api' && second === undefined) return apiResourceList(first ?? '', served);

@@ -45,7 +45,12 @@ export function patch(handling: Handling): Result {
   const read = readPatch(request.body, type);
   if ('status' in read) return refuse(read.status);
   if (live === undefined) return refuse(notFound(info.resource, info.name));
-  const patched = applyPatch(live as unknown as JsonObject, read.patch, type, fieldsOfKind(info.resource));
+  const patched = applyPatch(
+    live as unknown as JsonObject,
+    read.patch,
+    type,
+    fieldsOfKind(info.resource, handling.env.version),
+  );
   if ('status' in patched) return refuse(patched.status);
   const decoded = decodeBody(handling, patched.value, live);
   if ('status' in decoded) return refuse(decoded.status);
@@ -129,7 +134,7 @@ function apply(handling: Handling): Result {
   }
   const key = keyOfRequest(handling);
   const live = current(handling, key);
-  const checked = decode(info.resource, configuration);
+  const checked = decode(info.resource, configuration, { version: handling.env.version });
   if ('status' in checked) return refuse(checked.status);
   if (checked.warnings.length > 0) return refuse(undeclared(checked.object, checked.warnings));
   if (handling.record) handling.record.sent = checked.object;
@@ -150,7 +155,7 @@ function apply(handling: Handling): Result {
   const version = named.metadata.resourceVersion;
   if (version && version !== live?.metadata.resourceVersion) return refuse(conflict(info.resource, info.name));
   const force = request.query?.force === 'true';
-  const type = fieldsOfKind(info.resource);
+  const type = fieldsOfKind(info.resource, handling.env.version);
   const applied = part('rare-requests').applyConfiguration(live, named, type, writerOf(handling, 'Apply'), force);
   if ('conflicts' in applied) {
     const causes = applied.conflicts.map(({ message, field }) => ({ reason: 'FieldManagerConflict', message, field }));

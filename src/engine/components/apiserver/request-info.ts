@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../../api/client/messages.ts';
-import { SERVED_KINDS } from '../../api/kinds/index.ts';
+import { kindsServedBy } from '../../api/kinds/index.ts';
 import type { Kind } from '../../api/kinds/kind.ts';
 import { isFlagSet } from '../../api/strconv.ts';
 import { servedAt } from './extensions/served.ts';
@@ -65,7 +65,7 @@ type Target = Omit<RequestInfo, 'verb'>;
 
 /** A collection, then perhaps a name without escapes, and a subresource. */
 const USUAL_PATH = /^(\/(?:api|apis\/[^/]+)\/[^/]+\/(?:namespaces\/[^/]+\/)?[^/]+)(?:\/([^/%]+)(?:\/([^/]+))?)?$/;
-/** The collections of built-in kinds that were asked for lately. */
+/** The collections that were asked for lately, of kinds that every server has. */
 const known = new Map<string, Target>();
 const MAX_KNOWN = 1000;
 
@@ -75,7 +75,7 @@ function collectionAt(state: ApiServerState, path: string): Target | undefined {
   const target = targetOf(state, path);
   if ('path' in target || target.name !== '') return undefined;
   if (known.size >= MAX_KNOWN) known.clear();
-  if (!target.resource.custom) known.set(path, target);
+  if (!target.resource.custom && !target.resource.feature) known.set(path, target);
   return target;
 }
 
@@ -99,7 +99,8 @@ function targetOf(state: ApiServerState, path: string): Target | OtherPath {
   const resource = servedAt(state, apiVersion, parts[at] ?? '');
   const misplaced = namespace !== '' && resource?.namespaced === false;
   if (resource === undefined || misplaced || (parts.length > at + 3 && parts[at + 2] !== 'proxy')) {
-    return { path, underVersion: parts.length > at && SERVED.has(apiVersion) };
+    const isServed = kindsServedBy(state.config.version).some((kind) => kind.apiVersion === apiVersion);
+    return { path, underVersion: parts.length > at && isServed };
   }
   const name = decodePart(parts[at + 1] ?? '');
   const subresource = parts[at + 2] ?? '';
@@ -109,8 +110,6 @@ function targetOf(state: ApiServerState, path: string): Target | OtherPath {
 function isNamespacePart(part: string | undefined): boolean {
   return part === 'finalize' || part === 'status' || part === '';
 }
-
-const SERVED: ReadonlySet<string> = new Set(SERVED_KINDS.map((resource) => resource.apiVersion));
 
 function decodePart(part: string): string {
   if (!part.includes('%')) return part;

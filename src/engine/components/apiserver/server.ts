@@ -82,8 +82,8 @@ export function current(handling: Handling, key: string): KubernetesObject | und
 }
 
 /** How the fields of a kind's objects merge and are owned. */
-export const fieldsOfKind = ({ custom, kind, struct = kind }: Kind): FieldType =>
-  custom?.fieldType ?? fieldTypeOf(struct);
+export const fieldsOfKind = ({ custom, kind, struct = kind }: Kind, version?: string): FieldType =>
+  custom?.fieldType ?? fieldTypeOf(struct, version);
 
 function lastKnown(handling: Handling, key: string): KubernetesObject | undefined {
   const { fresh, state } = handling;

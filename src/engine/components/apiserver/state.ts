@@ -21,9 +21,10 @@ export interface ApiServerConfig {
   readonly internalIP?: string;
   readonly serviceSubnet?: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
+  /** The same as `env.version`, for code that has only the state. */
+  readonly version?: string;
   /** The rest is present only for a server that has read its flags and files. */
   readonly serving?: Serving;
-  readonly version?: string;
   /** Admission plugins that are off although kubeadm has them on, and the other way round. */
   readonly disabledPlugins?: readonly string[];
   readonly enabledPlugins?: readonly string[];

@@ -115,7 +115,7 @@ export function replaceObject(
   if (resource.namespaced && object.metadata.namespace === undefined) {
     object = { ...object, metadata: { ...object.metadata, namespace: live.metadata.namespace } };
   }
-  if (track) object = trackUpdate(live, object, fieldsOfKind(resource), writerOf(handling));
+  if (track) object = trackUpdate(live, object, fieldsOfKind(resource, handling.env.version), writerOf(handling));
   const admission = admit(handling, 'update', object, live);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };

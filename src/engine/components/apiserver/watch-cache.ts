@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { KINDS, kinds } from '../../api/kinds/index.ts';
+import { isServedBy, KINDS, kinds } from '../../api/kinds/index.ts';
 import { extended } from '../../api/share.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
@@ -31,7 +31,7 @@ export function sharedObject(state: ApiServerState, kv: KeyValue): KubernetesObj
 }
 
 /** Every cluster has a StorageClass, which matters to nobody until there are claims: it is read with them. */
-const SELDOM = KINDS.filter(({ isSeldom, kind }) => isSeldom && kind !== 'StorageClass').map(({ storage }) => storage);
+const SELDOM = KINDS.filter(({ isSeldom, kind }) => isSeldom && kind !== 'StorageClass');
 const AT_START = KINDS.filter(({ isSeldom }) => !isSeldom).map(({ storage }) => storage);
 
 /** Reads resources from etcd: the server is ready when all have come. */
@@ -81,6 +81,9 @@ export function keysUnder({ objects }: ApiServerState, prefix: string): string[]
   return [...objects.keysBy('resource', prefix), ...objects.keysBy('collection', prefix)];
 }
 
+const unreadSeldom = ({ caches, config }: ApiServerState): string[] =>
+  SELDOM.filter((kind) => isServedBy(config.version, kind) && !caches.has(kind.storage)).map(({ storage }) => storage);
+
 /** Opens watches at etcd, each from where its resource is known. */
 export function watchBroken(state: ApiServerState, prefixes: Iterable<string>): Effect[] {
   if (state.etcdLost) return [];
@@ -89,7 +92,7 @@ export function watchBroken(state: ApiServerState, prefixes: Iterable<string>): 
     const requestId = ask(state, { wait: 'cacheWatch', prefix });
     const startRevision = state.broken.get(prefix) as number;
     // One watch also hears when a seldom kind gets objects: from another server, or before this one started.
-    const awaits = prefix === AT_START[0] ? SELDOM.filter((one) => !state.caches.has(one)) : undefined;
+    const awaits = prefix === AT_START[0] ? unreadSeldom(state) : undefined;
     effects.push(
       send(etcdOf(state), { type: 'watch', requestId, prefix, startRevision, ...(awaits && { awaits }) } as never),
     );

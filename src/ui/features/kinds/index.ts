@@ -103,6 +103,12 @@ const KINDS: Readonly<Record<KindName, KindPage>> = {
   ResourceSlice: { about: ABOUT.devices },
   FlowSchema: { about: ABOUT.flowControl },
   PriorityLevelConfiguration: { about: ABOUT.flowControl },
+  MutatingAdmissionPolicy: { about: ABOUT.mutatingAdmissionPolicy },
+  MutatingAdmissionPolicyBinding: { about: ABOUT.mutatingAdmissionPolicy },
+  ClusterTrustBundle: { about: ABOUT.podCertificates },
+  PodCertificateRequest: { about: ABOUT.podCertificates },
+  DeviceTaintRule: { about: ABOUT.devices },
+  StorageVersionMigration: { about: ABOUT.storageVersionMigration },
 };
 
 export function kindPage(kind: string, apiVersion = ''): KindPage {

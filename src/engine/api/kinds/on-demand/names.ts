@@ -50,6 +50,19 @@ export const ON_DEMAND = {
   resourceslices: named('resource', 'ResourceSlice'),
   flowschemas: named('flowcontrol.apiserver', 'FlowSchema', { hasStatus: true }),
   prioritylevelconfigurations: named('flowcontrol.apiserver', 'PriorityLevelConfiguration', { hasStatus: true }),
+  mutatingadmissionpolicies: admission('MutatingAdmissionPolicy', { feature: 'MutatingAdmissionPolicy' }),
+  mutatingadmissionpolicybindings: admission('MutatingAdmissionPolicyBinding', { feature: 'MutatingAdmissionPolicy' }),
+  clustertrustbundles: named('certificates', 'ClusterTrustBundle', { feature: 'ClusterTrustBundle' }),
+  podcertificaterequests: named('certificates', 'PodCertificateRequest', {
+    feature: 'PodCertificateRequest',
+    namespaced: true,
+    hasStatus: true,
+  }),
+  devicetaintrules: named('resource', 'DeviceTaintRule', { feature: 'DRADeviceTaintRules', hasStatus: true }),
+  storageversionmigrations: named('storagemigration', 'StorageVersionMigration', {
+    feature: 'StorageVersionMigrator',
+    hasStatus: true,
+  }),
 };
 
 /** Another view of the Events of the core group. */

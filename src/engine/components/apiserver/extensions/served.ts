@@ -1,7 +1,7 @@
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
 import { groupOf } from '../../../../model/api/object.ts';
 import { compareVersions } from '../../../api/kinds/custom/resources.ts';
-import { kindAt, kinds, SERVED_KINDS } from '../../../api/kinds/index.ts';
+import { isServedBy, kindAt, kinds, kindsServedBy } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
 import { part } from '../../../kernel/parts.ts';
 import type { ApiServerState } from '../state.ts';
@@ -14,9 +14,9 @@ export function definitionsOf({ objects }: ApiServerState): CustomResourceDefini
 }
 
 /** The kind behind a path: a built-in one, or one of a definition. */
-export function servedAt({ objects }: ApiServerState, apiVersion: string, plural: string): Kind | undefined {
+export function servedAt({ objects, config }: ApiServerState, apiVersion: string, plural: string): Kind | undefined {
   const builtIn = kindAt(apiVersion, plural);
-  if (builtIn) return builtIn;
+  if (builtIn && isServedBy(config.version, builtIn)) return builtIn;
   const definition = objects.get(`${DEFINITIONS}${plural}.${groupOf(apiVersion)}`) as
     | CustomResourceDefinition
     | undefined;
@@ -35,5 +35,5 @@ export function servedKinds(state: ApiServerState): Kind[] {
   custom.sort(
     (a, b) => byName(a.group, b.group) || compareVersions(a.version, b.version) || byName(a.plural, b.plural),
   );
-  return [...SERVED_KINDS, ...custom];
+  return [...kindsServedBy(state.config.version), ...custom];
 }

@@ -44,7 +44,7 @@ interface FullApi {
   takeTimer(state: ApiServerState, env: Env, key: string, serve: Serve): Effect[];
   /** Opens a watch whose objects a webhook converts. Without `after` it begins with the objects that exist. */
   openWatch(state: ApiServerState, env: Env, watcher: Watcher, after: number | undefined): Effect[];
-  openApiDocument(path: string, served: readonly Kind[]): object | undefined;
+  openApiDocument(path: string, served: readonly Kind[], version?: string): object | undefined;
   /** The user that a token names, if it is still valid. */
   userOfAccountToken(state: ApiServerState, env: Env, token: string): string;
   reviewToken(handling: Handling, spec: object): Result;

@@ -1,15 +1,16 @@
-import { SERVED_KINDS } from '../../../api/kinds/index.ts';
+import { gitVersionOf } from '../../../../model/versions/releases.ts';
+import { kindsServedBy, SERVED_KINDS } from '../../../api/kinds/index.ts';
+import { perVersion } from '../../../api/per-version.ts';
 import { groupVersionPath, type Resource } from '../../../api/resources.ts';
 import { hasSchema } from '../../../api/schema.ts';
 import { TOKEN_ISSUER } from '../../../api/tokens.ts';
-import { VERSION } from '../discovery.ts';
 import { publishedSchema } from './custom-schemas.ts';
 import { addStruct, referenceTo, type Schemas } from './schemas.ts';
 
 /** A resource; a custom one brings its own schema. */
 type Described = Resource & { readonly openApiSchema?: object; readonly struct?: string };
 
-const INFO = { title: 'Kubernetes', version: VERSION.gitVersion };
+const infoOf = (release: string | undefined): object => ({ title: 'Kubernetes', version: gitVersionOf(release) });
 const KIND = 'x-kubernetes-group-version-kind';
 const WRITE_OPTIONS = ['dryRun', 'fieldManager', 'fieldValidation'];
 const PATCHES = ['apply-patch+yaml', 'json-patch+json', 'merge-patch+json'];
@@ -26,13 +27,13 @@ const OPERATIONS: readonly (readonly [verb: string, method: string, isNamed: boo
 ];
 
 /** `/openapi/v2`, or `/openapi/v3/...` of a group and version. Source: staging/src/k8s.io/apiserver/pkg/server/routes/openapi.go */
-export function openApiDocument(path: string, served: readonly Described[]): object | undefined {
+export function openApiDocument(path: string, served: readonly Described[], release?: string): object | undefined {
   if (path === '/.well-known/openid-configuration') return OPENID_CONFIGURATION;
-  if (path === '/openapi/v2') return swaggerOf(served);
+  if (path === '/openapi/v2') return swaggerOf(served, release);
   const resources = served.filter((resource) => path === `/openapi/v3${groupVersionPath(resource)}`);
   if (resources.length === 0) return undefined;
-  const { paths, schemas } = partsOf(resources, false);
-  return { openapi: '3.0.0', info: INFO, paths, components: { schemas } };
+  const { paths, schemas } = partsOf(resources, false, release);
+  return { openapi: '3.0.0', info: infoOf(release), paths, components: { schemas } };
 }
 
 /** Who issues the tokens of service accounts. Source: pkg/serviceaccount/openidmetadata.go */
@@ -49,10 +50,10 @@ interface PathsAndSchemas {
   readonly schemas: Schemas;
 }
 
-function partsOf(resources: readonly Described[], isV2: boolean): PathsAndSchemas {
+function partsOf(resources: readonly Described[], isV2: boolean, release: string | undefined): PathsAndSchemas {
   const { paths, schemas }: PathsAndSchemas = { paths: {}, schemas: {} };
   for (const resource of resources) {
-    const name = addKind(schemas, resource, isV2);
+    const name = addKind(schemas, resource, isV2, release);
     const place = resource.namespaced ? '/namespaces/{namespace}' : '';
     for (const [verb, method, isNamed] of OPERATIONS) {
       const path = `${groupVersionPath(resource)}${place}/${resource.plural}${isNamed ? '/{name}' : ''}`;
@@ -66,9 +67,12 @@ function addKind(
   schemas: Schemas,
   { group, version, kind, struct = kind, openApiSchema }: Described,
   isV2: boolean,
+  release: string | undefined,
 ): string {
   const isBuiltIn = openApiSchema === undefined && hasSchema(kind);
-  const name = isBuiltIn ? addStruct(schemas, struct) : [...group.split('.').reverse(), version, kind].join('.');
+  const name = isBuiltIn
+    ? addStruct(schemas, struct, release)
+    : [...group.split('.').reverse(), version, kind].join('.');
   const own = openApiSchema ? publishedSchema(schemas, openApiSchema, isV2) : schemas[name];
   schemas[name] = { type: 'object', ...own, [KIND]: [{ group, kind, version }] };
   return name;
@@ -95,19 +99,20 @@ interface Swagger {
   readonly definitions: Schemas;
 }
 
-let builtIn: Swagger | undefined;
+const builtInSwagger = perVersion((release) => asSwagger(partsOf(kindsServedBy(release), true, release)));
 
 /** Most of the document is about the built-in kinds, and is the same whatever custom resources come and go. */
-function swaggerOf(served: readonly Described[]): object {
-  builtIn ??= asSwagger(partsOf(SERVED_KINDS, true));
+function swaggerOf(served: readonly Described[], release?: string): object {
+  const builtIn = builtInSwagger(release);
   const own = asSwagger(
     partsOf(
       served.filter((one) => !SERVED_KINDS.includes(one as never)),
       true,
+      release,
     ),
   );
   const paths = { ...builtIn.paths, ...own.paths };
-  return { swagger: '2.0', info: INFO, paths, definitions: { ...own.definitions, ...builtIn.definitions } };
+  return { swagger: '2.0', info: infoOf(release), paths, definitions: { ...own.definitions, ...builtIn.definitions } };
 }
 
 /** Version 2 has no `allOf` around references, no `oneOf`, and no bodies by media type. */

@@ -1,4 +1,5 @@
-import { SERVED_KINDS } from '../../../api/kinds/index.ts';
+import { kindsServedBy } from '../../../api/kinds/index.ts';
+import { perVersion } from '../../../api/per-version.ts';
 import { type FieldSchema, hasSchema, schemaOf, type TypeSchema } from '../../../api/schema.ts';
 import { descriptionOf } from './descriptions.ts';
 
@@ -40,39 +41,31 @@ const REAL_NAMES: Readonly<Record<string, string>> = {
   FlowSubject: 'Subject',
 };
 
-const packages = new Map<string, string>();
-/** A part that is not loaded yet can interrupt the work on `packages`. */
-let areAllClaimed = false;
-
 /** A struct belongs to the first package that uses it: the shared one, the core group, then the others. */
-function longNameOf(struct: string): string {
-  if (!areAllClaimed) {
-    packages.clear();
-    for (const shared of ['ObjectMeta', 'LabelSelector', 'Condition']) claim({ kind: 'struct', struct: shared }, META);
-    for (const { kind, struct = kind, group, version } of SERVED_KINDS) {
-      const name = group.split('.')[0] || 'core';
-      claim({ kind: 'struct', struct }, `${PACKAGES[name] ?? `io.k8s.api.${name}`}.${version}`);
-    }
-    areAllClaimed = true;
+const packagesIn = perVersion((release) => {
+  const packages = new Map<string, string>([['GroupResource', META]]);
+  const claim = (type: TypeSchema, owner: string): void => {
+    if ('item' in type) claim(type.item, owner);
+    if (type.kind !== 'struct' || packages.has(type.struct) || !hasSchema(type.struct, release)) return;
+    packages.set(type.struct, owner);
+    for (const field of schemaOf(type.struct, release).fields.values()) claim(field.type, owner);
+  };
+  for (const shared of ['ObjectMeta', 'LabelSelector', 'Condition']) claim({ kind: 'struct', struct: shared }, META);
+  for (const { kind, struct = kind, group, version } of kindsServedBy(release)) {
+    const name = group.split('.')[0] || 'core';
+    claim({ kind: 'struct', struct }, `${PACKAGES[name] ?? `io.k8s.api.${name}`}.${version}`);
   }
-  return `${packages.get(struct)}.${REAL_NAMES[struct] ?? struct}`;
-}
-
-function claim(type: TypeSchema, owner: string): void {
-  if ('item' in type) claim(type.item, owner);
-  if (type.kind !== 'struct' || packages.has(type.struct) || !hasSchema(type.struct)) return;
-  packages.set(type.struct, owner);
-  for (const field of schemaOf(type.struct).fields.values()) claim(field.type, owner);
-}
+  return packages;
+});
 
 /** How one schema names another. */
 export const referenceTo = (name: string): object => ({ $ref: `#/components/schemas/${name}` });
 
 /** Adds a struct and all that it is made of, and gives its long name. Source: pkg/generated/openapi */
-export function addStruct(schemas: Schemas, struct: string): string {
-  const name = longNameOf(struct);
+export function addStruct(schemas: Schemas, struct: string, release?: string): string {
+  const name = `${packagesIn(release).get(struct)}.${REAL_NAMES[struct] ?? struct}`;
   if (name in schemas) return name;
-  const { fields, isAtomic } = schemaOf(struct);
+  const { fields, isAtomic } = schemaOf(struct, release);
   const required = [...fields.values()].filter((field) => field.required).map((field) => field.name);
   const properties: Schemas = {};
   schemas[name] = {
@@ -85,16 +78,16 @@ export function addStruct(schemas: Schemas, struct: string): string {
   for (const field of fields.values())
     properties[field.name] = {
       ...descriptionOf(struct, field.name),
-      ...typeOf(schemas, field.type),
+      ...typeOf(schemas, field.type, release),
       ...marksOf(field),
     };
   return name;
 }
 
-function typeOf(schemas: Schemas, type: TypeSchema): object {
-  if (type.kind === 'struct') return { allOf: [referenceTo(addStruct(schemas, type.struct))] };
-  if (type.kind === 'list') return { type: 'array', items: typeOf(schemas, type.item) };
-  if (type.kind === 'map') return { type: 'object', additionalProperties: typeOf(schemas, type.item) };
+function typeOf(schemas: Schemas, type: TypeSchema, release: string | undefined): object {
+  if (type.kind === 'struct') return { allOf: [referenceTo(addStruct(schemas, type.struct, release))] };
+  if (type.kind === 'list') return { type: 'array', items: typeOf(schemas, type.item, release) };
+  if (type.kind === 'map') return { type: 'object', additionalProperties: typeOf(schemas, type.item, release) };
   const [schema = {}, name] = SCALARS[type.kind] ?? [];
   if (name === undefined) return schema;
   schemas[name] = schema;

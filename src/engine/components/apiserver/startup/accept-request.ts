@@ -8,7 +8,6 @@ import { FIRST_CA, userIn } from '../../../os/node/credentials.ts';
 import { givenText } from '../../../os/node/given-files.ts';
 import { PKI } from '../../../os/node/manifests.ts';
 import { UNAUTHORIZED } from '../authorization/index.ts';
-import { VERSION } from '../discovery.ts';
 import { respond } from '../respond.ts';
 import type { ApiServerState, Serving } from '../state.ts';
 
@@ -44,7 +43,6 @@ export function acceptRequest(
   const check = { now: env.wallNow, usage: 'client', trusted: serving.clientAuthorities } as const;
   if (kubeletClient !== undefined && TO_KUBELET.test(path) && verificationProblem(kubeletClient, check))
     return answer(401, { ...UNAUTHORIZED, message: 'the server has asked for the client to provide credentials' });
-  if (path === '/version' && state.config.version) return answer(200, { ...VERSION, gitVersion: state.config.version });
   return serving.allowsAll
     ? { ...request, user: `${user}\nsystem:masters` }
     : user === request.user

@@ -1,7 +1,7 @@
 import type { Namespace, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { type Answer, type Call, isSuccess, PROTOBUF } from '../../../api/client/messages.ts';
-import { KINDS } from '../../../api/kinds/index.ts';
+import { isServedBy, KINDS } from '../../../api/kinds/index.ts';
 import { collectionPath, type Resource } from '../../../api/resources.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
@@ -54,7 +54,8 @@ export const namespaceController: Controller = {
     const { stage: reached, estimate } = progress as Progress;
     const namespace = context.store<Namespace>('namespaces').get(key);
     if (namespace === undefined) return DONE;
-    const rest = [...REST, ...customResourcesIn(context).filter(isContent)];
+    const builtIn = REST.filter((kind) => isServedBy(context.version, kind));
+    const rest = [...builtIn, ...customResourcesIn(context).filter(isContent)];
     switch (reached) {
       case 'pods deleted':
       case 'rest deleted': {

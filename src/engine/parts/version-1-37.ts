@@ -1,0 +1,2 @@
+/** The schemas that Kubernetes 1.37 adds or changes. */
+export { SCHEMA_CHANGES as default } from '../api/generated/changes-1-37.ts';
