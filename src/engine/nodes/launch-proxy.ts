@@ -1,7 +1,10 @@
 /** The container of a kube-proxy that reads its flags and files. */
 import { PROXY_FLAGS } from '../components/kube-proxy/startup/known-settings.ts';
 import { type ProxyStart, readConfiguration, settingsOf } from '../components/kube-proxy/startup/launch.ts';
-import { finish, type Launched } from '../components/runtime/containers.ts';
+import { modeWarning } from '../components/kube-proxy/startup/mode-warning.ts';
+import { versionOfImage } from '../components/runtime/component-config.ts';
+import type { Launched } from '../components/runtime/component-processes.ts';
+import { finish } from '../components/runtime/containers.ts';
 import { filesOf } from '../components/runtime/files.ts';
 import { appendLog, filledIn } from '../components/runtime/logs.ts';
 import { listenerOf, neighboursOf } from '../components/runtime/processes.ts';
@@ -64,6 +67,9 @@ function launchFromFiles(runtime: ContainerdState, container: Container, env: En
   if (!hasNodePrivileges(runtime, container))
     log.push(ignoredLine("the lack of privileges or of the host's network, which a real kube-proxy needs,"));
   log.push(...flags.unasked().map((flag) => ignoredLine(`the flag ${flag}`)));
+  const { version = runtime.config.version } = versionOfImage(container.config.image, runtime.config);
+  const warning = modeWarning(configuration, version);
+  if (warning) log.push(`{klogError} server_linux.go:193] "${warning.message}"`);
   const withMode = (text: string): string => text.replace('{proxyMode}', process.config.mode ?? '');
   const watched = watchedFile(container, start);
   return {
@@ -75,7 +81,7 @@ function launchFromFiles(runtime: ContainerdState, container: Container, env: En
       logs: [...log, ...program.logs.filter((line) => !line.includes('NodeIPs')).map(withMode)],
       ...(watched && { knows: watched }),
     },
-    config: process,
+    config: { ...process, ...(warning && { warning }) },
     effects: watched ? [watchTimer(container)] : [],
   };
 }

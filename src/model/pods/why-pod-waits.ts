@@ -133,13 +133,21 @@ export function whyContainerFails({
   restartCount,
 }: ContainerStatus): PodWait | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {};
-  if (reason === 'InvalidImageName') return { because: 'image', image, isInvalid: true };
-  if (IMAGE_FAILURES.has(reason)) return { because: 'image', image };
+  if (reason === 'InvalidImageName') return { because: 'image', image: imageIn(message, image), isInvalid: true };
+  if (IMAGE_FAILURES.has(reason)) return { because: 'image', image: imageIn(message, image) };
   if (START_FAILURES.has(reason)) return { because: 'cannot-start', container: name, message };
   const ended = state?.terminated ?? lastState?.terminated;
   const hasFailedAgain = restartCount > 0 && ended !== undefined && ended.exitCode !== 0;
   if (state?.running !== undefined || !(reason === 'CrashLoopBackOff' || hasFailedAgain)) return undefined;
   return { because: 'exits', container: name, exitCode: ended?.exitCode, reason: ended?.reason };
+}
+
+const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?|:latest$/g, '');
+
+/** The image that has failed may be that of a volume, which only the message names. */
+function imageIn(message: string, own: string): string {
+  const named = shortName(/image (?:tag )?"([^"]+)"/.exec(message)?.[1] ?? own);
+  return named === shortName(own) ? own : named;
 }
 
 const VOLUME_EVENTS: ReadonlySet<string> = new Set(['FailedMount', 'FailedAttachVolume', 'SuccessfulAttachVolume']);

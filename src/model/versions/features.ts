@@ -19,6 +19,34 @@ export const FEATURES = {
   DRADeviceTaintRules: '1.37',
   /** StorageVersionMigrations are stored, with a warning that nothing acts on them. */
   StorageVersionMigrator: '1.37',
+  /** Addresses with leading zeros and CIDRs such as `10.0.0.1/24` are refused, unless the object already has them. */
+  StrictIPCIDRValidation: '1.36',
+  /** The name of a Service may start with a digit. */
+  RelaxedServiceNameValidation: '1.36',
+  /** A Service with `externalIPs` gets a warning that the field is deprecated. */
+  ExternalIPsWarning: '1.36',
+  /** The resources of a suspended Job's containers can be changed. */
+  MutablePodResourcesForSuspendedJobs: '1.36',
+  /** Init containers can be resized in place, and only sidecars may have the resize policy `RestartContainer`. */
+  InPlacePodVerticalScalingInitContainers: '1.36',
+  /** A number in a custom resource has to fit its format, such as `int32`. */
+  CustomResourceNumberFormats: '1.36',
+  /** Some errors about StorageClasses, autoscalers, Jobs, restart rules and a few other fields are worded differently. */
+  RewordedValidation: '1.36',
+  /** `kubectl get nodes -o wide` shows the architecture after the kernel version. */
+  NodeArchitectureColumn: '1.36',
+  /** `kubectl get ingressclass` marks the default class. */
+  DefaultIngressClassColumn: '1.36',
+  /** `kubectl get crd` shows each definition's scope and versions, and more with `-o wide`. */
+  DefinitionColumns: '1.37',
+  /** `kubectl get storageclass` marks only the default class that takes effect. */
+  OneDefaultStorageClassColumn: '1.37',
+  /** An empty `resources` in a pod's spec no longer makes the pod `BestEffort`. */
+  EmptyPodResourcesKeepQOS: '1.37',
+  /** An image volume needs a `reference` in a pod template too. */
+  TemplateImageVolumeReference: '1.37',
+  /** A CSIDriver keeps `preventPodSchedulingIfMissing`, with a warning that the scheduler ignores it. */
+  VolumeLimitScaling: '1.37',
 
   // Admission and authorization
 
@@ -37,14 +65,62 @@ export const FEATURES = {
 
   // Controllers
 
+  /** The ReplicaSet, StatefulSet, DaemonSet and Job controllers wait until their caches show their own writes. */
+  StaleControllerConsistency: '1.36',
+  /** A Job that is suspended loses its `startTime`, and its pods' placement can be changed again. */
+  MutableSchedulingDirectivesForSuspendedJobs: '1.36',
+  /** A StatefulSet reports no failure if a pod that it deletes is already gone. */
+  StatefulSetIgnoresMissingPod: '1.36',
+  /** A HorizontalPodAutoscaler has a `generation`, and its status an `observedGeneration`. */
+  HPAGeneration: '1.37',
+  /** A HorizontalPodAutoscaler acts as soon as it is created or edited, instead of up to 15 seconds later. */
+  HPAImmediateSync: '1.37',
+  /** A HorizontalPodAutoscaler with an object or external metric accepts `minReplicas: 0`, and each one that has scaled reports `ScaledToZero`. */
+  HPAScaleToZero: '1.37',
+  /** With `OnDelete`, a StatefulSet's `currentRevision` catches up once all its pods have been replaced. */
+  OnDeleteCurrentRevision: '1.37',
+  /** The node controller reads a Lease from the API server before it declares the node unreachable. */
+  NodeControllerLeaseCircuitBreaker: '1.37',
+  /** A bound PersistentVolumeClaim has the condition `Unused`. */
+  PersistentVolumeClaimUnusedSinceTime: '1.37',
+
   // kubelet
 
   /** `PodReadyToStartContainers` turns true as soon as the sandbox is ready, before any image is pulled. */
   SandboxReadyBeforePull: '1.36',
   /** The kubelet reports a container as soon as it has started it, instead of up to a second later. */
   PLEGOnDemandRelist: '1.36',
+  /** A restart rule with the action `RestartAllContainers` restarts the whole pod in place, beginning with its init containers. */
+  RestartAllContainersOnContainerExits: '1.36',
+  /** The resources of a pod as a whole can be resized in place, and its status reports them. */
+  InPlacePodLevelResourcesVerticalScaling: '1.36',
+  /** `PodReadyToStartContainers` says why it is false. */
+  SandboxConditionMessage: '1.37',
+  /** Exec readiness probes keep running while a pod terminates, instead of failing with `context canceled`. */
+  ExecProbesDuringTermination: '1.37',
+  /** A missing image pull secret causes an Event only after a pull has failed. */
+  PullSecretEventsAfterFailure: '1.37',
+  /** A pod is evicted when a sidecar exceeds its own `ephemeral-storage` limit. */
+  SidecarStorageLimits: '1.37',
+  /** The kubelet treats `net.ipv4.tcp_slow_start_after_idle` and `net.ipv4.tcp_notsent_lowat` as safe sysctls. */
+  KubeletTcpSysctls: '1.37',
+  /** The kubelet knows `tlsCurvePreferences`, `memoryReservationPolicy` and this version's feature gates, among which `GitRepoVolumeDriver` is locked off and `NodeLogQuery` on. */
+  KubeletSettings136: '1.36',
+  /** The kubelet refuses cAdvisor's old flags, such as `--containerd`, knows `defaultPodSysctls`, and has `HostnameOverride` locked on. */
+  KubeletSettings137: '1.37',
 
   // kube-proxy
+
+  /** The size that kube-proxy computes for the connection table stops at 1,048,576. */
+  ConntrackMaxCap: '1.36',
+  /** In nftables mode, a Service's chain rewrites the address itself, and endpoints have chains only with session affinity. */
+  NFTablesDirectDNAT: '1.36',
+  /** In nftables mode, a Service with one endpoint has no map. */
+  NFTablesSingleEndpoint: '1.37',
+  /** kube-proxy warns if no mode is set, and says when the IPVS mode will be removed. */
+  KubeProxyModeWarnings: '1.37',
+  /** kube-proxy exits when its Node is deleted or gets another address. */
+  KubeProxyExitsWithNode: '1.37',
 
   // kubeadm
 

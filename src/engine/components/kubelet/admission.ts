@@ -8,6 +8,7 @@ import type {
   Toleration,
 } from '../../../model/api/generated/types.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { isExtended } from '../../api/validation/resources.ts';
 import { machineResources } from './allocatable.ts';
 import { type Kubelet, syncAtRelist } from './kubelet.ts';
@@ -114,17 +115,19 @@ function usedOf({ state: { sums, reserved, pods } }: Kubelet, name: string): num
 }
 
 /** Source: pkg/kubelet/sysctl/allowlist.go */
-function isAllowedSysctl({ state: { config } }: Kubelet, pod: Pod, written: string): boolean {
+function isAllowedSysctl({ state: { config }, env }: Kubelet, pod: Pod, written: string): boolean {
   // What a real node allows is not known, except that it has admitted the pods that it runs.
   if (config.copied && pod.status?.startTime) return true;
   const name = written.replaceAll('/', '.');
   const isListed = (pattern: string): boolean =>
     pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
-  return isSafeSysctl(name) || settingsOf(config).unsafeSysctls.some(isListed);
+  return isSafeSysctl(name, env.version) || settingsOf(config).unsafeSysctls.some(isListed);
 }
 
 /** Whether a pod may set it without the kubelet's permission. Source: pkg/kubelet/sysctl/safe_sysctls.go */
-function isSafeSysctl(name: string): boolean {
+function isSafeSysctl(name: string, version: string | undefined): boolean {
+  if (/^net\.ipv4\.tcp_(slow_start_after_idle|notsent_lowat)$/.test(name))
+    return hasFeature(version, 'KubeletTcpSysctls');
   if (name === 'kernel.shm_rmid_forced') return true;
   const safe =
     'ip_local_port_range tcp_syncookies ping_group_range ip_unprivileged_port_start ip_local_reserved_ports tcp_keepalive_time tcp_fin_timeout tcp_keepalive_intvl tcp_keepalive_probes tcp_rmem tcp_wmem';

@@ -1,7 +1,8 @@
 import { backOffEnd, goDuration, MAX_BACK_OFF_MS, nextBackOff } from './backoff.ts';
 import { observed } from './copied-pods.ts';
 import { backOffHash } from './hash.ts';
-import { ensureImage } from './image-pulls.ts';
+import { ensureImage, imageFailed } from './image-pulls.ts';
+import { volumePullFailure } from './image-volumes.ts';
 import { isRestoring, type Kubelet, podEvent, podRef } from './kubelet.ts';
 import { containerOf } from './resources.ts';
 import { settingsOf } from './settings.ts';
@@ -46,5 +47,7 @@ export function beginContainer(k: Kubelet, worker: PodWorker, name: string): voi
     const { maxRestartDelayMs } = settingsOf(k.state.config);
     backOffs.set(key, nextBackOff(backOffs.get(key), run.finishedAt, k.env.wallNow, maxRestartDelayMs));
   }
-  ensureImage(k, worker, container);
+  const failure = volumePullFailure(worker, container);
+  if (failure) imageFailed(k, worker, container, failure.reason, failure.message);
+  else ensureImage(k, worker, container);
 }

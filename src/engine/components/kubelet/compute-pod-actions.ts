@@ -20,6 +20,8 @@ export interface Kill {
   readonly message: string;
   /** The probe whose own grace period applies. */
   readonly probe?: 'liveness' | 'startup';
+  /** It gets neither a grace period nor its preStop hook. */
+  readonly isImmediate?: true;
 }
 
 export interface PodActions {

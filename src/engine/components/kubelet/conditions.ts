@@ -1,6 +1,8 @@
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { mapped, sharingEqual } from '../../api/share.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
+import type { Sandbox } from './state.ts';
 
 type Partial = Pick<PodCondition, 'type' | 'status' | 'reason' | 'message'>;
 type Phase = PodStatus['phase'];
@@ -15,12 +17,12 @@ export function podConditions(
   phase: Phase,
   init: readonly ContainerStatus[],
   regular: readonly ContainerStatus[],
-  sandboxHasNetwork: boolean,
+  ofSandbox: Partial,
   now: string,
 ): PodCondition[] {
   const ready = containersReady(pod, phase, init, regular);
   const wanted: Partial[] = [
-    { type: 'PodReadyToStartContainers', status: sandboxHasNetwork ? 'True' : 'False' },
+    ofSandbox,
     initialized(pod, phase, init, regular),
     podReady(pod, ready, old),
     ready,
@@ -28,6 +30,16 @@ export function podConditions(
   ];
   const { generation } = pod.metadata;
   return mapped(wanted, (condition) => keepOrMake(condition, old, generation, now));
+}
+
+/** Source: pkg/kubelet/kuberuntime/util/util.go (PodSandboxChanged) */
+export function sandboxCondition(sandbox: Sandbox | null, version: string | undefined): Partial {
+  const type = 'PodReadyToStartContainers';
+  if (sandbox?.ready && (sandbox.hostNetwork || sandbox.ip !== '')) return { type, status: 'True' };
+  if (!hasFeature(version, 'SandboxConditionMessage')) return { type, status: 'False' };
+  const lack = sandbox?.ready ? 'has no IP address' : 'is not ready';
+  const message = sandbox ? `pod sandbox ${lack}` : 'no pod sandbox exists';
+  return { type, status: 'False', reason: 'PodSandboxNotReady', message };
 }
 
 /** The condition of a type. */

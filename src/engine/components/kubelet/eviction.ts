@@ -44,7 +44,7 @@ export function evictionDue(k: Kubelet): void {
 export function diskMeasured(k: Kubelet, usage: DiskUsage): void {
   const worker = k.state.pods.get(usage.podUid);
   if (worker?.stage !== 'sync' || isCritical(worker.pod)) return;
-  const message = storageExcess(worker.pod, usage);
+  const message = storageExcess(worker.pod, usage, k.env.version);
   if (message) endByVerdict(k, worker, { reason: EVICTED, message }, 1);
 }
 

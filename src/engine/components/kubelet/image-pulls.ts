@@ -1,15 +1,18 @@
 import type { Container } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type {
   ImageStatusRequest,
   ImageStatusResponse,
   PullImage,
   PullImageResponse,
   PullProgress,
+  RuntimeImage,
 } from '../../os/cri/messages.ts';
 import { backOffEnd, goDuration, nextBackOff } from './backoff.ts';
 import { descriptionOf } from './image-hints.ts';
+import { containerOrVolume, isVolume, volumePullEnded } from './image-volumes.ts';
 import { callRuntime, grpcError, type Kubelet, podEvent, update } from './kubelet.ts';
-import { containerOf } from './resources.ts';
+import { reportMissingPullSecrets } from './pod-objects.ts';
 import { imagesChanged } from './runtime-link.ts';
 import { containerFailed, createContainer } from './start-container.ts';
 import type { PodWorker } from './state.ts';
@@ -41,12 +44,13 @@ export function pullPolicy({ imagePullPolicy, image = '' }: Container): string {
 export function imageInspected(k: Kubelet, worker: PodWorker, container: Container, answer: ImageStatusResponse): void {
   const { name, image = '' } = container;
   const { pod, uid } = worker;
+  const subject = subjectOf(container);
   if (answer.error !== undefined) {
     const isName = /couldn't parse image|invalid reference/.test(answer.error);
     const message = isName
       ? `Failed to apply default image tag "${image}": ${answer.error}`
       : `Failed to inspect image "${image}": ${answer.error}`;
-    podEvent(k, pod, 'Warning', 'InspectFailed', message, name);
+    podEvent(k, pod, 'Warning', 'InspectFailed', message, subject);
     imageFailed(k, worker, container, isName ? 'InvalidImageName' : 'ImageInspectError', message);
     return;
   }
@@ -58,14 +62,14 @@ export function imageInspected(k: Kubelet, worker: PodWorker, container: Contain
       'Normal',
       'Pulled',
       `Container image "${image}" already present on machine and can be accessed by the pod`,
-      name,
+      subject,
     );
-    createContainer(k, worker, container, answer.image);
+    imageReady(k, worker, container, answer.image);
     return;
   }
   if (policy === 'Never') {
     const text = `Container image "${image}" is not present with pull policy of Never`;
-    podEvent(k, pod, 'Warning', 'ErrImageNeverPull', text, name);
+    podEvent(k, pod, 'Warning', 'ErrImageNeverPull', text, subject);
     imageFailed(k, worker, container, 'ErrImageNeverPull', text);
     return;
   }
@@ -73,11 +77,11 @@ export function imageInspected(k: Kubelet, worker: PodWorker, container: Contain
   const end = backOff ? backOffEnd(backOff, backOff.at, k.env.now) : 0;
   if (backOff && end > 0) {
     const text = `Back-off pulling image "${image}"`;
-    podEvent(k, pod, 'Normal', 'BackOff', text, name);
+    podEvent(k, pod, 'Normal', 'BackOff', text, subject);
     imageFailed(k, worker, container, 'ImagePullBackOff', `${text}: ${backOff.error}`);
     return;
   }
-  podEvent(k, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, name);
+  podEvent(k, pod, 'Normal', 'Pulling', `Pulling image "${image}"`, subject);
   update(k, worker, { task: { at: 'pull', container: name, containerId: '', image: null } });
   const { pulls } = k.state;
   const isFirst = pulls.size === 0;
@@ -114,13 +118,15 @@ export function imagePulled(k: Kubelet, key: string, answer: PullImageResponse):
   nextPull(k);
   if (answer.image) imagesChanged(k, answer.image);
   const worker = pull && state.pods.get(pull.uid);
-  const container = worker && containerOf(worker.pod, pull.container);
+  const container = worker && containerOrVolume(worker.pod, pull.container);
   if (!pull || !worker || !container) return;
   if (worker.task?.at !== 'pull' || worker.task.container !== pull.container) return;
   const { image } = pull;
+  const subject = subjectOf(container);
   if (answer.error !== undefined || answer.image === undefined) {
     const error = grpcError(answer);
-    podEvent(k, worker.pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${error}`, pull.container);
+    podEvent(k, worker.pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${error}`, subject);
+    if (hasFeature(env.version, 'PullSecretEventsAfterFailure')) reportMissingPullSecrets(k, worker.pod);
     const tried = `${pull.uid}/${image}`;
     const next = nextBackOff(state.imageBackOffs.get(tried), env.now, env.now);
     state.imageBackOffs.set(tried, { ...next, error: `ErrImagePull: ${error}` });
@@ -131,12 +137,33 @@ export function imagePulled(k: Kubelet, key: string, answer: PullImageResponse):
   const waited = goDuration(Math.floor(env.now - pull.queuedAt));
   const size = answer.image.sizeBytes;
   const text = `Successfully pulled image "${image}" in ${took} (${waited} including waiting). Image size: ${size} bytes.`;
-  podEvent(k, worker.pod, 'Normal', 'Pulled', text, pull.container);
-  if (answer.note !== undefined) podEvent(k, worker.pod, 'Normal', 'SimulatedImage', answer.note, pull.container);
-  createContainer(k, worker, container, answer.image);
+  podEvent(k, worker.pod, 'Normal', 'Pulled', text, subject);
+  if (answer.note !== undefined) {
+    const ofVolume = `Image "${image}" is not in the model's catalogue: the files of its volume are not known.`;
+    podEvent(k, worker.pod, 'Normal', 'SimulatedImage', isVolume(container) ? ofVolume : answer.note, subject);
+  }
+  imageReady(k, worker, container, answer.image);
 }
 
-function imageFailed(k: Kubelet, worker: PodWorker, container: Container, reason: string, message: string): void {
+/** The Events about a volume's image name the pod as a whole. */
+const subjectOf = (container: Container): string => (isVolume(container) ? '' : container.name);
+
+function imageReady(k: Kubelet, worker: PodWorker, container: Container, image: RuntimeImage): void {
+  if (isVolume(container)) volumePullEnded(k, worker, container.name, null);
+  else createContainer(k, worker, container, image);
+}
+
+export function imageFailed(
+  k: Kubelet,
+  worker: PodWorker,
+  container: Container,
+  reason: string,
+  message: string,
+): void {
+  if (isVolume(container)) {
+    volumePullEnded(k, worker, container.name, { reason, message });
+    return;
+  }
   podEvent(k, worker.pod, 'Warning', 'Failed', `Error: ${reason}`, container.name);
   containerFailed(k, worker, container, reason, message);
 }

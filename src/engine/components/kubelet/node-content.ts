@@ -1,4 +1,5 @@
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { extended, mapped, sharingEqual } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
@@ -18,6 +19,14 @@ const RUNTIME_HANDLERS = ['', 'runc'].map((name) => ({
   name,
   features: { recursiveReadOnlyMounts: true, userNamespaces: true },
 }));
+
+/** Source: staging/src/k8s.io/component-helpers/nodedeclaredfeatures/features */
+const DECLARED_FEATURES = [
+  'ExtendWebSocketsToKubelet',
+  'InPlacePodLevelResourcesVerticalScaling',
+  'InPlacePodVerticalScalingInitContainers',
+  'RestartAllContainersOnContainerExits',
+];
 
 /** The Node that a kubelet registers. */
 export function initialNode(k: Kubelet): Node {
@@ -73,7 +82,7 @@ export const bootID = ({ name, boots = 1 }: Pick<KubeletConfig, 'name' | 'boots'
 /** A Node's status as it is now; conditions keep their times from `old`. Source: pkg/kubelet/nodestatus/setters.go */
 export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus {
   const { config } = k.state;
-  const fixed = fixedStatuses.get(config) ?? fixedStatus(config);
+  const fixed = fixedStatuses.get(config) ?? fixedStatus(config, k.env.version);
   fixedStatuses.set(config, fixed);
   const { capacity, allocatable } = nodeResources(config, old);
   const conditions = nodeConditions(k, old?.conditions ?? []);
@@ -83,7 +92,7 @@ export function nodeStatus(k: Kubelet, old: NodeStatus | undefined): NodeStatus 
 const fixedStatuses = new WeakMap<KubeletConfig, NodeStatus>();
 
 /** All but the resources, the conditions and the images. */
-function fixedStatus(config: KubeletConfig): NodeStatus {
+function fixedStatus(config: KubeletConfig, version: string | undefined): NodeStatus {
   const { name, internalIP, kubeletVersion, boots } = config;
   const real = config.copied?.status;
   return {
@@ -111,6 +120,7 @@ function fixedStatus(config: KubeletConfig): NodeStatus {
     images: [],
     runtimeHandlers: RUNTIME_HANDLERS,
     features: { supplementalGroupsPolicy: true },
+    ...(hasFeature(version, 'NodeDeclaredFeatures') && { declaredFeatures: DECLARED_FEATURES }),
   };
 }
 

@@ -3,7 +3,7 @@ import { decodeBase64 } from '../../api/base64.ts';
 import { newInformer, type StopWatch, startInformers } from '../../api/client/index.ts';
 import { send } from '../../kernel/types.ts';
 import { newObjects } from './initial-state.ts';
-import type { Kubelet } from './kubelet.ts';
+import { type Kubelet, podEvent } from './kubelet.ts';
 import type { PodWorker } from './state.ts';
 
 export type Plural = 'configmaps' | 'secrets';
@@ -38,6 +38,7 @@ export function objectNames({ spec, metadata }: Pod): readonly string[] {
       add('secrets', valueFrom?.secretKeyRef?.name);
     }
   }
+  if (spec.imagePullSecrets) for (const { name } of spec.imagePullSecrets) add('secrets', name);
   if (spec?.runtimeClassName) found.add(`runtimeclasses/${spec.runtimeClassName}`);
   return found.size === 0 ? NO_NAMES : [...found];
 }
@@ -46,6 +47,19 @@ export function objectNames({ spec, metadata }: Pod): readonly string[] {
 export function storedObject({ state }: Kubelet, plural: Plural, key: string): ConfigMap | Secret | undefined {
   const informer = state.client.informers[`${plural}/${key}`];
   return informer?.objects.get(key) as ConfigMap | Secret | undefined;
+}
+
+/** Source: pkg/kubelet/kubelet_pods.go (getPullSecretsForPod) */
+export function reportMissingPullSecrets(k: Kubelet, pod: Pod): void {
+  const { imagePullSecrets } = pod.spec;
+  // The dump of a real cluster usually leaves its Secrets out.
+  if (imagePullSecrets === undefined || k.state.config.copied) return;
+  const missing = imagePullSecrets
+    .map(({ name }) => name)
+    .filter((name) => name && !storedObject(k, 'secrets', `${pod.metadata.namespace}/${name}`));
+  if (missing.length === 0) return;
+  const text = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
+  podEvent(k, pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
 }
 
 const CLASSES = '/apis/node.k8s.io/v1/runtimeclasses';

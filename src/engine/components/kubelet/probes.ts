@@ -161,6 +161,11 @@ function sendProbe(
   const about = { uid: worker.uid, container: probe.container, detail: `probe ${key}` };
   const common = { containerId: probe.containerId, timeoutSeconds: spec.timeoutSeconds ?? 1, probe: probe.type };
   if (probe.everyMs > 0) Object.assign(common, { everyMs: probe.everyMs });
+  if (spec.exec && worker.stage !== 'sync' && !hasFeature(k.env.version, 'ExecProbesDuringTermination')) {
+    // These versions probe with the context of the pod's sync, which its termination cancels.
+    probeErrored(k, worker, probe, key, grpcError({ code: 'Canceled', error: 'context canceled' }));
+    return;
+  }
   if (spec.exec) {
     const command = commandOf(spec, container);
     callRuntime<ExecSync>(k, { type: 'execSync', command, ...common }, about, true);

@@ -1,7 +1,14 @@
-import type { Container, Pod, PodCondition } from '../../../model/api/generated/types.ts';
-import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
+import type {
+  Container,
+  Pod,
+  PodCondition,
+  PodStatus,
+  ResourceRequirements,
+} from '../../../model/api/generated/types.ts';
+import { addQuantities, bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { goJson } from '../../api/go-json.ts';
-import { deepEqual, put } from '../../api/share.ts';
+import { containersTotal } from '../../api/kinds/pod/usage.ts';
+import { deepEqual, put, sharingEqual } from '../../api/share.ts';
 import type { UpdateContainerResources } from '../../os/cri/messages.ts';
 import { release, reserve } from './admission.ts';
 import { machineResources } from './allocatable.ts';
@@ -14,18 +21,26 @@ const allOf = (pod: Pod): readonly Container[] => [...initContainersOf(pod), ...
 const differs = (container: Container, other: Pod): boolean =>
   !deepEqual(container.resources, containerOf(other, container.name)?.resources);
 
-function withResources(pod: Pod, from: readonly Pick<Container, 'name' | 'resources'>[]): Pod {
+const differsAsWhole = (pod: Pod, other: Pod): boolean => !deepEqual(pod.spec.resources, other.spec.resources);
+const isResized = (pod: Pod, other: Pod): boolean =>
+  differsAsWhole(pod, other) || allOf(pod).some((container) => differs(container, other));
+
+function withResources(
+  pod: Pod,
+  from: readonly Pick<Container, 'name' | 'resources'>[],
+  whole: ResourceRequirements | undefined,
+): Pod {
   const kept = (one: Container): Container =>
     put(one, 'resources', from.find(({ name }) => name === one.name)?.resources ?? one.resources);
-  const spec = put(pod.spec, 'initContainers', pod.spec.initContainers?.map(kept));
+  const spec = put(put(pod.spec, 'resources', whole), 'initContainers', pod.spec.initContainers?.map(kept));
   return { ...pod, spec: { ...spec, containers: spec.containers.map(kept) } };
 }
 
 /** What a worker keeps of a changed pod: new resources are only desired until the node grants them. */
 export function desiredResources({ pod: granted, resize }: PodWorker, pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
   if (!resize && pod.metadata.generation === granted.metadata.generation) return { pod };
-  if (allOf(pod).some((container) => differs(container, granted)))
-    return { pod: withResources(pod, allOf(granted)), resize: { ...resize, wanted: pod } };
+  if (isResized(pod, granted))
+    return { pod: withResources(pod, allOf(granted), granted.spec.resources), resize: { ...resize, wanted: pod } };
   const { wanted: _wanted, pending: _pending, ...rest } = resize ?? {};
   return resize ? { pod, resize: rest } : { pod };
 }
@@ -34,11 +49,39 @@ export function desiredResources({ pod: granted, resize }: PodWorker, pod: Pod):
 export function desiredResourcesAtStart(pod: Pod): Pick<PodWorker, 'pod' | 'resize'> {
   const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
   if ((pod.metadata.generation ?? 1) === 1) return { pod };
-  const granted = withResources(pod, [...initContainerStatuses, ...containerStatuses]);
-  return allOf(pod).some((container) => differs(container, granted))
-    ? { pod: granted, resize: { wanted: pod } }
-    : { pod };
+  const granted = withResources(pod, [...initContainerStatuses, ...containerStatuses], grantedAsWhole(pod));
+  return isResized(pod, granted) ? { pod: granted, resize: { wanted: pod } } : { pod };
 }
+
+function grantedAsWhole({ metadata, spec, status }: Pod): ResourceRequirements | undefined {
+  const isPending = conditionOf(status?.conditions ?? [], 'PodResizePending') !== undefined;
+  const isUnseen = status?.observedGeneration !== metadata.generation;
+  return spec.resources && (isPending || isUnseen) ? (status?.resources ?? spec.resources) : spec.resources;
+}
+
+/** Adds what the pod as a whole was granted, and what it has. Source: kubelet_pods.go (getEffectiveAllocatedResources) */
+export function reportPodResources(status: PodStatus, { pod, resize, status: old }: PodWorker): void {
+  const isKnown = !resize && old.observedGeneration === pod.metadata.generation && !isResizing(old);
+  const granted = (isKnown && old.resources) || totalsOf(pod);
+  status.resources = resize?.actual ? totalsOf(resize.actual) : granted;
+  if (granted.requests) status.allocatedResources = granted.requests;
+}
+
+const isResizing = ({ conditions = [] }: PodStatus): boolean =>
+  conditionOf(conditions, 'PodResizeInProgress') !== undefined;
+
+function totalsOf({ spec }: Pod): ResourceRequirements {
+  const totals: ResourceRequirements = {};
+  for (const side of ['limits', 'requests'] as const) {
+    const total = { ...containersTotal(spec, side), ...spec.resources?.[side] };
+    for (const name in spec.overhead)
+      if (side === 'requests' || name in total) total[name] = addQuantities(total[name], spec.overhead[name]);
+    if (Object.keys(total).length > 0) totals[side] = total;
+  }
+  return sharedTotals('', totals);
+}
+
+const sharedTotals = sharingEqual<ResourceRequirements>();
 
 /** Before a sync: ends a resize that is through, and grants one that fits. Source: pkg/kubelet/allocation/allocation_manager.go */
 export function allocate(k: Kubelet, worker: PodWorker): PodWorker {
@@ -97,13 +140,18 @@ function report(k: Kubelet, pod: Pod, what: string, error?: string): void {
 }
 
 /** Whether a container takes what was granted only by a restart, as its `resizePolicy` says. */
-export function restartsForResize({ resize }: PodWorker, { name, resources, resizePolicy = [] }: Container): boolean {
+export function restartsForResize(
+  { pod, resize }: PodWorker,
+  { name, resources, resizePolicy = [] }: Container,
+): boolean {
   if (!resize?.actual || resize.isApplied) return false;
   const old = containerOf(resize.actual, name)?.resources;
+  const oldLimits = { ...resize.actual.spec.resources?.limits, ...old?.limits };
+  const limits = { ...pod.spec.resources?.limits, ...resources?.limits };
   return resizePolicy.some(
     ({ resourceName: what, restartPolicy }) =>
       restartPolicy === 'RestartContainer' &&
-      (old?.requests?.[what] !== resources?.requests?.[what] || old?.limits?.[what] !== resources?.limits?.[what]),
+      (old?.requests?.[what] !== resources?.requests?.[what] || oldLimits[what] !== limits[what]),
   );
 }
 
@@ -111,14 +159,20 @@ export function restartsForResize({ resize }: PodWorker, { name, resources, resi
 export function actuate(k: Kubelet, worker: PodWorker): PodWorker {
   const { resize, uid, runs } = worker;
   if (!resize?.actual || resize.isApplied) return worker;
+  const whole = differsAsWhole(worker.pod, resize.actual) && { pod: cgroupOf(worker.pod.spec, worker.pod) };
   for (const container of allOf(worker.pod)) {
     const run = runs[container.name];
-    if (run?.state !== 'RUNNING' || !differs(container, resize.actual) || restartsForResize(worker, container))
+    if (
+      run?.state !== 'RUNNING' ||
+      !(whole || differs(container, resize.actual)) ||
+      restartsForResize(worker, container)
+    )
       continue;
     const request = {
       type: 'updateContainerResources',
       containerId: run.id,
       linux: cgroupOf(container, worker.pod),
+      ...whole,
     } as const;
     callRuntime<UpdateContainerResources>(k, request, { uid, container: container.name });
   }

@@ -12,12 +12,12 @@ import type {
 import { statsMeasured } from './eviction.ts';
 import { hookError } from './hooks.ts';
 import { imageInspected, imagePulled } from './image-pulls.ts';
+import { containerOrVolume } from './image-volumes.ts';
 import { callRuntime, type Kubelet, podEvent, syncAtRelist, update } from './kubelet.ts';
 import { callerAnswered } from './logs.ts';
 import { networkTarget, probeAnswered } from './probes.ts';
 import { sandboxesOf } from './remove-worker.ts';
 import { resizeAnswered } from './resize.ts';
-import { containerOf } from './resources.ts';
 import { runtimeLost, runtimeStatus } from './runtime-link.ts';
 import { containerCreated, containerStarted, postStartEnded } from './start-container.ts';
 import type { CriCall, Found, PodWorker, Run, Sandbox } from './state.ts';
@@ -55,10 +55,10 @@ export function runtimeAnswered(k: Kubelet, body: Body): void {
   }
 }
 
-/** The answer that a pod's worker waits for. An answer to what it has given up is for nobody. */
+/** Passes an answer to the pod's worker, unless that has stopped waiting for it. */
 function workerAnswered(k: Kubelet, worker: PodWorker, call: CriCall, body: Body): void {
   const { task } = worker;
-  const container = containerOf(worker.pod, call.container);
+  const container = containerOrVolume(worker.pod, call.container);
   const isAwaited =
     task !== null && 'container' in task && task.container === call.container && container !== undefined;
   switch (body.type) {
@@ -137,7 +137,7 @@ export function containerEvent(k: Kubelet, { podUid, podSandboxId, container }: 
   if (worker.stage === 'sync') syncAtRelist(k, podUid);
 }
 
-/** A pod of which the API server has not told yet, after a start of the kubelet: what was listed of it is no longer so. */
+/** Updates what a restarted kubelet has listed of a pod that it has not yet received from the API server. */
 function foundChanged(k: Kubelet, uid: string, sandboxId: string, container: ContainerEvent['container']): void {
   const found = k.state.found.get(uid);
   if (found === undefined) return;

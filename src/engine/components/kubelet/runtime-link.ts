@@ -36,9 +36,9 @@ export function runtimeStatus(k: Kubelet, status: RuntimeStatus): void {
   if (first) {
     node.runtimeDownSince = 0;
     k.out.push(cancel('runtime-down'), cancel('pleg'));
-    const { settings } = k.state.config;
-    const threshold = settings && { memoryThresholdBytes: pressureBytes(settings.memory) };
-    callRuntime<GetContainerEvents>(k, { type: 'getContainerEvents', ...threshold }, { uid: '' });
+    const { settings, kubeletVersion } = k.state.config;
+    const fromFiles = settings && { memoryThresholdBytes: pressureBytes(settings.memory), kubeletVersion };
+    callRuntime<GetContainerEvents>(k, { type: 'getContainerEvents', ...fromFiles }, { uid: '' });
     callRuntime<ListPods>(k, { type: 'listPods' }, { uid: '' });
   }
   const ready = status.runtimeReady && status.networkReady;

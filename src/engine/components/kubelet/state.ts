@@ -95,6 +95,10 @@ export interface SyncPlan {
   readonly started: boolean;
   /** Containers that ran when the sync began: one of them that is started anew was killed by this sync. */
   readonly running: readonly string[];
+  /** The image volumes that have been tried, and why each has failed. */
+  readonly volumePulls?: Readonly<Record<string, WaitingReason | null>>;
+  /** All containers are removed once they have been killed: see restart-all.ts. */
+  readonly removesContainers?: true;
 }
 
 /** Reason of a pod that was evicted by the kubelet. */

@@ -7,7 +7,8 @@ import { holdsStatus } from './copied-pods.ts';
 import { after, ask, EMPTY_STATUS, type Kubelet, PATCH_TYPE, pathOf, update } from './kubelet.ts';
 import { probeResults } from './probe-results.ts';
 import type { PodWorker } from './state.ts';
-import { finalStatus, podStatus, statusPatch } from './status.ts';
+import { finalStatus, podStatus } from './status.ts';
+import { statusPatch } from './status-patch.ts';
 
 /** What could not be sent is tried again with the full batch. Source: pkg/kubelet/status/status_manager.go */
 const BATCH_MS = 10_000;
@@ -18,7 +19,7 @@ export function refreshStatus(k: Kubelet, worker: PodWorker): PodWorker {
 }
 
 const statusNow = ({ state, env }: Kubelet, worker: PodWorker): PodStatus =>
-  podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env.wallNow);
+  podStatus(worker, probeResults(state, worker.uid), state.config.internalIP, env);
 
 /** Changes this one condition. The pod's address follows with the next sync. Source: kubelet.go (OnPodSandboxReady) */
 export function reportSandboxReady(k: Kubelet, worker: PodWorker): PodWorker {

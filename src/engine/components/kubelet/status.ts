@@ -1,6 +1,7 @@
 import type {
   Container,
   ContainerState,
+  ContainerStateTerminated,
   ContainerStatus,
   Pod,
   PodCondition,
@@ -8,11 +9,13 @@ import type {
   VolumeMountStatus,
 } from '../../../model/api/generated/types.ts';
 import { observationOf } from '../../../model/dump/cluster-copy.ts';
-import { deepEqual, extended, mapped } from '../../api/share.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
+import { deepEqual, mapped } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
+import type { Env } from '../../kernel/types.ts';
 import { shouldStart } from './compute-pod-actions.ts';
-import { conditionOf, podConditions } from './conditions.ts';
-import { isResizeOver, resizeConditions } from './resize.ts';
+import { conditionOf, keepOrMake, podConditions, sandboxCondition } from './conditions.ts';
+import { reportPodResources, resizeConditions } from './resize.ts';
 import {
   containerOf,
   containersOf,
@@ -23,6 +26,7 @@ import {
   restartsAfter,
   securityOf,
 } from './resources.ts';
+import { canRestartAll, isRestartingAll, REMOVED, restartCondition, restartsAll } from './restart-all.ts';
 import type { PodWorker, Run } from './state.ts';
 
 type Phase = NonNullable<PodStatus['phase']>;
@@ -36,7 +40,8 @@ export interface ProbeResults {
  * The status of a pod as the runtime and the probes show it. What did not change keeps its identity.
  * Source: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus, convertStatusToAPIStatus)
  */
-export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: string, now: number): PodStatus {
+export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: string, env: Env): PodStatus {
+  const { wallNow: now, version } = env;
   const { pod, sandbox, verdict } = worker;
   const old = worker.status;
   const terminal = worker.stage !== 'sync';
@@ -48,9 +53,11 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
   // A pod that has ended never begins again.
   if (old.phase === 'Failed' || old.phase === 'Succeeded') phase = old.phase;
   else if (verdict) phase = 'Failed';
-  const networked = sandbox?.ready === true && (sandbox.hostNetwork || sandbox.ip !== '');
+  const ofSandbox = sandboxCondition(sandbox, version);
   const time = toRFC3339(now);
-  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, networked, time);
+  const conditions = podConditions(pod, old.conditions ?? [], phase, init, regular, ofSandbox, time);
+  if (canRestartAll(pod) && hasFeature(version, 'RestartAllContainersOnContainerExits'))
+    conditions.push(keepOrMake(restartCondition(worker, phase), old.conditions ?? [], undefined, time));
   const disruption = disruptionCondition(worker, old.conditions, now);
   if (disruption) conditions.push(disruption);
   if (worker.resize) conditions.unshift(...resizeConditions(worker, time));
@@ -64,6 +71,7 @@ export function podStatus(worker: PodWorker, probes: ProbeResults, hostIP: strin
     containerStatuses: sameList(old.containerStatuses, regular),
   };
   if (pod.metadata.generation !== undefined) status.observedGeneration = pod.metadata.generation;
+  if (hasFeature(version, 'InPlacePodLevelResourcesVerticalScaling')) reportPodResources(status, worker);
   if (hasInit) status.initContainerStatuses = sameList(old.initContainerStatuses, init);
   if (debuggersOf(pod).length > 0) {
     const debuggers = debuggersOf(pod).map((container) => {
@@ -109,9 +117,9 @@ function withEnd(status: ContainerStatus): ContainerStatus {
   return { ...status, state: unknownEnd('The container could not be located when the pod was terminated') };
 }
 
-/** With all fields that the API server stores: else the two never agree, and the pod never goes. */
-function unknownEnd(message: string): ContainerState {
-  const terminated = { exitCode: 137, finishedAt: null, message, reason: UNKNOWN_END, startedAt: null };
+/** It has all fields that the API server stores. Otherwise the statuses would never match, and the pod never be deleted. */
+function unknownEnd(message: string, reason = UNKNOWN_END): ContainerState {
+  const terminated = { exitCode: 137, finishedAt: null, message, reason, startedAt: null };
   return { terminated } as unknown as ContainerState;
 }
 
@@ -175,7 +183,11 @@ function containerStatus(
   let state: ContainerState;
   let lastState: ContainerState = old?.lastState ?? NO_STATE;
   let restartCount = run?.attempt ?? old?.restartCount ?? 0;
-  if (run === undefined) {
+  if (run === undefined && old && !old.state?.waiting && isRestartingAll(worker.status)) {
+    state = { waiting: REMOVED };
+    lastState = unknownEnd(REMOVED.message, REMOVED.reason);
+    restartCount++;
+  } else if (run === undefined) {
     state = old?.state?.terminated
       ? old.state
       : { waiting: { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' } };
@@ -304,7 +316,7 @@ function podPhase(
     if (last === undefined) pendingInit++;
     else if (last.exitCode !== 0) {
       failedInit++;
-      if (!restartsAfter(pod, container, last.exitCode)) lostInit++;
+      if (!runsAgain(pod, container, last)) lostInit++;
     }
   }
   for (const { state, lastState } of regular) {
@@ -317,110 +329,18 @@ function podPhase(
   }
   if (lostInit > 0) return 'Failed';
   if ((pendingInit > 0 || failedInit > 0) && !isInitialized) return 'Pending';
-  if (waiting > 0) return 'Pending';
+  if (waiting > 0 || (pendingInit > 0 && canRestartAll(pod))) return 'Pending';
   if (running > 0) return 'Running';
   if (stopped === 0) return 'Pending';
   if (isEnding) return stopped === succeeded ? 'Succeeded' : 'Failed';
   const willRestart = containersOf(pod).some((container) => {
     const last = regular.find(({ name }) => name === container.name);
     const exit = last?.state?.terminated ?? last?.lastState?.terminated;
-    return exit !== undefined && restartsAfter(pod, container, exit.exitCode);
+    return exit !== undefined && runsAgain(pod, container, exit);
   });
   if (willRestart) return 'Running';
   return stopped === succeeded ? 'Succeeded' : 'Failed';
 }
 
-// --- what to send -------------------------------------------------------------------------------------------------
-
-/** A patch replaces these as a whole. */
-const PLAIN_FIELDS = [
-  'phase',
-  'hostIP',
-  'qosClass',
-  'startTime',
-  'reason',
-  'message',
-  'observedGeneration',
-  'containerStatuses',
-  'initContainerStatuses',
-  'ephemeralContainerStatuses',
-] as const;
-
-/**
- * The strategic merge patch that makes the stored status this one; undefined when they say the same. Conditions of
- * others are left alone. Source: pkg/kubelet/util/status/status.go, pkg/kubelet/status/status_manager.go (mergePodStatus)
- */
-export function statusPatch(base: PodStatus, wanted: PodStatus): Record<string, unknown> | undefined {
-  if (base === wanted || knownEqual.get(wanted) === base) return undefined;
-  const patch = patchBetween(base, wanted);
-  if (patch === undefined) knownEqual.set(wanted, base);
-  return patch;
-}
-
-/** What was found to say the same: it is asked again with every message about the pod. */
-const knownEqual = new WeakMap<PodStatus, PodStatus>();
-
-function patchBetween(base: PodStatus, wanted: PodStatus): Record<string, unknown> | undefined {
-  const patch: Record<string, unknown> = {};
-  for (const field of PLAIN_FIELDS) if (!deepEqual(base[field], wanted[field])) patch[field] = wanted[field] ?? null;
-  patchAddresses(patch, 'hostIPs', base.hostIPs, wanted.hostIPs);
-  if (base.podIP !== wanted.podIP) patch.podIP = wanted.podIP ?? null;
-  patchAddresses(patch, 'podIPs', base.podIPs, wanted.podIPs);
-  patchConditions(patch, base.conditions ?? NO_CONDITIONS, wanted.conditions ?? NO_CONDITIONS);
-  for (const _ in patch) return patch;
-  return undefined;
-}
-
-function patchAddresses(
-  patch: Record<string, unknown>,
-  field: 'hostIPs' | 'podIPs',
-  base: readonly { ip: string }[] | undefined,
-  wanted: readonly { ip: string }[] | undefined,
-): void {
-  // The API server would put the address back from a list that stays.
-  if (field === 'podIPs' && patch.podIP === null) patch.podIPs = null;
-  if (wanted === undefined || deepEqual(base, wanted)) return;
-  patch[`$setElementOrder/${field}`] = wanted;
-  const gone = base?.filter(({ ip }) => !wanted.some((one) => one.ip === ip)) ?? [];
-  patch[field] = [...wanted, ...gone.map(({ ip }) => ({ $patch: 'delete', ip }))];
-}
-
-const NO_CONDITIONS: readonly PodCondition[] = [];
-
-function patchConditions(
-  patch: Record<string, unknown>,
-  base: readonly PodCondition[],
-  wanted: readonly PodCondition[],
-): void {
-  const changed: object[] = [];
-  for (const condition of wanted) {
-    const there = conditionOf(base, condition.type);
-    if (there === undefined) changed.push(condition);
-    else if (there !== condition && !isSameCondition(there, condition)) changed.push(conditionPatch(there, condition));
-  }
-  for (const { type } of base) if (isResizeOver(type, wanted)) changed.push({ $patch: 'delete', type });
-  if (changed.length === 0) return;
-  const order: object[] = [];
-  for (const { type } of base)
-    if (conditionOf(wanted, type) === undefined && !isResizeOver(type, wanted)) order.push({ type });
-  for (const { type } of wanted) order.push({ type });
-  patch['$setElementOrder/conditions'] = order;
-  patch.conditions = changed;
-}
-
-function conditionPatch(there: PodCondition, wanted: PodCondition): object {
-  const patch = extended<object, Record<string, unknown>>(wanted, {});
-  if (there.reason && !wanted.reason) patch.reason = null;
-  if (there.message && !wanted.message) patch.message = null;
-  return patch;
-}
-
-function isSameCondition(a: PodCondition, b: PodCondition): boolean {
-  return (
-    a.status === b.status &&
-    a.reason === b.reason &&
-    a.message === b.message &&
-    a.lastTransitionTime === b.lastTransitionTime &&
-    a.observedGeneration === b.observedGeneration
-  );
-}
+const runsAgain = (pod: Pod, container: Container, { exitCode, reason }: ContainerStateTerminated): boolean =>
+  reason === REMOVED.reason || restartsAfter(pod, container, exitCode) || restartsAll(container, exitCode);

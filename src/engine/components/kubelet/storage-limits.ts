@@ -1,5 +1,6 @@
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, quantityOf } from '../../../model/api/quantity.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { DiskUsage } from '../../os/cri/messages.ts';
 import { containersOf, initContainersOf, isSidecar } from './resources.ts';
 
@@ -22,7 +23,11 @@ export function lowestStorageLimit(pod: Pod): number | undefined {
  * Why a pod is evicted for what it has written.
  * Source: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
  */
-export function storageExcess(pod: Pod, { layers, volumes }: DiskUsage): string | undefined {
+export function storageExcess(
+  pod: Pod,
+  { layers, volumes }: DiskUsage,
+  version: string | undefined,
+): string | undefined {
   const exceeds = (used: number | undefined, limit: string | undefined): boolean =>
     bytes(limit) > 0 && (used ?? 0) > bytes(limit);
   const emptyDirs = (pod.spec.volumes ?? []).filter(({ emptyDir }) => emptyDir);
@@ -32,7 +37,10 @@ export function storageExcess(pod: Pod, { layers, volumes }: DiskUsage): string 
   const total = totalLimit(pod);
   if (exceeds(sum([...onDisk, ...Object.values(layers)]), total))
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${total}. `;
-  const over = containersOf(pod).find((container) => exceeds(layers[container.name], limitOf(container)));
+  const sidecars = hasFeature(version, 'SidecarStorageLimits') ? initContainersOf(pod).filter(isSidecar) : [];
+  const over = [...containersOf(pod), ...sidecars].find((container) =>
+    exceeds(layers[container.name], limitOf(container)),
+  );
   return over && `Container ${over.name} exceeded its local ephemeral storage limit "${limitOf(over)}". `;
 }
 

@@ -9,22 +9,26 @@ import type {
 } from '../../os/cri/messages.ts';
 import { beginContainer } from './begin-container.ts';
 import { claimsAreKnown } from './claims.ts';
-import { computePodActions, type Observed, type PodActions } from './compute-pod-actions.ts';
+import { computePodActions, type Kill, type Observed, type PodActions } from './compute-pod-actions.ts';
 import { disksAreMounted } from './disks.ts';
 import { hashOf } from './hash.ts';
+import { ensureImage } from './image-pulls.ts';
+import { nextImageVolume } from './image-volumes.ts';
 import { after, callRuntime, grpcError, type Kubelet, podEvent, update, type Writable } from './kubelet.ts';
 import { configuredDns } from './pod-dns.ts';
-import { objectsAreKnown, runtimeHandlerOf } from './pod-objects.ts';
+import { objectsAreKnown, reportMissingPullSecrets, runtimeHandlerOf } from './pod-objects.ts';
 import { waitsForVictims } from './preemption.ts';
 import { probeResult } from './probe-results.ts';
 import { startProbes } from './probes.ts';
 import { actuate, allocate, cgroupOf, restartsForResize } from './resize.ts';
-import { containersOf } from './resources.ts';
+import { containersOf, debuggersOf, initContainersOf } from './resources.ts';
+import { isRestartingAll } from './restart-all.ts';
 import { settingsOf } from './settings.ts';
 import type { KubeletConfig, PodWorker } from './state.ts';
 import { ensureMirror } from './static-pods.ts';
 import { refreshStatus, reportSandboxReady } from './status-manager.ts';
-import { beginTermination, killContainers } from './termination.ts';
+import { beginTermination, killContainers, removeContainers } from './termination.ts';
+import { announceUnmodelled } from './unmodelled.ts';
 import { mountProblem } from './volumes.ts';
 import { endSync, fail, NO_PLAN } from './work.ts';
 
@@ -77,6 +81,12 @@ function reconcile(k: Kubelet, synced: PodWorker): void {
     return;
   }
   if (!disksAreMounted(k, worker)) return;
+  if (pod.spec.imagePullSecrets && !hasFeature(env.version, 'PullSecretEventsAfterFailure'))
+    reportMissingPullSecrets(k, pod);
+  if (isRestartingAll(status)) {
+    killForRestart(k, worker);
+    return;
+  }
   // A wrong clock makes a new container look older than the kubelet, as if it had been ready all the time.
   if (startProbes(k, worker)) worker = refreshStatus(k, worker);
   const actions = computePodActions(observedOf(k, worker));
@@ -85,6 +95,12 @@ function reconcile(k: Kubelet, synced: PodWorker): void {
   const plan = { createSandbox, attempt, start, failed: false, backOffUntil: 0, started: false, running };
   if (createSandbox || attempt > 0 || start.length > 0) worker = update(k, worker, { plan });
   carryOut(k, actuate(k, worker), actions);
+}
+
+function killForRestart(k: Kubelet, worker: PodWorker): void {
+  const containers = [...containersOf(worker.pod), ...initContainersOf(worker.pod)];
+  const kills = containers.map(({ name }): Kill => ({ container: name, message: 'killing', isImmediate: true }));
+  killContainers(k, update(k, worker, { plan: { ...NO_PLAN, started: true, removesContainers: true } }), kills);
 }
 
 function observedOf({ state }: Kubelet, worker: PodWorker): Observed {
@@ -122,10 +138,12 @@ export function goOn(k: Kubelet, worker: PodWorker): void {
   }
   const next = plan.start[0];
   if (next === undefined) {
-    endSync(k, worker);
+    endSync(k, plan.removesContainers ? removeContainers(k, worker, debuggersOf(worker.pod)) : worker);
     return;
   }
-  beginContainer(k, update(k, worker, { plan: { ...plan, start: plan.start.slice(1) } }), next);
+  const volume = nextImageVolume(worker);
+  if (volume) ensureImage(k, worker, volume);
+  else beginContainer(k, update(k, worker, { plan: { ...plan, start: plan.start.slice(1) } }), next);
 }
 
 function runSandbox(k: Kubelet, worker: PodWorker): void {
@@ -140,6 +158,7 @@ function runSandbox(k: Kubelet, worker: PodWorker): void {
     failSandbox(k, worker, dns);
     return;
   }
+  announceUnmodelled(k, worker.pod);
   const config = Object.assign(sandboxConfig(worker, k.state.config), dns);
   const request: Writable<Omit<RunPodSandbox, 'requestId'>> = { type: 'runPodSandbox', config };
   if (runtimeHandler !== '') request.runtimeHandler = runtimeHandler;

@@ -1,4 +1,4 @@
-import type { LifecycleHandler, Pod } from '../../../model/api/generated/types.ts';
+import type { Container, LifecycleHandler, Pod } from '../../../model/api/generated/types.ts';
 import { cancel } from '../../kernel/types.ts';
 import type { ExecSync, NetworkProbe, RemoveContainer, StopContainer, StopPodSandbox } from '../../os/cri/messages.ts';
 import { release } from './admission.ts';
@@ -89,10 +89,10 @@ export function killContainers(k: Kubelet, worker: PodWorker, which: readonly Ki
   });
   if (victims.length === 0) proceed(k, killing);
   for (const run of victims) {
-    const message = all ? undefined : which.find(({ container }) => container === run.name)?.message;
-    podEvent(k, worker.pod, 'Normal', 'Killing', message || `Stopping container ${run.name}`, run.name);
+    const kill = all ? undefined : which.find(({ container }) => container === run.name);
+    podEvent(k, worker.pod, 'Normal', 'Killing', kill?.message || `Stopping container ${run.name}`, run.name);
     const hook = containerOf(worker.pod, run.name)?.lifecycle?.preStop;
-    if (hook && run.state === 'RUNNING') preStop(k, worker, run, hook, until[run.name] as number);
+    if (hook && !kill?.isImmediate && run.state === 'RUNNING') preStop(k, worker, run, hook, until[run.name] as number);
     else takeTurn(k, worker.uid, run.name);
   }
 }
@@ -100,6 +100,7 @@ export function killContainers(k: Kubelet, worker: PodWorker, which: readonly Ki
 /** When a container that is to end now has had its time. Source: kuberuntime_container.go (setTerminationGracePeriod) */
 function endOfGrace({ env }: Kubelet, worker: PodWorker, kill: Kill | undefined): number {
   if (worker.stage !== 'sync') return worker.killedAt + worker.graceSeconds * 1000;
+  if (kill?.isImmediate) return env.now;
   const spec = kill?.probe && containerOf(worker.pod, kill.container);
   const probe = kill?.probe === 'startup' ? spec?.startupProbe : spec?.livenessProbe;
   return env.now + (probe?.terminationGracePeriodSeconds ?? graceOf(worker.pod)) * 1000;
@@ -234,20 +235,21 @@ export function sandboxStopped(k: Kubelet, worker: PodWorker): void {
   stopProbes(k, worker.uid);
   // Its room is free before anybody hears that it has ended: the scheduler may give it away at once.
   release(k, stopped);
-  const left = stopped.verdict?.reason === EVICTED ? withoutContainers(k, stopped) : stopped;
+  // The last status of an evicted pod does not know its containers. Source: kubelet.go (cleanUpContainersInPod)
+  const left = stopped.verdict?.reason === EVICTED ? removeContainers(k, stopped) : stopped;
   refreshStatus(k, update(k, left, { task: null, plan: null, again: false, endedAt: k.env.now, stage: 'terminated' }));
   // The worker confirms after the next relist that nothing of the pod is left.
   syncAtRelist(k, worker.uid);
 }
 
-/**
- * The containers of an evicted pod are removed as soon as they are dead, so that its last status does not know them.
- * Source: pkg/kubelet/kubelet.go (cleanUpContainersInPod)
- */
-function withoutContainers(k: Kubelet, worker: PodWorker): PodWorker {
-  for (const { id } of [...Object.values(worker.runs), ...Object.values(worker.before)])
-    callRuntime<RemoveContainer>(k, { type: 'removeContainer', containerId: id }, { uid: worker.uid });
-  return update(k, worker, { runs: {}, before: {} });
+/** Has the runtime remove the pod's dead containers, except for those that are `kept`. */
+export function removeContainers(k: Kubelet, worker: PodWorker, kept: readonly Container[] = []): PodWorker {
+  const runs: Record<string, Run> = {};
+  for (const run of [...Object.values(worker.runs), ...Object.values(worker.before)]) {
+    if (kept.some(({ name }) => name === run.name)) runs[run.name] ??= run;
+    else callRuntime<RemoveContainer>(k, { type: 'removeContainer', containerId: run.id }, { uid: worker.uid });
+  }
+  return update(k, worker, { runs, before: {} });
 }
 
 /** Nothing of the pod runs any more: final status, and the end of a deleted object. Source: SyncTerminatedPod */

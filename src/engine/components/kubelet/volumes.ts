@@ -59,6 +59,10 @@ export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined 
   return undefined;
 }
 
+/** Source: pkg/volume/git_repo/git_repo.go, which keeps this advice although 1.36 has locked the gate. */
+const GIT_REPO_DISABLED =
+  'git-repo volume plugin has been disabled; if necessary, it may be re-enabled by enabling the feature-gate `GitRepoVolumeDriver`';
+
 type Files = Readonly<Record<string, string>>;
 
 /**
@@ -69,6 +73,7 @@ function filesOf(k: Kubelet, worker: PodWorker, volume: Volume): Files | string 
   const { configMap, secret, downwardAPI, projected } = volume;
   const { metadata, spec } = worker.pod;
   if (isAccountVolume(volume)) return serviceAccountFiles(metadata, spec.serviceAccountName);
+  if (volume.gitRepo) return GIT_REPO_DISABLED;
   if (configMap) return keysOf(k, worker, 'configmaps', configMap.name, configMap.items, configMap.optional);
   if (secret) return keysOf(k, worker, 'secrets', secret.secretName, secret.items, secret.optional);
   if (downwardAPI) return downward(k, worker, downwardAPI.items ?? []);
@@ -136,6 +141,7 @@ const PLUGINS: readonly (readonly [keyof Volume, string])[] = [
   ['configMap', 'configmap'],
   ['secret', 'secret'],
   ['downwardAPI', 'downward-api'],
+  ['image', 'image'],
 ];
 
 export function hostPathOf({ uid }: PodWorker, volume: Volume): string {
@@ -196,12 +202,13 @@ export function mountsOf(
     const mount: Writable<Mount> = {
       containerPath: mountPath,
       hostPath: below ? `${path}/${below}` : path,
-      readonly: readOnly || volume.persistentVolumeClaim?.readOnly === true,
+      readonly: readOnly || volume.image !== undefined || volume.persistentVolumeClaim?.readOnly === true,
     };
     if (volume.hostPath && !below && !/^(Directory|$)/.test(volume.hostPath.type ?? '')) mount.isFile = true;
     if (volume.emptyDir?.medium === 'Memory')
       mount.memoryBytes = bytes(volume.emptyDir.sizeLimit) || bytes(k.state.config.memory);
     if (below) mount.subPath = below;
+    if (volume.image) mount.image = volume.image.reference;
     if (k.state.claims?.get(`${worker.uid}/${name}`)?.volume?.spec.local) mount.isLocal = true;
     if (typeof files === 'object') {
       setPermissions(mount, worker.pod, volume);

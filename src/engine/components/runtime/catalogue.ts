@@ -145,6 +145,12 @@ const ROWS: Record<string, Row> = {
     cmd: ['curl'],
     versions: '7.88 8.17',
   },
+  'quay.io/crio/artifact': {
+    sizeMB: 0.001,
+    hasShell: false,
+    isArtifact: true,
+    files: { '/dir/file': '1\n', '/file': '2\n' },
+  },
   'radial/busyboxplus': SHELL_ONLY,
   'nicolaka/netshoot': { ...SHELL_ONLY, sizeMB: 200, cmd: ['zsh'], versions: '0.14' },
   'williamyeh/hey': { ...SHELL_ONLY, sizeMB: 4, entrypoint: ['/hey'], cmd: [] },

@@ -16,9 +16,7 @@ import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
 import { isQuestion } from '../../os/shell/network.ts';
 import { startShell } from '../../os/shell/state.ts';
 import type { Answer } from '../../os/shell/world.ts';
-import { addOnConfigOf, isAddOn } from './add-ons.ts';
-import { componentProcess, versionOfImage } from './component-config.ts';
-import { setUpConntrack } from './connection-table.ts';
+import { componentOf, startComponent, stopComponent, withoutForeignComponent } from './component-processes.ts';
 import { asInRealCluster } from './copied-programs.ts';
 import { reload } from './corefile-reload.ts';
 import { withEnvFiles } from './env-files.ts';
@@ -26,13 +24,14 @@ import { filesOf, reportedUser } from './files.ts';
 import { chosenId } from './ids.ts';
 import { UNKNOWN_IMAGE } from './image.ts';
 import { parseImageReference } from './image-reference.ts';
+import { imageMountProblem } from './image-volumes.ts';
 import { programOf } from './known-programs.ts';
 import { appendLog, dropLog, filledIn, lastLines } from './logs.ts';
 import { callMachine } from './machine-calls.ts';
 import { account, leak, leakLater, oomVictim, outOfMemory, reportVictim } from './memory.ts';
 import { askNetwork } from './network.ts';
 import { layerOf } from './node-files.ts';
-import { isOperator, operatorConfigOf, withOwnProcess } from './operators.ts';
+import { withOwnProcess } from './operators.ts';
 import { chargedBytes } from './processes.ts';
 import { environmentOf } from './programs.ts';
 import { isReconfiguredProxy } from './proxy-start.ts';
@@ -42,7 +41,7 @@ import { deliver } from './signals.ts';
 import { type Behaviour, exits } from './software/behaviour.ts';
 import { writeData } from './software/startup.ts';
 import { readInput } from './standard-input.ts';
-import type { Container, ContainerdState, Sandbox } from './state.ts';
+import type { Container, ContainerdState } from './state.ts';
 import { recordUse } from './use-record.ts';
 import { prepareMounts, withSubPaths } from './volumes.ts';
 import { followChange } from './work/shares.ts';
@@ -78,6 +77,8 @@ export function createContainer(
   const parsed = parseImageReference(config.image);
   const stored = parsed.ok && state.images.get(parsed.name);
   if (!stored) return answer({ code: 'NotFound', error: `image "${config.image}": not found` });
+  const unmountable = imageMountProblem(config.mounts);
+  if (unmountable) return answer({ error: unmountable });
   prepareMounts(state, config, env.wallNow, (path) =>
     state.containers
       .by('sandbox', sandbox.id)
@@ -103,16 +104,6 @@ export function createContainer(
   };
   state.containers.set(row.id, row);
   return answer({ containerId: row.id });
-}
-
-// Images of the cluster's components in somebody's own pod are just programs.
-function withoutForeignComponent(state: ContainerdState, program: Behaviour, sandbox: Sandbox | undefined): Behaviour {
-  if (program.component === undefined || isAddOn(program.component)) return program;
-  const namespace = sandbox?.config.namespace;
-  const machine = state.config;
-  const isHere = namespace === 'kube-system' || program.component === 'local-path-provisioner';
-  const isOurs = isHere && componentProcess(program.component, program.argv, machine, '');
-  return isOurs ? program : { ...program, component: undefined };
 }
 
 const NOT_STARTED = exits({ image: UNKNOWN_IMAGE, argv: [] }, 128);
@@ -167,25 +158,6 @@ function run(state: ContainerdState, row: Container, found: Behaviour, env: Env)
   return effects;
 }
 
-/** What a part of the cluster does once it has read its flags and files. */
-export interface Launched {
-  readonly program: Behaviour;
-  /** Replaces these fields of its process's usual configuration. */
-  readonly config?: object;
-  readonly effects?: readonly Effect[];
-}
-
-declare module '../../os/node/administration.ts' {
-  interface Administration {
-    /** Undefined for a container that is not a part of the cluster. */
-    launch(state: ContainerdState, container: Container, env: Env): Launched | undefined;
-    /** Ends a kube-proxy whose configuration file has been written to. */
-    checkProxyFile(state: ContainerdState, container: Container, env: Env): Effect[];
-    /** Writes the CNI configuration to its file, for containerd to find it there. */
-    writeNetworkConfig(state: ContainerdState, subnet: string, env: Env): void;
-  }
-}
-
 function startProcess(state: ContainerdState, row: Container, flags?: object): Effect[] {
   const { id, program, config } = row;
   const effects = outOfMemory(row);
@@ -203,43 +175,8 @@ function startProcess(state: ContainerdState, row: Container, flags?: object): E
   state.containers.set(id, row);
   if (hasInstaller(row)) effects.push(timer(`installer/${id}`, SCRIPT_START_MS, { periodic: false }));
   else if (program.kind === 'exit') effects.push(timer(`end/${id}`, program.afterMs, { periodic: false }));
-  effects.push(...leakLater(row));
-  const component = componentOf(state, row);
-  if (program.component === 'kube-proxy') setUpConntrack(state, (flags as { config?: object } | undefined)?.config);
-  if (component && startsAnew(state, row))
-    effects.push(
-      { effect: 'stopProcess', component: component.component },
-      {
-        effect: 'startProcess',
-        ...component,
-        ...(flags && { config: { ...component.config, ...flags } }),
-        tag: id,
-      },
-    );
+  effects.push(...leakLater(row), ...startComponent(state, row, flags));
   return effects;
-}
-
-/** Replicas that start within this time of each other belong to one rollout. */
-const TOGETHER_MS = 10_000;
-
-/**
- * Replicas on one node share one process. That of CoreDNS begins anew with each rollout, and of an add-on the newest
- * counts, which may have other flags.
- */
-function startsAnew(state: ContainerdState, { id, program: { component = '' }, upSince }: Container): boolean {
-  const others = state.containers.by('component', component).filter((row) => row.id !== id);
-  const isRollout = component === 'coredns' && others.every((row) => upSince - row.upSince > TOGETHER_MS);
-  const hasFlags = component === 'metrics-server' || component === 'cluster-autoscaler';
-  return others.length === 0 || isRollout || hasFlags || isAddOn(component);
-}
-
-function componentOf(state: ContainerdState, row: Container) {
-  if (row.program.component === undefined) return undefined;
-  if (isOperator(row)) return { component: row.program.component, config: operatorConfigOf(state, row) };
-  if (isAddOn(row.program.component)) return { component: row.program.component, config: addOnConfigOf(state, row) };
-  const machine = state.config;
-  const process = componentProcess(row.program.component, row.program.argv, machine, row.id);
-  return process && { ...process, config: { ...process.config, ...versionOfImage(row.image, machine) } };
 }
 
 /** Timers of containers: a script goes on, a program ends, memory runs out, grace is over. */
@@ -335,15 +272,10 @@ export function finish(state: ContainerdState, row: Container, exitCode: number,
     reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
     message: terminationMessage(state, { ...row, ...rest }, exitCode, env.now),
   };
-  const component = row.program.component === undefined ? undefined : row.program.component;
   state.containers.set(row.id, done);
   if (stopping.length === 0 || state.forDisplay) recordUse(state, row, done, env.now);
   const effects: Effect[] = ['run', 'end', 'leak', 'oom', 'stop', 'kill'].map((kind) => cancel(`${kind}/${row.id}`));
-  if (component !== undefined && state.containers.keysBy('component', component).size === 0) {
-    const process = componentOf(state, row);
-    if (process) effects.push({ effect: 'stopProcess', component: process.component });
-  }
-  effects.push(...endExecs(state, row.id));
+  effects.push(...stopComponent(state, row), ...endExecs(state, row.id));
   // The event first: who stopped it knows how it ended when the call returns.
   effects.push(
     ...containerEvent(state, done, 'CONTAINER_STOPPED_EVENT'),

@@ -5,7 +5,7 @@ import { NETFILTER } from '../../os/network/conntrack.ts';
 import type { Content } from '../../os/shell/disk.ts';
 import { type DiskLocation, type FileSystem, fileSystem, type User } from '../../os/shell/file-system.ts';
 import { canHave, imageTree } from './image-content.ts';
-import { imageFor } from './images.ts';
+import { imageFor, imageNamed } from './images.ts';
 import { freeDiskBytes, layerOf } from './node-files.ts';
 import { processTable } from './process-table.ts';
 import { programsOf } from './processes.ts';
@@ -146,6 +146,7 @@ function mayHave(state: ContainerdState, container: Container, path: string): bo
   const other = throughProcess(state, container, path);
   if (other) return mayHave(state, ...other);
   const { mount } = mountAt(container, path) ?? {};
+  if (mount?.image) return !imageNamed(mount.image).known;
   if (mount?.files || path.startsWith('/run/secrets/')) return false;
   const hasUnknown = (one: Container): boolean => programsOf(one).some(({ program }) => program.isUnknown);
   if (mount) {

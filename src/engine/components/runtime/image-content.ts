@@ -76,6 +76,7 @@ const trees = new WeakMap<Image, Tree>();
 export function imageTree(image: Image): Tree {
   const known = trees.get(image);
   if (known) return known;
+  if (image.isArtifact) return treeOf(image.files);
   const { system = 'debian', files } = image;
   const programs =
     image.system && image.hasShell

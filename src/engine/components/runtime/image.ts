@@ -57,6 +57,8 @@ export interface Image
   readonly version?: string;
   /** Its `VOLUME`, which can be written even if the root file system is read-only. */
   readonly volume?: string;
+  /** It holds nothing but its `files`, and is meant to be mounted. */
+  readonly isArtifact?: true;
   /** The release of its system, where the tag says it. */
   readonly release?: string;
   /** The component of the cluster that this image is. */

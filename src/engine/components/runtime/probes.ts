@@ -75,7 +75,7 @@ function requestOf(state: ContainerdState, { handler, probe, host, port }: Netwo
   const common = { host, port, client: state.podSubnet.replace(/\d+\/\d+$/, '1'), isFromKubelet: true } as const;
   if (handler.kind === 'tcp') return { ...common, method: CONNECT_ONLY, path: '/', headers: {} };
   if (handler.kind === 'grpc') return { ...common, method: GRPC_CHECK, path: handler.service, headers: {} };
-  const version = state.config.kubeletVersion.replace(/^v|\.\d+$/g, '');
+  const version = (state.kubeletVersion ?? state.config.kubeletVersion).replace(/^v|\.\d+$/g, '');
   const headers: Record<string, string> = {
     host: `${host}:${port}`,
     'user-agent': `kube-${probe ? 'probe' : 'lifecycle'}/${version}`,

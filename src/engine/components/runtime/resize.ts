@@ -9,7 +9,7 @@ import { followChange } from './work/shares.ts';
 /** Gives a running container other limits, unless it uses more memory than it would be allowed. */
 export function updateResources(
   state: ContainerdState,
-  { requestId, containerId, linux }: UpdateContainerResources,
+  { requestId, containerId, linux, pod }: UpdateContainerResources,
   from: Address,
   now: number,
 ): Effect[] {
@@ -21,6 +21,8 @@ export function updateResources(
     return [send(from, { ...answer, error })];
   }
   if (row === undefined) return [send(from, answer)];
+  const sandbox = pod && state.sandboxes.get(row.podSandboxId);
+  if (sandbox) state.sandboxes.set(sandbox.id, { ...sandbox, config: { ...sandbox.config, resources: pod } });
   const resized = { ...row, config: { ...row.config, linux: { ...row.config.linux, ...linux } } };
   state.containers.set(containerId, resized);
   recordUse(state, row, resized, now);

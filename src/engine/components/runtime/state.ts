@@ -241,6 +241,8 @@ export interface ContainerdState {
   podSubnet: string;
   /** Whom container events go to; '' before somebody asked. */
   subscriber: Address;
+  /** The version of the running kubelet, if it is not the one that the machine came with. */
+  kubeletVersion?: string;
   memoryUsedBytes: number;
   memoryPressure: boolean;
   /** Absent while the kubelet has its default threshold. */

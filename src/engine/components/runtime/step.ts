@@ -99,6 +99,8 @@ function act(state: ContainerdState, message: Message<ContainerdBody>, env: Env)
       return listPods(state, body.requestId, message.from);
     case 'getContainerEvents':
       state.subscriber = message.from;
+      if (body.kubeletVersion && body.kubeletVersion !== (state.kubeletVersion ?? state.config.kubeletVersion))
+        state.kubeletVersion = body.kubeletVersion;
       return [
         send(message.from, reply('getContainerEventsResponse', body.requestId)),
         ...watchMemory(state, body.memoryThresholdBytes),

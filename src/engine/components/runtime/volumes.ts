@@ -8,6 +8,7 @@ import { formatDate } from '../../os/shell/date.ts';
 import { bytesBelow, HAS_LINKS, putFile } from '../../os/shell/disk.ts';
 import { OutOfMemory } from '../../os/shell/failure.ts';
 import type { DiskLocation, Stat } from '../../os/shell/file-system.ts';
+import { contentOfImageVolume } from './image-volumes.ts';
 import type { Container, ContainerdState } from './state.ts';
 
 /** Below it lie the volumes that Kubernetes makes, to which `fsGroup` applies. It does not apply to a hostPath. */
@@ -72,7 +73,8 @@ export function prepareMounts(
   now: number,
   isFirst: (hostPath: string) => boolean,
 ): void {
-  for (const { hostPath, files, isFile, subPath, serviceAccount } of mounts) {
+  for (const { hostPath, files, isFile, subPath, serviceAccount, image } of mounts) {
+    if (image) continue;
     if (files && serviceAccount === undefined) writeVolume(state, hostPath, files, now);
     if (files || (hostPath.startsWith(KUBELET) && !subPath)) continue;
     if (KUBEADM_FILES.test(hostPath) && !isAdministered(state.config, state.files)) continue;
@@ -117,6 +119,8 @@ export function placeInVolume(
   const { hostPath, files, memoryBytes, readonly } = mount;
   const onNode = placeOnNode(state, resolved(rest ? `${hostPath.replace(/\/$/, '')}/${rest}` : hostPath), now);
   const common = { ...onNode, isTop: rest === '', isReadOnly: readonly || files !== undefined };
+  if (mount.image)
+    return { ...common, given: () => contentOfImageVolume(mount, rest), usual: () => ({ at: container.createdAt }) };
   if (!hostPath.startsWith(KUBELET) || !/^(pods|plugins)\/./.test(hostPath.slice(KUBELET.length))) return common;
   const {
     security: { fsGroup: gid = 0 } = {},

@@ -83,12 +83,13 @@ function ofContainers(old: Pod, object: Pod): Meaning | undefined {
 }
 
 function waits(pod: string, status: ContainerStatus): Fact {
-  const { name: container, image, state } = status;
+  const { name: container, state } = status;
   const { reason = '', message } = state?.waiting ?? {};
   if (reason === 'CrashLoopBackOff')
     return { say: 'container-backs-off', container, pod, wait: message?.split(' restarting')[0] };
-  if (reason === 'ImagePullBackOff') return { say: 'image-pull-backs-off', container, pod, image };
   const wait = whyContainerFails(status);
+  const { image } = wait?.because === 'image' ? wait : status;
+  if (reason === 'ImagePullBackOff') return { say: 'image-pull-backs-off', container, pod, image };
   if (wait?.because === 'image')
     return { say: wait.isInvalid ? 'image-name-invalid' : 'image-unpullable', container, pod, image };
   return { say: 'container-misconfigured', container, pod, message: message ?? reason };

@@ -15,6 +15,7 @@ export interface Group<Topic = unknown> {
 interface Open<Topic> extends Group<Topic> {
   readonly list: Happening[];
   last: number;
+  isClosed?: true;
 }
 
 /** Puts together what happens alike at about the same time. */
@@ -33,11 +34,16 @@ export class Grouper<Topic> {
       ?.topic;
   }
 
+  /** Whatever comes next of these topics begins a new group. */
+  close(topics: readonly Topic[]): void {
+    for (const group of this.open) if (topics.includes(group.topic)) group.isClosed = true;
+  }
+
   /** It belongs to the last group of its topic unless more than `gapMs` have passed since then. */
   add(topic: Topic, happening: Happening, gapMs: number): void {
     const { at } = happening;
     const group = this.open.findLast((one) => one.topic === topic);
-    if (group === undefined || at - group.last > gapMs) {
+    if (group === undefined || group.isClosed || at - group.last > gapMs) {
       this.open.push({ topic, list: [happening], first: at, last: at });
       return;
     }

@@ -66,6 +66,9 @@ export function mainTopic(happening: Happening, scene: StoryContext, grouper: Gr
   if (scene.isClustersOwn(key, happening.object ?? happening.before)) return undefined;
   switch (what) {
     case 'pod-made':
+      // The next round of a rollout can begin within milliseconds of a container's start.
+      if (grouper.latestOf(['made', 'containers', 'ready']) === 'ready')
+        grouper.close(['made', 'placed', 'containers']);
       return grouper.isOpen('given-up') ? 'given-up' : 'made';
     case 'pod-ending':
       return actor === 'node-controller' ? 'given-up' : 'leaving';

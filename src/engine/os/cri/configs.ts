@@ -124,6 +124,8 @@ export interface Mount {
    */
   readonly hostPath: string;
   readonly readonly: boolean;
+  /** The image whose files it shows. */
+  readonly image?: string;
   /** What the kubelet has written there (ConfigMap, Secret, downward API, projected), by path below `hostPath`. */
   readonly files?: Readonly<Record<string, string>>;
   /** It holds the token of this service account. Hardly any pod reads it, so `files` is empty and they are made on reading. */

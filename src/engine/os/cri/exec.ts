@@ -109,6 +109,8 @@ export interface PortForwardResponse extends CriResponse {
 /** New requests and limits for a container that goes on running. */
 export interface UpdateContainerResources extends BaseBody {
   readonly type: 'updateContainerResources';
+  /** The resources of the whole pod, if they change too. CRI has a call of its own for them. */
+  readonly pod?: PodSandboxConfig['resources'];
   readonly requestId: number;
   readonly containerId: string;
   readonly linux: Partial<ContainerConfig['linux']>;

@@ -21,6 +21,8 @@ export interface ListPodsResponse extends CriResponse {
 /** Opens the stream of `ContainerEvent` and `RuntimeStatus` messages to the caller, until either side ends. */
 export interface GetContainerEvents extends BaseBody {
   readonly type: 'getContainerEvents';
+  /** For the user agent of probes and hooks. Not in CRI. */
+  readonly kubeletVersion?: string;
   readonly requestId: number;
   /** The kubelet's threshold for `memory.available`, if it has read its configuration file. */
   readonly memoryThresholdBytes?: number;

@@ -1,6 +1,6 @@
 import { GO, type Row } from '../../components/runtime/image.ts';
 import { APACHE_FILES, NGINX, SHELL_ONLY } from '../../components/runtime/official-images.ts';
-import { accountFiles } from '../../os/shell/operating-systems.ts';
+import { accountFiles, osRelease } from '../../os/shell/operating-systems.ts';
 
 const AGNHOST_USERS = { 'user-defined-in-image': 1000 };
 
@@ -16,6 +16,7 @@ const AGNHOST: Row = {
   memberships: { 1000: [50_000] },
   files: {
     '/etc/group': `${accountFiles(AGNHOST_USERS)['/etc/group']}group-defined-in-image:x:50000:user-defined-in-image\n`,
+    '/etc/os-release': osRelease('alpine'),
     '/localhost.crt': '',
     '/localhost.key': '',
     '/uploads/': '',
@@ -33,6 +34,7 @@ const updateDemo = (name: string): Row => ({
 const ROWS: Readonly<Record<string, Row>> = {
   agnhost: AGNHOST,
   busybox: { ...SHELL_ONLY, system: 'busybox', sizeMB: 0.8, versions: '1.37' },
+  'glibc-dns-testing': { ...SHELL_ONLY, sizeMB: 70, versions: '2.0' },
   httpd: {
     files: APACHE_FILES,
     sizeMB: 40,
@@ -45,7 +47,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   'jessie-dnsutils': { ...SHELL_ONLY, sizeMB: 110, versions: '1.7' },
   kitten: updateDemo('kitten'),
   nautilus: updateDemo('nautilus'),
-  nginx: { ...NGINX, system: 'alpine', sizeMB: 7, versions: '1.15' },
+  nginx: { ...NGINX, system: 'alpine', sizeMB: 7, versions: '1.27' },
   nonewprivs: { sizeMB: 4, system: 'alpine', cmd: ['nnp'], versions: '1.3' },
   nonroot: { ...SHELL_ONLY, sizeMB: 20, system: 'debian', user: '1234', versions: '1.4' },
 };

@@ -21,7 +21,7 @@ interface Started extends Partial<NodeResources> {
 }
 
 /** Starts a kubelet whose file has these fields in addition to kubeadm's. */
-function start(fields: object, flags: readonly string[] = [], dropIn?: object): Started {
+function start(fields: object, flags: readonly string[] = [], dropIn?: object, version?: string): Started {
   const usual = kubeletConfiguration(machine.serviceSubnet);
   const own: Record<string, string | undefined> = {
     [KUBELET_CONFIG]: goYaml({ ...usual, ...fields }),
@@ -34,7 +34,7 @@ function start(fields: object, flags: readonly string[] = [], dropIn?: object): 
   const log: string[] = [];
   const args = [`--config=${KUBELET_CONFIG}`, '--kubeconfig=/etc/kubernetes/kubelet.conf', ...flags];
   try {
-    const config = readKubeletConfig(args, files, machine, 0, (line) => log.push(line));
+    const config = readKubeletConfig(args, files, machine, 0, (line) => log.push(line), version);
     return { config, log, ...machineResources({ ...config, manifests: [], kubeletVersion: '' }) };
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
@@ -136,4 +136,17 @@ it.each([
   [{}, ['--register-with-taints=a=b:Never'], 'invalid taint effect: Never'],
 ])('refuses %j with %j', (fields, flags, error) => {
   expect(start(fields, flags).error).toContain(error);
+});
+
+it.each([
+  [{ memoryReservationPolicy: 'None' }, [], ['unknown field', 'no effect', 'no effect']],
+  [{ enableSystemLogQuery: true }, [], ['gate is required', 'no effect', 'no effect']],
+  [{}, ['--feature-gates=GitRepoVolumeDriver=true'], ['no effect', 'locked to false', 'locked to false']],
+  [{ featureGates: { PLEGOnDemandRelist: false } }, [], ['unrecognized', 'no effect', 'no effect']],
+  [{}, ['--containerd=/a'], ['no effect', 'no effect', 'unknown flag: --containerd']],
+])('each version has its own answer to %j %j', (fields, flags, expected) => {
+  const results = ['v1.35.6', 'v1.36.3', 'v1.37.0'].map((version) => start(fields, flags, undefined, version));
+  expect(results.map(({ error, log }) => error ?? log.join())).toEqual(
+    expected.map((text) => expect.stringContaining(text)),
+  );
 });

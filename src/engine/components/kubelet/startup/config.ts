@@ -1,4 +1,6 @@
 /** How the kubelet reads its flags and files. Source: cmd/kubelet/app/server.go; errors recorded from v1.34.3 */
+
+import { hasFeature } from '../../../../model/versions/features.ts';
 import type { Credentials } from '../../../api/client/messages.ts';
 import { isIP } from '../../../api/ip.ts';
 import { deepEqual } from '../../../api/share.ts';
@@ -13,6 +15,7 @@ import { connectionOf, readKubeconfig } from '../../../os/node/kubeconfig.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
 import type { KubeletConfig } from '../state.ts';
 import { assemble, pairsIn } from './configuration.ts';
+import { checkFeatureGates } from './feature-gates.ts';
 import type { FieldName } from './fields.ts';
 import { OBEYED_FIELDS, settingsFrom } from './obeyed-fields.ts';
 import { checkNodeLabels } from './registration.ts';
@@ -29,16 +32,20 @@ export function readKubeletConfig(
   machine: MachineConfig,
   now: number,
   log: (line: string) => void,
+  version?: string,
 ): StartedConfig {
-  const flags = wrapped('failed to parse kubelet flag', () => new Flags(args, KUBELET_FLAGS));
+  const flags = wrapped('failed to parse kubelet flag', () => new Flags(args, flagsOf(version)));
   if (flags.operands.length > 0) throw new StartError(`unknown command ${flags.operands[0]}`);
   const labels = wrapped(
     `failed to parse kubelet flag: invalid argument "${flags.peek('node-labels')}" for "--node-labels" flag`,
     () => pairsIn(flags.list('node-labels'), '='),
   );
   wrapped('failed to validate kubelet flags', () => checkNodeLabels(labels));
-  const { configuration, origins } = assemble(flags, files, log);
-  wrapped('failed to validate kubelet configuration, error', () => validateConfiguration(configuration));
+  const { configuration, origins } = assemble(flags, files, log, version);
+  wrapped('failed to set feature gates from initial flags-based config', () =>
+    checkFeatureGates(configuration.featureGates ?? {}, version),
+  );
+  wrapped('failed to validate kubelet configuration, error', () => validateConfiguration(configuration, version));
   checkAuthorities(files, flags.peek('client-ca-file') ?? configuration.authentication?.x509?.clientCAFile);
   const ignored = new Set<string>();
   const { server, credentials, settings } = wrapped('failed to run Kubelet', () => {
@@ -65,6 +72,17 @@ export function readKubeletConfig(
     taints: [...(machine.taints ?? []), ...registerWithTaints.map((taint) => ({ key: '', effect: '', ...taint }))],
     staticPodPath: staticPodPath.replace(/(?<=.)\/+$/, ''),
   };
+}
+
+/** Source: CHANGELOG-1.37.md */
+const OLD_CADVISOR_FLAG =
+  /^(application-metrics-|(boot|machine)-id-file|container-hints|containerd|enable-load-reader|event-storage-|global-housekeeping-|log-cadvisor-|storage-driver-)/;
+
+function flagsOf(version: string | undefined): string {
+  if (!hasFeature(version, 'KubeletSettings137')) return KUBELET_FLAGS;
+  return KUBELET_FLAGS.split(/\s+/)
+    .filter((flag) => !OLD_CADVISOR_FLAG.test(flag))
+    .join(' ');
 }
 
 function checkAuthorities(files: FileSystem, path: string | undefined): void {

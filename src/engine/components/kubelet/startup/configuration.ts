@@ -5,7 +5,7 @@ import { isRecord } from '../../../api/scalars.ts';
 import { checkShape, configurationIn, type Fields, type Shape } from '../../../os/node/documents.ts';
 import { type Flags, readOrFail, StartError, wrapped } from '../../../os/node/flags.ts';
 import type { FileSystem } from '../../../os/shell/file-system.ts';
-import { type Configuration, type FieldName, FLAG_OF, KUBELET_FIELDS } from './fields.ts';
+import { type Configuration, type FieldName, FLAG_OF, KUBELET_FIELDS, kubeletFields } from './fields.ts';
 import { parseTaint } from './registration.ts';
 
 export interface Assembled {
@@ -15,7 +15,12 @@ export interface Assembled {
 }
 
 /** Throws a `StartError`. */
-export function assemble(flags: Flags, files: FileSystem, log: (line: string) => void): Assembled {
+export function assemble(
+  flags: Flags,
+  files: FileSystem,
+  log: (line: string) => void,
+  version: string | undefined,
+): Assembled {
   const origins: Record<string, string> = {};
   let fields: Fields = {};
   const add = (path: string, more: Configuration): void => {
@@ -26,13 +31,13 @@ export function assemble(flags: Flags, files: FileSystem, log: (line: string) =>
     fields = applyMergePatch(fields, more) as Fields;
   };
   const path = flags.text('config');
-  if (path) add(path, withDependentDefaults(mainFile(files, path, log)));
+  if (path) add(path, withDependentDefaults(mainFile(files, path, log, version)));
   const directory = flags.text('config-dir');
   if (directory)
     wrapped(`failed to merge kubelet configs: failed to walk through kubelet dropin directory "${directory}"`, () => {
       for (const dropIn of dropInsBelow(files, directory))
         wrapped(`failed to load kubelet dropin file, path: ${dropIn}, error`, () =>
-          add(dropIn, decode(readOrFail(files, dropIn), log)),
+          add(dropIn, decode(readOrFail(files, dropIn), log, version)),
         );
     });
   for (const [name, flag] of Object.entries(FLAG_OF)) {
@@ -44,22 +49,27 @@ export function assemble(flags: Flags, files: FileSystem, log: (line: string) =>
   return { configuration: fields, origins };
 }
 
-function mainFile(files: FileSystem, path: string, log: (line: string) => void): Configuration {
+function mainFile(
+  files: FileSystem,
+  path: string,
+  log: (line: string) => void,
+  version: string | undefined,
+): Configuration {
   const failed = `failed to load kubelet config file, path: ${path}, error: failed to load Kubelet config file ${path}, error`;
   const text = wrapped(`${failed} failed to read kubelet config file "${path}", error`, () => readOrFail(files, path));
   if (text === '') throw new StartError(`${failed} kubelet config file "${path}" was empty`);
-  return wrapped(`${failed} failed to decode`, () => decode(text, log));
+  return wrapped(`${failed} failed to decode`, () => decode(text, log, version));
 }
 
-function decode(text: string, log: (line: string) => void): Configuration {
+function decode(text: string, log: (line: string) => void, version: string | undefined): Configuration {
   const kind = 'KubeletConfiguration';
   const scheme = 'pkg/kubelet/apis/config/scheme/scheme.go:33';
   const fields = configurationIn(text, 'kubelet.config.k8s.io/v1beta1', kind, scheme);
-  const unknown = checkShape(fields, KUBELET_FIELDS, kind);
+  const unknown = checkShape(fields, kubeletFields(version), kind);
   const strict = `strict decoding error: ${unknown.map((name) => `unknown field "${name}"`).join(', ')}`;
   if (unknown.length > 0)
     log(`I codec.go:100] "Using lenient decoding as strict decoding failed" err=${JSON.stringify(strict)}`);
-  return significant(fields, KUBELET_FIELDS);
+  return significant(fields, kubeletFields(version));
 }
 
 /** In a file, 0 asks for the default of these fields. So do all empty texts and durations, except for `resolvConf`. */

@@ -1,4 +1,5 @@
 /** The fields of a KubeletConfiguration. Source: staging/src/k8s.io/kubelet/config/v1beta1/types.go */
+import { type Feature, hasFeature } from '../../../../model/versions/features.ts';
 import type { Shape } from '../../../os/node/documents.ts';
 
 const TEXTS = { '*': 'string' } as const;
@@ -32,6 +33,7 @@ export const KUBELET_FIELDS = {
   cpuManagerPolicyOptions: TEXTS,
   cpuManagerReconcilePeriod: 'duration',
   crashLoopBackOff: { maxContainerRestartPeriod: 'duration' },
+  defaultPodSysctls: 'any',
   enableContentionProfiling: 'bool',
   enableControllerAttachDetach: 'bool',
   enableDebugFlagsHandler: 'bool',
@@ -78,6 +80,7 @@ export const KUBELET_FIELDS = {
   maxParallelImagePulls: 'int32',
   maxPods: 'int32',
   memoryManagerPolicy: 'string',
+  memoryReservationPolicy: 'string',
   memorySwap: { swapBehavior: 'string' },
   memoryThrottlingFactor: 'float64',
   mergeDefaultEvictionSettings: 'bool',
@@ -124,6 +127,7 @@ export const KUBELET_FIELDS = {
   systemReservedCgroup: 'string',
   tlsCertFile: 'string',
   tlsCipherSuites: ['string'],
+  tlsCurvePreferences: ['int32'],
   tlsMinVersion: 'string',
   tlsPrivateKeyFile: 'string',
   topologyManagerPolicy: 'string',
@@ -136,6 +140,18 @@ export const KUBELET_FIELDS = {
 } as const satisfies Shape;
 
 export type FieldName = keyof typeof KUBELET_FIELDS;
+
+const NEEDS: Readonly<Record<string, Feature>> = {
+  defaultPodSysctls: 'KubeletSettings137',
+  memoryReservationPolicy: 'KubeletSettings136',
+  tlsCurvePreferences: 'KubeletSettings136',
+};
+
+/** Those of the fields that this version has. */
+export const kubeletFields = (version: string | undefined): { readonly [field: string]: Shape } =>
+  Object.fromEntries(
+    Object.entries(KUBELET_FIELDS).filter(([name]) => !NEEDS[name] || hasFeature(version, NEEDS[name])),
+  );
 
 /** The flags that override a field. Source: cmd/kubelet/app/options/options.go (AddKubeletConfigFlags) */
 export const FLAG_OF: Readonly<Partial<Record<FieldName, string>>> = {

@@ -1,13 +1,21 @@
 /** Source: pkg/kubelet/apis/config/validation/validation.go, with the feature gates at their defaults */
+
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { durationMs } from '../../../api/go-duration.ts';
 import { StartError } from '../../../os/node/flags.ts';
 import { goDuration } from '../backoff.ts';
+import { isOn } from './feature-gates.ts';
 import { type Configuration, type FieldName, FLAG_OF } from './fields.ts';
 import { isValidTaint } from './registration.ts';
 
 /** Throws a `StartError` that lists all problems. */
-export function validateConfiguration(configuration: Configuration): void {
-  const invalid = [...numberProblems(configuration), ...choiceProblems(configuration), ...otherProblems(configuration)];
+export function validateConfiguration(configuration: Configuration, version: string | undefined): void {
+  const invalid = [
+    ...numberProblems(configuration),
+    ...choiceProblems(configuration),
+    ...otherProblems(configuration),
+    ...versionProblems(configuration, version),
+  ];
   const taints = (configuration.registerWithTaints ?? []).filter((taint) => !isValidTaint(taint));
   const problems = [
     ...invalid.map((problem) => `invalid configuration: ${problem}`),
@@ -92,6 +100,19 @@ function* choiceProblems(configuration: Configuration): Iterable<string> {
     else if (!cgroupsPerQOS)
       yield `${named('cgroupsPerQOS')} must be set to true when "${what}" contained in ${enforce}`;
   }
+}
+
+function* versionProblems(configuration: Configuration, version: string | undefined): Iterable<string> {
+  const { featureGates = {}, enableSystemLogQuery, memoryReservationPolicy: policy } = configuration;
+  const isNewer = hasFeature(version, 'KubeletSettings136');
+  if (enableSystemLogQuery && !isNewer && !isOn(featureGates.NodeLogQuery ?? featureGates.AllBeta))
+    yield 'NodeLogQuery feature gate is required for enableSystemLogQuery';
+  if (enableSystemLogQuery && configuration.enableSystemLogHandler === false)
+    yield 'enableSystemLogHandler is required for enableSystemLogQuery';
+  const ageMs = durationMs(configuration.imageMinimumGCAge ?? '') ?? 0;
+  if (isNewer && ageMs < 0) yield `imageMinimumGCAge -${goDuration(-ageMs)} must not be negative`;
+  if (!isOneOf(policy, 'None TieredReservation'))
+    yield `option "${policy}" specified for memoryReservationPolicy. Valid options are "None" or "TieredReservation"`;
 }
 
 function* otherProblems(configuration: Configuration): Iterable<string> {

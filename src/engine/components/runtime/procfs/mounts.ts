@@ -25,6 +25,7 @@ export function mountTable({ config: { mounts, security, terminationMessagePath 
   const volumes = mounts.map((mount): MountEntry => {
     const { containerPath, readonly, files, memoryBytes } = mount;
     const entry = onDisk(resolved(containerPath), readonly || files !== undefined);
+    if (mount.image) return { ...entry, device: 'overlay', type: 'overlay' };
     const size = memoryBytes ? `,size=${Math.ceil(memoryBytes / 1024)}k` : '';
     return isInMemory(mount) ? { ...entry, device: 'tmpfs', type: 'tmpfs', options: entry.options + size } : entry;
   });

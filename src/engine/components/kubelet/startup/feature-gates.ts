@@ -1,0 +1,104 @@
+/** The feature gates that a kubelet knows. Source: test/compatibility_lifecycle/reference/versioned_feature_list.yaml */
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { StartError } from '../../../os/node/flags.ts';
+
+/** Throws a `StartError` for a gate that does not exist, or that is locked to another value. */
+export function checkFeatureGates(wanted: Readonly<Record<string, unknown>>, version: string | undefined): void {
+  const hasNewer = hasFeature(version, 'KubeletSettings136');
+  const hasNewest = hasFeature(version, 'KubeletSettings137');
+  const words = `${COMMON} ${hasNewer ? SINCE_1_36 : UNTIL_1_35} ${hasNewest ? SINCE_1_37 : ''}`.split(/\s+/);
+  const locks = new Map(words.map((word) => word.split('=') as [name: string, lock: string | undefined]));
+  for (const [name, value] of Object.entries(wanted)) {
+    // The list of 1.37 is incomplete, so any name may exist there.
+    if (!locks.has(name) && !hasNewest) throw new StartError(`unrecognized feature gate: ${name}`);
+    const lock = locks.get(name);
+    const given = String(isOn(value));
+    if (lock !== undefined && lock !== given)
+      throw new StartError(`cannot set feature gate ${name} to ${given}, feature is locked to ${lock}`);
+  }
+}
+
+/** A gate's value is a boolean in a file, and text in a flag. */
+export const isOn = (value: unknown): boolean => /^[t1]/i.test(String(value));
+
+/** A locked gate is followed by its value. */
+const COMMON = `
+APIResponseCompression APIServerIdentity APIServerTracing=true APIServingWithRoutine
+AggregatedDiscoveryRemoveBetaType=true AllAlpha AllBeta AllowDNSOnlyNodeCSR
+AllowInsecureKubeletCertificateSigningRequests AllowOverwriteTerminationGracePeriodSeconds=false
+AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion AnonymousAuthConfigurableEndpoints=true
+AnyVolumeDataSource=true AuthorizeNodeWithSelectors=true AuthorizePodWebsocketUpgradeCreatePermission
+AuthorizeWithSelectors=true BtreeWatchCache=true CBORServingAndStorage CPUManagerPolicyAlphaOptions
+CPUManagerPolicyBetaOptions CPUManagerPolicyOptions=true CRDObservedGenerationTracking CRDValidationRatcheting=true
+CSIVolumeHealth ChangeContainerStatusOnKubeletRestart ClearingNominatedNodeNameAfterBinding ClientsAllowCBOR
+ClientsPreferCBOR CloudControllerManagerWatchBasedRoutesReconciliation CloudControllerManagerWebhook
+ClusterTrustBundle ClusterTrustBundleProjection ComponentFlagz ComponentStatusz ConcurrentWatchObjectDecode
+ConsistentListFromCache=true ConstrainedImpersonation ContainerCheckpoint ContainerRestartRules ContainerStopSignals
+ContextualLogging CoordinatedLeaderElection CrossNamespaceVolumeDataSource CustomCPUCFSQuotaPeriod
+CustomResourceFieldSelectors=true DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaintRules
+DRADeviceTaints DRAExtendedResource DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus
+DRASchedulerFilterTimeout DeclarativeValidationTakeover DeploymentReplicaSetTerminatingReplicas
+DetectCacheInconsistency DisableAllocatorDualWrite=true DisableCPUQuotaWithExclusiveCPUs
+DynamicResourceAllocation=true EnvFiles EventedPLEG ExecProbeTimeout=true GangScheduling GenericWorkload
+GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority HPAConfigurableTolerance HPAScaleToZero HostnameOverride
+ImageMaximumGCAge=true InOrderInformers InOrderInformersBatchProcess InPlacePodLevelResourcesVerticalScaling
+InPlacePodVerticalScaling=true InPlacePodVerticalScalingExclusiveCPUs InPlacePodVerticalScalingExclusiveMemory
+InformerResourceVersion JobBackoffLimitPerIndex=true JobManagedBy=true JobPodReplacementPolicy=true
+JobSuccessPolicy=true KMSv1 KubeletCgroupDriverFromCRI=true KubeletCrashLoopBackOffMax
+KubeletEnsureSecretPulledImages KubeletInUserNamespace KubeletPodResourcesListUseActivePods
+KubeletRegistrationGetOnExistsOnly KubeletSeparateDiskGC KubeletServiceAccountTokenForCredentialProviders
+KubeletTracing=true ListFromCacheSnapshot LocalStorageCapacityIsolationFSQuotaMonitoring LogarithmicScaleDown=true
+LoggingAlphaOptions LoggingBetaOptions MatchLabelKeysInPodAffinity=true MatchLabelKeysInPodTopologySpread
+MatchLabelKeysInPodTopologySpreadSelectorMerge MaxUnavailableStatefulSet MemoryQoS MultiCIDRServiceAllocator=true
+MutablePVNodeAffinity MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs
+MutatingAdmissionPolicy NFTablesProxyMode=true NodeDeclaredFeatures
+NodeInclusionPolicyInPodTopologySpread=true NodeSwap=true NominatedNodeNameForExpectation OpenAPIEnums
+OpportunisticBatching OrderedNamespaceDeletion=true PodAndContainerStatsFromCRI PodCertificateRequest
+PodDeletionCost PodLevelResources PodLifecycleSleepAction=true PodLifecycleSleepActionAllowZero=true
+PodLogsQuerySplitStreams PodObservedGenerationTracking=true PodReadyToStartContainersCondition
+PodSchedulingReadiness=true PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution=true
+PreventStaticPodAPIReferences QOSReserved RecoverVolumeExpansionFailure=true RecursiveReadOnlyMounts=true
+ReduceDefaultCrashLoopBackOffDecay RelaxedDNSSearchValidation=true RelaxedEnvironmentVariableValidation=true
+RelaxedServiceNameValidation ReloadKubeletServerCertificateFile RemoteRequestHeaderUID
+ResilientWatchCacheInitialization=true ResourceHealthStatus RestartAllContainersOnContainerExits
+RetryGenerateName=true RotateKubeletServerCertificate SELinuxMount SchedulerAsyncAPICalls SchedulerAsyncPreemption
+SchedulerPopFromBackoffQ SchedulerQueueingHints=true SeparateTaintEvictionController=true
+ServiceAccountNodeAudienceRestriction ServiceAccountTokenJTI=true ServiceAccountTokenNodeBinding=true
+ServiceAccountTokenNodeBindingValidation=true ServiceAccountTokenPodNodeInfo=true SidecarContainers=true
+SizeBasedListCostEstimate StatefulSetSemanticRevisionComparison StorageCapacityScoring StorageNamespaceIndex
+StorageVersionAPI StorageVersionHash StorageVersionMigrator StreamingCollectionEncodingToJSON=true
+StreamingCollectionEncodingToProtobuf=true StrictIPCIDRValidation StructuredAuthenticationConfiguration=true
+StructuredAuthenticationConfigurationEgressSelector StructuredAuthenticationConfigurationJWKSMetrics
+SupplementalGroupsPolicy=true SystemdWatchdog=true TaintTolerationComparisonOperators
+TokenRequestServiceAccountUIDValidation TopologyManagerPolicyAlphaOptions TopologyManagerPolicyBetaOptions
+TranslateStreamCloseWebsocketRequests UnauthenticatedHTTP2DOSMitigation UnknownVersionInteroperabilityProxy
+UserNamespacesHostNetworkSupport VolumeLimitScaling WatchCacheInitializationPostStartHook WatchList WatchListClient
+WinDSR=true WinOverlay=true WindowsCPUAndMemoryAffinity WindowsGracefulNodeShutdown WindowsHostNetwork`;
+
+const UNTIL_1_35 = `
+CSIMigrationPortworx=true CSIServiceAccountTokenSecrets DRAAdminAccess DeclarativeValidation
+DisableNodeKubeProxyVersion ExternalServiceAccountTokenSigner GitRepoVolumeDriver HonorPVReclaimPolicy=true
+ImageVolume InPlacePodVerticalScalingAllocatedStatus InTreePluginPortworxUnregister KubeletFineGrainedAuthz
+KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet MemoryManager=true
+MutableCSINodeAllocatableCount NodeLogQuery ProcMountType RuntimeClassInImageCriAPI SELinuxChangePolicy
+SELinuxMountReadWriteOncePod SeparateCacheWatchRPC ServiceTrafficDistribution=true
+StructuredAuthorizationConfiguration=true TopologyAwareHints=true TopologyManagerPolicyOptions UserNamespacesSupport
+VolumeAttributesClass WatchFromStorageWithoutResourceVersion=false`;
+
+const SINCE_1_36 = `
+AllowServiceExternalIPs AtomicFIFO CRIListStreaming CSIServiceAccountTokenSecrets=true ClientsAllowCARotation
+ClientsAllowTLSCacheGC ControllerManagerReleaseLeaderElectionLockOnExit DRAAdminAccess=true DRAListTypeAttributes
+DRANodeAllocatableResources DRAResourceClaimGranularStatusAuthorization DRAResourcePoolStatus
+DRAWorkloadResourceClaims DeclarativeValidation=true DeclarativeValidationBeta DisableNodeKubeProxyVersion=true
+ExtendWebSocketsToKubelet ExternalServiceAccountTokenSigner=true GitRepoVolumeDriver=false ImageVolume=true
+ImageVolumeWithDigest InPlacePodVerticalScalingInitContainers KubeletFineGrainedAuthz=true KubeletPSI=true
+KubeletPodResourcesDynamicResources=true KubeletPodResourcesGet=true ManifestBasedAdmissionControlConfig
+MutableCSINodeAllocatableCount=true NativeHistograms NodeLogQuery=true PLEGOnDemandRelist
+PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI ProcMountType=true ReloadKubeletClientCAFile
+ResourceHealthStatusMessage RuntimeClassInImageCriApi SELinuxChangePolicy=true SELinuxMountReadWriteOncePod=true
+SeparateCacheWatchRPC=false ServiceCIDRStatusFieldWiping ShardedListAndWatch StaleControllerConsistencyDaemonSet
+StaleControllerConsistencyJob StaleControllerConsistencyReplicaSet StaleControllerConsistencyStatefulSet
+TopologyAwareWorkloadScheduling TopologyManagerPolicyOptions=true UnlockWhileProcessingFIFO
+UserNamespacesSupport=true VolumeAttributesClass=true WorkloadAwarePreemption WorkloadWithJob`;
+
+const SINCE_1_37 = 'HostnameOverride=true';
