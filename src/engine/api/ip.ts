@@ -1,4 +1,5 @@
-/** A network address as a number. One that is IPv4 in the clothes of IPv6 counts as IPv4. */
+import { hasFeature } from '../../model/versions/features.ts';
+/** A network address as a number. One that is IPv4 mapped into IPv6 counts as IPv4. */
 export interface Address {
   readonly isV6: boolean;
   readonly bits: bigint;
@@ -12,7 +13,7 @@ interface Network {
   readonly isOdd: boolean;
 }
 
-export const NOT_AN_IP = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
+const NOT_AN_IP = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 export const NOT_A_CIDR = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 
 /** What nearly every address is. */
@@ -125,19 +126,24 @@ export function addressText({ isV6, bits }: Pick<Address, 'isV6' | 'bits'>): str
   return `${groups.slice(0, start).join(':')}::${groups.slice(start + longest).join(':')}`;
 }
 
+const verdict = (version?: string): string =>
+  hasFeature(version, 'StrictIPCIDRValidation')
+    ? 'is invalid'
+    : 'will be considered invalid in a future Kubernetes release';
+
 /** What is odd about an address that was let through. Source: apimachinery/pkg/util/validation/ip.go (GetWarningsForIP) */
-export function addressWarnings(field: string, text: string): string[] {
+export function addressWarnings(field: string, text: string, version?: string): string[] {
   const address = parseAddress(text);
   if (address === undefined) return [];
   const better = JSON.stringify(addressText(address));
-  const odd = `${field}: non-standard IP address ${JSON.stringify(text)} will be considered invalid in a future Kubernetes release: use ${better}`;
+  const odd = `${field}: non-standard IP address ${JSON.stringify(text)} ${verdict(version)}: use ${better}`;
   if (address.isOdd) return [odd];
   if (better === JSON.stringify(text)) return [];
   return [`${field}: IPv6 address ${JSON.stringify(text)} should be in RFC 5952 canonical format (${better})`];
 }
 
 /** Source: the same file (GetWarningsForCIDR) */
-export function networkWarnings(field: string, text: string): string[] {
+export function networkWarnings(field: string, text: string, version?: string): string[] {
   const network = PLAIN_24.test(text) ? undefined : parseNetwork(text);
   if (network === undefined) return [];
   const { address, length, isOdd } = network;
@@ -153,16 +159,36 @@ export function networkWarnings(field: string, text: string): string[] {
     const single = JSON.stringify(`${addressText(address)}/${width}`);
     found.push(`${field}: CIDR value ${shown} is ambiguous in this context (should be ${better} or ${single}?)`);
   }
-  if (isOdd)
-    found.push(
-      `${field}: non-standard CIDR value ${shown} will be considered invalid in a future Kubernetes release: use ${better}`,
-    );
+  if (isOdd) found.push(`${field}: non-standard CIDR value ${shown} ${verdict(version)}: use ${better}`);
   if (found.length === 0 && address.isV6 && better !== shown)
     found.push(`${field}: IPv6 CIDR value ${shown} should be in RFC 5952 canonical format (${better})`);
   return found;
 }
 
-/** What keeps an address from the newer fields. Source: the same file (IsValidIP) */
+const LEADING_ZEROS = /(^|:)0\d+\.|[./]0\d|[\da-f]{5}/i;
+
+/** What is wrong with an address in one of the older fields. Source: the same file (IsValidIPForLegacyField) */
+export function checkLegacyIP(text: string, version: string | undefined): string[] {
+  if (PLAIN_V4.test(text)) return [];
+  const address = parseAddress(text);
+  if (address === undefined) return [NOT_AN_IP];
+  if (!address.isOdd || !hasFeature(version, 'StrictIPCIDRValidation')) return [];
+  return [LEADING_ZEROS.test(text) ? 'must not have leading 0s' : 'must not be an IPv4-mapped IPv6 address'];
+}
+
+/** Source: the same file (IsValidCIDRForLegacyField) */
+export function checkLegacyCIDR(text: string, version: string | undefined): string[] {
+  if (PLAIN_24.test(text)) return [];
+  const network = parseNetwork(text);
+  if (network === undefined) return [NOT_A_CIDR];
+  if (!hasFeature(version, 'StrictIPCIDRValidation')) return [];
+  if (LEADING_ZEROS.test(text)) return ['must not have leading 0s in IP or prefix length'];
+  if (network.isOdd) return ['must not have an IPv4-mapped IPv6 address'];
+  const size = 1n << BigInt((network.address.isV6 ? 128 : 32) - network.length);
+  return network.address.bits % size === 0n ? [] : ['must not have bits set beyond the prefix length'];
+}
+
+/** What is wrong with an address in one of the newer fields. Source: the same file (IsValidIP) */
 export function checkStrictIP(text: string): string[] {
   const address = parseAddress(text);
   if (address === undefined) return [NOT_AN_IP];

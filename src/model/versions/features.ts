@@ -138,6 +138,61 @@ export const FEATURES = {
   KubeadmExplicitProxyMode: '1.37',
 
   // kubectl
+
+  /** `kubectl version` reports Kustomize v5.8.1 instead of v5.7.1. */
+  KubectlKustomize58: '1.36',
+  /** `kubectl apply --dry-run=client` shows the merged object, and says `unchanged` if nothing would change. */
+  KubectlMergedDryRun: '1.36',
+  /** `kubectl debug` uses the `general` profile by default, instead of `legacy`. */
+  KubectlGeneralDebugProfile: '1.36',
+  /** `kubectl describe` leaves out the Events for several objects or a prefix of a name, unless `--show-events` is given. */
+  KubectlEventsOfOneObject: '1.36',
+  /** `kubectl describe` shows a Service's `appProtocol`, a CronJob's time zone and a node's ResourceSlices, and no version of kube-proxy. */
+  KubectlDescribeMoreFields: '1.36',
+  /** `kubectl describe` keeps the capitals of acronyms in the field names of custom resources. */
+  KubectlDescribeAcronyms: '1.36',
+  /** `kubectl diff --show-secrets` shows the values of Secrets. */
+  KubectlShowSecrets: '1.36',
+  /** `kubectl explain` accepts `-R` for `--recursive`. */
+  KubectlExplainShorthand: '1.36',
+  /** `kubectl explain` prints the `externalDocs` of a schema. */
+  KubectlExplainExternalDocs: '1.36',
+  /** `kubectl attach` and `run` accept `--detach-keys`, which has no effect here, and always say how to attach again. */
+  KubectlDetachKeys: '1.36',
+  /** `kubectl label` says `modified` when it both adds and removes labels, and sends no patch when nothing changes. */
+  KubectlLabelModified: '1.36',
+  /** `kubectl logs -f` waits for a container that has not started yet. */
+  KubectlLogsRetry: '1.36',
+  /** `kubectl logs`, `exec` and `attach` list the pod's containers when a name is wrong. */
+  KubectlContainerNames: '1.36',
+  /** `kubectl run -i` prints what the container wrote before kubectl attached to it. */
+  KubectlLogsBeforeAttach: '1.36',
+  /** `kubectl rollout undo` warns about objects that are managed with `kubectl apply`. */
+  KubectlUndoWarning: '1.36',
+  /** `kubectl scale -o yaml` shows the new number of replicas. */
+  KubectlScaleShowsCount: '1.36',
+  /** `kubectl wait` waits for every `--for`, instead of only the last one. */
+  KubectlWaitForSeveral: '1.36',
+  /** `kubectl drain` no longer says "cannot delete" twice about pods without a controller. */
+  KubectlDrainMessage: '1.36',
+  /** kubectl suggests a command for `ls`, `remove`, `inspect` and `stats`. */
+  KubectlMoreSuggestions: '1.36',
+  /** `kubectl explain --max-depth` limits the depth of `--recursive`. */
+  KubectlExplainMaxDepth: '1.37',
+  /** kubectl knows the flag `--proxy-url`, and says that proxies are not modelled. */
+  KubectlProxyURL: '1.37',
+  /** `kubectl describe` shows a StatefulSet's Service, pod management policy and claim retention policy. */
+  KubectlDescribeStatefulSet: '1.37',
+  /** `kubectl describe` writes `successThreshold` and `failureThreshold` for a probe's `#success` and `#failure`. */
+  KubectlProbeThresholds: '1.37',
+  /** `kubectl run` lists the valid policies in its errors, deprecates `-f`, and prints the pod before its Service. */
+  KubectlRunValidation: '1.37',
+  /** kubectl names the group of a resource type that the server does not have. */
+  KubectlUnknownGroup: '1.37',
+  /** kubectl refuses `get -L` with custom columns, `annotate --list` with `-o`, and extra arguments before the `--` of `exec`. */
+  KubectlRefusesIgnoredArguments: '1.37',
+  /** `kubectl top pod --field-selector` selects by any field that pods can be selected by. */
+  KubectlTopFieldSelector: '1.37',
 } as const satisfies Record<string, KubernetesVersion>;
 
 export type Feature = keyof typeof FEATURES;

@@ -108,5 +108,6 @@ export const SCHEMA_CHANGES = {
     ValidatingAdmissionPolicyBindingSpec: 'policyName s r;validationActions [s] r t',
     VolumeMount: 'bindMountOptions [s] t X',
     VolumeMountStatus: 'volumeStatus *VolumeStatus X',
+    VolumeProjection: 'clusterTrustBundle *ClusterTrustBundleProjection;podCertificate *PodCertificateProjection',
   },
 };

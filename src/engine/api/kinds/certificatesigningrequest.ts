@@ -79,20 +79,9 @@ function validate(errors: Errors, { spec }: Request): void {
   for (const [index, usage] of usages.entries()) oneOf(errors, `spec.usages[${index}]`, usage, USAGES);
   for (const [index, usage] of usages.entries())
     if (usages.indexOf(usage) < index) duplicate(errors, `spec.usages[${index}]`, usage);
-  const [domain = '', ...path] = signerName.split('/');
-  const field = 'spec.signerName';
-  if (signerName === '') required(errors, field);
-  else if (signerName === 'kubernetes.io/legacy-unknown')
-    invalid(errors, field, signerName, 'the legacy signerName is not allowed via this API version');
-  else if (path.length !== 1)
-    invalid(
-      errors,
-      field,
-      signerName,
-      "must be a fully qualified domain and path of the form 'example.com/signer-name'",
-    );
-  else if (!domain.includes('.'))
-    invalid(errors, field, domain, 'should be a domain with at least two segments separated by dots');
+  if (signerName === 'kubernetes.io/legacy-unknown')
+    invalid(errors, 'spec.signerName', signerName, 'the legacy signerName is not allowed via this API version');
+  else validateSignerName(errors, signerName);
   if (expirationSeconds < 600)
     invalid(
       errors,
@@ -100,6 +89,16 @@ function validate(errors: Errors, { spec }: Request): void {
       expirationSeconds,
       'may not specify a duration less than 600 seconds (10 minutes)',
     );
+}
+
+export function validateSignerName(errors: Errors, name: string): void {
+  const [domain = '', ...path] = name.split('/');
+  const field = 'spec.signerName';
+  if (name === '') required(errors, field);
+  else if (path.length !== 1)
+    invalid(errors, field, name, "must be a fully qualified domain and path of the form 'example.com/signer-name'");
+  else if (!domain.includes('.'))
+    invalid(errors, field, domain, 'should be a domain with at least two segments separated by dots');
 }
 
 function validateConditions(errors: Errors, request: Request, old: Request): void {

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Feature } from '../../../model/versions/features.ts';
 import { age } from './age.ts';
 
 /** What stands in one column of one row. */
@@ -17,8 +18,10 @@ export interface Columns<Object extends KubernetesObject = KubernetesObject> {
   readonly names: string;
   /** Further ones, whose names may be any text. */
   readonly more?: readonly TableColumn[];
-  /** `now` is what ages are relative to. */
-  cells(object: Object, now: number): Cell[];
+  /** `now` is what ages are relative to, and `listed` has all objects of the table. */
+  cells(object: Object, now: number, version?: string, listed?: readonly Object[]): Cell[];
+  /** The columns that replace these in versions with a feature. */
+  readonly newer?: Columns<Object> & { readonly feature: Feature };
 }
 
 export const NONE = '<none>';

@@ -1,6 +1,6 @@
 import type { EndpointAddress, EndpointSubset, Endpoints } from '../../../model/api/generated/types.ts';
 import { checkLabel, checkPortNumber, checkQualifiedName } from '../../../model/api/names.ts';
-import { addressWarnings, isIP, NOT_AN_IP, specialUse } from '../ip.ts';
+import { addressWarnings, checkLegacyIP, specialUse } from '../ip.ts';
 import { fill, mapField, mapShared } from '../share.ts';
 import { complain, type Errors, oneOf, required, validateReference } from '../validation/field.ts';
 import { created, NONE } from './columns.ts';
@@ -27,10 +27,11 @@ export const endpoints = kind<Endpoints>('v1', 'Endpoints', {
       for (const [index, subset] of subsets.entries()) validateSubset(errors, `subsets[${index}]`, subset);
     },
   },
-  warnings: ({ subsets = [] }) =>
+  warnings: ({ subsets = [] }, _old, version) =>
     subsets.flatMap((subset, i) =>
       LISTS.flatMap(
-        (list) => subset[list]?.flatMap(({ ip }, j) => addressWarnings(`subsets[${i}].${list}[${j}].ip`, ip)) ?? [],
+        (list) =>
+          subset[list]?.flatMap(({ ip }, j) => addressWarnings(`subsets[${i}].${list}[${j}].ip`, ip, version)) ?? [],
       ),
     ),
   columns: {
@@ -65,7 +66,7 @@ function validateSubset(errors: Errors, at: string, { ports = [], ...subset }: E
 }
 
 function validateAddress(errors: Errors, at: string, { ip, hostname, nodeName }: EndpointAddress): void {
-  complain(errors, `${at}.ip`, ip, isIP(ip) ? specialUse(ip) : [NOT_AN_IP, 'must be a valid IP address']);
+  complain(errors, `${at}.ip`, ip, [...checkLegacyIP(ip, errors.version), ...specialUse(ip)]);
   if (hostname) complain(errors, `${at}.hostname`, hostname, checkLabel(hostname));
   validateReference(errors, `${at}.nodeName`, nodeName);
 }

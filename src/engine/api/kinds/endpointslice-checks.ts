@@ -1,6 +1,6 @@
 import type { Endpoint, EndpointHints, EndpointPort, EndpointSlice } from '../../../model/api/generated/types.ts';
 import { checkLabel, checkLabelValue, checkQualifiedName, checkSubdomain } from '../../../model/api/names.ts';
-import { addressWarnings, checkStrictIP, isIP, isIPv4, NOT_AN_IP, specialUse } from '../ip.ts';
+import { addressWarnings, checkLegacyIP, checkStrictIP, isIPv4, specialUse } from '../ip.ts';
 import {
   complain,
   duplicate,
@@ -75,7 +75,7 @@ function validateAddress(errors: Errors, list: string, index: number, address: s
   const at = `${list}[${index}]`;
   if (type === 'FQDN') validateDomain(errors, at, address);
   if (type !== 'IPv4' && type !== 'IPv6') return;
-  const complaints = type === 'IPv6' ? checkStrictIP(address) : isIP(address) ? [] : [NOT_AN_IP];
+  const complaints = type === 'IPv6' ? checkStrictIP(address) : checkLegacyIP(address, errors.version);
   complain(errors, at, address, complaints);
   if (complaints.length > 0) return;
   if (isIPv4(address) !== (type === 'IPv4')) invalid(errors, list, address, `must be an ${type} address`);

@@ -8,18 +8,18 @@ import type {
   TypedLocalObjectReference,
 } from '../../../model/api/generated/types.ts';
 import {
-  checkLabel1035,
   checkPathSegment,
   checkPortName,
   checkPortNumber,
   checkSubdomain,
   checkWildcardSubdomain,
 } from '../../../model/api/names.ts';
-import { isIP, NOT_AN_IP } from '../ip.ts';
+import { checkLegacyIP, isIP } from '../ip.ts';
 import { complain, type Errors, invalid, required, unsupported, validateReference } from '../validation/field.ts';
 import { created, NONE } from './columns.ts';
 import { ingressClass } from './ingressclass.ts';
 import { kind, subresource } from './kind.ts';
+import { checkServiceName } from './service/validation.ts';
 
 /** In older manifests it says the class. */
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
@@ -45,10 +45,11 @@ export const ingress = kind<Ingress>('networking.k8s.io/v1', 'Ingress', {
         );
     },
     update: (errors, given) => validate(errors, given.spec ?? {}),
-    status(errors, { status }) {
+    status(errors, { status }, old) {
+      const known = old.status?.loadBalancer?.ingress?.map(({ ip }) => ip) ?? [];
       for (const [index, { ip = '', hostname = '' }] of (status?.loadBalancer?.ingress ?? []).entries()) {
         const at = `status.loadBalancer.ingress[${index}]`;
-        if (ip !== '' && !isIP(ip)) invalid(errors, `${at}.ip`, ip, NOT_AN_IP);
+        if (ip !== '' && !known.includes(ip)) complain(errors, `${at}.ip`, ip, checkLegacyIP(ip, errors.version));
         if (hostname !== '') complain(errors, `${at}.hostname`, hostname, checkSubdomain(hostname));
         if (isIP(hostname)) invalid(errors, `${at}.hostname`, hostname, NOT_A_NAME);
       }
@@ -151,7 +152,7 @@ function validateBackend(errors: Errors, at: string, { resource, service }: Ingr
   else if (service === undefined) invalid(errors, at, '', 'resource or service backend is required');
   else {
     if (service.name === '') required(errors, `${at}.service.name`);
-    else complain(errors, `${at}.service.name`, service.name, checkLabel1035(service.name));
+    else complain(errors, `${at}.service.name`, service.name, checkServiceName(service.name, errors.version));
     const { name = '', number = 0 } = service.port ?? {};
     if (name !== '' && number !== 0) invalid(errors, at, '', 'cannot set both port name & port number');
     else if (name !== '') complain(errors, `${at}.service.port.name`, name, checkPortName(name));

@@ -1,5 +1,6 @@
 import type { IngressClass, IngressClassParametersReference } from '../../../model/api/generated/types.ts';
 import { checkLabel, checkPathSegment, checkSubdomain } from '../../../model/api/names.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { qualifiedKind } from '../resources.ts';
 import { fill, mapField } from '../share.ts';
 import {
@@ -31,10 +32,14 @@ export const ingressClass = kind<IngressClass>('networking.k8s.io/v1', 'IngressC
   },
   columns: {
     names: 'Name,Controller,Parameters,Age',
-    cells(given, now) {
+    cells(given, now, version) {
       const { controller = '', parameters } = given.spec;
       const shown = parameters && `${qualifiedKind(parameters.apiGroup ?? '', parameters.kind)}/${parameters.name}`;
-      return [given.metadata.name, controller, shown ?? NONE, created(given, now)];
+      const { name, annotations } = given.metadata;
+      const isMarked =
+        annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true' &&
+        hasFeature(version, 'DefaultIngressClassColumn');
+      return [isMarked ? `${name} (default)` : name, controller, shown ?? NONE, created(given, now)];
     },
   },
 });

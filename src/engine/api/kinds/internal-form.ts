@@ -41,7 +41,7 @@ const ORDER: Record<string, string> = {
   PodSecurityContext:
     'seLinuxOptions windowsOptions runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
   PodSpec:
-    'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy nodeSelector serviceAccountName automountServiceAccountToken nodeName securityContext imagePullSecrets hostname subdomain setHostnameAsFQDN affinity schedulerName tolerations hostAliases priorityClassName priority preemptionPolicy dnsConfig readinessGates runtimeClassName overhead enableServiceLinks topologySpreadConstraints os schedulingGates resourceClaims resources hostnameOverride workloadRef',
+    'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds dnsPolicy nodeSelector serviceAccountName automountServiceAccountToken nodeName securityContext imagePullSecrets hostname subdomain setHostnameAsFQDN affinity schedulerName tolerations hostAliases priorityClassName priority preemptionPolicy dnsConfig readinessGates runtimeClassName overhead enableServiceLinks topologySpreadConstraints os schedulingGates resourceClaims resources hostnameOverride workloadRef schedulingGroup',
   PreferredSchedulingTerm: 'weight preference',
   Probe:
     'exec httpGet tcpSocket grpc initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold terminationGracePeriodSeconds',
@@ -121,17 +121,19 @@ const GO_NAMES: Readonly<Record<string, string>> = {
  * An object in the server's internal form, which some of its sentences show: Go's field names and order, nothing left out.
  * Source: pkg/apis/core/types.go
  */
-export function internalForm(struct: string, value: object | undefined): Verbatim {
-  const shown = Array.isArray(value) ? value.map((item) => internal(struct, item)) : value && internal(struct, value);
+export function internalForm(struct: string, value: object | undefined, version?: string): Verbatim {
+  const shown = Array.isArray(value)
+    ? value.map((item) => internal(struct, item))
+    : value && internal(struct, value, version);
   return new Verbatim(JSON.stringify(shown ?? null));
 }
 
-export function internal(struct: string, object: object): Record<string, unknown> {
+export function internal(struct: string, object: object, version?: string): Record<string, unknown> {
   if (struct === 'LabelSelector') return { ...selectorForm(object) };
   const value = object as Record<string, unknown>;
   if (struct === 'RollingUpdateStatefulSetStrategy')
     return { Partition: value.partition ?? 0, MaxUnavailable: value.maxUnavailable ?? null };
-  const { fields } = schemaOf(struct);
+  const { fields } = schemaOf(struct, version);
   const out: Record<string, unknown> = {};
   for (const name of ORDER[struct]?.split(' ') ?? fields.keys()) {
     const field = fields.get(name);
@@ -141,7 +143,7 @@ export function internal(struct: string, object: object): Record<string, unknown
       continue;
     }
     const isPointer = field.presence === 'pointer';
-    out[goName(name)] = internalValue(field.type, value[name], isPointer);
+    out[goName(name)] = internalValue(field.type, value[name], isPointer, version);
     if (struct === 'PodSpec' && name === 'securityContext')
       out.SecurityContext = { ...internalHost(value), ...(out.SecurityContext as object | null) };
   }
@@ -153,10 +155,10 @@ function internalHost(spec: Record<string, unknown>): Record<string, unknown> {
   return Object.fromEntries(HOST_FIELDS.map((name) => [goName(name), spec[name] ?? (isPlain(name) ? false : null)]));
 }
 
-function internalValue(type: TypeSchema, value: unknown, isPointer: boolean): unknown {
+function internalValue(type: TypeSchema, value: unknown, isPointer: boolean, version?: string): unknown {
   if (value === undefined || value === null) return isPointer && type.kind !== 'intOrString' ? null : zero(type);
   if (type.kind === 'struct')
-    return type.struct === 'LabelSelector' ? selectorForm(value) : internal(type.struct, value);
+    return type.struct === 'LabelSelector' ? selectorForm(value) : internal(type.struct, value, version);
   if (type.kind === 'list') return (value as unknown[]).map((item) => internalValue(type.item, item, false));
   if (type.kind === 'map') return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
   return value;

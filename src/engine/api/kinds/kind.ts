@@ -29,7 +29,7 @@ export interface Behaviour<Object extends KubernetesObject> {
   /** Changed metadata is left to the check that all kinds share. */
   readonly leavesMetadata?: boolean;
   /** What is let through and hardly meant, a sentence each; `old` is what the object replaces. */
-  warnings?(object: Object, old?: Object): string[];
+  warnings?(object: Object, old?: Object, version?: string): string[];
   /** What `kubectl get` shows. */
   readonly columns: Columns<Object>;
   /** What is filled in before admission. Source: pkg/apis/<group>/v1/defaults.go */
@@ -43,13 +43,13 @@ export interface Behaviour<Object extends KubernetesObject> {
   /** Metadata that a write of the status leaves alone. */
   readonly keptByStatus?: readonly (keyof ObjectMeta)[];
   /** A last touch to a new or changed object; `old` is what it replaces. */
-  finish?(object: Object, old?: Object): Object;
+  finish?(object: Object, old?: Object, version?: string): Object;
   /** In place of what is done with all kinds. Source: pkg/registry/<group>/<resource>/strategy.go */
-  prepareForCreate?(object: Object): Object;
+  prepareForCreate?(object: Object, version?: string): Object;
   /** In place of what is done with all kinds; `subresource` is '' for the main resource. */
-  prepareForUpdate?(object: Object, old: Object, subresource: string): Object;
+  prepareForUpdate?(object: Object, old: Object, subresource: string, version?: string): Object;
   /** Names that are allowed; subdomains, if it does not say. */
-  checkName?(name: string): Complaints;
+  checkName?(name: string, version?: string): Complaints;
   /** A PUT to a free name creates it. Source: AllowCreateOnUpdate of each strategy */
   readonly isCreatedByPut?: boolean;
   /** A PUT has to say which version it saw. Source: AllowUnconditionalUpdate of each strategy */

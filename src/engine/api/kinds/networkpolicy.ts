@@ -7,7 +7,7 @@ import type {
 } from '../../../model/api/generated/types.ts';
 import { checkPortName, checkPortNumber } from '../../../model/api/names.ts';
 import { selectorOf, selectorText } from '../../../model/api/selectors.ts';
-import { isCIDR, isStrictSubset, NOT_A_CIDR, networkWarnings } from '../ip.ts';
+import { checkLegacyCIDR, isCIDR, isStrictSubset, networkWarnings } from '../ip.ts';
 import { fill, mapField, mapShared } from '../share.ts';
 import { complain, type Errors, forbidden, invalid, required, unsupported } from '../validation/field.ts';
 import { validateLabelSelector } from '../validation/labels.ts';
@@ -21,9 +21,9 @@ export const networkPolicy = kind<NetworkPolicy>('networking.k8s.io/v1', 'Networ
   defaults: (given) => mapField(given, 'spec', defaultSpec),
   hasGeneration: true,
   checks: { create: (errors, { spec }) => validate(errors, spec ?? { podSelector: {} }) },
-  warnings: ({ spec }) => [
-    ...(spec?.ingress ?? []).flatMap(({ from }, i) => rangeWarnings(`spec.ingress[${i}].from`, from)),
-    ...(spec?.egress ?? []).flatMap(({ to }, i) => rangeWarnings(`spec.egress[${i}].to`, to)),
+  warnings: ({ spec }, _old, version) => [
+    ...(spec?.ingress ?? []).flatMap(({ from }, i) => rangeWarnings(`spec.ingress[${i}].from`, from, version)),
+    ...(spec?.egress ?? []).flatMap(({ to }, i) => rangeWarnings(`spec.egress[${i}].to`, to, version)),
   ],
   columns: {
     names: 'Name,Pod-Selector,Age',
@@ -36,13 +36,15 @@ export const networkPolicy = kind<NetworkPolicy>('networking.k8s.io/v1', 'Networ
 });
 
 /** Source: pkg/registry/networking/networkpolicy/strategy.go (networkPolicyWarnings) */
-function rangeWarnings(at: string, peers: readonly NetworkPolicyPeer[] = []): string[] {
+function rangeWarnings(at: string, peers: readonly NetworkPolicyPeer[] = [], version?: string): string[] {
   return peers.flatMap(({ ipBlock }, i) =>
     ipBlock === undefined
       ? []
       : [
-          ...networkWarnings(`${at}[${i}].ipBlock.cidr`, ipBlock.cidr),
-          ...(ipBlock.except ?? []).flatMap((range, k) => networkWarnings(`${at}[${i}].ipBlock.except[${k}]`, range)),
+          ...networkWarnings(`${at}[${i}].ipBlock.cidr`, ipBlock.cidr, version),
+          ...(ipBlock.except ?? []).flatMap((range, k) =>
+            networkWarnings(`${at}[${i}].ipBlock.except[${k}]`, range, version),
+          ),
         ],
   );
 }
@@ -126,13 +128,11 @@ function validateBlock(errors: Errors, at: string, { cidr, except = [] }: IPBloc
     required(errors, `${at}.cidr`);
     return;
   }
-  if (!isCIDR(cidr)) {
-    invalid(errors, `${at}.cidr`, cidr, NOT_A_CIDR);
-    return;
-  }
+  complain(errors, `${at}.cidr`, cidr, checkLegacyCIDR(cidr, errors.version));
+  if (!isCIDR(cidr)) return;
   for (const [index, range] of except.entries()) {
-    if (!isCIDR(range)) invalid(errors, `${at}.except[${index}]`, range, NOT_A_CIDR);
-    else if (!isStrictSubset(range, cidr))
+    complain(errors, `${at}.except[${index}]`, range, checkLegacyCIDR(range, errors.version));
+    if (isCIDR(range) && !isStrictSubset(range, cidr))
       invalid(errors, `${at}.except[${index}]`, range, 'must be a strict subset of `cidr`');
   }
 }

@@ -1,6 +1,6 @@
 import type { Node, Taint } from '../../../model/api/generated/types.ts';
 import { checkLabelValue, checkQualifiedName } from '../../../model/api/names.ts';
-import { isCIDR, isIPv4, NOT_A_CIDR, networkWarnings } from '../ip.ts';
+import { checkLegacyCIDR, isCIDR, isIPv4, networkWarnings } from '../ip.ts';
 import { parseJson } from '../json.ts';
 import { complain, duplicate, type Errors, forbidden, invalid, oneOf, required } from '../validation/field.ts';
 import { validateAmount } from '../validation/resources.ts';
@@ -19,7 +19,7 @@ export function validateNode(errors: Errors, node: Node): void {
     invalid(errors, 'metadata.nodeSwapStatus.capacity', swap, 'must be greater than zero');
   const ranges = node.spec.podCIDRs ?? [];
   for (const [index, range] of ranges.entries())
-    if (!isCIDR(range)) invalid(errors, `spec.podCIDRs[${index}]`, range, NOT_A_CIDR);
+    complain(errors, `spec.podCIDRs[${index}]`, range, checkLegacyCIDR(range, errors.version));
   const families = ranges.filter(isCIDR).map((range) => isIPv4(range.slice(0, range.indexOf('/'))));
   if (new Set(families).size < families.length)
     invalid(errors, 'spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family');

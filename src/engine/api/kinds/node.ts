@@ -1,4 +1,5 @@
 import type { Node } from '../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { fill, mapField, put } from '../share.ts';
 import { type Cell, created, NONE } from './columns.ts';
 import { kind, PROXY_VERBS, subresource } from './kind.ts';
@@ -43,8 +44,9 @@ function withBothRanges(spec: Node['spec']): Node['spec'] {
   return podCIDR === undefined && podCIDRs?.[0] !== undefined ? { ...spec, podCIDR: podCIDRs[0] } : spec;
 }
 
-function cells(node: Node, now: number): Cell[] {
+function cells(node: Node, now: number, version?: string): Cell[] {
   const info = node.status?.nodeInfo;
+  const kernel = info?.kernelVersion || '<unknown>';
   const address = (type: string): string =>
     node.status?.addresses?.find((entry) => entry.type === type)?.address ?? NONE;
   return [
@@ -56,7 +58,7 @@ function cells(node: Node, now: number): Cell[] {
     address('InternalIP'),
     address('ExternalIP'),
     info?.osImage || '<unknown>',
-    info?.kernelVersion || '<unknown>',
+    info?.architecture && hasFeature(version, 'NodeArchitectureColumn') ? `${kernel} (${info.architecture})` : kernel,
     info?.containerRuntimeVersion || '<unknown>',
   ];
 }

@@ -1,6 +1,7 @@
 import type { RuntimeClass, Toleration } from '../../../model/api/generated/types.ts';
 import { checkLabel } from '../../../model/api/names.ts';
-import { complain, duplicate, type Errors, IMMUTABLE, invalid } from '../validation/field.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
+import { complain, duplicate, type Errors, IMMUTABLE, invalid, required } from '../validation/field.ts';
 import { validateLabels } from '../validation/labels.ts';
 import { validateResources } from '../validation/resources.ts';
 import { created } from './columns.ts';
@@ -30,7 +31,8 @@ export const runtimeClass = kind<RuntimeClass>('node.k8s.io/v1', 'RuntimeClass',
 
 /** Source: pkg/apis/node/validation/validation.go (ValidateRuntimeClass) */
 function validate(errors: Errors, { handler, overhead, scheduling }: RuntimeClass): void {
-  complain(errors, 'handler', handler, checkLabel(handler));
+  if (handler === '' && hasFeature(errors.version, 'RewordedValidation')) required(errors, 'handler');
+  else complain(errors, 'handler', handler, checkLabel(handler));
   if (overhead !== undefined) validateResources(errors, 'overhead', { limits: overhead.podFixed });
   if (scheduling === undefined) return;
   validateLabels(errors, 'scheduling.nodeSelector', scheduling.nodeSelector);

@@ -1,5 +1,6 @@
 import type { StorageClass } from '../../../model/api/generated/types.ts';
 import { checkQualifiedName } from '../../../model/api/names.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { utf8Length } from '../base64.ts';
 import { deepEqual, fill } from '../share.ts';
 import {
@@ -13,7 +14,7 @@ import {
   tooLong,
   unsupported,
 } from '../validation/field.ts';
-import { isDefaultClass } from '../volumes.ts';
+import { defaultClassOf, isDefaultClass } from '../volumes.ts';
 import { created } from './columns.ts';
 import { kind } from './kind.ts';
 import { OLD_NODE_LABELS, oldWords } from './node-labels.ts';
@@ -33,8 +34,10 @@ export const storageClass = kind<StorageClass>('storage.k8s.io/v1', 'StorageClas
     ),
   columns: {
     names: 'Name,Provisioner,ReclaimPolicy,VolumeBindingMode,AllowVolumeExpansion,Age',
-    cells: (given, now) => [
-      isDefaultClass(given) ? `${given.metadata.name} (default)` : given.metadata.name,
+    cells: (given, now, version, listed = [given]) => [
+      (hasFeature(version, 'OneDefaultStorageClassColumn') ? given === defaultClassOf(listed) : isDefaultClass(given))
+        ? `${given.metadata.name} (default)`
+        : given.metadata.name,
       given.provisioner,
       given.reclaimPolicy ?? 'Delete',
       given.volumeBindingMode ?? 'Immediate',
@@ -96,8 +99,11 @@ function validateTopologies(errors: Errors, terms: NonNullable<StorageClass['all
 /** Volumes have been made by it: only what concerns later ones may change. */
 function validateUpdate(errors: Errors, given: StorageClass, old: StorageClass): void {
   validate(errors, given);
-  for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const)
-    if (!deepEqual(given[field], old[field])) forbidden(errors, field, `updates to ${field} are forbidden.`);
+  for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
+    if (deepEqual(given[field], old[field])) continue;
+    if (hasFeature(errors.version, 'RewordedValidation')) invalid(errors, field, given[field] ?? null, IMMUTABLE);
+    else forbidden(errors, field, `updates to ${field} are forbidden.`);
+  }
   if (given.volumeBindingMode !== old.volumeBindingMode)
     invalid(errors, 'volumeBindingMode', given.volumeBindingMode, IMMUTABLE);
 }

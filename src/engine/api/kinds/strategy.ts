@@ -14,10 +14,11 @@ import { hasStatus, type Kind } from './kind.ts';
 export function prepareForCreate<Any extends KubernetesObject>(
   object: Any,
   kind: Kind | undefined = kindNamed(object.kind),
+  version?: string,
 ): Any {
   const fresh: KubernetesObject = put(object, 'metadata', freshMetadata(object.metadata));
   if (kind === undefined) return fresh as Any;
-  return (kind.prepareForCreate?.(fresh) ?? started(kind, fresh)) as Any;
+  return (kind.prepareForCreate?.(fresh, version) ?? started(kind, fresh, version)) as Any;
 }
 
 /**
@@ -31,11 +32,13 @@ export function prepareForUpdate<Any extends KubernetesObject>(
   old: Any,
   subresource = '',
   kind: Kind | undefined = kindNamed(object.kind),
+  version?: string,
 ): Any {
   const kept: KubernetesObject =
     object.metadata === old.metadata ? object : put(object, 'metadata', keptMetadata(object.metadata, old.metadata));
   if (kind === undefined) return kept as Any;
-  return (kind.prepareForUpdate?.(kept, old, subresource) ?? replaced(kind, kept, old, subresource)) as Any;
+  return (kind.prepareForUpdate?.(kept, old, subresource, version) ??
+    replaced(kind, kept, old, subresource, version)) as Any;
 }
 
 function freshMetadata(metadata: ObjectMeta): ObjectMeta {
@@ -76,14 +79,20 @@ interface WithSpec extends KubernetesObject {
 }
 
 /** The object at its beginning: generation 1 and an empty status, where its kind has them. */
-function started(kind: Kind, object: KubernetesObject): KubernetesObject {
+function started(kind: Kind, object: KubernetesObject, version?: string): KubernetesObject {
   let out: WithSpec = object;
   if (kind.hasGeneration) out = put(out, 'metadata', extended(out.metadata, { generation: 1 }));
   if (hasStatus(kind) && !kind.keepsFirstStatus) out = { ...out, status: emptyObject(`${kind.kind}Status`) };
-  return kind.finish?.(out) ?? out;
+  return kind.finish?.(out, undefined, version) ?? out;
 }
 
-function replaced(kind: Kind, object: WithSpec, old: WithSpec, subresource: string): KubernetesObject {
+function replaced(
+  kind: Kind,
+  object: WithSpec,
+  old: WithSpec,
+  subresource: string,
+  version?: string,
+): KubernetesObject {
   if (subresource === 'status') {
     const out = put(object, 'spec', old.spec);
     if (kind.keptByStatus === undefined || out.metadata === old.metadata) return out;
@@ -95,5 +104,5 @@ function replaced(kind: Kind, object: WithSpec, old: WithSpec, subresource: stri
   const isNew = kind.hasGeneration && (!deepEqual(out.spec, old.spec) || kind.isNewGeneration?.(out, old) === true);
   const generation = (old.metadata.generation ?? 0) + 1;
   const counted = isNew ? put(out, 'metadata', { ...out.metadata, generation }) : out;
-  return kind.finish?.(counted, old) ?? counted;
+  return kind.finish?.(counted, old, version) ?? counted;
 }

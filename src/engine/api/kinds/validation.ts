@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { FieldError } from '../status.ts';
-import type { Errors } from '../validation/field.ts';
+import { newErrors } from '../validation/field.ts';
 import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
 import { kindNamed } from './index.ts';
 import type { Checks, Kind } from './kind.ts';
@@ -12,9 +12,16 @@ import type { Checks, Kind } from './kind.ts';
 export function validateCreate(
   object: KubernetesObject,
   kind: Kind | undefined = kindNamed(object.kind),
+  version?: string,
 ): FieldError[] {
-  const errors: Errors = [];
-  validateMetadata(errors, object.metadata, kind?.namespaced !== false, kind?.checkName);
+  const errors = newErrors(version);
+  const checkName = kind?.checkName;
+  validateMetadata(
+    errors,
+    object.metadata,
+    kind?.namespaced !== false,
+    checkName && ((name) => checkName(name, version)),
+  );
   kind?.checks.create?.(errors, object);
   return kind?.custom ? errors.filter(isNotAboutDomain) : errors;
 }
@@ -29,8 +36,9 @@ export function validateUpdate(
   old: KubernetesObject,
   subresource = '',
   kind: Kind | undefined = kindNamed(object.kind),
+  version?: string,
 ): FieldError[] {
-  const errors: Errors = [];
+  const errors = newErrors(version);
   if (object === old) return errors;
   validateMetadataUpdate(errors, object.metadata, old.metadata, kind?.leavesMetadata !== true);
   const checks: Checks<KubernetesObject> = kind?.checks ?? {};
@@ -39,8 +47,18 @@ export function validateUpdate(
     checks[subresource]?.(errors, object, old);
   else if (checks.update !== undefined) checks.update(errors, object, old);
   else checks.create?.(errors, object);
+  if (errors.some(isOfNewerRule)) {
+    const before = validateCreate(old, kind, version).filter(isOfNewerRule);
+    return errors.filter((error) => !isOfNewerRule(error) || !before.some(({ value }) => value === error.value));
+  }
   return kind?.custom ? errors.filter(isNotAboutDomain) : errors;
 }
+
+/** An object that an older version has stored may keep the values that break these rules. */
+const isOfNewerRule = ({ field, detail = '' }: FieldError): boolean =>
+  detail.endsWith('non-sidecar initContainers') ||
+  field.endsWith('.image.reference') ||
+  (/ipBlock|addresses\[/i.test(field) && /leading 0s|IPv4-mapped|bits set/.test(detail));
 
 /** A finalizer of a custom resource needs no domain; it gets a warning instead. */
 const isNotAboutDomain = ({ field }: FieldError): boolean => !field.startsWith('metadata.finalizers[');

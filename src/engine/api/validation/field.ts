@@ -1,8 +1,14 @@
 import { type Complaints, checkPortName, checkPortNumber, checkSubdomain } from '../../../model/api/names.ts';
 import type { FieldError } from '../status.ts';
 
-/** Every check adds what it finds; nothing is thrown. */
-export type Errors = FieldError[];
+/** Every check adds what it finds; nothing is thrown. `version` is that of the server whose rules apply. */
+export type Errors = FieldError[] & { version?: string };
+
+export function newErrors(version: string | undefined): Errors {
+  const errors: Errors = [];
+  if (version !== undefined) errors.version = version;
+  return errors;
+}
 
 export const IMMUTABLE = 'field is immutable';
 export const NEGATIVE = 'must be greater than or equal to 0';

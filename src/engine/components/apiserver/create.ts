@@ -136,12 +136,12 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   const escalation = escalationRefusal(handling, admission.object, undefined);
   if (escalation !== undefined) return refuse(escalation);
   const sentVersion = sent.metadata.resourceVersion;
-  object = withTimes(prepareForCreate(withIdentity(admission.object, env), resource), env);
+  object = withTimes(prepareForCreate(withIdentity(admission.object, env), resource, env.version), env);
   const allocated = allocateForCreate(handling, object);
   if ('status' in allocated) return refuse(allocated.status);
   object = allocated.object;
   noteChange(record, 'validation', admission.object, object);
-  const errors = validateCreate(object, resource);
+  const errors = validateCreate(object, resource, env.version);
   const { name } = object.metadata;
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), name ?? '', errors));
@@ -149,7 +149,7 @@ function tryToCreate(handling: Handling, sent: KubernetesObject, track: boolean)
   if (sentVersion && info.verb === 'create') {
     return refuse(untypedError('resourceVersion should not be set on objects to be created'));
   }
-  handling.warnings.push(...warningsOn(object, undefined, resource));
+  handling.warnings.push(...warningsOn(object, undefined, resource, env.version));
   const refused = review(handling, 'create', object, undefined);
   if (refused !== undefined) return refuse(refused);
   keepAsOriginal(handling, object);

@@ -46,6 +46,7 @@ function shown({ request, env, info }: Handling, object: KubernetesObject): unkn
     metadata,
     env.wallNow,
     request.query?.includeObject as IncludeObject | undefined,
+    env.version,
   );
 }
 
@@ -96,7 +97,7 @@ export function list(handling: Handling): Result {
     if (!hasSelector(filter)) metadata.remainingItemCount = found.length - limit;
     found = found.slice(0, limit);
   }
-  return answer(200, listBody(info.resource, found, metadata, form, env.wallNow, include));
+  return answer(200, listBody(info.resource, found, metadata, form, env.wallNow, include, env.version));
 }
 
 /** Of which revision a list has to be (0 and less: of now), and where it begins. Source: storage/interfaces.go (ValidateListOptions) */
@@ -139,10 +140,11 @@ export function listBody(
   form: Form,
   now: number,
   include: IncludeObject | undefined,
+  version?: string,
 ): object {
   const { kind, apiVersion, custom, conversion } = resource;
   const objects = conversion ? stored.map((object) => asServed(resource, object)) : stored;
-  if (form === 'table') return tableOf(resource, objects, metadata, now, include);
+  if (form === 'table') return tableOf(resource, objects, metadata, now, include, version);
   const items = form === 'protobuf' || custom ? objects : objects.map(withoutKind);
   return { kind: custom?.definition.spec.names.listKind ?? `${kind}List`, apiVersion, metadata, items };
 }

@@ -28,7 +28,7 @@ export class TestServer {
   private nextRequestId = 1;
   private seed = 1;
 
-  constructor() {
+  constructor(private readonly version?: string) {
     this.start(etcd as never, `etcd@${HOST}`, { name: HOST });
     this.start(apiserver as never, SERVER, { internalIP: '172.18.0.2' });
     this.run();
@@ -121,7 +121,7 @@ export class TestServer {
   }
 
   private start(definition: ComponentDefinition, address: Address, config: object): void {
-    this.states.set(address, { definition, state: definition.create(config, this.disk, HOST) });
+    this.states.set(address, { definition, state: definition.create(config, this.disk, HOST, this.version) });
     this.post(address, address, { type: 'start' });
   }
 
@@ -153,6 +153,7 @@ export class TestServer {
       now: this.now,
       wallNow: this.now,
       self: message.to,
+      version: this.version,
       host: HOST,
       messageId: message.id,
       periodic: false,

@@ -93,7 +93,7 @@ export function replaceObject(
   sent: KubernetesObject,
   track: boolean,
 ): Result {
-  const { info, fresh, record } = handling;
+  const { info, fresh, record, env } = handling;
   const { resource, subresource } = info;
   if (record) record.live = live;
   noteChange(record, 'decoding', record?.sent, sent);
@@ -115,21 +115,21 @@ export function replaceObject(
   if (resource.namespaced && object.metadata.namespace === undefined) {
     object = { ...object, metadata: { ...object.metadata, namespace: live.metadata.namespace } };
   }
-  if (track) object = trackUpdate(live, object, fieldsOfKind(resource, handling.env.version), writerOf(handling));
+  if (track) object = trackUpdate(live, object, fieldsOfKind(resource, env.version), writerOf(handling));
   const admission = admit(handling, 'update', object, live);
   if ('status' in admission) return refuse(admission.status);
   if ('keys' in admission) return { type: 'read', keys: admission.keys };
   enter(record, 'validation');
   const escalation = escalationRefusal(handling, admission.object, live);
   if (escalation !== undefined) return refuse(escalation);
-  object = prepareForUpdate(admission.object, live, subresource, resource);
+  object = prepareForUpdate(admission.object, live, subresource, resource, env.version);
   if (resource.kind === 'Service' && !resource.custom && subresource === '') {
     const allocated = allocateForUpdate(handling, object, live);
     if ('status' in allocated) return refuse(allocated.status);
     object = allocated.object;
   }
   noteChange(record, 'validation', admission.object, object);
-  const errors = validateUpdate(object, live, subresource, resource);
+  const errors = validateUpdate(object, live, subresource, resource, env.version);
   if (errors.length > 0) {
     return refuse(invalidStatus(resource.kind, groupOf(object.apiVersion), info.name, errors));
   }
@@ -137,7 +137,7 @@ export function replaceObject(
     const denied = handling.journal && review(handling, 'update', object, live);
     return denied ? refuse(denied) : answer(200, live);
   }
-  if (subresource === '') handling.warnings.push(...warningsOn(object, live, resource));
+  if (subresource === '') handling.warnings.push(...warningsOn(object, live, resource, env.version));
   const refused = review(handling, 'update', object, live);
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object, live);

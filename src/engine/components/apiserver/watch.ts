@@ -223,7 +223,9 @@ export function deliver(state: ApiServerState, now: number, watcher: Watcher, ev
     );
   if (watcher.isPartial) shown = shown.map((event) => ({ ...event, object: partialOf(event.object) }));
   if (kind && table) {
-    shown = shown.map((event, i) => asTable(kind, event, table, now, !watcher.columnsSent && i === 0));
+    shown = shown.map((event, i) =>
+      asTable(kind, event, table, now, !watcher.columnsSent && i === 0, state.config.version),
+    );
     if (!watcher.columnsSent) state.watchers.set(watcherKey(peer, watchId), { ...watcher, columnsSent: true });
   }
   return send(peer, { type: 'watchEvents', reply: true, watchId, events: shown } as never);
@@ -235,14 +237,15 @@ function asTable(
   include: NonNullable<Watcher['table']>,
   now: number,
   columns: boolean,
+  version: string | undefined,
 ): WatchEvent {
   const { object } = event;
   const table = {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata: { resourceVersion: object.metadata.resourceVersion },
-    ...(columns && { columnDefinitions: columnsOf(kind) }),
-    rows: [rowOf(object, now, include, kind)],
+    ...(columns && { columnDefinitions: columnsOf(kind, version) }),
+    rows: [rowOf(object, now, include, kind, version)],
   };
   return { type: event.type, object: table as unknown as KubernetesObject };
 }

@@ -1,6 +1,7 @@
 import { metricFigures } from '../../../../model/api/autoscalers.ts';
 import type { HorizontalPodAutoscaler, HPAScalingRules, MetricSpec } from '../../../../model/api/generated/types.ts';
-import { fill, mapField, put } from '../../share.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { deepEqual, fill, mapField, put } from '../../share.ts';
 import { atLeastZero } from '../../validation/field.ts';
 import { created } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
@@ -12,6 +13,7 @@ export const horizontalPodAutoscaler = kind<HorizontalPodAutoscaler>('autoscalin
   subresources: [subresource('status', 'HorizontalPodAutoscaler')],
   isSeldom: true,
   defaults: fillIn,
+  finish: withGeneration,
   checks: {
     create: (errors, scaler) => laterChecks().validateAutoscaler(errors, scaler),
     status(errors, { status }) {
@@ -53,6 +55,15 @@ export function fillIn(scaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler
     put(put(behavior, 'scaleUp', fill(behavior.scaleUp ?? {}, UP)), 'scaleDown', fill(behavior.scaleDown ?? {}, DOWN)),
   );
   return put(scaler, 'spec', spec);
+}
+
+export function withGeneration(
+  scaler: HorizontalPodAutoscaler,
+  old?: HorizontalPodAutoscaler,
+  version?: string,
+): HorizontalPodAutoscaler {
+  if (!hasFeature(version, 'HPAGeneration') || deepEqual(scaler.spec, old?.spec)) return scaler;
+  return put(scaler, 'metadata', put(scaler.metadata, 'generation', (old?.metadata.generation ?? 0) + 1));
 }
 
 /** Source: pkg/printers/internalversion/printers.go (formatHPAMetrics) */

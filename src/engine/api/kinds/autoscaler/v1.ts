@@ -11,7 +11,7 @@ import { DecodeError } from '../../scalars.ts';
 import { fill, put } from '../../share.ts';
 import { type Kind, kind } from '../kind.ts';
 import { laterChecks } from '../later-checks.ts';
-import { fillIn, horizontalPodAutoscaler as v2 } from './index.ts';
+import { fillIn, horizontalPodAutoscaler as v2, withGeneration } from './index.ts';
 
 /** What this version has no field for travels in annotations. */
 const PREFIX = 'autoscaling.alpha.kubernetes.io/';
@@ -25,10 +25,17 @@ export const autoscalerV1 = kind<AutoscalerV1>('autoscaling/v1', 'HorizontalPodA
   isSeldom: true,
   conversion: { toServed, toStored },
   defaults: (scaler) => put(scaler, 'spec', fill(scaler.spec, { minReplicas: 1 })),
-  prepareForCreate: (scaler) => ({ ...scaler, status: { currentReplicas: 0, desiredReplicas: 0 } }),
+  prepareForCreate: (scaler, version) =>
+    finish({ ...scaler, status: { currentReplicas: 0, desiredReplicas: 0 } }, undefined, version),
+  finish,
   checks: { create: (errors, scaler) => laterChecks().validateAutoscaler(errors, toStored(scaler)) },
   columns: { names: v2.columns.names, cells: (scaler, now) => v2.columns.cells(toStored(scaler), now) },
 }) as unknown as Kind;
+
+function finish(scaler: AutoscalerV1, old?: AutoscalerV1, version?: string): AutoscalerV1 {
+  const { generation } = withGeneration(toStored(scaler), old && toStored(old), version).metadata;
+  return put(scaler, 'metadata', put(scaler.metadata, 'generation', generation));
+}
 
 const isCpu = ({ resource }: MetricSpec | MetricStatus): boolean => resource?.name === 'cpu';
 

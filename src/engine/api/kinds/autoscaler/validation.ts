@@ -9,6 +9,7 @@ import type {
 import { checkLabel, checkPathSegment } from '../../../../model/api/names.ts';
 import { groupOf } from '../../../../model/api/object.ts';
 import { quantityNanos } from '../../../../model/api/quantity.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import {
   complain,
   type Errors,
@@ -26,8 +27,13 @@ type SourceField = (typeof METRIC_FIELDS)[MetricType];
 /** A whole autoscaler. Source: pkg/apis/autoscaling/validation/validation.go */
 export function validateAutoscaler(errors: Errors, { spec }: HorizontalPodAutoscaler): void {
   const { minReplicas = 1, maxReplicas, scaleTargetRef, metrics = [] } = spec;
-  if (minReplicas < 1) invalid(errors, 'spec.minReplicas', minReplicas, 'must be greater than or equal to 1');
-  if (maxReplicas < 1) invalid(errors, 'spec.maxReplicas', maxReplicas, 'must be greater than 0');
+  const least = hasFeature(errors.version, 'HPAScaleToZero') ? 0 : 1;
+  if (minReplicas < least)
+    invalid(errors, 'spec.minReplicas', minReplicas, `must be greater than or equal to ${least}`);
+  if (maxReplicas < 1 && !hasFeature(errors.version, 'RewordedValidation'))
+    invalid(errors, 'spec.maxReplicas', maxReplicas, 'must be greater than 0');
+  else if (maxReplicas === 0) required(errors, 'spec.maxReplicas', 'must be set and greater than 0');
+  else if (maxReplicas < 0) invalid(errors, 'spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1');
   if (maxReplicas < minReplicas)
     invalid(errors, 'spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`');
   validateReference(errors, 'spec.scaleTargetRef', scaleTargetRef, scaleTargetRef.kind !== 'ReplicationController');

@@ -1,10 +1,11 @@
 import type { CustomResourceDefinition } from '../../../../model/api/generated/types.ts';
 import { part } from '../../../kernel/parts.ts';
 import { fill, mapField, mapShared } from '../../share.ts';
-import { CREATED_AT } from '../columns.ts';
+import { type Cell, CREATED_AT } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
 import type { validateDefinition } from './definition-checks.ts';
 import type { kindsOfDefinition } from './kind.ts';
+import { isEstablished } from './resources.ts';
 import { decoded } from './schema.ts';
 
 const validate: typeof validateDefinition = (...given) => part('custom-resources').validateDefinition(...given);
@@ -24,7 +25,14 @@ export const customResourceDefinition = kind<CustomResourceDefinition>(
     defaults,
     finish: withStoredVersion,
     checks: { create: validate, update: validate },
-    columns: CREATED_AT,
+    columns: {
+      ...CREATED_AT,
+      newer: {
+        feature: 'DefinitionColumns',
+        names: 'Name,Scope,Versions,Created At:d,Group*,Kind*,ShortNames*,Established:b*',
+        cells,
+      },
+    },
   },
 );
 
@@ -37,6 +45,24 @@ function defaults(definition: CustomResourceDefinition): CustomResourceDefinitio
     mapField(version, 'schema', (schema) => mapField(schema, 'openAPIV3Schema', decoded)),
   );
   return { ...definition, spec: { conversion: { strategy: 'None' }, ...spec, names, versions } };
+}
+
+/** Source: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/tableconvertor */
+function cells(definition: CustomResourceDefinition): Cell[] {
+  const { metadata, spec } = definition;
+  const served = spec.versions
+    .filter((one) => one.served)
+    .map(({ name, storage }) => (storage ? `${name}(storage)` : name));
+  return [
+    metadata.name,
+    spec.scope,
+    served.sort().join(),
+    metadata.creationTimestamp ?? '',
+    spec.group,
+    spec.names.kind,
+    spec.names.shortNames?.join() ?? '',
+    isEstablished(definition),
+  ];
 }
 
 /** Objects in etcd may be of every version that ever was the one for storage. */

@@ -1,6 +1,6 @@
 import { goRegex, PatternError } from '../../regex/go.ts';
 import { deepEqual } from '../../share.ts';
-import { type Errors, forbidden, ifGivenOneOf, invalid, oneOf, required } from '../../validation/field.ts';
+import { type Errors, forbidden, ifGivenOneOf, invalid, newErrors, oneOf, required } from '../../validation/field.ts';
 import { conformed } from './prune.ts';
 import { compileRules } from './rule-checks.ts';
 import {
@@ -38,7 +38,7 @@ const ONLY_OUTSIDE = {
  * Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/validation.go, pkg/apis/apiextensions/validation
  */
 export function validateSchema(errors: Errors, at: string, root: Schema, checksCost: boolean): void {
-  const found: Errors = [];
+  const found = newErrors(errors.version);
   if (root.nullable) forbidden(found, `${at}.nullable`, 'nullable cannot be true at the root');
   if (root.additionalProperties !== undefined)
     forbidden(found, `${at}.additionalProperties`, 'must not be used at the root');
@@ -131,7 +131,7 @@ function validateDefault(errors: Errors, at: string, schema: Schema): void {
   const unknown: string[] = [];
   conformed(schema.default, schema, unknown, at);
   if (unknown.length > 0) invalid(errors, at, schema.default, 'must not have unknown fields');
-  const found: Errors = [];
+  const found = newErrors(errors.version);
   validateValue(found, { at, schema, value: schema.default });
   // Upstream's sentences begin at the default, not at the definition.
   errors.push(...found.map((error) => ({ ...error, detail: error.detail?.replace(`${at}.`, '').replace(at, '') })));

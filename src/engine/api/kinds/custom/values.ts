@@ -1,8 +1,18 @@
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { goJson } from '../../go-json.ts';
 import { goRegex, PatternError } from '../../regex/go.ts';
 import { isRecord } from '../../scalars.ts';
 import { deepEqual } from '../../share.ts';
-import { duplicate, type Errors, invalid, required, tooLong, tooMany, unsupported } from '../../validation/field.ts';
+import {
+  duplicate,
+  type Errors,
+  invalid,
+  newErrors,
+  required,
+  tooLong,
+  tooMany,
+  unsupported,
+} from '../../validation/field.ts';
 import {
   below,
   EMBEDDED,
@@ -36,8 +46,12 @@ export function validateValue(errors: Errors, place: FieldValue): void {
   if (deepEqual(value, old) || (value === null && schema.nullable)) return;
   const wanted = schema[INT_OR_STRING] ? 'integer,string' : schema.type;
   const type = typeOf(value);
-  if (wanted && !wanted.includes(type) && !(wanted === 'number' && type === 'integer'))
-    wrongType(errors, at, wanted, type);
+  if (wanted && !wanted.includes(type) && !(wanted === 'number' && type === 'integer')) {
+    const format =
+      type === 'string' || type === 'array' || type === 'null' ? '' : numberFormatOf(schema, errors.version);
+    if (format === '') wrongType(errors, at, wanted, type);
+    else wrongType(errors, at, format, type === 'number' ? 'float64' : '');
+  }
   validateJunctors(errors, place);
   if (typeof value === 'string') validateText(errors, at, schema, value);
   if (typeof value === 'number') validateNumber(errors, at, schema, value);
@@ -133,7 +147,32 @@ export function hasFormat(text: string, format: string): boolean {
   return !shape || matchesPattern(text, `(?i)^${shape}$`);
 }
 
+const NUMBER_FORMATS: Readonly<Record<string, readonly string[]>> = {
+  integer: ['int32', 'int64'],
+  number: ['float', 'double'],
+};
+
+/** The format of a number, or '' if the server does not check it. */
+function numberFormatOf({ type = '', format = '' }: Schema, version: string | undefined): string {
+  const isNumber = type === 'integer' || type === 'number';
+  return isNumber && NUMBER_FORMATS[type]?.includes(format) && hasFeature(version, 'CustomResourceNumberFormats')
+    ? format
+    : '';
+}
+
+/** Source: k8s.io/kube-openapi/pkg/validation/validate/values.go (IsValueValidAgainstRange) */
+function validateRange(errors: Errors, at: string, schema: Schema, value: number): void {
+  const format = numberFormatOf(schema, errors.version);
+  // The largest int64 is rounded up to 2 ** 63 when JavaScript reads it.
+  const fitsInteger =
+    format === 'int32' ? (value | 0) === value : Number.isInteger(value) && Math.abs(value) <= 2 ** 63;
+  const fits = schema.type === 'integer' ? fitsInteger : format !== 'float' || Number.isFinite(Math.fround(value));
+  const which = format === '' ? '(default format)' : `with format ${format}`;
+  if (!fits) invalid(errors, ROOT, '', `Checked value must be of type ${schema.type} ${which} in ${at}`);
+}
+
 function validateNumber(errors: Errors, at: string, schema: Schema, value: number): void {
+  if (hasFeature(errors.version, 'CustomResourceNumberFormats')) validateRange(errors, at, schema, value);
   const { multipleOf, minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
   if (multipleOf && Math.abs(value / multipleOf - Math.round(value / multipleOf)) > 1e-9)
     should(errors, at, value, `be a multiple of ${multipleOf}`);
@@ -168,7 +207,7 @@ function validateObject(errors: Errors, at: string, schema: Schema, value: Field
 /** When no alternative holds, the errors of the nearest one are shown too. */
 function validateJunctors(errors: Errors, { at, schema, value }: FieldValue): void {
   const errorsBy = (alternative: Schema): Errors => {
-    const found: Errors = [];
+    const found = newErrors(errors.version);
     validateValue(found, { at, schema: alternative, value });
     return found;
   };

@@ -1,4 +1,5 @@
 import type { Job } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { endOf, hasIndex, parseIndexes, trueCondition } from '../../jobs.ts';
 import { NO_VALUE } from '../../status.ts';
 import { atLeastZero, duplicate, type Errors, IMMUTABLE, invalid, required } from '../../validation/field.ts';
@@ -116,7 +117,10 @@ function validateChange(errors: Errors, job: Job, old: Job): void {
       invalid(errors, `status.${key}`, status[key] ?? 0, `cannot decrease the ${key} counter`);
   if (before.completionTime && status.completionTime && status.completionTime !== before.completionTime)
     invalid(errors, 'status.completionTime', status.completionTime, IMMUTABLE);
-  if (before.startTime && status.startTime !== before.startTime && !spec.suspend && !isTakenBack('Suspended'))
-    required(errors, 'status.startTime', 'startTime cannot be removed for unsuspended job');
+  if (before.startTime && status.startTime !== before.startTime && !spec.suspend && !isTakenBack('Suspended')) {
+    if (hasFeature(errors.version, 'RewordedValidation'))
+      invalid(errors, 'status.startTime', status.startTime ?? null, 'field is immutable for unsuspended job once set');
+    else required(errors, 'status.startTime', 'startTime cannot be removed for unsuspended job');
+  }
   if (isTakenBack('SuccessCriteriaMet')) refuse(errors, 'cannot disable the SuccessCriteriaMet=True condition');
 }

@@ -1,7 +1,8 @@
 import type { Job, JobSpec, PodTemplateSpec } from '../../../../model/api/generated/types.ts';
 import { checkLabel, checkSubdomain } from '../../../../model/api/names.ts';
 import { selects } from '../../../../model/api/selectors.ts';
-import { deepEqual } from '../../share.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { deepEqual, without } from '../../share.ts';
 import {
   atLeastZero,
   complain,
@@ -116,7 +117,7 @@ function validateIndexed(errors: Errors, at: string, spec: JobSpec): void {
 /** Fields that stay for life, with the struct that the refusal shows. */
 const KEPT = [
   ['selector', 'LabelSelector'],
-  ['template', 'PodTemplateSpec'],
+  ['template'],
   ['completionMode'],
   ['podFailurePolicy', 'PodFailurePolicy'],
   ['backoffLimitPerIndex'],
@@ -134,14 +135,43 @@ export function validateJobUpdate(errors: Errors, job: Job, old: Job): void {
     else if (spec.completions !== undefined && spec.completions !== spec.parallelism)
       invalid(errors, 'spec.completions', spec.completions, 'can only be modified in tandem with spec.parallelism');
   }
-  const isUnstarted = old.spec.suspend === true && old.status?.startTime === undefined;
   for (const [key, struct] of KEPT) {
-    const [now, before] = [spec, old.spec].map((one) =>
-      key === 'template' && isUnstarted ? withoutPlacement(one.template) : one[key],
-    );
-    if (!deepEqual(now, before))
+    if (key === 'template') validateTemplateUpdate(errors, spec.template, old);
+    else if (!deepEqual(spec[key], old.spec[key]))
       invalid(errors, `spec.${key}`, struct ? internalForm(struct, spec[key] as object) : spec[key], IMMUTABLE);
   }
+}
+
+/** Source: the same file (validatePodTemplateUpdate) */
+function validateTemplateUpdate(errors: Errors, template: PodTemplateSpec, old: Job): void {
+  const { version } = errors;
+  const before = old.spec.template;
+  const isWaiting = isWaitingToRun(old, version);
+  if (isWaiting && hasFeature(version, 'MutablePodResourcesForSuspendedJobs')) {
+    if (!deepEqual(withoutPlacementAndResources(template), withoutPlacementAndResources(before)))
+      invalid(errors, 'spec.template.spec', internalForm('PodSpec', template.spec, version), IMMUTABLE);
+    return;
+  }
+  const isSame = isWaiting
+    ? deepEqual(withoutPlacement(template), withoutPlacement(before))
+    : deepEqual(template, before);
+  if (!isSame) invalid(errors, 'spec.template', internalForm('PodTemplateSpec', template, version), IMMUTABLE);
+}
+
+/** Source: pkg/registry/batch/job/strategy.go (shouldAllowMutablePodTemplate) */
+function isWaitingToRun({ spec, status = {} }: Job, version: string | undefined): boolean {
+  if (!spec.suspend) return false;
+  if (!hasFeature(version, 'MutableSchedulingDirectivesForSuspendedJobs')) return !status.startTime;
+  const hasStopped = status.conditions?.some((one) => one.type === 'Suspended' && one.status === 'True') ?? false;
+  return (!status.startTime || hasStopped) && !status.active;
+}
+
+function withoutPlacementAndResources(template: PodTemplateSpec): object {
+  return {
+    ...withoutPlacement(template),
+    containers: template.spec?.containers.map((one) => without(one, 'resources')),
+    initContainers: template.spec?.initContainers?.map((one) => without(one, 'resources')),
+  };
 }
 
 /** A queue may say where the pods shall run, until the Job has started. */

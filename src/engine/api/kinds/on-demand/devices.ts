@@ -1,15 +1,26 @@
 import type {
   DeviceClass,
   DeviceSelector,
+  DeviceTaintRule,
   ExactDeviceRequest,
   ResourceClaim,
   ResourceClaimSpec,
   ResourceClaimTemplate,
   ResourceSlice,
 } from '../../../../model/api/generated/types.ts';
-import { checkLabel, checkSubdomain } from '../../../../model/api/names.ts';
+import { checkLabel, checkLabelValue, checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
 import { fill, mapField, mapShared } from '../../share.ts';
-import { duplicate, type Errors, forbidden, invalid, required, unsupported } from '../../validation/field.ts';
+import {
+  complain,
+  duplicate,
+  type Errors,
+  forbidden,
+  invalid,
+  oneOf,
+  required,
+  unsupported,
+} from '../../validation/field.ts';
+import { age } from '../age.ts';
 import { DYN } from '../cel/types.ts';
 import { type Columns, created } from '../columns.ts';
 import { selectable } from '../fields.ts';
@@ -84,6 +95,26 @@ export const resourceSlice: Behaviour<ResourceSlice> = {
     cells: (given, now) => {
       const { nodeName = '', driver, pool } = given.spec;
       return [given.metadata.name, nodeName, driver, pool.name, created(given, now)];
+    },
+  },
+};
+
+export const deviceTaintRule: Behaviour<DeviceTaintRule> = {
+  ...SHARED,
+  hasGeneration: true,
+  checks: {
+    create(errors, { spec }) {
+      const { key, value = '', effect } = spec.taint;
+      complain(errors, 'spec.taint.key', key, checkQualifiedName(key));
+      complain(errors, 'spec.taint.value', value, checkLabelValue(value));
+      oneOf(errors, 'spec.taint.effect', effect, ['NoExecute', 'NoSchedule', 'None']);
+    },
+  },
+  columns: {
+    names: 'Name,Key,Value,Effect,TimeAdded,Age',
+    cells(rule, now) {
+      const { key, value = '', effect, timeAdded = rule.metadata.creationTimestamp } = rule.spec.taint;
+      return [rule.metadata.name, key, value, effect, age(timeAdded, now), created(rule, now)];
     },
   },
 };

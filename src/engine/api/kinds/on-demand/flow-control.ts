@@ -5,6 +5,7 @@ import type {
   PolicyRulesWithSubjects,
   PriorityLevelConfiguration,
 } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { fill, mapField } from '../../share.ts';
 import { type Errors, forbidden, invalid, required, unsupported, validateReference } from '../../validation/field.ts';
 import { created, NONE } from '../columns.ts';
@@ -123,7 +124,8 @@ function validateLevel(
 ): void {
   if ((metadata.name === 'exempt') !== (type === 'Exempt'))
     invalid(errors, 'spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'");
-  among(errors, 'spec.type', type, 'Exempt Limited');
+  if (type === '' && hasFeature(errors.version, 'RewordedValidation')) required(errors, 'spec.type');
+  else among(errors, 'spec.type', type, 'Exempt Limited');
   if (type === 'Exempt' && limited) forbidden(errors, 'spec.limited', 'must be nil if the type is not Limited');
   if (type !== 'Limited') return;
   if (exempt) forbidden(errors, 'spec.exempt', 'must be nil if the type is Limited');
@@ -136,7 +138,8 @@ function validateLimited(errors: Errors, at: string, limited: LimitedPriorityLev
   const { type = '', queuing } = limited.limitResponse ?? {};
   const inQueuing = `${at}.limitResponse.queuing`;
   if (shares < 0) invalid(errors, `${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer');
-  among(errors, `${at}.limitResponse.type`, type, 'Queue Reject');
+  if (type === '' && hasFeature(errors.version, 'RewordedValidation')) required(errors, `${at}.limitResponse.type`);
+  else among(errors, `${at}.limitResponse.type`, type, 'Queue Reject');
   if (type === 'Reject' && queuing)
     forbidden(errors, inQueuing, 'must be nil if limited.limitResponse.type is not Limited');
   if (type === 'Queue' && !queuing)

@@ -1,7 +1,9 @@
 import { ipAddress, serviceCidr } from './addresses.ts';
-import { deviceClass, resourceClaim, resourceClaimTemplate, resourceSlice } from './devices.ts';
+import { clusterTrustBundle, podCertificateRequest } from './certificates.ts';
+import { deviceClass, deviceTaintRule, resourceClaim, resourceClaimTemplate, resourceSlice } from './devices.ts';
 import { eventsV1 } from './events.ts';
 import { flowSchema, priorityLevel } from './flow-control.ts';
+import { storageVersionMigration } from './migrations.ts';
 import type { ON_DEMAND } from './names.ts';
 import { policy, policyBinding } from './policies.ts';
 import { csiNode, csiStorageCapacity, volumeAttributesClass } from './storage.ts';
@@ -25,4 +27,8 @@ export const BEHAVIOURS: Readonly<Record<keyof typeof ON_DEMAND | 'events', obje
   resourceslices: resourceSlice,
   flowschemas: flowSchema,
   prioritylevelconfigurations: priorityLevel,
+  clustertrustbundles: clusterTrustBundle,
+  podcertificaterequests: podCertificateRequest,
+  devicetaintrules: deviceTaintRule,
+  storageversionmigrations: storageVersionMigration,
 };

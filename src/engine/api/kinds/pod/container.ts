@@ -12,7 +12,7 @@ import { validateDebugger } from './debugger.ts';
 import { validateEnv, validateEnvFrom } from './env.ts';
 import { validateMounts } from './mounts.ts';
 import { forbidLifecycleAndProbes, validateLifecycleAndProbes } from './probes.ts';
-import { validateResizePolicy, validateRestarts } from './restarts.ts';
+import { validateInitResizePolicy, validateResizePolicy, validateRestarts } from './restarts.ts';
 import { validateSecurityContext } from './security-context.ts';
 
 /** What a container is checked against: the Pod around it. */
@@ -53,6 +53,7 @@ export function validateContainers(
     if (role === 'ephemeral') validateDebugger(errors, at, container as EphemeralContainer, context.spec);
     else if (role === 'app' || isSidecar) validateLifecycleAndProbes(errors, at, container, context.spec);
     else forbidLifecycleAndProbes(errors, at, container);
+    if (role === 'init' && !isSidecar) validateInitResizePolicy(errors, at, container);
     if (role === 'app') validateRestarts(errors, at, container, false);
   }
   if (role === 'app') validateHostPorts(errors, field, containers as readonly Container[]);

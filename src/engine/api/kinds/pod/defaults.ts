@@ -64,8 +64,7 @@ const SPEC_DEFAULTS: Partial<PodSpec> = {
 
 /** Source: pkg/apis/core/v1/defaults.go (SetDefaults_PodSpec) and the conversion of `serviceAccount` beside it */
 function defaultPodSpec(given: PodSpec): PodSpec {
-  // Behind a gate that is off.
-  let spec = put(fill(given, SPEC_DEFAULTS), 'workloadRef', undefined);
+  let spec = fill(given, SPEC_DEFAULTS);
   const account = spec.serviceAccountName ?? spec.serviceAccount;
   if (account !== undefined) spec = put(put(spec, 'serviceAccountName', account), 'serviceAccount', account);
   spec = mapField(spec, 'volumes', (list) => mapShared(list, defaultVolume));
@@ -221,9 +220,7 @@ function defaultVolume(volume: Volume): Volume {
   return { ...out, emptyDir: {} };
 }
 
-function defaultProjection(given: VolumeProjection): VolumeProjection {
-  // Behind gates that are off: what is said there is lost.
-  const projection = put(put(given, 'clusterTrustBundle', undefined), 'podCertificate', undefined);
+function defaultProjection(projection: VolumeProjection): VolumeProjection {
   const withToken = mapField(projection, 'serviceAccountToken', (token) =>
     fill(token, { expirationSeconds: TOKEN_SECONDS }),
   );

@@ -1,6 +1,6 @@
 import type { HostAlias, PodSpec } from '../../../../model/api/generated/types.ts';
 import { checkSubdomain, checkSubdomainWithUnderscore } from '../../../../model/api/names.ts';
-import { isIP, NOT_AN_IP } from '../../ip.ts';
+import { checkLegacyIP } from '../../ip.ts';
 import { complain, type Errors, forbidden, invalid, required, tooLong } from '../../validation/field.ts';
 import { containersWithPaths } from './containers.ts';
 
@@ -22,7 +22,7 @@ export function validateDns(errors: Errors, at: string, { dnsConfig, dnsPolicy }
   if (nameservers.length > MAX_SERVERS)
     invalid(errors, `${at}.nameservers`, nameservers, `must not have more than ${MAX_SERVERS} nameservers`);
   for (const [index, address] of nameservers.entries())
-    if (!isIP(address)) invalid(errors, `${at}.nameservers[${index}]`, address, NOT_AN_IP);
+    complain(errors, `${at}.nameservers[${index}]`, address, checkLegacyIP(address, errors.version));
   if (searches.length > MAX_SEARCHES)
     invalid(errors, `${at}.searches`, searches, `must not have more than ${MAX_SEARCHES} search paths`);
   if (searches.join(' ').length > MAX_SEARCH_CHARACTERS)
@@ -43,7 +43,7 @@ export function validateDns(errors: Errors, at: string, { dnsConfig, dnsPolicy }
 /** Source: the same file (ValidateHostAliases) */
 export function validateHostAliases(errors: Errors, field: string, aliases: readonly HostAlias[] | undefined): void {
   for (const [index, { ip, hostnames }] of (aliases ?? []).entries()) {
-    if (!isIP(ip)) invalid(errors, `${field}[${index}].ip`, ip, NOT_AN_IP);
+    complain(errors, `${field}[${index}].ip`, ip, checkLegacyIP(ip, errors.version));
     for (const [position, name] of (hostnames ?? []).entries())
       complain(errors, `${field}[${index}].hostnames[${position}]`, name, checkSubdomain(name));
   }

@@ -31,9 +31,9 @@ export const pod = kind<Pod>('v1', 'Pod', {
   hasGeneration: true,
   keptByStatus: ['deletionTimestamp', 'ownerReferences'],
   prepareForCreate: preparePodForCreate,
-  prepareForUpdate(pod, old, subresource) {
+  prepareForUpdate(pod, old, subresource, version) {
     if (subresource === 'status') return preparePodForStatusUpdate(pod, old);
-    if (subresource === 'resize') return preparePodForResize(pod, old);
+    if (subresource === 'resize') return preparePodForResize(pod, old, version);
     return subresource === 'ephemeralcontainers' ? preparePodForDebug(pod, old) : preparePodForUpdate(pod, old);
   },
   checks: {

@@ -7,9 +7,10 @@ import { internal } from '../internal-form.ts';
  * Go's field names and order, nothing left out, and the host's namespaces inside the security context.
  * Source: pkg/apis/core/types.go, pkg/apis/core/validation/validation.go (ValidatePodUpdate)
  */
-export const podSpecDiff = (old: PodSpec, changed: PodSpec): string => internalDiff('PodSpec', old, changed);
+export const podSpecDiff = (old: PodSpec, changed: PodSpec, version?: string): string =>
+  internalDiff('PodSpec', old, changed, version);
 
-export function internalDiff(struct: string, old: object, changed: object): string {
-  const linesOf = (value: object): string[] => JSON.stringify(internal(struct, value), null, 1).split('\n');
+export function internalDiff(struct: string, old: object, changed: object, version?: string): string {
+  const linesOf = (value: object): string[] => JSON.stringify(internal(struct, value, version), null, 1).split('\n');
   return unifiedDiff(linesOf(old), linesOf(changed));
 }

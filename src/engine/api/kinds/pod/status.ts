@@ -1,10 +1,11 @@
 import type { ContainerStatus, Pod, PodStatus } from '../../../../model/api/generated/types.ts';
 import { checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
-import { isIP, isIPv4, NOT_AN_IP } from '../../ip.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { checkLegacyIP, isIPv4 } from '../../ip.ts';
 import { complain, duplicate, type Errors, forbidden, IMMUTABLE, invalid } from '../../validation/field.ts';
 import { internalForm } from '../internal-form.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
-import { isStartedAgain } from './restarts.ts';
+import { canRestartAll, isStartedAgain } from './restarts.ts';
 
 /** Their names need no check. */
 const USUAL_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'];
@@ -48,8 +49,8 @@ function validateAddresses(errors: Errors, list: 'podIPs' | 'hostIPs', status: P
   const now = status[list];
   if (now === undefined || now === before[list]) return;
   now.forEach(({ ip }, index) => {
-    if (!isIP(ip) && !before[list]?.some((kept) => kept.ip === ip))
-      invalid(errors, `status.${list}[${index}]`, ip, NOT_AN_IP);
+    if (!before[list]?.some((kept) => kept.ip === ip))
+      complain(errors, `status.${list}[${index}]`, ip, checkLegacyIP(ip, errors.version));
   });
   if (now.length < 2) return;
   const isPair = now.length === 2 && isIPv4(now[0]?.ip ?? '') !== isIPv4(now[1]?.ip ?? '');
@@ -66,8 +67,9 @@ function validateClaimStatuses(errors: Errors, { spec }: Pod, { resourceClaimSta
       invalid(errors, `${at}.name`, name, 'must match the name of an entry in `spec.resourceClaims`');
     if (seen.has(name)) duplicate(errors, `${at}.name`, name);
     else seen.add(name);
+    const field = hasFeature(errors.version, 'RewordedValidation') ? 'resourceClaimName' : 'name';
     if (resourceClaimName !== undefined)
-      complain(errors, `${at}.name`, resourceClaimName, checkSubdomain(resourceClaimName));
+      complain(errors, `${at}.${field}`, resourceClaimName, checkSubdomain(resourceClaimName));
   }
 }
 
@@ -85,7 +87,7 @@ function validateTransitions(
     const next = now.find((status) => status.name === name);
     if (code === undefined || next === undefined || next.state?.terminated !== undefined) continue;
     const container = list === 'ephemeralContainerStatuses' ? undefined : containers.find((one) => one.name === name);
-    if (container === undefined || !isStartedAgain(spec, container, code))
+    if (container === undefined || !(isStartedAgain(spec, container, code) || canRestartAll(spec)))
       forbidden(errors, `status.${list}[${index}].state`, 'may not be transitioned to non-terminated state');
   }
 }

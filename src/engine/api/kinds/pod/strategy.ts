@@ -9,6 +9,7 @@ import type {
   PodStatus,
 } from '../../../../model/api/generated/types.ts';
 import { parseQuantity } from '../../../../model/api/quantity.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { deepEqual, extended, mapField, mapShared, put } from '../../share.ts';
 import { APP_ARMOR, appArmorOf } from './annotations.ts';
 
@@ -16,9 +17,9 @@ import { APP_ARMOR, appArmorOf } from './annotations.ts';
  * A new Pod: status starts over, generation at 1, gates become a condition.
  * Source: pkg/registry/core/pod/strategy.go (podStrategy.PrepareForCreate)
  */
-export function preparePodForCreate(pod: Pod): Pod {
+export function preparePodForCreate(pod: Pod, version?: string): Pod {
   const spec = withMatchLabelKeys(pod.spec, pod.metadata.labels);
-  const status: PodStatus = { phase: 'Pending', qosClass: qosClassOf(spec) };
+  const status: PodStatus = { phase: 'Pending', qosClass: qosClassOf(spec, version) };
   if (spec.schedulingGates !== undefined && spec.schedulingGates.length > 0) status.conditions = [GATED];
   return extended(pod, { metadata: extended(pod.metadata, { generation: 1 }), spec: withAppArmor(spec, pod), status });
 }
@@ -91,7 +92,7 @@ const QOS_RESOURCES = ['cpu', 'memory'] as const;
  * Guaranteed when every container has equal requests and limits of CPU and memory, BestEffort when none has any.
  * Source: pkg/apis/core/v1/helper/qos/qos.go
  */
-export function qosClassOf(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEffort' {
+export function qosClassOf(spec: PodSpec, version?: string): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   let hasAny = false;
   let isGuaranteed = true;
   const look = (container: Pick<Container, 'resources'>) => {
@@ -103,7 +104,9 @@ export function qosClassOf(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEff
       if (limit === undefined || (request !== undefined && request !== limit)) isGuaranteed = false;
     }
   };
-  if (spec.resources?.limits !== undefined || spec.resources?.requests !== undefined) look(spec);
+  const { resources } = spec;
+  if (resources && (resources.limits || resources.requests || !hasFeature(version, 'EmptyPodResourcesKeepQOS')))
+    look(spec);
   else {
     for (const container of spec.containers) look(container);
     for (const container of spec.initContainers ?? []) look(container);

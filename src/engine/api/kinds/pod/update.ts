@@ -36,7 +36,7 @@ export function validatePodUpdate(errors: Errors, pod: Pod, old: Pod): void {
   if (isGated) validatePlacementUpdate(errors, pod.spec, old.spec);
   const munged = withOldMutableFields(pod.spec, old.spec, isGated);
   if (deepEqual(munged, old.spec)) return;
-  forbidden(errors, 'spec', `${MUTABLE_FIELDS}\n${podSpecDiff(old.spec, munged)}`);
+  forbidden(errors, 'spec', `${MUTABLE_FIELDS}\n${podSpecDiff(old.spec, munged, errors.version)}`);
 }
 
 const MUTABLE_FIELDS =

@@ -1,4 +1,5 @@
 import type { Container, Pod, PodTemplateSpec } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { deepEqual } from '../../share.ts';
 import { type Errors, forbidden, required } from '../../validation/field.ts';
 import { validateLabels } from '../../validation/labels.ts';
@@ -49,6 +50,9 @@ export function validatePodTemplate(errors: Errors, at: string, template: PodTem
   validateLabels(errors, `${at}.labels`, template.metadata?.labels);
   validateAnnotations(errors, `${at}.annotations`, template.metadata?.annotations);
   validatePodSpec(errors, `${at}.spec`, template.spec ?? { containers: [] });
+  for (const [index, { image }] of (template.spec?.volumes ?? []).entries())
+    if (image && !image.reference && hasFeature(errors.version, 'TemplateImageVolumeReference'))
+      required(errors, `${at}.spec.volumes[${index}].image.reference`);
   if ((template.spec?.ephemeralContainers ?? []).length > 0)
     forbidden(errors, `${at}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template');
 }

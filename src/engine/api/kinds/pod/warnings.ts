@@ -103,6 +103,11 @@ function specWarnings(at: string, { annotations = {} }: Partial<ObjectMeta> = {}
       resourceClaimTemplateName ? `${path}.resourceClaims[${i}]: Orrery makes no ResourceClaim from a template` : [],
     ),
     ...unenforcedProfiles(path, context),
+    ...volumes.flatMap(({ projected }, i) =>
+      projected?.sources?.some((source) => source.clusterTrustBundle ?? source.podCertificate)
+        ? `${path}.volumes[${i}].projected: Orrery writes no files for clusterTrustBundle and podCertificate sources`
+        : [],
+    ),
     ...containers.flatMap((one) => unenforcedProfiles(one.path, one.container.securityContext)),
   ];
 }

@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../../../model/api/generated/types.ts';
-import { isIP, isIPv4, NOT_AN_IP } from '../../ip.ts';
-import { duplicate, type Errors, invalid, unsupported } from '../../validation/field.ts';
+import { checkLegacyIP, isIPv4 } from '../../ip.ts';
+import { complain, duplicate, type Errors, invalid, unsupported } from '../../validation/field.ts';
 
 const FAMILIES = ['IPv4', 'IPv6'];
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
@@ -23,11 +23,12 @@ export function validateClusterIPs(errors: Errors, spec: ServiceSpec, old?: Serv
   if (policy !== undefined && !POLICIES.includes(policy)) unsupported(errors, 'spec.ipFamilyPolicy', policy, POLICIES);
   let isSound = true;
   for (const [index, address] of addresses.entries()) {
+    const complaints = checkLegacyIP(address, errors.version);
     if (index === 0 && address === 'None') {
       if (addresses.length === 1) continue;
       invalid(errors, field, addresses, "'None' must be the first and only value");
-    } else if (isIP(address) || old?.clusterIPs?.includes(address)) continue;
-    else invalid(errors, `${field}[${index}]`, address, NOT_AN_IP);
+    } else if (complaints.length === 0 || old?.clusterIPs?.includes(address)) continue;
+    else complain(errors, `${field}[${index}]`, address, complaints);
     isSound = false;
   }
   if (addresses.length > 2) invalid(errors, field, addresses, 'may only hold up to 2 values');

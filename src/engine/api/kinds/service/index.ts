@@ -1,12 +1,11 @@
 import type { Service } from '../../../../model/api/generated/types.ts';
-import { checkLabel1035 } from '../../../../model/api/names.ts';
 import { put } from '../../share.ts';
 import { type Cell, created, labelsText, NONE } from '../columns.ts';
 import { selectable } from '../fields.ts';
 import { kind, PROXY_VERBS, subresource, type Usage } from '../kind.ts';
 import { defaultService } from './defaults.ts';
 import { prepareServiceForCreate, prepareServiceForUpdate } from './strategy.ts';
-import { validateService, validateServiceUpdate } from './validation.ts';
+import { checkServiceName, validateService, validateServiceUpdate } from './validation.ts';
 import { serviceWarnings } from './warnings.ts';
 
 export const service = kind<Service>('v1', 'Service', {
@@ -14,7 +13,7 @@ export const service = kind<Service>('v1', 'Service', {
   categories: ['all'],
   subresources: [subresource('proxy', 'ServiceProxyOptions', PROXY_VERBS), subresource('status', 'Service')],
   folder: 'services/specs',
-  checkName: checkLabel1035,
+  checkName: checkServiceName,
   isCreatedByPut: true,
   isShownWhenDeleted: true,
   defaults: defaultService,

@@ -1,6 +1,6 @@
 import type { Service, ServiceSpec } from '../../../../model/api/generated/types.ts';
 import { checkPortNumber, checkQualifiedName } from '../../../../model/api/names.ts';
-import { isCIDR, NOT_A_CIDR } from '../../ip.ts';
+import { checkLegacyCIDR } from '../../ip.ts';
 import { complain, type Errors, forbidden, invalid, oneOf, required, unsupported } from '../../validation/field.ts';
 import { isExternal, needsHealthCheckNodePort } from './strategy.ts';
 
@@ -32,7 +32,7 @@ export function validateTraffic(errors: Errors, { metadata, spec }: Service, old
 }
 
 function validateRange(errors: Errors, field: string, range: string, known?: readonly string[]): void {
-  if (!known?.includes(range) && !isCIDR(range)) invalid(errors, field, range, NOT_A_CIDR);
+  if (!known?.includes(range)) complain(errors, field, range, checkLegacyCIDR(range, errors.version));
 }
 
 export function validateClass(errors: Errors, { type, loadBalancerClass: name }: ServiceSpec): void {

@@ -1,6 +1,14 @@
 import type { Service, ServicePort, ServiceSpec } from '../../../../model/api/generated/types.ts';
-import { checkLabel, checkPortNumber, checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
-import { isIP, NOT_AN_IP, specialUse } from '../../ip.ts';
+import {
+  type Complaints,
+  checkLabel,
+  checkLabel1035,
+  checkPortNumber,
+  checkQualifiedName,
+  checkSubdomain,
+} from '../../../../model/api/names.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { checkLegacyIP, specialUse } from '../../ip.ts';
 import { Verbatim } from '../../status.ts';
 import {
   complain,
@@ -48,8 +56,8 @@ export function validateService(errors: Errors, service: Service, old?: Service)
   validateClusterIPs(errors, spec, old?.spec);
   for (const [index, ip] of (spec.externalIPs ?? []).entries()) {
     const field = `spec.externalIPs[${index}]`;
-    if (isIP(ip)) complain(errors, field, ip, specialUse(ip));
-    else if (!old?.spec.externalIPs?.includes(ip)) invalid(errors, field, ip, NOT_AN_IP);
+    const complaints = old?.spec.externalIPs?.includes(ip) ? [] : checkLegacyIP(ip, errors.version);
+    complain(errors, field, ip, complaints.length > 0 ? complaints : specialUse(ip));
   }
   oneOf(errors, 'spec.type', spec.type, TYPES);
   if (spec.type === 'ClusterIP')
@@ -139,3 +147,6 @@ function internalPort({ protocol, port }: ServicePort): Verbatim {
   const fields = { Name: '', Protocol: protocol ?? '', AppProtocol: null, Port: port, TargetPort: 0, NodePort: 0 };
   return new Verbatim(JSON.stringify(fields));
 }
+
+export const checkServiceName = (name: string, version?: string): Complaints =>
+  hasFeature(version, 'RelaxedServiceNameValidation') ? checkLabel(name) : checkLabel1035(name);

@@ -1,4 +1,5 @@
 import type { CSIDriver } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { deepEqual, fill, put } from '../../share.ts';
 import { validateTokenLife } from '../../tokens.ts';
 import { duplicate, type Errors, IMMUTABLE, ifGivenOneOf, invalid } from '../../validation/field.ts';
@@ -11,6 +12,14 @@ export const csiDriver = kind<CSIDriver>('storage.k8s.io/v1', 'CSIDriver', {
   isSeldom: true,
   needsVersion: true,
   defaults: (driver) => put(driver, 'spec', fill(driver.spec, DEFAULTS)),
+  finish: (driver, _old, version) =>
+    hasFeature(version, 'VolumeLimitScaling')
+      ? put(driver, 'spec', fill(driver.spec, { preventPodSchedulingIfMissing: false }))
+      : driver,
+  warnings: ({ spec }) =>
+    spec.preventPodSchedulingIfMissing
+      ? ['spec.preventPodSchedulingIfMissing: Orrery stores this field, but its scheduler ignores it']
+      : [],
   checks: { create: validate, update: validateUpdate },
   columns: {
     names: 'Name,AttachRequired:b,PodInfoOnMount:b,StorageCapacity:b,TokenRequests,RequiresRepublish:b,Modes,Age',

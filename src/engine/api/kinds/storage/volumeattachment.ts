@@ -1,4 +1,5 @@
 import type { VolumeAttachment } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { deepEqual } from '../../share.ts';
 import { type Errors, forbidden, IMMUTABLE, invalid, required, validateReference } from '../../validation/field.ts';
 import { created } from '../columns.ts';
@@ -15,7 +16,7 @@ export const volumeAttachment = kind<VolumeAttachment>('storage.k8s.io/v1', 'Vol
   checks: {
     create(errors, { spec }) {
       validate(errors, spec);
-      validateDriver(errors, 'spec.attacher', spec.attacher);
+      if (!hasFeature(errors.version, 'RewordedValidation')) validateDriver(errors, 'spec.attacher', spec.attacher);
       validateReference(errors, 'spec.source.persistentVolumeName', spec.source.persistentVolumeName);
     },
     update(errors, { spec }, old) {
@@ -40,7 +41,8 @@ const ONE_SOURCE = 'must specify exactly one of inlineVolumeSpec and persistentV
 
 /** Source: pkg/apis/storage/validation/validation.go (ValidateVolumeAttachment) */
 function validate(errors: Errors, { attacher, source, nodeName }: VolumeAttachment['spec']): void {
-  if (attacher === '') required(errors, 'spec.attacher');
+  if (hasFeature(errors.version, 'RewordedValidation')) validateDriver(errors, 'spec.attacher', attacher);
+  else if (attacher === '') required(errors, 'spec.attacher');
   if (!source.inlineVolumeSpec && !source.persistentVolumeName) required(errors, 'spec.source', ONE_SOURCE);
   if (source.inlineVolumeSpec && source.persistentVolumeName) forbidden(errors, 'spec.source', ONE_SOURCE);
   validateReference(errors, 'spec.nodeName', nodeName);

@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../../../../model/api/object.ts';
-import { type Cell, CREATED_AT, type TableColumn } from '../../../api/kinds/columns.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
+import { type Cell, type Columns, CREATED_AT, type TableColumn } from '../../../api/kinds/columns.ts';
 import { kindNamed } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
 import { partialOf } from '../partial-metadata.ts';
@@ -25,13 +26,18 @@ export type IncludeObject = 'None' | 'Metadata' | 'Object';
 const TYPES = { i: 'integer', b: 'boolean', d: 'date' } as const;
 const SUCCEEDED = [finished('Succeeded', 'The pod has completed successfully.')];
 const FAILED = [finished('Failed', 'The pod failed.')];
-const known = new WeakMap<Kind, readonly TableColumn[]>();
+const known = new WeakMap<Columns, readonly TableColumn[]>();
+
+function columnsIn({ columns }: Kind, version: string | undefined): Columns {
+  return columns.newer && hasFeature(version, columns.newer.feature) ? columns.newer : columns;
+}
 
 /** The columns of a kind; descriptions are left out. */
-export function columnsOf(kind: Kind): readonly TableColumn[] {
-  const found = known.get(kind);
+export function columnsOf(kind: Kind, version?: string): readonly TableColumn[] {
+  const own = columnsIn(kind, version);
+  const found = known.get(own);
   if (found !== undefined) return found;
-  const columns = kind.columns.names.split(',').map((text): TableColumn => {
+  const columns = own.names.split(',').map((text): TableColumn => {
     const priority = text.endsWith('*') ? 1 : 0;
     const [name = '', type] = (priority === 1 ? text.slice(0, -1) : text).split(':');
     const isName = name === 'Name' || name === 'Attacher';
@@ -43,8 +49,8 @@ export function columnsOf(kind: Kind): readonly TableColumn[] {
       priority,
     };
   });
-  columns.push(...(kind.columns.more ?? []));
-  known.set(kind, columns);
+  columns.push(...(own.more ?? []));
+  known.set(own, columns);
   return columns;
 }
 
@@ -54,8 +60,10 @@ export function rowOf(
   now: number,
   include: IncludeObject = 'Metadata',
   kind: Kind | undefined = kindNamed(object.kind),
+  version?: string,
+  listed?: readonly KubernetesObject[],
 ): TableRow {
-  const cells = (kind?.columns ?? CREATED_AT).cells(object, now);
+  const cells = (kind ? columnsIn(kind, version) : CREATED_AT).cells(object, now, version, listed);
   const phase = object.kind === 'Pod' ? (object as { status?: { phase?: string } }).status?.phase : undefined;
   const conditions = phase === 'Succeeded' ? SUCCEEDED : phase === 'Failed' ? FAILED : undefined;
   const row = conditions === undefined ? { cells } : { cells, conditions };
@@ -70,13 +78,14 @@ export function tableOf(
   metadata: object,
   now: number,
   include: IncludeObject = 'Metadata',
+  version?: string,
 ): Table {
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata,
-    columnDefinitions: columnsOf(kind),
-    rows: objects.map((object) => rowOf(object, now, include, kind)),
+    columnDefinitions: columnsOf(kind, version),
+    rows: objects.map((object) => rowOf(object, now, include, kind, version, objects)),
   };
 }
 
