@@ -8,13 +8,6 @@ export const endOf = ({ status }: Job): JobCondition | undefined =>
 export const jobStatusWord = ({ status }: Job): string =>
   status?.conditions?.findLast((one) => one.status === 'True')?.type ?? 'Running';
 
-/** Whether an index is among `0-2,5`. */
-export function isIn(indexes: string | undefined, index: number): boolean {
-  return [...(indexes ?? '').matchAll(/(\d+)(?:-(\d+))?/g)].some(
-    ([, first, last = first]) => Number(first) <= index && index <= Number(last),
-  );
-}
-
 const figure = ({
   averageUtilization: percent,
   averageValue,

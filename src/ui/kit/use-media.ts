@@ -27,4 +27,3 @@ export const WIDE = '(min-width: 1160px)';
 export const WIDE_AND_LOW = `${WIDE} and (max-height: 880px)`;
 /** So has a map. */
 export const WIDE_AND_LOWER = `${WIDE} and (max-height: 760px)`;
-export const REDUCED_MOTION = '(prefers-reduced-motion: reduce)';

@@ -1,5 +1,3 @@
-import type { Mirror } from '../../mirror/mirror.ts';
-import type { Service } from '../../model/api/generated/types.ts';
 import type { CloudView } from '../../model/cluster.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { useComponent } from './selectors.ts';
@@ -12,7 +10,3 @@ export const CLOUD = 'cloud@cloud';
 export function useCloud(): CloudView | undefined {
   return viewOf(useComponent(CLOUD), 'cloud');
 }
-
-/** Whether the Service with this key asks for a load balancer. */
-export const isBalanced = (mirror: Mirror, key: string): boolean =>
-  mirror.object<Service>(key)?.spec?.type === 'LoadBalancer';

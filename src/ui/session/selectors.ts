@@ -33,11 +33,6 @@ export const usePodsOnNode = (node: string): readonly string[] => {
   return useMirror(`node-pods:${node}`, () => mirror.podsOnNode(node));
 };
 
-export const useUnboundPods = (): readonly string[] => {
-  const { mirror } = useSession();
-  return useMirror('unbound-pods', () => mirror.unboundPods());
-};
-
 export const useOwnedBy = (uid: string): readonly string[] => {
   const { mirror } = useSession();
   return useSlowMirror(`owned:${uid}`, () => mirror.ownedBy(uid));

@@ -1,10 +1,9 @@
 /** An amount is a length, and time runs from left to right. */
-import { INK, mix, OUTLINE, SOFT } from '../colours.ts';
+import { INK, mix, OUTLINE } from '../colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { TRAY } from './colours.ts';
-import { arrow, type BoxPaint, box, type Drawing, line } from './marks.ts';
-import { TEXT } from './text.ts';
+import { type BoxPaint, box, type Drawing, line } from './marks.ts';
 import { type TextStyle, text } from './type.ts';
 
 /** Maps values between `least` and `most` to places between `from` and `to`. Others end up at the nearer end. */
@@ -37,12 +36,6 @@ export function span(
   const marks = text(centre(area), words, { width: area.width - 10, colour: INK, isBold: true, ...style });
   return [box(area, { radius: 10, ...paint }), marks.every(({ whole }) => whole === undefined) && marks];
 }
-
-/** The arrow of time, with its name below its right end. */
-export const timeAxis = (from: number, to: number, y: number, name: string = TEXT.time): Drawing => [
-  arrow([point(from, y), point(to, y)], OUTLINE, 2.5),
-  text(point(to, y + 24), name, { width: to - from, align: 'end', colour: SOFT }),
-];
 
 /** A line through points of an area, with the ground below it tinted. */
 export function chart(area: Rect, points: readonly Point[], colour: Colour, strokeWidth = 4): Drawing {
