@@ -282,8 +282,12 @@ class Story {
   }
 
   private create(words: Record<string, string>): string {
-    const { chances, check, zones, ...others } = words;
-    const options = { ...valuesOf(others), ...(zones && { zones: zones.split(',') }) } as ClusterOptions;
+    const { chances, check, zones, version, ...others } = words;
+    const options = {
+      ...valuesOf(others),
+      ...(version && { version }),
+      ...(zones && { zones: zones.split(',') }),
+    } as ClusterOptions;
     // chances=7: the cluster of the options, with other chances from 0 on; check=true: all that must hold is watched.
     // A transcript shows the times that the page would show.
     const all = { shortcuts: false, ...options };

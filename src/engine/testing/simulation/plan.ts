@@ -1,5 +1,6 @@
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { LARGE } from '../../../model/runs/sizes.ts';
+import { VERSIONS } from '../../../model/versions/releases.ts';
 import { FAULT_KINDS, INJECTABLE } from '../../inputs/faults/catalogue.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { planMachines } from '../../setup/machines.ts';
@@ -66,7 +67,8 @@ const LONGEST_WAITS_MS = [5_000, 30_000, 120_000];
 export function planOf(seed: number, profile: Profile, minutes: number): RandomRun {
   const dice = new Dice(seed, 'plan');
   const shapes = SHAPES[profile];
-  const options = (dice.chance(FIRST_SHAPE) ? shapes[0] : dice.pick(shapes)) as ClusterOptions;
+  const shape = dice.chance(FIRST_SHAPE) ? shapes[0] : dice.pick(shapes);
+  const options: ClusterOptions = { ...shape, version: VERSIONS[seed % VERSIONS.length] };
   const isCloud = profile === 'cloud';
   const isChanging = dice.chance(CHANGING) && profile !== 'files';
   const parts = partsOf(options, isChanging ? [NEW_MEMBER] : []);
