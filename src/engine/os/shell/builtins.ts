@@ -7,6 +7,7 @@ import { isShell } from './shells.ts';
 import type { timing } from './timing.ts';
 import { basicTools } from './tools/basics.ts';
 import { baseName, print } from './tools/io.ts';
+import { readLeniently } from './tools/options.ts';
 import { runnerTools } from './tools/runners.ts';
 import type { Io, Network, Program, ProgramFile, Programs, ShellWorld } from './world.ts';
 
@@ -59,7 +60,7 @@ export const builtins: Programs = {
     () => part('shell-tools').tools,
     `chmod chown id chgrp groups whoami tar gzip gunzip zcat curl getent host nslookup ping wget ${CONNECT} ip ifconfig
     dig nc ncat netcat telnet awk base64 cat column cut diff echo grep head paste printf sed seq shuf sort tail tee tr
-    hexdump uniq wc yes less more egrep fgrep cmp nl tac rev fold sha256sum envsubst dd du find ls mkdir mktemp rm stat
+    hexdump uniq wc yes less more pager egrep fgrep cmp nl tac rev fold sha256sum envsubst dd du find ls mkdir mktemp rm stat
     cp mv ln readlink realpath fallocate truncate unlink install touch rmdir ps kill pkill killall pgrep pidof hostname
     uname`,
   ),
@@ -67,7 +68,8 @@ export const builtins: Programs = {
   ...programsIn(() => part('benchmarks').tools, BENCHMARK_TOOLS),
   ...programsIn(() => part('jq').tools, 'jq'),
   ...programsIn(() => part('administration').tools, 'openssl'),
-  which: ([, ...names], io) => {
+  which: (argv, io) => {
+    const names = readLeniently(argv, io, 'a').operands;
     const found = names.filter((name) => findsProgram(io, name));
     print(
       io,

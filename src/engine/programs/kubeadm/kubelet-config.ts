@@ -2,7 +2,7 @@
 import type { ConfigMap } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
-import { KUBELET_FIELDS } from '../../components/kubelet/startup/fields.ts';
+import { kubeletFields } from '../../components/kubelet/startup/fields.ts';
 import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
 import { StartError, wrapped } from '../../os/node/flags.ts';
 import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletConfiguration } from '../../os/node/given-files.ts';
@@ -25,7 +25,7 @@ export function* storedKubeletFields(session: Session): Work<Fields> {
     if (data?.kubelet === undefined)
       throw new StartError('unexpected error when reading kubelet-config ConfigMap: kubelet key value pair missing');
     const [fields = {}] = documentsIn(data.kubelet);
-    for (const name of checkShape(fields, KUBELET_FIELDS, KIND))
+    for (const name of checkShape(fields, kubeletFields(session.version), KIND))
       session.io.err(`error unmarshaling configuration ${KIND}: strict decoding error: unknown field "${name}"`);
     return fields;
   });
@@ -33,7 +33,7 @@ export function* storedKubeletFields(session: Session): Work<Fields> {
 
 /** The text of a node's file: these fields over kubeadm's defaults, and then the patches. */
 export function kubeletConfigText(session: Session, { networking }: Settings, fields: Fields): string {
-  const known = Object.entries(fields).filter(([name]) => Object.hasOwn(KUBELET_FIELDS, name));
+  const known = Object.entries(fields).filter(([name]) => Object.hasOwn(kubeletFields(session.version), name));
   const whole = applyMergePatch(kubeletConfiguration(networking.serviceSubnet), Object.fromEntries(known)) as Fields;
   return goYaml(patched(session, 'kubeletconfiguration', whole));
 }

@@ -16,8 +16,7 @@ import {
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { print, read, wordsOf, write } from '../../os/shell/tools/io.ts';
-import { amountOf } from '../../os/shell/tools/options.ts';
-import { announceIgnored } from '../../os/shell/tools/usage.ts';
+import { amountOf, announceIgnored } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { describe, spaced } from './describe.ts';
 import { clockOf } from './faketime.ts';

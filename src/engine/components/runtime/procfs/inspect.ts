@@ -91,10 +91,11 @@ export function inspect(
   if (name === 'sysctl' && container) return sysctl(argv, io);
   const tool = Object.hasOwn(KERNEL_TOOLS, name) ? KERNEL_TOOLS[name] : undefined;
   if (tool) return tool(state, container, argv, io);
+  if (!Object.hasOwn(REPORTS, name)) throw new NotModelled(`the program ${name}`);
   const options = readOptions(argv, name === 'mount' ? 't o' : '');
   const [surplus] = options.operands.slice(name === 'df' ? 1 : 0);
   if (surplus && /^(df|free|nproc)$/.test(name)) warn(io, `the argument "${surplus}" of ${name}`, 'it has no effect');
   const lines = REPORTS[name]?.(state, container, options);
-  if (lines === undefined) throw new NotModelled(Object.hasOwn(REPORTS, name) ? argv.join(' ') : `the program ${name}`);
+  if (lines === undefined) throw new NotModelled(argv.join(' '));
   return print(io, lines);
 }

@@ -2,6 +2,7 @@ import { assumeOutput, SUCCEEDS } from '../../../os/shell/assumptions.ts';
 import { baseName, linesOf, print, read } from '../../../os/shell/tools/io.ts';
 import { hostsEntry } from '../../../os/shell/tools/name-lookups.ts';
 import { connect, directly } from '../../../os/shell/tools/network.ts';
+import { announceIgnored } from '../../../os/shell/tools/options.ts';
 import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io, Network, Run } from '../../../os/shell/world.ts';
 import { option, portOf } from './behaviour.ts';
@@ -29,6 +30,21 @@ const PSQL: Usage = {
   ignored: 'v|set|variable=',
   ignoresOthers: true,
   operands: 2,
+};
+
+const OF_MYSQLADMIN = /^-([hPup]|s$|-(host|port|user|password|protocol|silent)\b)/;
+const OF_MONGO = /^-([up]|-(host|port|username|password|eval|quiet|norc|authenticationDatabase)\b)/;
+
+/** The options that a health check follows, or that cannot change its answer. Any other is announced as ignored. */
+const CHECK_OPTIONS: Readonly<Record<string, RegExp>> = {
+  pg_isready: /^-([hpdUt]|q$|-(host|port|dbname|username|timeout|quiet)\b)/,
+  mysqladmin: OF_MYSQLADMIN,
+  'mariadb-admin': OF_MYSQLADMIN,
+  mongo: OF_MONGO,
+  mongosh: OF_MONGO,
+  'healthcheck.sh': /^--(connect|innodb_initialized|su-mysql)$/,
+  'rabbitmq-diagnostics': /^-(q|-quiet)$/,
+  etcdctl: /^--(endpoints|host)\b/,
 };
 
 /** Where a client has found its server. */
@@ -236,7 +252,18 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
     code = 1,
     session,
   } = client;
-  const argv = words.map((word) => word.replace(/^-([hP])(?=\w)/, '-$1='));
+  const isPgCheck = name === 'pg_isready';
+  const argv = words.map((word) =>
+    word.replace(portFlag === 'p' ? /^-(h(?=\w)|[pt](?=\d))/ : /^-([hP])(?=\w)/, '-$1='),
+  );
+  const followed = CHECK_OPTIONS[name];
+  if (followed)
+    announceIgnored(
+      io,
+      name,
+      words.filter((word) => /^-./.test(word) && !followed.test(word)).map((word) => word.replace(/=.*/s, '')),
+    );
+  const seconds = isPgCheck ? option(argv, 't', 'timeout') : undefined;
   const inUrl = /(?:postgres\w*|mongodb\S*|redis):\/\/(?:[^@/ ]*@)?([\w.:,-]+)/.exec(argv.join(' '))?.[1];
   const given = option(argv, 'h', 'host') ?? inUrl ?? (variables && io.get(`${variables}HOST`));
   const wanted = portOf(option(argv, portFlag, 'port') ?? (variables && io.get(`${variables}PORT`)));
@@ -247,7 +274,7 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
   let isUp = false;
   for (const member of members) {
     [host, port] = [member.split(':')[0] || '127.0.0.1', wanted ?? portOf(member) ?? usual];
-    isUp = !(yield* connect(io, network, reachedAt(host), port, members.length > 1 ? MEMBER_SECONDS : undefined));
+    isUp = !(yield* connect(io, network, reachedAt(host), port, members.length > 1 ? MEMBER_SECONDS : seconds));
     if (isUp) break;
   }
   const server = {
@@ -264,6 +291,7 @@ export function* runClient(client: Client, words: readonly string[], io: Io, net
     // A server that refuses the login is alive.
     return client.login === 'mysql' && words.includes('ping') ? 0 : 1;
   }
+  if (isPgCheck && (words.includes('-q') || words.includes('--quiet'))) return isUp ? 0 : code;
   const filled = (text: string): string => text.replace('@', `${host}:${port}`);
   const isPing = /isready|health|-ready/.test(name) || argv.some((word) => /\b(ping|health)\b/i.test(word));
   if (!isUp) io.err(filled(down));

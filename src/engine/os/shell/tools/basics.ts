@@ -7,16 +7,18 @@ import { Failure } from '../failure.ts';
 import { regex } from '../regex.ts';
 import type { Io, Programs, Run } from '../world.ts';
 import { baseName, print } from './io.ts';
-import { amountOf, millisecondsOf, readOptions } from './options.ts';
+import { amountOf, announceIgnored, millisecondsOf, readLeniently, readOptions } from './options.ts';
 
+const ALWAYS_TRUE = [':', 'true', 'break', 'continue'];
 /** Commands whose effect nothing here could observe. */
-const WITHOUT_EFFECT = ': true break continue sync stty hash logger renice';
+const WITHOUT_EFFECT = ['sync', 'stty', 'hash', 'logger', 'renice'];
 /** Commands that change a setting that is not modelled, or print it. */
 const SETTINGS = ['ulimit', 'umask', 'shopt'];
 
 /** What scripts are held together with. */
 export const basicTools: Programs = {
-  ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, () => 0])),
+  ...Object.fromEntries(ALWAYS_TRUE.map((name) => [name, () => 0])),
+  ...Object.fromEntries(WITHOUT_EFFECT.map((name) => [name, withoutEffect])),
   ...Object.fromEntries(SETTINGS.map((name) => [name, notModelled])),
   date,
   expr,
@@ -30,7 +32,8 @@ export const basicTools: Programs = {
   '[': (argv, io) => bracket(argv, io, ']'),
   '[[': (argv, io) => bracket(argv, io, ']]'),
   let: ([, ...texts], io) => (texts.map((text) => evaluate(text, io)).at(-1) === 0 ? 1 : 0),
-  printenv: ([, ...names], io) => {
+  printenv: (argv, io) => {
+    const names = readOptions(argv).operands;
     if (names.length === 0) return print(io, io.env());
     const found = names.flatMap((name) => io.env().filter((entry) => entry.startsWith(`${name}=`)));
     print(
@@ -39,13 +42,28 @@ export const basicTools: Programs = {
     );
     return found.length === names.length ? 0 : 1;
   },
-  basename: ([, path = '', suffix], io) => {
+  basename: (argv, io) => {
+    const { operands, value } = readOptions(argv, 's', true);
+    const [path = '', suffix = value('s')] = operands;
     const name = baseName(path.replace(/\/$/, ''));
     return print(io, [suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name]);
   },
-  dirname: ([, path = ''], io) => print(io, [(/^(.*)\/[^/]+\/?$/.exec(path)?.[1] ?? '.') || '/']),
-  pwd: (_argv, io) => print(io, [io.cwd]),
+  dirname: (argv, io) =>
+    print(
+      io,
+      readOptions(argv).operands.map((path) => (/^(.*)\/[^/]+\/?$/.exec(path)?.[1] ?? '.') || '/'),
+    ),
+  pwd: (argv, io) => print(io, [readLeniently(argv, io, 'L P').has('P') ? io.world.realPath(io.cwd) || '/' : io.cwd]),
 };
+
+function withoutEffect([name = '', ...words]: readonly string[], io: Io): number {
+  announceIgnored(
+    io,
+    name,
+    words.filter((word) => /^-(?![rtpn]$)./.test(word)),
+  );
+  return 0;
+}
 
 function notModelled([name]: readonly string[]): never {
   throw new NotModelled(`the command ${name}`);
@@ -78,7 +96,7 @@ function bracket(argv: readonly string[], io: Io, close: string): number {
 }
 
 function* read(argv: readonly string[], io: Io): Run {
-  const { operands, value } = readOptions(argv, 'a d n p t u');
+  const { operands, value } = readLeniently(argv, io, 'a d p r s', 'a d n p t u', false);
   const waits = !io.isPiped && io.world.hasOpenInput;
   const typed = waits ? ((yield { for: 'line' }) as string | undefined) : undefined;
   const text = waits ? (typed?.concat('\n') ?? '') : io.input();

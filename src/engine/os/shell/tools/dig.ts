@@ -1,7 +1,7 @@
 import type { Io, Network, Run } from '../world.ts';
 import { print } from './io.ts';
 import { NO_SERVER, queryOf, recordsIn, serverOf } from './name-lookups.ts';
-import { announceIgnored } from './usage.ts';
+import { announceIgnored } from './options.ts';
 
 const IS_TYPE = /^(A|AAAA|SRV|PTR|CNAME|ANY|MX|NS|SOA|TXT)$/i;
 

@@ -19,7 +19,7 @@ import {
   write,
 } from './io.ts';
 import { du, ls, modeOf, stat } from './listing.ts';
-import { amountOf, readOptions } from './options.ts';
+import { amountOf, announceIgnored, readLeniently, readOptions } from './options.ts';
 import { changedMode } from './owners.ts';
 
 /** The tools for files and directories. A hard link is a copy. */
@@ -46,7 +46,7 @@ export const fileTools: Programs = {
       if (!isDirectory(io, path)) write(io, path, '', true, io.world.isBusybox ? path : cannot(io, 'touch', path));
     }),
   rmdir: (argv, io) =>
-    each(io, 'rmdir', readOptions(argv).operands, (path) => {
+    each(io, 'rmdir', readLeniently(argv, io, '', '', false).operands, (path) => {
       if (tree(io, path, 1).length > 1) throw new Failure(`'${path}': Directory not empty`);
       remove(io, path);
     }),
@@ -142,6 +142,7 @@ function copy(argv: readonly string[], io: Io): number {
     if (`${io.path(to)}/`.startsWith(io.path(from).replace(/\/?$/, '/')))
       throw new Failure(`'${from}' cannot be put into itself`);
     if (has('n') && exists(io, to)) return;
+    if (has('D')) makeDirectory(io, `${to}/..`);
     copyTree(io, io.path(from), io.path(to), keepsLinks);
     if (name === 'install') io.world.change(io.path(to), { mode: changedMode(0, value('m') ?? '755') });
     if (name === 'mv') remove(io, from);
@@ -170,7 +171,14 @@ function resize(argv: readonly string[], io: Io): number {
   );
 }
 
+const DD_OPERAND = /^((if|of|bs|count|status)=|[io]flag=(append|direct|d?sync|fullblock)$|conv=f(data)?sync$)/;
+
 function* dd([, ...words]: readonly string[], io: Io): Run {
+  announceIgnored(
+    io,
+    'dd',
+    words.filter((word) => !DD_OPERAND.test(word)),
+  );
   const given = new Map(words.map((word) => word.split('=', 2) as [string, string]));
   const block = amountOf(given.get('bs') ?? '512') || 1;
   held(io.world, bulk(block));

@@ -2,14 +2,15 @@ const NETCAT = 'z v n k l t u 4 C N send-only recv-only listen keep-open';
 
 /**
  * The options without a value that each tool follows, or that change nothing here. Any other would be ignored, and the
- * result would look true although it is not, so `readOptions` refuses it. Tools without a row take any option.
+ * result would look true although it is not, so `readOptions` refuses it. Tools without a row take none.
  */
 const FLAGS: Readonly<Record<string, string>> = {
   ab: 'k i l r q d V h',
-  awk: '',
   base64: 'd D i decode',
   cat: 'n A u',
+  cmp: 'q s',
   column: 't',
+  conntrack: 'C S F V L count stats flush version',
   cp: 'a f i n p r R L P T d u v H recursive force verbose dereference preserve no-preserve archive',
   curl: 'f s S k L i I v O N g 4 q # fail silent show-error insecure location include head verbose remote-name compressed no-buffer no-progress-meter ipv4 http1.1 http2 retry-connrefused retry-all-errors no-keepalive globoff',
   cut: 's n complement',
@@ -26,26 +27,32 @@ const FLAGS: Readonly<Record<string, string>> = {
   hostname: 'i I f d s fqdn',
   httping: 'G s l f q',
   id: 'u g G n',
+  install: 'c d p v D T',
   jq: 'c e j n r s R S M C a compact-output exit-status join-output null-input raw-output slurp raw-input sort-keys monochrome-output color-output',
+  less: 'R r S F X',
   ln: 's f n T v',
   ls: 'a A d h i l n r R t 1 L C color',
   mkdir: 'p v parents',
   mktemp: 'd t q',
+  mount: 'l',
   mv: 'f i n T v',
   nc: NETCAT,
   ncat: NETCAT,
   netcat: NETCAT,
+  netstat: 'a l n p t u',
+  nl: 'n',
   nproc: 'all',
+  nsenter: 'a m u i n p all mount uts ipc net pid',
   paste: 's',
-  rev: '',
+  readlink: 'e f m',
+  realpath: 'e m',
   rm: 'f r R v i force recursive',
   sed: 'i n r E u s in-place quiet regexp-extended',
   seq: 'w',
-  sha256sum: '',
   shuf: 'e',
   sort: 'b f g h n r s u V numeric numeric-sort reverse unique version-sort',
   stat: 'L',
-  tac: '',
+  sysctl: 'a A n p q w e system',
   tail: 'f F q follow retry',
   tee: 'a i append',
   telnet: 'v 4',
@@ -59,4 +66,4 @@ const FLAGS: Readonly<Record<string, string>> = {
 };
 
 export const isKnownFlag = (tool: string, flag: string): boolean =>
-  !Object.hasOwn(FLAGS, tool) || (FLAGS[tool] as string).split(' ').includes(flag);
+  Object.hasOwn(FLAGS, tool) && (FLAGS[tool] as string).split(' ').includes(flag);

@@ -3,7 +3,8 @@ import { Failure } from '../failure.ts';
 import { isAddress, type LookupQuestion, type LookupReply } from '../network.ts';
 import type { Io, Network, Run } from '../world.ts';
 import { linesOf, print, wordsOf } from './io.ts';
-import { announceIgnored, readCommandLine } from './usage.ts';
+import { announceIgnored } from './options.ts';
+import { readCommandLine } from './usage.ts';
 
 export const NO_SERVER = ';; connection timed out; no servers could be reached';
 const TYPES = ['A', 'AAAA', 'SRV', 'PTR', 'CNAME'] as const;

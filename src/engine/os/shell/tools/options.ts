@@ -1,5 +1,6 @@
-import { NotModelled } from '../assumptions.ts';
+import { NotModelled, warn } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
+import type { Io } from '../world.ts';
 import { isKnownFlag } from './known-options.ts';
 
 /** A command line, read as getopt does. */
@@ -20,9 +21,36 @@ export function readOptions(argv: readonly string[], valued = '', endsAtOperand 
   const takesValue = valued.split(' ');
   const [tool = '', ...words] = argv;
   const { given, operands } = splitWords(words, (name) => name !== '' && takesValue.includes(name), endsAtOperand);
-  const [unknown] = given.find(([name]) => !takesValue.includes(name) && !isKnownFlag(tool, name)) ?? [];
+  const [unknown] =
+    given.find(([name]) => !takesValue.includes(name) && !isKnownFlag(tool.replace(/.*\//, ''), name)) ?? [];
   if (unknown) throw new NotModelled(`the option ${dashed(unknown)} of ${tool}`);
   return optionsOf(given, operands);
+}
+
+/**
+ * As `readOptions`, for a tool that has to do its work in any case, such as one that starts another command. It says that
+ * the options outside `followed` have no effect.
+ */
+export function readLeniently(
+  argv: readonly string[],
+  io: Io,
+  followed = '',
+  valued = '',
+  endsAtOperand = true,
+): Options {
+  const [tool = '', ...words] = argv;
+  const isIn = (names: string, name: string): boolean => name !== '' && names.split(' ').includes(name);
+  const { given, operands } = splitWords(words, (name) => isIn(valued, name), endsAtOperand);
+  announceIgnored(
+    io,
+    tool,
+    given.flatMap(([name]) => (isIn(followed, name) ? [] : dashed(name))),
+  );
+  return optionsOf(given, operands);
+}
+
+export function announceIgnored(io: Io, tool: string, options: Iterable<string>): void {
+  for (const option of options) warn(io, `the option ${option} of ${tool}`, 'it has no effect');
 }
 
 type Given = readonly (readonly [name: string, value: string])[];

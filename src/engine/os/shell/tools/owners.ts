@@ -11,8 +11,10 @@ export const ownerTools: Programs = {
   chown,
   id,
   chgrp: chown,
-  groups: (_argv, io) => id(['id', '-Gn'], io),
-  whoami: (_argv, io) => {
+  groups: (argv, io) => id(['id', '-Gn', ...readOptions(argv).operands], io),
+  whoami: (argv, io) => {
+    const [extra] = readOptions(argv).operands;
+    if (extra !== undefined) throw new Failure(`extra operand '${extra}'`);
     const name = nameOf(io, 'passwd', io.world.user.uid);
     if (name === undefined) throw new Failure(`unknown uid ${io.world.user.uid}`);
     return print(io, [name]);
@@ -63,6 +65,7 @@ function changeEach(
 ): number {
   const [setting, ...tops] = words.filter((word) => !/^-[Rvfh]+$|^--(recursive|verbose)$/.test(word));
   if (setting === undefined || tops.length === 0) throw new Failure('missing operand');
+  if (/^--./.test(setting)) throw new NotModelled(`the option ${setting} of ${name}`);
   const paths = tops.flatMap((top) =>
     words.some((word) => /^-\w*R|^--recursive/.test(word))
       ? tree(io, top).filter((path) => path === top || !linkOf(io, path))

@@ -3,33 +3,34 @@ import { quoted } from '../state.ts';
 import type { Io, Outcome, Program, Programs } from '../world.ts';
 import { unescaped } from './format.ts';
 import { linesOf, print, read } from './io.ts';
-import { amountOf, millisecondsOf, readOptions } from './options.ts';
+import { amountOf, millisecondsOf, readLeniently, readOptions } from './options.ts';
 import { watch } from './watch.ts';
 
 /** Runs what follows its options and so many words of its own. */
 const before =
-  (valued: string, words = 0): Program =>
-  (argv) => ({ script: quoted(readOptions(argv, valued, true).operands.slice(words)) });
+  (valued: string, words = 0, implied = ''): Program =>
+  (argv, io) => ({ script: quoted(readLeniently(argv, io, `${valued} ${implied}`, valued).operands.slice(words)) });
 
 /** The command for `time` where it is a program, such as /usr/bin/time, and not bash's keyword. */
 export const TIME_PROGRAM = '%time-program';
 
 /** The tools that run other commands. */
 export const runnerTools: Programs = {
-  ...Object.fromEntries(['nohup', 'setsid', 'busybox', 'tini', 'dumb-init'].map((name) => [name, before('')])),
+  ...Object.fromEntries(['nohup', 'setsid', 'busybox', 'dumb-init'].map((name) => [name, before('')])),
   time: ([, ...args]) => ({ script: quoted([TIME_PROGRAM, ...args]) }),
+  tini: before('', 0, 's g'),
   nice: before('n'),
   stdbuf: before('o e i'),
   gosu: before('', 1),
   'su-exec': before('', 1),
-  flock: (argv) => {
-    const [, ...command] = readOptions(argv, 'w E', true).operands;
+  flock: (argv, io) => {
+    const [, ...command] = readLeniently(argv, io, 'x', 'w E').operands;
     return { script: command[0] === '-c' ? (command[1] ?? '') : quoted(command) };
   },
   env,
   xargs,
-  timeout: (argv) => {
-    const { operands, value } = readOptions(argv, 's k t', true);
+  timeout: (argv, io) => {
+    const { operands, value } = readLeniently(argv, io, 't s k foreground', 's k t');
     const timeoutMs = Math.round(millisecondsOf(value('t') ?? operands.shift() ?? ''));
     return { script: quoted(operands), ...(timeoutMs > 0 && { timeoutMs }) };
   },
@@ -37,7 +38,7 @@ export const runnerTools: Programs = {
 };
 
 function env(argv: readonly string[], io: Io): Outcome {
-  const { operands, has, values } = readOptions(argv, 'u', true);
+  const { operands, has, values } = readLeniently(argv, io, 'i u', 'u');
   if (argv.length === 1) return print(io, io.env());
   const settings: string[] = [];
   while (operands[0]?.includes('=')) settings.push(operands.shift() as string);

@@ -41,6 +41,7 @@ export const textTools: Programs = {
   wc,
   yes,
   less: cat,
+  pager: cat,
   more: cat,
   egrep: ([, ...rest], io) => grep(['grep', '-E', ...rest], io),
   fgrep: ([, ...rest], io) => grep(['grep', '-F', ...rest], io),
@@ -64,7 +65,8 @@ export const textTools: Programs = {
       io,
       orInput(readOptions(argv).operands).map((path) => `${sha256Hex(readWhole(io, path))}  ${path}`),
     ),
-  envsubst: ([, only], io) => {
+  envsubst: (argv, io) => {
+    const [only] = readOptions(argv).operands;
     const names = only?.match(/\w+/g);
     const exported = (name: string): string => io.env().find((entry) => entry.startsWith(`${name}=`)) ?? '';
     const filled = (all: string, plain?: string, name = plain as string): string =>
@@ -163,7 +165,7 @@ function seq(argv: readonly string[], io: Io): number {
 const YES_LINES = 1_000;
 
 function* yes(argv: readonly string[], io: Io): Run {
-  io.out(`${argv.slice(1).join(' ') || 'y'}\n`.repeat(YES_LINES) + bulk(ENDLESS_BYTES));
+  io.out(`${readOptions(argv, '', true).operands.join(' ') || 'y'}\n`.repeat(YES_LINES) + bulk(ENDLESS_BYTES));
   if (io.isDiscarded || !io.isCaptured) yield { for: 'signal', isBusy: true };
   return 0;
 }

@@ -1,9 +1,9 @@
 /** Reads a command line by a tool's usage, so that every word of it takes effect, is refused, or is announced as ignored. */
-import { NotModelled, warn } from '../assumptions.ts';
+import { NotModelled } from '../assumptions.ts';
 import { Failure } from '../failure.ts';
 import type { Io } from '../world.ts';
 import { wordsOf } from './io.ts';
-import { dashed, type Options, optionsOf, splitWords } from './options.ts';
+import { announceIgnored, dashed, type Options, optionsOf, splitWords } from './options.ts';
 
 /**
  * What a tool or one of its commands takes. Options have blanks between them, `|` between the names of one option, and
@@ -68,11 +68,6 @@ export function readCommandLine(argv: readonly string[], io: Io, usage: Usage): 
   if (split.operands.length > most) throw new NotModelled(`the argument "${split.operands[most]}" of ${title}`);
   announceIgnored(io, title, ignored);
   return { ...optionsOf(given, split.operands, (name) => named(name)?.names[0] ?? name), command: path.join(' ') };
-}
-
-/** Also for the few tools whose options do not have the form of getopt's. */
-export function announceIgnored(io: Io, tool: string, options: Iterable<string>): void {
-  for (const option of options) warn(io, `the option ${option} of ${tool}`, 'it has no effect');
 }
 
 function optionsIn({ options = '', implied = '', ignored = '' }: Usage): Option[] {

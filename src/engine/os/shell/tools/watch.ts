@@ -3,7 +3,7 @@ import { Failure } from '../failure.ts';
 import { quoted } from '../state.ts';
 import type { Io, Outcome } from '../world.ts';
 import { print, read } from './io.ts';
-import { readOptions } from './options.ts';
+import { readLeniently } from './options.ts';
 
 export const CLEAR = '\x1b[H\x1b[2J';
 /** With this first argument `watch` only shows its input, as one screen. */
@@ -12,7 +12,7 @@ const SCREEN = '--screen';
 /** `watch COMMAND`: as much of what it prints as fits in the window, anew every two seconds. */
 export function watch(argv: readonly string[], io: Io): Outcome {
   if (argv[1] === SCREEN) return screen(argv.slice(2), io);
-  const { operands, has, value } = readOptions(argv, 'n interval', true);
+  const { operands, has, value } = readLeniently(argv, io, 'n interval t no-title', 'n interval');
   const seconds = Math.max(0.1, Number(value('n', 'interval') ?? 2));
   if (operands.length === 0 || !Number.isFinite(seconds)) throw new Failure('usage: watch [-n seconds] [-t] command');
   const command = operands.join(' ');
