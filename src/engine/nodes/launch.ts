@@ -1,7 +1,11 @@
+import { type Feature, hasFeature } from '../../model/versions/features.ts';
+import { nearestVersion } from '../../model/versions/releases.ts';
 import { apiServer } from '../components/apiserver/startup/launch.ts';
 import { controllerManager } from '../components/controllers/launch.ts';
 import { etcd } from '../components/etcd/startup/launch.ts';
-import { finish, type Launched } from '../components/runtime/containers.ts';
+import { versionOfImage } from '../components/runtime/component-config.ts';
+import type { Launched } from '../components/runtime/component-processes.ts';
+import { finish } from '../components/runtime/containers.ts';
 import { filesOf } from '../components/runtime/files.ts';
 import { standsInFor } from '../components/runtime/network-config.ts';
 import { launchOf } from '../components/runtime/programs.ts';
@@ -12,8 +16,10 @@ import { type Effect, type Env, send } from '../kernel/types.ts';
 import { userIn } from '../os/node/credentials.ts';
 import { Flags, ignoredLine, StartError } from '../os/node/flags.ts';
 import { API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, ETCD_FLAGS, SCHEDULER_FLAGS } from '../os/node/known-flags.ts';
+import { modelledMinorOf, tagOf } from '../os/node/patch-releases.ts';
 import type { Settings, Start } from '../os/node/start.ts';
 import { usualManifests } from '../os/node/usual-manifests.ts';
+import { OWN_PREFIX } from '../os/shell/assumptions.ts';
 import { launchProxy } from './launch-proxy.ts';
 
 const PARTS: Readonly<Record<string, { readonly flags: string; read(start: Start): Settings }>> = {
@@ -23,13 +29,37 @@ const PARTS: Readonly<Record<string, { readonly flags: string; read(start: Start
   'kube-scheduler': { flags: SCHEDULER_FLAGS, read: scheduler },
 };
 
+/** The flags that came after the oldest modelled version, with the components that take them. */
+const LATER_FLAGS: readonly (readonly [Feature, RegExp, string])[] = [
+  ['TLSCurvePreferencesFlag', /^kube-/, 'tls-curve-preferences'],
+  ['ResourceClaimSyncsFlag', /^kube-controller-manager$/, 'concurrent-resourceclaim-syncs#'],
+  ['DisruptionSyncsFlag', /^kube-controller-manager$/, 'concurrent-disruption-syncs#'],
+];
+
+/** The flags of a component of the control plane, in the form that `Flags` reads. */
+export function knownFlags(component: string, version: string): string {
+  const later = LATER_FLAGS.filter(([feature, takers]) => takers.test(component) && hasFeature(version, feature));
+  return [PARTS[component]?.flags ?? '', ...later.map(([, , flag]) => flag)].join(' ');
+}
+
+const versionOf = ({ config }: ContainerdState, { image }: Container): string =>
+  versionOfImage(image, config).version ?? config.kubeletVersion;
+
+/** What an image logs if its version is not modelled. */
+function versionNotes(runtime: ContainerdState, container: Container): string[] {
+  const nearest = nearestVersion(versionOf(runtime, container));
+  if (container.program.component === 'etcd' || modelledMinorOf(tagOf(container.image)) === nearest) return [];
+  return [`${OWN_PREFIX}the version of ${container.image} is not modelled; it behaves like ${nearest}`];
+}
+
 /** The start of a container of the control plane, with its flags and the files that it sees. */
 export function startOf(runtime: ContainerdState, container: Container, now: number): Start {
   const { component = '', argv } = container.program;
   return {
-    flags: new Flags(argv.slice(1), PARTS[component]?.flags ?? ''),
+    flags: new Flags(argv.slice(1), knownFlags(component, versionOf(runtime, container))),
     files: filesOf(runtime, container, now),
     machine: runtime.config,
+    version: versionOf(runtime, container),
     containerId: container.id,
     log: [],
   };
@@ -56,6 +86,11 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
         `"${component}" does not take any arguments, got [${operands.map((one) => JSON.stringify(one)).join(' ')}]`,
         true,
       );
+    const isHelp = start.flags.isOn('help');
+    if (isHelp || start.flags.isOn('version')) {
+      const line = isHelp ? `${OWN_PREFIX}the help text of ${component} is not modelled` : 'Kubernetes v{version}';
+      return { program: exits(launchOf(runtime, container), 0, [line]) };
+    }
     const { ports, config } = part.read(start);
     const taken = ports.find((port) => rival?.program.ports.includes(port));
     if (taken)
@@ -71,7 +106,7 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
       ...program,
       ports,
       tls: component === 'etcd' ? [] : ports,
-      logs: [...program.logs, ...log, ...ignored],
+      logs: [...program.logs, ...versionNotes(runtime, container), ...log, ...ignored],
     };
     if (rival) {
       const assumption = { unknown: `a second ${component} on one node`, outcome: 'it runs and does nothing' };

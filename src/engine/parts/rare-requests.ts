@@ -1,17 +1,23 @@
 import { violations } from '../components/apiserver/admission/pod-security-standards.ts';
+import { RESIZE_PLUGINS } from '../components/apiserver/admission/resize.ts';
+import { impersonateFor } from '../components/apiserver/authorization/constrained-impersonation.ts';
 import { answerAsProxy, askAsProxy } from '../components/apiserver/http-proxy.ts';
 import { askNode } from '../components/apiserver/node-proxy.ts';
 import { applyConfiguration } from '../components/apiserver/patch/server-side-apply.ts';
 import { forwardPort } from '../components/apiserver/port-forward.ts';
 import { review } from '../components/apiserver/reviews.ts';
+import { statusPage } from '../components/apiserver/status-pages.ts';
 import { createToken } from '../components/apiserver/token.ts';
 import { ENDPOINTS } from '../components/kubelet/endpoints.ts';
 import type { Parts } from '../kernel/parts.ts';
 
-/** The Pod Security Standards, server-side apply, reviews, TokenRequests, port forwarding and the API server's proxy. */
+/** What the API server needs for few requests, such as the Pod Security Standards, server-side apply and its proxy. */
 export default {
   violations,
   applyConfiguration,
+  resizePlugins: RESIZE_PLUGINS,
+  impersonateFor,
+  statusPage,
   review,
   createToken,
   forwardPort,

@@ -32,6 +32,7 @@ const ADDED_TOLERATION_SECONDS = 300;
 const LAST_KINDS = [
   'ResourceQuota',
   'APIService',
+  'MutatingAdmissionPolicyBinding',
   'ValidatingAdmissionPolicyBinding',
   'MutatingWebhookConfiguration',
   'ValidatingWebhookConfiguration',

@@ -50,6 +50,23 @@ export const FEATURES = {
 
   // Admission and authorization
 
+  /** The API server refuses a resize at once if the pod would request more than its node has. */
+  PodResizeValidator: '1.36',
+  /** The admission plugins JobValidation, PodGroupProtection and PodGroupWorkloadExists exist, and are idle by default. */
+  WorkloadAdmissionPlugins: '1.36',
+  /** Verbs such as `impersonate:user-info` and `impersonate-on:user-info:list` allow impersonation for certain requests only. */
+  ConstrainedImpersonation: '1.36',
+  /** The API server shows its version and uptime at `/statusz`, and its flags at `/flagz`. */
+  ComponentStatusz: '1.36',
+  /** An admission policy, binding or webhook configuration whose name ends in `.static.k8s.io` gets a warning. */
+  StaticAdmissionNameWarning: '1.36',
+  /** The names of new admission policies, bindings and webhook configurations must not end in `.static.k8s.io`. */
+  ManifestBasedAdmissionControlConfig: '1.37',
+  /** Admission webhooks are no longer called for token and access reviews. */
+  ExcludeAdmissionWebhookVirtualResources: '1.37',
+  /** The Pod Security Standards allow the sysctls `net.ipv4.tcp_slow_start_after_idle` and `net.ipv4.tcp_notsent_lowat`. */
+  PodSecurityTcpSysctls: '1.37',
+
   // Scheduler
 
   /** NodeResourcesBalancedAllocation scores how much a pod improves a node's balance, so pods may land on other nodes. */
@@ -83,6 +100,8 @@ export const FEATURES = {
   NodeControllerLeaseCircuitBreaker: '1.37',
   /** A bound PersistentVolumeClaim has the condition `Unused`. */
   PersistentVolumeClaimUnusedSinceTime: '1.37',
+  /** The role of the claim protection controller allows it to update the status of claims. */
+  ClaimProtectionWritesStatus: '1.36',
 
   // kubelet
 
@@ -177,6 +196,8 @@ export const FEATURES = {
   KubectlDrainMessage: '1.36',
   /** kubectl suggests a command for `ls`, `remove`, `inspect` and `stats`. */
   KubectlMoreSuggestions: '1.36',
+  /** `kubectl kuberc` shows and sets aliases and default flags, which the model applies only from this version on. */
+  KubectlKuberc: '1.36',
   /** `kubectl explain --max-depth` limits the depth of `--recursive`. */
   KubectlExplainMaxDepth: '1.37',
   /** kubectl knows the flag `--proxy-url`, and says that proxies are not modelled. */

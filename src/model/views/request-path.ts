@@ -79,7 +79,7 @@ export interface StageChange {
   readonly before?: KubernetesObject | undefined;
   readonly after?: KubernetesObject | undefined;
   readonly verdict?: Verdict | undefined;
-  /** Why a policy is violated, or the version that a webhook has converted to. */
+  /** Why a policy is violated or has failed, or the version that a webhook has converted to. */
   readonly message?: string;
 }
 
@@ -94,6 +94,8 @@ export type Verdict =
   // A policy. One that is violated lets the request pass if its binding does not deny.
   | 'satisfied'
   | 'violated'
+  // A mutating policy whose error is ignored. One that has changed the object is `patched`.
+  | 'failed'
   // A conversion webhook, and one whose program is not modelled.
   | 'converted'
   | 'unconverted';

@@ -28,7 +28,8 @@ export interface Built extends Pick<Assumption, 'lastActs'> {
 /** Kinds that others need come first, all others at the star, and last what could refuse them. */
 const ORDER =
   `Namespace CustomResourceDefinition PriorityClass StorageClass ResourceQuota LimitRange ServiceAccount Secret
-ConfigMap * ValidatingAdmissionPolicyBinding MutatingWebhookConfiguration ValidatingWebhookConfiguration`.split(/\s/);
+ConfigMap * MutatingAdmissionPolicyBinding ValidatingAdmissionPolicyBinding
+MutatingWebhookConfiguration ValidatingWebhookConfiguration`.split(/\s/);
 
 /** A client-side apply keeps the whole object in an annotation, and those may have 256 KiB. */
 const MOST_CLIENT_SIDE = 250_000;

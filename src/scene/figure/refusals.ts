@@ -14,7 +14,7 @@ import { WORDS } from './text.ts';
 const REFUSERS = {
   quota: /(exceeded|failed) quota/,
   security: /violates PodSecurity/,
-  policy: /ValidatingAdmissionPolicy/,
+  policy: /ValidatingAdmissionPolicy|policy .* denied request/,
   webhook: /webhook/,
   limits: /usage per (Container|Pod)/,
   other: /^/,

@@ -74,6 +74,7 @@ const RULES = ['NetworkPolicy', 'ResourceQuota', 'LimitRange', 'PodDisruptionBud
 const ADMISSION = [
   'ValidatingWebhookConfiguration',
   'MutatingWebhookConfiguration',
+  'MutatingAdmissionPolicyBinding',
   'ValidatingAdmissionPolicyBinding',
 ];
 const ENFORCE = 'pod-security.kubernetes.io/enforce';

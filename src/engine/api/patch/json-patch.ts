@@ -74,6 +74,16 @@ function edit(node: unknown, path: readonly string[], depth: number, change: Edi
   return rest;
 }
 
+/** The value at a JSON pointer; undefined if there is none. */
+export function valueAtPointer(document: unknown, path: string): unknown {
+  try {
+    return read(document, pointer(path), true);
+  } catch (error) {
+    if (error instanceof JsonPatchError) return undefined;
+    throw error;
+  }
+}
+
 function read(document: unknown, path: readonly string[], missingIsNull: boolean): unknown {
   let node = document;
   for (const [depth, key] of path.entries()) {

@@ -41,7 +41,6 @@ export function passOn(state: ApiServerState, env: Env, from: Address, request: 
   if (target === undefined) return undefined;
   const { plural, namespace, name } = target;
   const asker = userOf(request.user);
-  const user = request.impersonate ? speakFor(state, asker, request.impersonate) : asker;
   const asked = {
     verb: name ? 'get' : 'list',
     resource: { group: 'metrics.k8s.io', plural },
@@ -49,6 +48,7 @@ export function passOn(state: ApiServerState, env: Env, from: Address, request: 
     name,
     subresource: '',
   };
+  const user = speakFor(state, from, asker, request, asked);
   const refused = 'groups' in user ? authorize(state, user, asked, request) : user;
   const server = serverOf(state);
   if (refused || server === undefined) return [respond(from, request, refused ? refuse(refused) : UNAVAILABLE, [])];

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { type Address, cancel, type Effect, type Env, timer } from '../../kernel/types.ts';
 import { askEtcd } from './etcd-requests.ts';
@@ -94,3 +95,7 @@ function verdict({ healthy, phase }: ApiServerState, { path, query = {} }: ApiRe
   if (!isWell) return { code: 500, body: `${body}${name} check failed\n` };
   return { code: 200, body: query.verbose === undefined ? 'ok' : `${body}${name} check passed\n` };
 }
+
+/** Whether a server of this version describes itself at the path. */
+export const isStatusPage = (version: string | undefined, path: string): boolean =>
+  (path === '/statusz' || path === '/flagz') && hasFeature(version, 'ComponentStatusz');

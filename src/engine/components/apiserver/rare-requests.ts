@@ -1,9 +1,12 @@
 import type { violations } from './admission/pod-security-standards.ts';
+import type { RESIZE_PLUGINS } from './admission/resize.ts';
+import type { impersonateFor } from './authorization/constrained-impersonation.ts';
 import type { answerAsProxy, askAsProxy } from './http-proxy.ts';
 import type { applyConfiguration } from './patch/server-side-apply.ts';
 import type { forwardPort } from './port-forward.ts';
 import type { review } from './reviews.ts';
 import type { Handling, Result } from './server.ts';
+import type { statusPage } from './status-pages.ts';
 import type { createToken } from './token.ts';
 
 declare module '../../kernel/parts.ts' {
@@ -11,6 +14,9 @@ declare module '../../kernel/parts.ts' {
     'rare-requests': {
       violations: typeof violations;
       applyConfiguration: typeof applyConfiguration;
+      resizePlugins: typeof RESIZE_PLUGINS;
+      impersonateFor: typeof impersonateFor;
+      statusPage: typeof statusPage;
       review: typeof review;
       createToken: typeof createToken;
       forwardPort: typeof forwardPort;

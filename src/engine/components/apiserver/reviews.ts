@@ -1,10 +1,13 @@
 import type { PolicyRule } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { badRequest, notAcceptable } from '../../api/status.ts';
 import { part } from '../../kernel/parts.ts';
 import { impersonated, type User } from './authentication.ts';
 import { isAllowed, isPathAllowed } from './authorization/index.ts';
 import { rulesFor } from './authorization/rbac.ts';
 import { fromYaml } from './create.ts';
+import { admitWhole } from './full-api/entry-points.ts';
 import { MEDIA_TYPES, wantsOnlyTable } from './negotiation.ts';
 import { answer, type Handling, type Result, refuse } from './server.ts';
 import type { ApiServerState } from './state.ts';
@@ -25,14 +28,18 @@ interface AccessSpec {
   readonly namespace?: string;
 }
 
-/** Answers a question about who somebody is, or what he may do. Source: pkg/registry/{authentication,authorization} */
+/** Answers a question about who somebody is, or what they may do. Source: pkg/registry/{authentication,authorization} */
 export function review(handling: Handling): Result {
   const { state, info, request, user } = handling;
   if (wantsOnlyTable(request.accept)) return refuse(notAcceptable(MEDIA_TYPES));
   const read = typeof request.body === 'string' ? fromYaml(request.body) : { value: request.body };
   if ('status' in read) return refuse(read.status);
-  const { spec = {}, metadata } = (read.value ?? {}) as { spec?: AccessSpec; metadata?: object };
   const { apiVersion, kind } = info.resource;
+  const sent = { apiVersion, kind, metadata: {}, ...(read.value as object) } as KubernetesObject;
+  const isExcluded = hasFeature(handling.env.version, 'ExcludeAdmissionWebhookVirtualResources');
+  const admitted = isExcluded ? {} : admitWhole(handling, { operation: 'CREATE', object: sent });
+  if (admitted.status) return refuse(admitted.status);
+  const { spec = {}, metadata } = (admitted.object ?? sent) as { spec?: AccessSpec; metadata?: object };
   const answered = (status: object): Result =>
     answer(201, { kind, apiVersion, metadata: metadata ?? {}, ...(kind !== 'SelfSubjectReview' && { spec }), status });
   if (kind === 'TokenReview') return part('full-api').reviewToken(handling, spec);

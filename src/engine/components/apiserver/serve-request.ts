@@ -28,7 +28,7 @@ import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
 import { firstEndpoints, leavesEndpoints } from './first-endpoints.ts';
 import { mayCallOut } from './full-api/entry-points.ts';
-import { checkHealth, isHealthPath } from './health.ts';
+import { checkHealth, isHealthPath, isStatusPage } from './health.ts';
 import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
 import { answerOtherPath } from './other-paths.ts';
 import { patch } from './patch-request.ts';
@@ -72,8 +72,10 @@ export function serve(
       ),
     ];
   if (!isResourceRequest(info)) {
-    const refused = authorizeOtherPath(state, request);
+    const refused = authorizeOtherPath(state, from, request);
     if (refused) return [respond(from, request, refuse(refused), warnings)];
+    if (isStatusPage(env.version, info.path))
+      return [respond(from, request, part('rare-requests').statusPage(state, env, request), warnings)];
     if (isHealthPath(info.path)) return checkHealth(state, env, from, request);
     return (
       passOn(state, env, from, request) ?? [
@@ -92,7 +94,7 @@ export function serve(
     return [respond(from, request, refuse(notReady(state, env)), warnings)];
   }
   const asker = userOf(request.user);
-  const user = request.impersonate === undefined ? asker : speakFor(state, asker, request.impersonate);
+  const user = speakFor(state, from, asker, request, info);
   if (record) noteUser(record, asker, 'groups' in user ? user : asker);
   if (!('groups' in user)) return [respond(from, request, refuse(user), warnings)];
   const refused = authorize(state, user, info, request);

@@ -227,6 +227,8 @@ const newWatchers = defineTable<Watcher>('apiserver/watchers', {
 export class ApiServerState {
   readonly config: ApiServerConfig;
   phase: 'loading' | 'bootstrapping' | 'ready' = 'loading';
+  /** By its machine's clock. Only a server that serves `/statusz` keeps it. */
+  declare startedAt?: number;
   nextRequestId = 1;
   /** All caches hold everything up to this revision. */
   revision = 0;

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { ApiRequest } from '../../api/client/messages.ts';
 import { untypedError } from '../../api/status.ts';
 import { part } from '../../kernel/parts.ts';
@@ -80,6 +81,7 @@ function handle(state: ApiServerState, message: Message, env: Env): Effect[] {
       return passUp(state, message.from, { type: 'streamInput', streamId: watchId, isOver: true });
     }
     case 'start':
+      if (hasFeature(env.version, 'ComponentStatusz')) state.startedAt = env.wallNow;
       return begin(state, env);
     case 'timer':
       if (body.key.startsWith(WEBHOOK_TIMER)) return part('full-api').takeTimer(state, env, body.key, serve);
@@ -179,7 +181,10 @@ function bootstrapIfLoaded(state: ApiServerState, env: Env): Effect[] {
   if (missing.length === 0) return becomeReady(state);
   state.phase = 'bootstrapping';
   const success = missing.map(({ key, object }) => ({ op: 'put', key, value: object }));
-  const compare = missing.map(({ key }) => ({ key, modRevision: 0 }));
+  const compare = missing.map(({ key }) => ({
+    key,
+    modRevision: Number(state.objects.get(key)?.metadata.resourceVersion ?? 0),
+  }));
   // News, even if it was a try to reconnect that led here.
   return askEtcd(state, { wait: 'bootstrap' }, { type: 'txn', compare, success, failure: [] }, false);
 }

@@ -11,6 +11,8 @@ export interface Start {
   /** As its container sees them: what is not mounted is not there. */
   readonly files: FileSystem;
   readonly machine: MachineConfig;
+  /** The version of its image. */
+  readonly version?: string;
   readonly containerId: string;
   /** What it says before it runs or fails. */
   readonly log: string[];

@@ -77,7 +77,7 @@ const PASSES: readonly Verdict[] = ['allowed', 'satisfied', 'converted'];
 function additionsOf({ changes }: RequestRecord, stage: RequestStage): Finding[] {
   const found = new Map<string, Finding>();
   for (const { by, before, after, verdict, message = '' } of changes.filter((change) => change.stage === stage)) {
-    // A webhook's patch is shown as the fields that it has changed.
+    // The patch of a webhook or a policy is shown as the fields that it has changed.
     if (verdict && verdict !== 'patched') {
       const words = SAID.verdicts[verdict]({ name: by ?? '', message });
       found.set(words, PASSES.includes(verdict) ? passed(words) : { words });
@@ -123,7 +123,7 @@ function outcomeOf({ answer, revision, isDryRun, method }: RequestPath, { write 
 
 /** The start of a message, which the first line of a refusal has said already. */
 const WHO_REFUSED =
-  /^(\S+( "[^"]*")? is forbidden: (Validating.*? denied request: )?|admission webhook \S+ denied the request: )/;
+  /^(\S+( "[^"]*")? is forbidden: (Validating.*? denied request: )?|policy .*? denied request: |admission webhook \S+ denied the request: )/;
 
 /** Why a request was refused: the status, and then the missing rule, the invalid fields or the server's message. */
 export function refusalOf({ answer, record }: RequestPath, stage: RequestStage): Finding[] {

@@ -5,8 +5,17 @@ import { hasFormat } from '../custom/values.ts';
 import { type Checked, costOfCall, NEW_LIST, NEW_MAP, sizeOf, widest } from './cost.ts';
 import { checkedMacro } from './macros.ts';
 import { commonType, overloadsOf, resultOf } from './overloads.ts';
-import { type ASTNode, type Call, callOf, type Macro, macroOf, type Parsed, partsOf } from './parse.ts';
-import { type CelType, DYN, typeText } from './types.ts';
+import {
+  type ASTNode,
+  type Call,
+  callOf,
+  type Initializer,
+  type Macro,
+  macroOf,
+  type Parsed,
+  partsOf,
+} from './parse.ts';
+import { type CelType, DYN, PATCH_TYPE, typeText } from './types.ts';
 
 export type Variables = ReadonlyMap<string, CelType>;
 type Scope = ReadonlyMap<string, Checked>;
@@ -77,6 +86,8 @@ export class Checker {
         ? { type: TYPE, cost: 1, path: [node.args] }
         : this.undeclared(node.start, node.args);
     }
+    const initializer = this.parsed.initializerOf(node);
+    if (node.op === 'map' && initializer) return this.initializer(node, initializer, scope);
     if (node.op === 'list' || node.op === 'map') return this.collection(node, scope);
     const parts = partsOf(node);
     const args = parts.map((part) => this.check(part, scope));
@@ -87,13 +98,34 @@ export class Checker {
 
   private field({ type: given, cost, path = [] }: Checked, name: string, at: number, isOptional = false): Checked {
     const owner = given.name === 'optional_type' ? (given.inner ?? DYN) : given;
-    const isOpen = owner.name === 'map' || owner.name === 'dyn';
+    const isOpen = owner.name === 'map' || owner.name === 'dyn' || PATCH_TYPE.test(owner.name);
     if (!owner.fields && !isOpen) return this.report(at, `type '${typeText(owner)}' does not support field selection`);
     const inner = isOpen ? (owner.inner ?? DYN) : owner.fields?.get(name);
     if (inner === undefined) return this.report(at, `undefined field '${name}'`);
     const type = isOptional || owner !== given ? { name: 'optional_type', inner } : inner;
     if (isOptional) return { type, cost: cost + 1 };
     return { type, cost: cost + Number(owner === given && owner.name !== 'dyn'), path: [...path, name] };
+  }
+
+  /** The fields of an `Object` are checked only when it is applied. Source: staging/src/k8s.io/apiserver/pkg/cel/mutation */
+  private initializer(node: ASTNode & { op: 'map' }, { type, fields }: Initializer, scope: Scope): Checked {
+    if (fields.length !== node.args.length)
+      return this.report(node.start, 'Syntax error: the name of a field must be an identifier');
+    if (!this.variables.has('Object') || !PATCH_TYPE.test(type)) return this.undeclared(node.start, type);
+    const values = node.args.map(([key, value], index) => {
+      const checked = this.check(value, scope);
+      const name = fields[index] as string;
+      if (type !== 'JSONPatch' || name === 'value') return checked;
+      const given = this.parsed.isOptional(key) ? (checked.type.inner ?? DYN) : checked.type;
+      const colon = this.expression.indexOf(':', key.end);
+      if (!/^(op|path|from)$/.test(name)) return this.report(colon, `undefined field '${name}'`);
+      if (commonType(given, { name: 'string' })) return checked;
+      return this.report(
+        colon,
+        `expected type of field '${name}' is 'string' but provided type is '${typeText(given)}'`,
+      );
+    });
+    return { type: { name: type }, cost: total(values) + NEW_MAP };
   }
 
   /** The items of a literal have to be of one type, unless they are what `format` prints. */

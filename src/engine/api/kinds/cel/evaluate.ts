@@ -14,6 +14,7 @@ import {
   entriesOf,
   fail,
   find,
+  INITIALIZED,
   includes,
   isEqual,
   type Library,
@@ -58,6 +59,10 @@ const HELPERS: Library = {
   'itemsOf(A): list(A)': (value: unknown) => pairsOf(value).map((pair) => pair[Array.isArray(value) ? 1 : 0]),
   'mapOf(A): A': (pairs: [unknown, Optional][]) =>
     mapOf(pairs.filter(([, value]) => value.hasValue()).map(([key, value]) => [key, value.value()])),
+  'initialized(A, A): A': (type: string, fields: object) => {
+    INITIALIZED.set(fields, type);
+    return fields;
+  },
   'merged(A): A': (maps: unknown[]) => mapOf(maps.flatMap(pairsOf)),
   'sortedByKey(A): list(A)': (pairs: Pair[]) => pairs.toSorted(([a], [b]) => compare(a, b)).map(([, item]) => item),
 };

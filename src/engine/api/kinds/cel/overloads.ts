@@ -1,6 +1,6 @@
 /** The types that functions and operators take and give. Source: github.com/google/cel-go/common/stdlib */
 import { FUNCTIONS } from './libraries.ts';
-import { type CelType, DYN } from './types.ts';
+import { type CelType, DYN, PATCH_TYPE } from './types.ts';
 
 export interface Overload {
   readonly name: string;
@@ -97,7 +97,7 @@ export function commonType(a: CelType, b: CelType): CelType | undefined {
   if (a.name === 'dyn' || b.name === 'dyn') return DYN;
   if (a.name !== b.name) {
     const other = a.name === 'null' ? b : b.name === 'null' ? a : undefined;
-    return other && NULLABLE.includes(other.name) ? other : undefined;
+    return other && (NULLABLE.includes(other.name) || PATCH_TYPE.test(other.name)) ? other : undefined;
   }
   if (a.inner === undefined || b.inner === undefined) return a.inner ? a : b;
   const inner = commonType(a.inner, b.inner);

@@ -6,6 +6,13 @@ export interface Parsed {
   readonly root: ASTNode;
   /** Whether an item of a list, or the key of a map's entry, is marked with `?`. */
   isOptional(entry: ASTNode): boolean;
+  /** An initializer such as `Object.spec{replicas: 1}` is parsed as a map. This gives its type and its fields' names. */
+  initializerOf(map: ASTNode): Initializer | undefined;
+}
+
+export interface Initializer {
+  readonly type: string;
+  readonly fields: string[];
 }
 
 const STRING =
@@ -13,6 +20,8 @@ const STRING =
 /** A bracket after a value opens an index. */
 const OPTIONAL_MARK = /(?<=(?:[{,]|(?:^|[^\w)\]}\s]|\bin)\s*\[)\s*)\?/g;
 const TRAILING_COMMA = /,(?=\s*[\]}])/g;
+/** A name that a brace or a colon follows, or a bracket. */
+const INITIALIZER_TOKEN = /\b(?!in\b)([a-z_][\w.]*)\s*\{|\b(?<=[{,][\s?]*)([a-z_]\w*)(?=\s*:)|[()[\]{}]/gi;
 
 let parser: Environment | undefined;
 
@@ -21,15 +30,39 @@ let parser: Environment | undefined;
  * library's error for what is no expression.
  */
 export function parseCel(expression: string): Parsed {
-  const code = expression.replace(STRING, (text) => (text.startsWith('//') ? ' ' : 's').repeat(text.length));
+  const code = expression.replace(STRING, (text) => (text.startsWith('//') ? ' ' : '0').repeat(text.length));
   const placesOf = (pattern: RegExp): number[] => [...code.matchAll(pattern)].map(({ index }) => index);
   const marks = placesOf(OPTIONAL_MARK);
-  const blanks = new Set([...marks, ...placesOf(TRAILING_COMMA)]);
+  const characters = expression.split('');
+  for (const at of [...marks, ...placesOf(TRAILING_COMMA)]) characters[at] = ' ';
+  const initializers = hideInitializers(code, characters);
   parser ??= new Environment({ unlistedVariablesAreDyn: true, enableOptionalTypes: true });
   return {
-    root: parser.parse(expression.replace(/[?,]/g, (sign, at: number) => (blanks.has(at) ? ' ' : sign))).ast,
+    root: parser.parse(characters.join('')).ast,
     isOptional: ({ start }) => marks.some((at) => at < start && /^[\s(]*$/.test(code.slice(at + 1, start))),
+    initializerOf: ({ start }) => initializers.get(start),
   };
+}
+
+/** Turns the initializers in `characters` into maps of the same length, and returns them by the place of their brace. */
+function hideInitializers(code: string, characters: string[]): Map<number, Initializer> {
+  const found = new Map<number, Initializer>();
+  const open: (Initializer | undefined)[] = [];
+  for (const { 0: token, 1: type, 2: field, index } of code.matchAll(INITIALIZER_TOKEN)) {
+    const innermost = open.at(-1);
+    if (type) {
+      const initializer: Initializer = { type, fields: [] };
+      found.set(index + token.length - 1, initializer);
+      open.push(initializer);
+      characters.fill(' ', index, index + type.length);
+    } else if (field && innermost) {
+      innermost.fields.push(field);
+      // The library refuses reserved words such as `namespace`.
+      characters.fill('_', index, index + field.length);
+    } else if ('([{'.includes(token)) open.push(undefined);
+    else if (!field) open.pop();
+  }
+  return found;
 }
 
 /** The expressions directly inside one. */

@@ -4,7 +4,10 @@ import { type ASTNode, type Call, callOf, type Macro, macroOf, type Parsed } fro
  * Writes an expression with nothing but what the library can evaluate. Kubernetes' other macros become loops over
  * pairs. `ownName` gives the name under which a function or an operator of ours is registered.
  */
-export function rewrite({ root, isOptional }: Parsed, ownName: (name: string) => string | undefined): string {
+export function rewrite(
+  { root, isOptional, initializerOf }: Parsed,
+  ownName: (name: string) => string | undefined,
+): string {
   function write(node: ASTNode, bound: readonly string[]): string {
     const inner = (part: ASTNode): string => write(part, bound);
     switch (node.op) {
@@ -22,10 +25,13 @@ export function rewrite({ root, isOptional }: Parsed, ownName: (name: string) =>
         return `optional_unwrap([${items.map((item) => `dyn(${item})`).join(', ')}])`;
       }
       case 'map': {
-        const entries = node.args.map(
-          ([key, value]) => `pair(${inner(key)}, ${isOptional(key) ? '' : 'optional.of'}(${inner(value)}))`,
-        );
-        return `mapOf([${entries.join(', ')}])`;
+        const initializer = initializerOf(node);
+        const entries = node.args.map(([key, value], index) => {
+          const name = initializer ? `'${initializer.fields[index]}'` : inner(key);
+          return `pair(${name}, ${isOptional(key) ? '' : 'optional.of'}(${inner(value)}))`;
+        });
+        const map = `mapOf([${entries.join(', ')}])`;
+        return initializer ? `initialized('${initializer.type}', ${map})` : map;
       }
       case '?:':
         return `(${inner(node.args[0])} ? dyn(${inner(node.args[1])}) : dyn(${inner(node.args[2])}))`;

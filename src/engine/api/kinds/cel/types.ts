@@ -14,6 +14,8 @@ export interface CelType {
 }
 
 export const DYN: CelType = { name: 'dyn' };
+/** The types that the mutations of an admission policy can initialize. */
+export const PATCH_TYPE = /^(JSONPatch|Object(\.\w+)*)$/;
 export const REQUEST_BYTES = 3 * 1024 * 1024;
 /** What a request can hold between two brackets or quotes. */
 const ROOM = REQUEST_BYTES - 2;

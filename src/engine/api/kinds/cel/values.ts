@@ -24,6 +24,9 @@ export class Opaque {
 /** The lists whose schema makes them a set or a map, with what identifies an item. Their order does not count. */
 export const UNORDERED = new WeakMap<object, (item: unknown) => unknown>();
 
+/** The maps that initializers have made, with the name of their type, such as `Object.spec`. */
+export const INITIALIZED = new WeakMap<object, string>();
+
 type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;

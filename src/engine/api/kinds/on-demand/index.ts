@@ -4,6 +4,7 @@ import { deviceClass, deviceTaintRule, resourceClaim, resourceClaimTemplate, res
 import { eventsV1 } from './events.ts';
 import { flowSchema, priorityLevel } from './flow-control.ts';
 import { storageVersionMigration } from './migrations.ts';
+import { mutatingPolicy, mutatingPolicyBinding } from './mutating-policies.ts';
 import type { ON_DEMAND } from './names.ts';
 import { policy, policyBinding } from './policies.ts';
 import { csiNode, csiStorageCapacity, volumeAttributesClass } from './storage.ts';
@@ -17,6 +18,8 @@ export const BEHAVIOURS: Readonly<Record<keyof typeof ON_DEMAND | 'events', obje
   csinodes: csiNode,
   csistoragecapacities: csiStorageCapacity,
   volumeattributesclasses: volumeAttributesClass,
+  mutatingadmissionpolicies: mutatingPolicy,
+  mutatingadmissionpolicybindings: mutatingPolicyBinding,
   mutatingwebhookconfigurations: webhookConfiguration({ reinvocationPolicy: 'Never' }),
   validatingadmissionpolicies: policy,
   validatingadmissionpolicybindings: policyBinding,

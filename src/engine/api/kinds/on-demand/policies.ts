@@ -1,5 +1,7 @@
 import type {
   MatchResources,
+  MutatingAdmissionPolicy,
+  MutatingAdmissionPolicyBinding,
   ParamKind,
   ParamRef,
   ValidatingAdmissionPolicy,
@@ -22,44 +24,60 @@ import {
   validateExpression,
   withVariables,
 } from './expressions.ts';
+import { withReservedNames } from './reserved-names.ts';
 import { validateRule } from './webhook-checks.ts';
 
 // Source: pkg/apis/admissionregistration/{v1/defaults.go,validation/validation.go}
 
 const UNSET = '<unset>';
 
-export const policy: Behaviour<ValidatingAdmissionPolicy> = {
-  needsVersion: true,
-  hasGeneration: true,
-  defaults: (given) => ({
-    ...given,
-    spec: mapField(fill(given.spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults),
-  }),
-  checks: { create: validatePolicy },
-  columns: {
-    names: 'Name,Validations:i,ParamKind,Age',
-    cells: (given, now) => {
-      const { validations = [], paramKind } = given.spec;
-      const params = paramKind ? `${paramKind.apiVersion}/${paramKind.kind}` : UNSET;
-      return [given.metadata.name, validations.length, params, created(given, now)];
-    },
-  },
-};
+export type Policy = ValidatingAdmissionPolicy | MutatingAdmissionPolicy;
+export type Binding = ValidatingAdmissionPolicyBinding | MutatingAdmissionPolicyBinding;
 
-export const policyBinding: Behaviour<ValidatingAdmissionPolicyBinding> = {
-  needsVersion: true,
-  hasGeneration: true,
-  defaults: (given) => ({ ...given, spec: mapField(given.spec, 'matchResources', matchDefaults) }),
-  checks: { create: validateBinding },
-  columns: {
-    names: 'Name,PolicyName,ParamRef,Age',
-    cells: (given, now) => {
-      const { name, namespace = '*', selector } = given.spec.paramRef ?? {};
-      const params = name ? `${namespace}/${name}` : selector ? selectorText(selectorOf(selector)) : UNSET;
-      return [given.metadata.name, given.spec.policyName ?? '', params, created(given, now)];
+/** Both kinds of policy. The table's `column` counts the rules. */
+export const policyBehaviour = <One extends Policy>(
+  validate: (errors: Errors, policy: One) => void,
+  column: string,
+  rulesOf: (policy: One) => readonly object[] | undefined,
+): Behaviour<One> =>
+  withReservedNames<One>({
+    needsVersion: true,
+    hasGeneration: true,
+    defaults: (given) => ({
+      ...given,
+      spec: mapField(fill<Policy['spec']>(given.spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults),
+    }),
+    checks: { create: validate },
+    columns: {
+      names: `Name,${column}:i,ParamKind,Age`,
+      cells: (given, now) => {
+        const { paramKind } = given.spec;
+        const params = paramKind ? `${paramKind.apiVersion}/${paramKind.kind}` : UNSET;
+        return [given.metadata.name, rulesOf(given)?.length ?? 0, params, created(given, now)];
+      },
     },
-  },
-};
+  });
+
+export const bindingBehaviour = <One extends Binding>(
+  validate: (errors: Errors, binding: One) => void,
+): Behaviour<One> =>
+  withReservedNames<One>({
+    needsVersion: true,
+    hasGeneration: true,
+    defaults: (given) => ({ ...given, spec: mapField(given.spec, 'matchResources', matchDefaults) }),
+    checks: { create: validate },
+    columns: {
+      names: 'Name,PolicyName,ParamRef,Age',
+      cells: (given, now) => {
+        const { name, namespace = '*', selector } = given.spec.paramRef ?? {};
+        const params = name ? `${namespace}/${name}` : selector ? selectorText(selectorOf(selector)) : UNSET;
+        return [given.metadata.name, given.spec.policyName ?? '', params, created(given, now)];
+      },
+    },
+  });
+
+export const policy = policyBehaviour(validatePolicy, 'Validations', ({ spec }) => spec.validations);
+export const policyBinding = bindingBehaviour(validateBinding);
 
 function matchDefaults(given: MatchResources): MatchResources {
   let match = fill(given, { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} });
@@ -69,23 +87,9 @@ function matchDefaults(given: MatchResources): MatchResources {
 }
 
 function validatePolicy(errors: Errors, { metadata, spec }: ValidatingAdmissionPolicy): void {
-  const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
-  among(errors, 'spec.failurePolicy', spec.failurePolicy, 'Fail Ignore');
-  if (paramKind) validateParamKind(errors, paramKind);
-  if (matchConstraints === undefined) required(errors, 'spec.matchConstraints');
-  else {
-    validateMatch(errors, 'spec.matchConstraints', matchConstraints);
-    if (!matchConstraints.resourceRules) required(errors, 'spec.matchConstraints.resourceRules');
-  }
-  const given = admissionVariables(DYN, paramKind && DYN);
-  validateConditions(errors, 'spec.matchConditions', spec.matchConditions, given);
-  const variables = withVariables(given, spec.variables, ({ name, expression }, index, visible) => {
-    const at = `spec.variables[${index}]`;
-    if (name.trim() === '') required(errors, `${at}.name`, 'name is not specified');
-    else if (!/^[a-z_]\w*$/i.test(name)) invalid(errors, `${at}.name`, name, 'must be a valid CEL identifier');
-    if (expression.trim() === '') required(errors, `${at}.expression`, 'expression is not specified');
-    else validateExpression(errors, `${at}.expression`, expression, visible);
-  });
+  const { validations = [], auditAnnotations = [] } = spec;
+  validateScope(errors, spec);
+  const variables = validateVariables(errors, spec);
   if (validations.length + auditAnnotations.length === 0)
     for (const field of ['validations', 'auditAnnotations'])
       required(errors, `spec.${field}`, 'validations or auditAnnotations must contain at least one item');
@@ -96,6 +100,31 @@ function validatePolicy(errors: Errors, { metadata, spec }: ValidatingAdmissionP
     if (valueExpression.trim() === '') required(errors, `${at}.valueExpression`, 'valueExpression is not specified');
     else validateExpression(errors, `${at}.valueExpression`, valueExpression, variables, 'string');
     if (auditAnnotations.findIndex((one) => one.key === key) < index) duplicate(errors, `${at}.key`, key);
+  });
+}
+
+/** Checks the failure policy, the kind of parameters and the match constraints. */
+export function validateScope(errors: Errors, spec: Policy['spec']): void {
+  const { paramKind, matchConstraints } = spec;
+  among(errors, 'spec.failurePolicy', spec.failurePolicy, 'Fail Ignore');
+  if (paramKind) validateParamKind(errors, paramKind);
+  if (matchConstraints === undefined) required(errors, 'spec.matchConstraints');
+  else {
+    validateMatch(errors, 'spec.matchConstraints', matchConstraints);
+    if (!matchConstraints.resourceRules) required(errors, 'spec.matchConstraints.resourceRules');
+  }
+}
+
+/** Checks the match conditions and the variables, and returns what the other expressions can refer to. */
+export function validateVariables(errors: Errors, spec: Policy['spec']): Variables {
+  const given = admissionVariables(DYN, spec.paramKind && DYN);
+  validateConditions(errors, 'spec.matchConditions', spec.matchConditions, given);
+  return withVariables(given, spec.variables, ({ name, expression }, index, visible) => {
+    const at = `spec.variables[${index}]`;
+    if (name.trim() === '') required(errors, `${at}.name`, 'name is not specified');
+    else if (!/^[a-z_]\w*$/i.test(name)) invalid(errors, `${at}.name`, name, 'must be a valid CEL identifier');
+    if (expression.trim() === '') required(errors, `${at}.expression`, 'expression is not specified');
+    else validateExpression(errors, `${at}.expression`, expression, visible);
   });
 }
 
@@ -142,11 +171,17 @@ function validateMatch(errors: Errors, at: string, match: MatchResources): void 
     });
 }
 
-function validateBinding(errors: Errors, { spec }: ValidatingAdmissionPolicyBinding): void {
-  const { paramRef, matchResources, validationActions: actions = [] } = spec;
+/** Checks the fields that both kinds of binding have. */
+export function validateReferences(errors: Errors, spec: Binding['spec']): void {
+  const { paramRef, matchResources } = spec;
   requireName(errors, 'spec.policyName', spec.policyName);
   if (paramRef) validateParamRef(errors, paramRef);
   if (matchResources) validateMatch(errors, 'spec.matchResources', matchResources);
+}
+
+function validateBinding(errors: Errors, { spec }: ValidatingAdmissionPolicyBinding): void {
+  validateReferences(errors, spec);
+  const { validationActions: actions = [] } = spec;
   const field = 'spec.validationActions';
   each(field, actions, (action, at, index) => {
     among(errors, at, action, 'Audit Deny Warn');

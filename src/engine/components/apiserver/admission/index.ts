@@ -1,5 +1,6 @@
 import type { Status } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { kinds } from '../../../api/kinds/index.ts';
 import { part } from '../../../kernel/parts.ts';
 import { enter, noteChange } from '../record.ts';
@@ -62,6 +63,11 @@ const VALIDATING: Plugins = Object.entries({
   'CertificateApproval, CertificateSigning': signerPermissions,
 });
 
+const validatingFor = ({ info, env }: Handling): Plugins =>
+  info.subresource === 'resize' && hasFeature(env.version, 'PodResizeValidator')
+    ? [...VALIDATING, ...part('rare-requests').resizePlugins]
+    : VALIDATING;
+
 declare module '../../../os/node/administration.ts' {
   interface Administration {
     /** The plugins of one phase, as the server's flags have changed them. */
@@ -72,7 +78,7 @@ declare module '../../../os/node/administration.ts' {
 const configured = ({ state: { config } }: Handling, usual: Plugins, isMutating: boolean): Plugins =>
   config.serving ? part('administration').admissionPlugins(config, usual, isMutating) : usual;
 
-/** Runs every mutating plugin and webhook on an object that is created or replaced. */
+/** Runs every mutating plugin, policy and webhook on an object that is created or replaced. */
 export function admit(
   handling: Handling,
   verb: Verb,
@@ -115,7 +121,7 @@ export function review(
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): Status | undefined {
-  const usual = handling.info.resource.custom || isKubeletStatus(handling) ? [] : VALIDATING;
+  const usual = handling.info.resource.custom || isKubeletStatus(handling) ? [] : validatingFor(handling);
   for (const entry of configured(handling, usual, false)) {
     enter(handling.record, 'validating', entry[0]);
     const result = entry[1](handling, verb, object, old);

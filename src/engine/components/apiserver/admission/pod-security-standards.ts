@@ -1,31 +1,58 @@
 import type { Container, PodSpec, SecurityContext } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 
 export type Level = 'baseline' | 'restricted';
 
-/** What a check has against a pod, as messages say it; undefined: nothing. */
-type Check = (spec: PodSpec, containers: readonly Container[]) => string | undefined;
+/** A level in one version of the standards: `minor` is 30 for `v1.30`, and infinite for `latest`. */
+export interface Standard {
+  readonly level: Level;
+  readonly minor: number;
+}
+
+/** Returns the violation as messages word it, or undefined. `minor` is the version of the standard. */
+type Check = (spec: PodSpec, containers: readonly Container[], minor: number) => string | undefined;
 
 /**
- * What a pod does that a Pod Security Standard forbids, in the order in which the server lists it.
- * Source: staging/src/k8s.io/pod-security-admission/policy/check_*.go, latest versions
+ * What a pod does that a Pod Security Standard forbids, in the order in which the server lists it. A server that does
+ * not know the standard's version yet uses its newest.
+ * Source: staging/src/k8s.io/pod-security-admission/policy/check_*.go
  */
-export function violations(level: Level, spec: PodSpec): string[] {
+export function violations(standard: Standard, spec: PodSpec, serverVersion: string | undefined): string[] {
+  const minor = Math.min(standard.minor, hasFeature(serverVersion, 'PodSecurityTcpSysctls') ? 37 : 35);
   const containers = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
-  const checks =
-    level === 'baseline' ? BASELINE : [...BASELINE.filter((check) => !OVERRIDDEN.includes(check)), ...RESTRICTED];
-  return checks.flatMap((check) => check(spec, containers) ?? []);
+  const stricter = standard.level === 'baseline' ? [] : RESTRICTED.filter(({ since = 0 }) => since <= minor);
+  const checks = [
+    ...BASELINE.filter((check) => !stricter.some(({ replaces }) => replaces === check)),
+    ...stricter.filter(({ unless }) => !unless?.(spec, minor)).map(({ check }) => check),
+  ];
+  return checks.flatMap((check) => check(spec, containers, minor) ?? []);
 }
+
+const isOnWindows = (spec: PodSpec, minor: number): boolean => minor >= 25 && spec.os?.name === 'windows';
+const hasUserNamespace = (spec: PodSpec, minor: number): boolean => minor >= 35 && spec.hostUsers === false;
 
 const DEFAULT_CAPABILITIES: ReadonlySet<string> = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
     ' ',
   ),
 );
-const SAFE_SYSCTLS: ReadonlySet<string> = new Set(
-  'kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.tcp_syncookies net.ipv4.ping_group_range net.ipv4.ip_unprivileged_port_start net.ipv4.ip_local_reserved_ports net.ipv4.tcp_keepalive_time net.ipv4.tcp_fin_timeout net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes net.ipv4.tcp_rmem net.ipv4.tcp_wmem'.split(
-    ' ',
-  ),
-);
+/** With the first version of the standards that allows each. */
+const SAFE_SYSCTLS: Readonly<Record<string, number>> = {
+  'kernel.shm_rmid_forced': 0,
+  'net.ipv4.ip_local_port_range': 0,
+  'net.ipv4.tcp_syncookies': 0,
+  'net.ipv4.ping_group_range': 0,
+  'net.ipv4.ip_unprivileged_port_start': 0,
+  'net.ipv4.ip_local_reserved_ports': 27,
+  'net.ipv4.tcp_keepalive_time': 29,
+  'net.ipv4.tcp_fin_timeout': 29,
+  'net.ipv4.tcp_keepalive_intvl': 29,
+  'net.ipv4.tcp_keepalive_probes': 29,
+  'net.ipv4.tcp_rmem': 32,
+  'net.ipv4.tcp_wmem': 32,
+  'net.ipv4.tcp_slow_start_after_idle': 37,
+  'net.ipv4.tcp_notsent_lowat': 37,
+};
 const SAFE_VOLUMES: ReadonlySet<string> = new Set(
   'name configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret'.split(' '),
 );
@@ -35,8 +62,8 @@ const capabilities: Check = (_spec, containers) =>
 const seccomp: Check = (spec, containers) => unconfined(spec, containers, false);
 const procMount: Check = (_spec, containers) =>
   forbiddenIn(containers, 'procMount', (context) => context?.procMount === 'Unmasked', 'procMount to "Unmasked"');
-const hostsProcMount: Check = (spec, containers) =>
-  spec.hostUsers === false ? undefined : procMount(spec, containers);
+const hostsProcMount: Check = (spec, containers, minor) =>
+  hasUserNamespace(spec, minor) ? undefined : procMount(spec, containers, minor);
 
 const BASELINE: readonly Check[] = [
   (spec, containers) => {
@@ -47,7 +74,7 @@ const BASELINE: readonly Check[] = [
   hostNamespaces,
   hostPathVolumes,
   hostPorts,
-  probeHosts,
+  (spec, containers, minor) => (minor >= 34 ? probeHosts(spec, containers) : undefined),
   (_spec, containers) =>
     forbiddenIn(containers, 'privileged', (context) => context?.privileged === true, 'privileged=true'),
   hostsProcMount,
@@ -59,22 +86,36 @@ const BASELINE: readonly Check[] = [
     return who && `hostProcess (${who} must not set securityContext.windowsOptions.hostProcess=true)`;
   },
 ];
-/** The restricted level has stricter ones in their place. */
-const OVERRIDDEN = [capabilities, hostPathVolumes, hostsProcMount, seccomp];
 
-const RESTRICTED: readonly Check[] = [
-  (_spec, containers) => {
-    const bad = containers.filter(({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false);
-    if (bad.length === 0) return undefined;
-    return `allowPrivilegeEscalation != false (${named(bad)} must set securityContext.allowPrivilegeEscalation=false)`;
+interface Restriction {
+  readonly check: Check;
+  /** The first version of the standard that has it. */
+  readonly since?: number;
+  /** The baseline's check that it makes unnecessary. */
+  readonly replaces?: Check;
+  readonly unless?: (spec: PodSpec, minor: number) => boolean;
+}
+
+const RESTRICTED: readonly Restriction[] = [
+  { check: privilegeEscalation, since: 8, unless: isOnWindows },
+  { check: restrictedCapabilities, since: 22, replaces: capabilities, unless: isOnWindows },
+  { check: procMount, since: 35, replaces: hostsProcMount },
+  { check: restrictedVolumes, replaces: hostPathVolumes },
+  { check: runAsNonRoot, unless: hasUserNamespace },
+  { check: runAsUser, since: 23, unless: hasUserNamespace },
+  {
+    check: (spec, containers) => unconfined(spec, containers, true),
+    since: 19,
+    replaces: seccomp,
+    unless: isOnWindows,
   },
-  restrictedCapabilities,
-  procMount,
-  restrictedVolumes,
-  runAsNonRoot,
-  runAsUser,
-  (spec, containers) => unconfined(spec, containers, true),
 ];
+
+function privilegeEscalation(_spec: PodSpec, containers: readonly Container[]): string | undefined {
+  const bad = containers.filter(({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false);
+  if (bad.length === 0) return undefined;
+  return `allowPrivilegeEscalation != false (${named(bad)} must set securityContext.allowPrivilegeEscalation=false)`;
+}
 
 function hostNamespaces(spec: PodSpec): string | undefined {
   const used = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((field) => spec[field]);
@@ -101,9 +142,10 @@ function probeHosts(_spec: PodSpec, containers: readonly Container[]): string | 
   return `probe or lifecycle host (${named(bad)} ${bad.length === 1 ? 'uses' : 'use'} probe or lifecycle host${hosts.length > 1 ? 's' : ''} ${quoted(hosts)})`;
 }
 
-function seLinux(spec: PodSpec, containers: readonly Container[]): string | undefined {
+function seLinux(spec: PodSpec, containers: readonly Container[], minor: number): string | undefined {
+  const allowed = minor >= 31 ? /^(container_(init_|kvm_|engine_)?t)?$/ : /^(container_(init_|kvm_)?t)?$/;
   const faultsOf = ({ seLinuxOptions: { type = '', user, role } = {} }: SecurityContext = {}): string[] => [
-    ...(/^(container_(init_|kvm_|engine_)?t)?$/.test(type) ? [] : [`type "${type}"`]),
+    ...(allowed.test(type) ? [] : [`type "${type}"`]),
     ...(user ? ['user may not be set'] : []),
     ...(role ? ['role may not be set'] : []),
   ];
@@ -125,8 +167,10 @@ function setters(
   );
 }
 
-function sysctls(spec: PodSpec): string | undefined {
-  const bad = (spec.securityContext?.sysctls ?? []).filter(({ name }) => !SAFE_SYSCTLS.has(name));
+function sysctls(spec: PodSpec, _containers: readonly Container[], minor: number): string | undefined {
+  const bad = (spec.securityContext?.sysctls ?? []).filter(
+    ({ name }) => !((SAFE_SYSCTLS[name] ?? Number.POSITIVE_INFINITY) <= minor),
+  );
   return bad.length === 0 ? undefined : `forbidden sysctls (${bad.map(({ name }) => name).join(', ')})`;
 }
 

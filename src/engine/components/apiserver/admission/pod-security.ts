@@ -1,21 +1,22 @@
 import type { Namespace, Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
+import { minorOf } from '../../../../model/versions/releases.ts';
 import { forbidden, invalidStatus } from '../../../api/status.ts';
 import { type Errors, invalid } from '../../../api/validation/field.ts';
 import { part } from '../../../kernel/parts.ts';
 import { current, type Handling } from '../server.ts';
 import type { Admission, Plugin } from './plugin.ts';
-import type { Level } from './pod-security-standards.ts';
+import type { Standard } from './pod-security-standards.ts';
 
 const NAMESPACES = '/registry/namespaces/';
 const LABEL = 'pod-security.kubernetes.io/';
 
 /**
- * Holds pods against the standard that their namespace's labels ask for; what makes pods is only warned about.
+ * Checks pods against the standard that their namespace's labels name. Workloads only get a warning.
  * Source: staging/src/k8s.io/pod-security-admission/admission/admission.go
  */
 export const podSecurity: Plugin = (handling, _verb, object, old) => {
-  const { info, warnings } = handling;
+  const { info, warnings, env } = handling;
   if (object.kind === 'Namespace') return checkNamespace(handling, object, old);
   const isPod = object.kind === 'Pod';
   const { templateOf } = info.resource;
@@ -29,14 +30,14 @@ export const podSecurity: Plugin = (handling, _verb, object, old) => {
   if (spec === undefined || (old !== undefined && isPod && imagesOf((old as Pod).spec) === imagesOf(spec)))
     return { object };
   if (enforce !== undefined) {
-    const found = part('rare-requests').violations(enforce.level, spec);
+    const found = part('rare-requests').violations(enforce, spec, env.version);
     if (found.length > 0) {
       const detail = `violates PodSecurity ${JSON.stringify(enforce.text)}: ${found.join(', ')}`;
       return { status: forbidden(info.resource, object.metadata.name, detail) };
     }
   }
   if (warn !== undefined) {
-    const found = part('rare-requests').violations(warn.level, spec);
+    const found = part('rare-requests').violations(warn, spec, env.version);
     if (found.length > 0) warnings.push(`would violate PodSecurity ${JSON.stringify(warn.text)}: ${found.join(', ')}`);
   }
   return { object };
@@ -46,9 +47,9 @@ export const podSecurity: Plugin = (handling, _verb, object, old) => {
 const imagesOf = ({ initContainers = [], containers, ephemeralContainers = [] }: Pod['spec']): string =>
   [...initContainers, ...containers, ...ephemeralContainers].map(({ image }) => image).join();
 
-/** Its labels have to name levels; who makes it stricter hears of the pods that would not get in any more. */
+/** Checks a namespace's labels. If they become stricter, it warns about the existing pods that violate them. */
 function checkNamespace(
-  { state, warnings }: Handling,
+  { state, warnings, env }: Handling,
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): Admission {
@@ -66,7 +67,7 @@ function checkNamespace(
   const [now, before] = [labels, old?.metadata.labels ?? {}].map((given) => levelOf(given, 'enforce'));
   if (now === undefined || now.text === before?.text || (now.level === 'baseline' && before?.level === 'restricted'))
     return { object };
-  const lines = offenders(now.level, state.objects.by('collection', `/registry/pods/${name}/`) as Pod[]);
+  const lines = offenders(now, env.version, state.objects.by('collection', `/registry/pods/${name}/`) as Pod[]);
   if (lines.length > 0)
     warnings.push(
       `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${now.text}"`,
@@ -76,11 +77,11 @@ function checkNamespace(
 }
 
 /** One line for all pods that break the same rules. */
-function offenders(level: Level, pods: readonly Pod[]): string[] {
+function offenders(standard: Standard, version: string | undefined, pods: readonly Pod[]): string[] {
   const byReasons = new Map<string, string[]>();
   for (const { spec, metadata } of pods) {
     const reasons = part('rare-requests')
-      .violations(level, spec)
+      .violations(standard, spec, version)
       .map((text) => text.split(' (')[0])
       .join(', ');
     if (reasons !== '' && !byReasons.get(reasons)?.push(metadata.name)) byReasons.set(reasons, [metadata.name]);
@@ -93,10 +94,11 @@ function offenders(level: Level, pods: readonly Pod[]): string[] {
 function levelOf(
   labels: Readonly<Record<string, string>>,
   mode: 'enforce' | 'warn',
-): { level: Level; text: string } | undefined {
+): (Standard & { text: string }) | undefined {
   const level = labels[LABEL + mode];
   if (level === undefined || level === 'privileged') return undefined;
   const version = labels[`${LABEL}${mode}-version`] ?? 'latest';
-  // What is no level counts as the strictest, as upstream does.
-  return { level: level === 'baseline' ? 'baseline' : 'restricted', text: `${level}:${version}` };
+  const minor = version.startsWith('v1.') ? minorOf(version) : Number.POSITIVE_INFINITY;
+  // An unknown level counts as the strictest.
+  return { level: level === 'baseline' ? 'baseline' : 'restricted', minor, text: `${level}:${version}` };
 }

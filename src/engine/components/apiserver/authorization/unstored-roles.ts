@@ -22,6 +22,12 @@ const unbound = (name: string, rules: string): UnstoredRole => ({
   rules: rulesFrom(rules),
 });
 
+export const MONITORING = role(
+  'monitoring',
+  'monitoring',
+  '/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*',
+);
+
 /**
  * The default ClusterRoles for paths that name no resource, and those that only add-ons bind. They are built in and not
  * stored, so that they also hold in a cluster from an older snapshot.
@@ -34,7 +40,7 @@ export const UNSTORED_ROLES: readonly UnstoredRole[] = [
     '/api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/',
   ),
   role('public-info-viewer', 'authenticated unauthenticated', '/healthz /livez /readyz /version /version/'),
-  role('monitoring', 'monitoring', '/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*'),
+  MONITORING,
   role(
     'service-account-issuer-discovery',
     'serviceaccounts',

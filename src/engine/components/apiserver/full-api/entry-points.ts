@@ -33,7 +33,7 @@ export type Serve = (
 interface FullApi {
   /** Runs `handle`, and holds the request whenever it has to wait for webhooks. */
   handle(handling: Handling, handle: (handling: Handling) => Result, progress: Progress | undefined): Result;
-  /** `plugins` runs the built-in plugins again when a webhook has changed the object. */
+  /** `plugins` runs the built-in plugins again when a policy or a webhook has changed the object. */
   mutate(
     handling: Handling,
     attempt: Attempt,
@@ -47,6 +47,8 @@ interface FullApi {
   openApiDocument(path: string, served: readonly Kind[], version?: string): object | undefined;
   /** The user that a token names, if it is still valid. */
   userOfAccountToken(state: ApiServerState, env: Env, token: string): string;
+  /** The node to which a token is bound, directly or through its pod. */
+  nodeOfToken(state: ApiServerState, token: string): string | undefined;
   reviewToken(handling: Handling, spec: object): Result;
   /** The transaction that stores the objects of a kind that a real server would have made by now. */
   impliedObjects(state: ApiServerState, env: Env, kind: Kind): object | undefined;
@@ -62,6 +64,7 @@ export const CONVERT_TIMER = `${WEBHOOK_TIMER}watch/`;
 const CONFIGURATIONS = [
   kinds.mutatingwebhookconfigurations,
   kinds.validatingwebhookconfigurations,
+  kinds.mutatingadmissionpolicybindings,
   kinds.validatingadmissionpolicybindings,
 ].map(({ storage }) => storage);
 

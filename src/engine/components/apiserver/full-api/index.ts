@@ -15,7 +15,7 @@ import { CONVERT_TIMER, type Serve, WEBHOOK_TIMER } from './entry-points.ts';
 import { impliedObjects } from './implied-objects.ts';
 import { Interruption, Journal } from './journal.ts';
 import { checkPolicies } from './policies.ts';
-import { reviewToken, userOfAccountToken } from './token-review.ts';
+import { nodeOfToken, reviewToken, userOfAccountToken } from './token-review.ts';
 import { checkedPolicies } from './type-checking.ts';
 import { callMutating, callValidating } from './webhooks.ts';
 
@@ -31,6 +31,7 @@ export const FULL_API: Parts['full-api'] = {
   openWatch,
   openApiDocument,
   reviewToken,
+  nodeOfToken,
   userOfAccountToken,
   impliedObjects,
   checkedPolicies,

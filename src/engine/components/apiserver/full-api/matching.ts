@@ -20,16 +20,10 @@ export interface Match {
   readonly objectSelector?: LabelSelector;
 }
 
-/** The objects of one kind that configure admission, by name; none if their plugin is off or the request is exempt. */
-export function configured<Object>(
-  handling: Handling,
-  { storage, group }: Pick<Kind, 'storage' | 'group'>,
-  plugin: string,
-): Object[] {
-  const { state, info } = handling;
-  // Nothing can keep anybody from removing a webhook or a policy.
-  if (!journalOf(handling) || info.resource.group === group || state.config.disabledPlugins?.includes(plugin))
-    return [];
+/** The objects of one kind that configure admission, by name; none if their plugin is off. */
+export function configured<Object>(handling: Handling, { storage }: Pick<Kind, 'storage'>, plugin: string): Object[] {
+  const { state } = handling;
+  if (!journalOf(handling) || state.config.disabledPlugins?.includes(plugin)) return [];
   return [...state.objects.keysBy('collection', storage)]
     .sort()
     .flatMap((key) => (current(handling, key) as Object) ?? []);

@@ -55,9 +55,19 @@ function isInSecret({ objects }: ApiServerState, token: string): boolean {
   );
 }
 
-function identify(state: ApiServerState, env: Env, token: string, wanted: readonly string[]): object | string {
+function claimsIn(token: string): Claims {
   const read = parseJson(decodeBase64(token.split('.')[1]?.replaceAll('-', '+').replaceAll('_', '/') ?? ''));
-  const { iss, aud, exp, jti, 'kubernetes.io': about } = (('value' in read && read.value) || {}) as Claims;
+  return (('value' in read && read.value) || {}) as Claims;
+}
+
+export function nodeOfToken({ objects }: ApiServerState, token: string): string | undefined {
+  const { namespace, pod, node } = claimsIn(token)['kubernetes.io'] ?? {};
+  if (!pod?.name) return node?.name;
+  return (objects.get(storageKey(kinds.pods, namespace, pod.name)) as Pod | undefined)?.spec.nodeName;
+}
+
+function identify(state: ApiServerState, env: Env, token: string, wanted: readonly string[]): object | string {
+  const { iss, aud, exp, jti, 'kubernetes.io': about } = claimsIn(token);
   if (iss !== TOKEN_ISSUER || !about?.serviceaccount || !Array.isArray(aud)) return 'invalid bearer token';
   const invalid = (why: string): string => `[invalid bearer token, ${why}]`;
   const audiences = wanted.filter((one) => aud.includes(one));

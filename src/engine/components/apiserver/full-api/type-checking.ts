@@ -4,6 +4,7 @@ import { type CelType, celNames, celTypeOf, DYN } from '../../../api/kinds/cel/t
 import { kinds } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
 import { admissionVariables, withVariables } from '../../../api/kinds/on-demand/expressions.ts';
+import { perVersion } from '../../../api/per-version.ts';
 import { hasSchema, schemaOf, type TypeSchema } from '../../../api/schema.ts';
 import { servedKinds } from '../extensions/served.ts';
 import type { ApiServerState } from '../state.ts';
@@ -19,13 +20,17 @@ export function checkedPolicies(state: ApiServerState): ValidatingAdmissionPolic
   return all
     .filter(({ metadata, status }) => (status?.observedGeneration ?? 0) < (metadata.generation ?? 0))
     .map((policy) => {
-      const expressionWarnings = warningsOf(policy, servedKinds(state));
+      const expressionWarnings = warningsOf(policy, servedKinds(state), state.config.version);
       const typeChecking = expressionWarnings.length > 0 ? { expressionWarnings } : {};
       return { ...policy, status: { ...policy.status, observedGeneration: policy.metadata.generation, typeChecking } };
     });
 }
 
-function warningsOf({ spec }: ValidatingAdmissionPolicy, served: readonly Kind[]): ExpressionWarning[] {
+function warningsOf(
+  { spec }: ValidatingAdmissionPolicy,
+  served: readonly Kind[],
+  serverVersion: string | undefined,
+): ExpressionWarning[] {
   const { matchConstraints, paramKind, validations = [] } = spec;
   const params = served.find(({ apiVersion, kind }) => apiVersion === paramKind?.apiVersion && kind === paramKind.kind);
   const checked = served
@@ -37,7 +42,10 @@ function warningsOf({ spec }: ValidatingAdmissionPolicy, served: readonly Kind[]
     )
     .slice(0, KINDS_MAX)
     .map((kind) => {
-      const given = admissionVariables(typeOfKind(kind), params ? typeOfKind(params) : paramKind && DYN);
+      const given = admissionVariables(
+        typeOfKind(kind, serverVersion),
+        params ? typeOfKind(params, serverVersion) : paramKind && DYN,
+      );
       return { kind, variables: withVariables(given, spec.variables) };
     });
   return validations.flatMap((validation, index) =>
@@ -52,10 +60,13 @@ function warningsOf({ spec }: ValidatingAdmissionPolicy, served: readonly Kind[]
   );
 }
 
-function typeOfKind({ custom, openApiSchema = {}, kind, struct = kind }: Kind): CelType {
-  if (!custom) return hasSchema(struct) ? typeOf({ kind: 'struct', struct }) : DYN;
+export function typeOfKind(
+  { custom, openApiSchema = {}, kind, struct = kind }: Kind,
+  version: string | undefined,
+): CelType {
+  if (!custom) return hasSchema(struct, version) ? typeOf({ kind: 'struct', struct }, version) : DYN;
   const fields = new Map(celTypeOf(openApiSchema, true).fields);
-  return { name: 'object', fields: fields.set('metadata', typeOf({ kind: 'struct', struct: 'ObjectMeta' })) };
+  return { name: 'object', fields: fields.set('metadata', typeOf({ kind: 'struct', struct: 'ObjectMeta' }, version)) };
 }
 
 const SCALARS: Readonly<Record<string, string>> = {
@@ -65,19 +76,24 @@ const SCALARS: Readonly<Record<string, string>> = {
   boolean: 'bool',
   double: 'double',
 };
-const structs = new Map<string, CelType>();
+const structsIn = perVersion(() => new Map<string, CelType>());
 
-function typeOf(type: TypeSchema): CelType {
+function typeOf(type: TypeSchema, version: string | undefined): CelType {
   if ('item' in type)
-    return { name: type.kind, inner: typeOf(type.item), ...(type.kind === 'map' && { key: { name: 'string' } }) };
+    return {
+      name: type.kind,
+      inner: typeOf(type.item, version),
+      ...(type.kind === 'map' && { key: { name: 'string' } }),
+    };
   if (type.kind !== 'struct') return { name: SCALARS[type.kind] ?? 'dyn' };
+  const structs = structsIn(version);
   const known = structs.get(type.struct);
   if (known) return known;
   const fields = new Map<string, CelType>();
   const made = { name: 'object', fields };
   // A struct may contain itself.
   structs.set(type.struct, made);
-  for (const { name, type: inner } of schemaOf(type.struct).fields.values())
-    for (const alias of celNames(name)) fields.set(alias, typeOf(inner));
+  for (const { name, type: inner } of schemaOf(type.struct, version).fields.values())
+    for (const alias of celNames(name)) fields.set(alias, typeOf(inner, version));
   return made;
 }

@@ -3,20 +3,18 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import type { StageChange } from '../../../../model/views/request-path.ts';
 import { decodeBase64 } from '../../../api/base64.ts';
 import { parseJson } from '../../../api/json.ts';
-import { decode } from '../../../api/kinds/decode.ts';
-import { applyDefaults } from '../../../api/kinds/defaults.ts';
 import { kinds } from '../../../api/kinds/index.ts';
 import type { Kind } from '../../../api/kinds/kind.ts';
 import type { WebhookConfiguration } from '../../../api/kinds/on-demand/webhooks.ts';
 import type { JsonObject } from '../../../api/patch/json.ts';
 import { applyJsonPatch, JsonPatchError } from '../../../api/patch/json-patch.ts';
 import { isRecord } from '../../../api/scalars.ts';
-import { deepEqual, put } from '../../../api/share.ts';
+import { deepEqual } from '../../../api/share.ts';
 import { doubtHeartbeats } from '../../../api/shortcuts/heartbeats.ts';
 import { forbidden, internalError } from '../../../api/status.ts';
 import type { Admission } from '../admission/plugin.ts';
 import { newUid } from '../identity.ts';
-import { enter, noteChange } from '../record.ts';
+import { enter } from '../record.ts';
 import type { Handling } from '../server.ts';
 import type { WebhookReply } from '../state.ts';
 import type { Call } from './calls.ts';
@@ -24,6 +22,8 @@ import type { Attempt } from './entry-points.ts';
 import { conditionsMet, notEvaluated, variablesOf } from './expressions.ts';
 import { Interruption, type Journal, journalOf } from './journal.ts';
 import { admissionRequest, configured, inVersion, matchedKind, nameOf } from './matching.ts';
+import { acceptPatched, attemptWith } from './mutations/patched-objects.ts';
+import { MutatingPolicies } from './mutations/policies.ts';
 
 // Source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{mutating,validating}/dispatcher.go
 
@@ -43,8 +43,9 @@ interface Invocation extends Call {
 }
 
 /**
- * Calls the mutating webhooks one after the other. If one has changed the object, the built-in plugins run again, and
- * then those webhooks that ask for it and have not seen the final object. Undefined: nothing has changed.
+ * Applies the mutating policies, and calls the mutating webhooks one after the other. If the object has changed, the
+ * built-in plugins run again, then the policies that ask for it, and then those webhooks that ask for it and have not
+ * seen the final object. Returns undefined if nothing has changed.
  */
 export function callMutating(
   handling: Handling,
@@ -54,10 +55,12 @@ export function callMutating(
   const hooks = hooksOf(handling, 'mutating');
   let { object } = attempt;
   const lastSeen = new Map<string, KubernetesObject | undefined>();
+  const policies = new MutatingPolicies(handling, attempt);
   for (const round of [0, 1]) {
+    object &&= policies.apply(object, round > 0);
     for (const [id, hook] of hooks) {
       if (round > 0 && (!lastSeen.has(id) || deepEqual(lastSeen.get(id), object))) continue;
-      const asked = { ...attempt, object: object && attempt.operation === 'CREATE' ? withoutIdentity(object) : object };
+      const asked = attemptWith(attempt, object);
       const invocation = invocationOf(handling, 'mutating', `${id} ${round}`, hook, asked);
       if (invocation === undefined) continue;
       const [response] = responsesTo(handling, [invocation]);
@@ -83,15 +86,11 @@ export function callValidating(handling: Handling, attempt: Attempt): undefined 
 
 function hooksOf(handling: Handling, phase: Phase): (readonly [id: string, hook: MutatingWebhook])[] {
   const [kind, plugin] = PHASES[phase];
+  // No webhook can keep anybody from removing a webhook or a policy.
+  if (handling.info.resource.group === kind.group) return [];
   return configured<WebhookConfiguration>(handling, kind, plugin).flatMap(({ metadata, webhooks = [] }) =>
     webhooks.map((hook) => [`${phase} ${metadata.name} ${hook.name}`, hook] as const),
   );
-}
-
-/** A real server sets these fields after mutating admission. */
-function withoutIdentity(object: KubernetesObject): KubernetesObject {
-  const { uid: _uid, creationTimestamp: _time, ...metadata } = object.metadata ?? {};
-  return { ...object, metadata };
 }
 
 const refusal = (status: Status): Interruption => new Interruption({ status });
@@ -200,7 +199,7 @@ function denial(name: string, given: Partial<Status>): Status {
 
 /** The object after a webhook's JSON patch, with defaults for what that has added. */
 function patched(
-  { info: { resource }, record }: Handling,
+  handling: Handling,
   { name, kind }: Invocation,
   object: KubernetesObject | undefined,
   encoded: string,
@@ -216,19 +215,14 @@ function patched(
     );
   let result: KubernetesObject;
   try {
-    result = applyJsonPatch(inVersion(object, resource, kind) as unknown as JsonObject, read.value) as never;
+    result = applyJsonPatch(
+      inVersion(object, handling.info.resource, kind) as unknown as JsonObject,
+      read.value,
+    ) as never;
   } catch (error) {
     throw error instanceof JsonPatchError ? failure(error.message) : error;
   }
-  if (object.kind === resource.kind) {
-    const decoded = decode(kind, result, { fieldValidation: 'Ignore' });
-    if ('status' in decoded) throw failure(decoded.status.message ?? '');
-    result = inVersion(applyDefaults(decoded.object), kind, resource);
-    // A patch may replace all of the metadata, which did not show what only the server sets.
-    const { uid, creationTimestamp } = object.metadata;
-    result = put(result, 'metadata', put(put(result.metadata, 'uid', uid), 'creationTimestamp', creationTimestamp));
-  }
-  if (deepEqual(result, object)) return object;
-  noteChange(record, 'mutating', object, result);
-  return result;
+  const accepted = acceptPatched(handling, kind, object, result, 'Ignore');
+  if (typeof accepted === 'string') throw failure(accepted);
+  return accepted;
 }

@@ -156,7 +156,8 @@ function asMember(set: FieldSet): FieldSet {
   return isMember(set) ? set : { '.': MEMBER, ...set };
 }
 
-function mergeStruct(live: JsonObject, configuration: JsonObject, type: FieldType): JsonObject {
+/** Merges a configuration into an object, without regard to who owns its fields. */
+export function mergeStruct(live: JsonObject, configuration: JsonObject, type: FieldType): JsonObject {
   let result: Record<string, unknown> | undefined;
   for (const name in configuration) {
     const inner = (type.shape === 'struct' ? type.field?.(name)?.type : undefined) ?? type.element;

@@ -1,5 +1,7 @@
 /** The admission plugins that an API server's flags can switch. Source: pkg/kubeapiserver/options/plugins.go */
+
 import type { Pod, Service } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { forbidden } from '../../../api/status.ts';
 import type { Plugins } from '../admission/index.ts';
 import type { Plugin } from '../admission/plugin.ts';
@@ -9,15 +11,24 @@ import { type PodSecurityConfig, withPodSecurityConfig } from './pod-security-co
 
 const words = (text: string): string[] => text.split(/\s+/);
 
-export const UNMODELLED_DEFAULTS = words(`ClusterTrustBundleAttest PodTopologyLabels NodeDeclaredFeatureValidator
-  MutatingAdmissionPolicy`);
+/** The default plugins that do nothing in the model of this version. */
+export const idlePlugins = (version: string | undefined): string[] => [
+  ...words('ClusterTrustBundleAttest PodTopologyLabels'),
+  ...(hasFeature(version, 'NodeDeclaredFeatures') ? [] : ['NodeDeclaredFeatureValidator']),
+  ...(hasFeature(version, 'MutatingAdmissionPolicy') ? [] : ['MutatingAdmissionPolicy']),
+  ...(hasFeature(version, 'WorkloadAdmissionPlugins')
+    ? words('JobValidation PodGroupProtection PodGroupWorkloadExists')
+    : []),
+];
 
-export const DEFAULT_PLUGINS = [
-  ...UNMODELLED_DEFAULTS,
+export const defaultPlugins = (version: string | undefined): string[] => [
+  ...idlePlugins(version),
+  ...(hasFeature(version, 'PodResizeValidator') ? ['PodResizeValidator'] : []),
   ...words(`NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition PodSecurity Priority
   DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize RuntimeClass
   CertificateApproval CertificateSigning CertificateSubjectRestriction DefaultIngressClass MutatingAdmissionWebhook
-  ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`),
+  ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota NodeDeclaredFeatureValidator
+  MutatingAdmissionPolicy`),
 ];
 
 /** Runs a change on a pod that is being created. */
@@ -64,8 +75,8 @@ export const OPTIONAL_PLUGINS: Readonly<Record<string, Plugin>> = {
   },
 };
 
-export const ADMISSION_PLUGINS = [
-  ...DEFAULT_PLUGINS,
+export const knownPlugins = (version: string | undefined): string[] => [
+  ...defaultPlugins(version),
   ...Object.keys(OPTIONAL_PLUGINS),
   ...words(`NodeRestriction AlwaysDeny NamespaceAutoProvision NamespaceExists LimitPodHardAntiAffinityTopology
   ImagePolicyWebhook PodTolerationRestriction EventRateLimit ExtendedResourceToleration

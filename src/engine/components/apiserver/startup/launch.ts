@@ -15,7 +15,7 @@ import {
   securePort,
 } from '../../../os/node/start.ts';
 import type { ApiServerConfig, Serving } from '../state.ts';
-import { ADMISSION_PLUGINS, DEFAULT_PLUGINS, OPTIONAL_PLUGINS, UNMODELLED_DEFAULTS } from './admission.ts';
+import { defaultPlugins, idlePlugins, knownPlugins, OPTIONAL_PLUGINS } from './admission.ts';
 import { type PodSecurityConfig, readPodSecurityConfig } from './pod-security-config.ts';
 
 /** What the API server's configuration has in addition to what its component reads. */
@@ -112,7 +112,7 @@ export function servingOf(start: Start): Serving {
 function pluginsOf(start: Start): Pick<ApiServerConfig, 'disabledPlugins' | 'enabledPlugins'> {
   const [on = [], off = []] = ['enable', 'disable'].map((verb) => {
     const names = start.flags.list(`${verb}-admission-plugins`);
-    const unknown = names.find((name) => !ADMISSION_PLUGINS.includes(name));
+    const unknown = names.find((name) => !knownPlugins(start.version).includes(name));
     if (unknown) throw new StartError(`${verb}-admission-plugins plugin "${unknown}" is unknown`);
     return names;
   });
@@ -120,8 +120,11 @@ function pluginsOf(start: Start): Pick<ApiServerConfig, 'disabledPlugins' | 'ena
   if (both.length > 0)
     throw new StartError(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
   const isKnown = (name: string): boolean =>
-    DEFAULT_PLUGINS.includes(name) || name === 'NodeRestriction' || name in OPTIONAL_PLUGINS;
-  for (const name of [...on.filter((one) => !isKnown(one)), ...off.filter((one) => UNMODELLED_DEFAULTS.includes(one))])
+    defaultPlugins(start.version).includes(name) || name === 'NodeRestriction' || name in OPTIONAL_PLUGINS;
+  for (const name of [
+    ...on.filter((one) => !isKnown(one)),
+    ...off.filter((one) => idlePlugins(start.version).includes(one)),
+  ])
     noteIgnored(start, `the admission plugin ${name}`);
   return { enabledPlugins: on, disabledPlugins: on.includes('NodeRestriction') ? off : [...off, 'NodeRestriction'] };
 }
