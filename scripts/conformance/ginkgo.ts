@@ -1,5 +1,6 @@
 // Drives e2e.test through the HTTP protocol with which the command `ginkgo` feeds its parallel processes.
 // Source: github.com/onsi/ginkgo/v2/internal/parallel_support/http_client.go
+
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -7,6 +8,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { isVersion, type KubernetesVersion, VERSIONS } from '../../src/model/versions/releases.ts';
 import type { Options } from './options.ts';
 
 export interface Test {
@@ -43,6 +45,15 @@ const GRACE_MS = 60_000;
 
 const nameOf = (report: SpecReport): string =>
   [...(report.ContainerHierarchyTexts ?? []), report.LeafNodeText].filter((part) => part !== '').join(' ');
+
+/** The minor version of Kubernetes that a binary tests. Throws if it is not modelled. */
+export function versionOf(binary: string, work: string): KubernetesVersion {
+  const { stdout, error } = spawnSync(binary, ['--version'], { encoding: 'utf8', cwd: work });
+  if (error !== undefined) throw new Error(`${binary} does not run: ${error.message}`);
+  const version = /^v(\d+\.\d+)\./m.exec(stdout)?.[1];
+  if (isVersion(version)) return version;
+  throw new Error(`${binary} --version says "${stdout.trim()}", but only ${VERSIONS.join(', ')} are modelled.`);
+}
 
 /** All tests of a binary. A dry run finds them, and its result is kept for the next time. */
 export function listTests(binary: string, work: string): Test[] {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { listTests, type Test, TestProcess } from './ginkgo.ts';
+import { listTests, type Test, TestProcess, versionOf } from './ginkgo.ts';
 import { type Options, readOptions, selectTests } from './options.ts';
 import { Results } from './results.ts';
 import { buildServer, type Server, startServer } from './server.ts';
@@ -44,15 +44,16 @@ async function run(options: Options): Promise<number> {
     console.log(tests.map(({ name }) => name).join('\n'));
     return 0;
   }
+  const version = versionOf(options.binary, work);
   mkdirSync(options.out, { recursive: true });
   buildServer(work);
   const results = new Results(options.out, tests.length);
   console.log(
-    `Running ${tests.length} tests. Their results go to ${options.out}; to stop, end process ${process.pid}.`,
+    `Running ${tests.length} tests on Kubernetes ${version}. Their results go to ${options.out}; to stop, end process ${process.pid}.`,
   );
 
   const withServer = async (name: string, use: (server: Server) => Promise<unknown>): Promise<void> => {
-    const server = await startServer(work, name, options.out);
+    const server = await startServer(work, name, options.out, version);
     await use(server);
     results.addServer(server.stop());
   };

@@ -8,6 +8,7 @@ import { readResults } from './results.ts';
 const USAGE = `Usage: npm run conformance -- PATH/TO/e2e.test [options]
 
 Runs Kubernetes' conformance tests against fresh servers, in a network namespace that has only loopback.
+The servers have the version that "e2e.test --version" reports.
 
   --focus REGEX   only the tests whose name matches
   --skip REGEX    leave out the tests whose name matches

@@ -27,10 +27,11 @@ export function buildServer(work: string): void {
 }
 
 /** Starts a default cluster. What it complains of goes to `server-NAME.log` in the folder `out`. */
-export async function startServer(work: string, name: string, out: string): Promise<Server> {
+export async function startServer(work: string, name: string, out: string, version: string): Promise<Server> {
   const kubeconfig = join(work, `kubeconfig-${name}`);
   const log = join(out, `server-${name}.log`);
-  const child = spawn(process.execPath, [join(work, 'bin/kube-orrery.mjs'), 'serve', '--kubeconfig', kubeconfig]);
+  const flags = ['--kubeconfig', kubeconfig, '--kubernetes-version', version];
+  const child = spawn(process.execPath, [join(work, 'bin/kube-orrery.mjs'), 'serve', ...flags]);
   const kill = (): boolean => child.kill('SIGKILL');
   process.setMaxListeners(0).on('exit', kill);
   let errors = 0;
