@@ -208,3 +208,41 @@ test('a first pod that wants to be with its like may go anywhere, but not once o
   expect(message).toMatch(/^0\/2 nodes are available: 2 node\(s\) didn't match pod affinity rules\. /);
   expect(refusedBy).toEqual(['InterPodAffinity']);
 });
+
+describe('versions', () => {
+  const attempt = (version: string, cache: SchedulerCache, incoming: Pod) =>
+    schedule(cache, makeProfiles({}, version)[0]!, incoming, 0, () => 0, true);
+
+  test.each([
+    ['1.35', 0],
+    ['1.36', 48],
+    ['1.37', 24],
+  ])('on %s an image volume gives its node %i points', (version, points) => {
+    const images = [{ names: ['data:1'], sizeBytes: 1000 * 2 ** 20 }];
+    const cache = cacheOf(
+      [{ ...node('a'), status: { ...node('a').status, images } }, node('b')],
+      [pod('plain', { nodeName: 'b' })],
+    );
+    const { table } = attempt(version, cache, pod('p', { volumes: [{ name: 'v', image: { reference: 'data:1' } }] }));
+    expect(table?.scores.find(({ plugin }) => plugin === 'ImageLocality')?.raw).toEqual([points, 0]);
+  });
+
+  test.each([
+    ['1.35', []],
+    ['1.36', ['NodeDeclaredFeatures']],
+  ])('on %s a node that cannot restart all containers is refused by %j', (version, plugins) => {
+    const containers = [{ name: 'c', restartPolicyRules: [{ action: 'RestartAllContainers' }] }];
+    expect(attempt(version, cacheOf([node('a')]), pod('p', { containers })).refusedBy).toEqual(plugins);
+  });
+
+  test.each([
+    ['1.36', 1, /cpu\.$/],
+    ['1.37', 1, /cpu\. preemption: found a potential placement for pod on node a, preempting 1 victims$/],
+    ['1.36', 0, /cpu\. no new claims to deallocate, preemption: 0/],
+    ['1.37', 0, /cpu\. preemption: 0/],
+  ])('on %s a pod of priority %i is told %s', (version, priority, message) => {
+    const containers = [{ name: 'c', resources: { requests: { cpu: '4' } } }];
+    const cache = cacheOf([node('a')], [pod('low', { nodeName: 'a', containers })]);
+    expect(attempt(version, cache, pod('p', { priority })).message).toMatch(message);
+  });
+});
