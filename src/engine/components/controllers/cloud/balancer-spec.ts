@@ -1,4 +1,5 @@
 import type { Node, Service } from '../../../../model/api/generated/types.ts';
+import { TO_BE_DELETED } from '../../../../model/machines/autoscaler-taints.ts';
 import type { BalancerSpec } from '../../../../model/views/cloud.ts';
 import { deepEqual } from '../../../api/share.ts';
 
@@ -49,8 +50,7 @@ export const isIncluded = ({ metadata }: Node): boolean =>
 /** The nodes of every load balancer. Cordoned ones and those that are not ready stay: its health check decides. */
 export function machinesOf(nodes: Iterable<Node>): string[] {
   const isLeaving = ({ metadata, spec }: Node): boolean =>
-    metadata.deletionTimestamp !== undefined ||
-    (spec.taints ?? []).some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');
+    metadata.deletionTimestamp !== undefined || (spec.taints ?? []).some(({ key }) => key === TO_BE_DELETED);
   return [...nodes]
     .filter((node) => isIncluded(node) && !isLeaving(node))
     .map(({ metadata }) => metadata.name)

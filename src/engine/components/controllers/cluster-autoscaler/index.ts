@@ -1,6 +1,7 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import type { NodeGroup } from '../../../../model/views/cloud.ts';
 import { cloudCall, errorOf } from '../../../api/client/cloud-api.ts';
+import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import type { Delta } from '../../../api/client/state.ts';
 import { type Effect, log, type Message } from '../../../kernel/types.ts';
@@ -42,12 +43,15 @@ const autoscaler: Controller<AutoscalerState> = {
   workers: 10,
   create: newState,
   start(state, context) {
-    state.settings = settingsOf(context.config.args ?? []);
-    if (state.settings.writesStatus) writeFirstStatus(state, context);
+    const { writesStatus, scanMs } = state.settings as Settings;
+    if (writesStatus) writeFirstStatus(state, context);
     // A new cluster has the size that was asked for, so the first scan waits until its boot is over.
-    planScan(state, context, Math.max(context.now, state.settings.scanMs));
+    planScan(state, context, Math.max(context.now, scanMs));
   },
   observe(state, delta, context) {
+    const pod = delta.object as Pod;
+    if (delta.type !== 'delete' && isUnschedulable(pod)) state.unschedulable.set(objectKey(pod), true);
+    else state.unschedulable.delete(objectKey(pod));
     if (state.hasNews || !isNews(delta)) return;
     state.hasNews = true;
     if (state.nextScanAt !== null) planScan(state, context, state.nextScanAt);
@@ -114,8 +118,9 @@ export const definition: ManagerDefinition = {
   step(state, message, env) {
     if ((message as Message).body.type !== 'start') return manager.step(state, message, env);
     try {
-      const { ignored } = settingsOf(state.manager.config.args ?? []);
-      return [...ignored.map((what) => log(ignoredLine(what))), ...manager.step(state, message, env)];
+      const own = state.manager.controllers[NAME]?.own as AutoscalerState;
+      own.settings = settingsOf(state.manager.config.args ?? []);
+      return [...own.settings.ignored.map((what) => log(ignoredLine(what))), ...manager.step(state, message, env)];
     } catch (error) {
       if (!(error instanceof StartError)) throw error;
       return refusal(error);

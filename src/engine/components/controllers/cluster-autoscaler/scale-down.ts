@@ -8,7 +8,7 @@ import { Budgets, whyPodBlocks } from './blocking-pods.ts';
 import { type Group, isReady, type Scan } from './groups.ts';
 import { beginRemoval, hasToMove, isLongTerminating, podsToMove } from './removal.ts';
 import { reportVerdict } from './report.ts';
-import type { Snapshot } from './snapshot.ts';
+import { needsRoom, type Snapshot } from './snapshot.ts';
 import { keepOnly } from './state.ts';
 
 const DISABLED = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
@@ -29,7 +29,7 @@ const membersOf = ({ groups }: Scan): Member[] =>
 const surplusOf = ({ state }: Scan, { machines, min }: Group): number =>
   machines.filter((name) => !state.removals.has(name)).length - min;
 
-/** `snapshot` is asked for only if a group is above its minimum. */
+/** `snapshot` is asked for only if a node might be removed. */
 export function judgeNodes(scan: Scan, snapshot: () => Snapshot): void {
   const { state, context } = scan;
   const members = membersOf(scan);
@@ -49,7 +49,7 @@ export function judgeNodes(scan: Scan, snapshot: () => Snapshot): void {
   for (const name of state.removals.keys()) if (context.store('nodes').has(name)) trial.evacuate(name);
   // Busy nodes are found before any pod is moved on paper. Of the others, those that were unneeded before come first.
   const idle = candidates.filter((member) => {
-    const verdict = trial.whyBusy(member.node);
+    const verdict = whyBusy(scan, member.node, snapshot().simulation.podsOn(member.name));
     if (verdict) record(scan, member, verdict);
     return verdict === undefined;
   });
@@ -74,7 +74,14 @@ function verdictWithoutTrial(scan: Scan, { node, name, group }: Member): NodeVer
   if (!settings.scalesDown || node.metadata.annotations?.[DISABLED] === 'true') return { because: 'disabled' };
   // A node that could not be drained is not tried again for a while.
   const last = state.judged.get(name);
-  return last?.verdict.pod !== undefined && context.now < last.since + settings.recheckMs ? last.verdict : undefined;
+  if (last?.verdict.pod !== undefined && context.now < last.since + settings.recheckMs) return last.verdict;
+  // Only the simulation knows where the pods will go that are waiting or being evicted.
+  if (state.unschedulable.size > 0 || state.removals.size > 0) return undefined;
+  const pods = context
+    .store<Pod>('pods')
+    .by('node', name)
+    .filter((pod) => needsRoom(scan, pod));
+  return whyBusy(scan, node, pods);
 }
 
 function record({ state, settings, context }: Scan, { node, name }: Member, given: NodeVerdict): void {
@@ -119,22 +126,6 @@ class RemovalTrial {
     return this.snapshot.simulation.podsOn(node).filter((pod) => hasToMove(pod, this.scan.context));
   }
 
-  /** Utilization is what pods request, and not what they use. Source: cluster-autoscaler/simulator/utilization */
-  whyBusy(node: Node): NodeVerdict | undefined {
-    const { threshold, ignoresDaemonSets } = this.scan.settings;
-    const pods = this.snapshot.simulation
-      .podsOn(node.metadata.name)
-      .filter((pod) => !isLongTerminating(pod, this.scan.context));
-    const ignored = requestedBy(pods.filter((pod) => ignoresDaemonSets && controllerOf(pod)?.kind === 'DaemonSet'));
-    const requested = requestedBy(pods);
-    const allocatable = allocatableOf(node);
-    const shareOf = (name: 'cpu' | 'memory'): number =>
-      (requested[name] - ignored[name]) / (allocatable[name] - ignored[name]);
-    const resource = shareOf('cpu') > shareOf('memory') ? 'cpu' : 'memory';
-    if (!(shareOf(resource) > threshold)) return undefined;
-    return { because: 'busy', resource, percent: percentOf(shareOf(resource)), threshold: percentOf(threshold) };
-  }
-
   /** The pods of a node that is being drained will need room elsewhere. */
   evacuate(node: string): void {
     const { simulation } = this.snapshot;
@@ -166,6 +157,20 @@ class RemovalTrial {
     this.destinations = others;
     return undefined;
   }
+}
+
+/** Utilization is what pods request, and not what they use. Source: cluster-autoscaler/simulator/utilization */
+function whyBusy({ settings, context }: Scan, node: Node, placed: readonly Pod[]): NodeVerdict | undefined {
+  const { threshold, ignoresDaemonSets } = settings;
+  const pods = placed.filter((pod) => !isLongTerminating(pod, context));
+  const ignored = requestedBy(pods.filter((pod) => ignoresDaemonSets && controllerOf(pod)?.kind === 'DaemonSet'));
+  const requested = requestedBy(pods);
+  const allocatable = allocatableOf(node);
+  const shareOf = (name: 'cpu' | 'memory'): number =>
+    (requested[name] - ignored[name]) / (allocatable[name] - ignored[name]);
+  const resource = shareOf('cpu') > shareOf('memory') ? 'cpu' : 'memory';
+  if (!(shareOf(resource) > threshold)) return undefined;
+  return { because: 'busy', resource, percent: percentOf(shareOf(resource)), threshold: percentOf(threshold) };
 }
 
 const percentOf = (share: number): number => Math.round(share * 1000) / 10;

@@ -1,12 +1,12 @@
 /** One round of the main loop. Source: cluster-autoscaler/core/static_autoscaler.go (RunOnce) */
-import type { Node, Pod } from '../../../../model/api/generated/types.ts';
+import type { Node } from '../../../../model/api/generated/types.ts';
 import { cloudCall } from '../../../api/client/cloud-api.ts';
 import { backOff, isHealthy, type Scan } from './groups.ts';
 import { wantedMark } from './removal.ts';
 import { statusEvent, warn, writeStatus } from './report.ts';
 import { judgeNodes, scaleDown } from './scale-down.ts';
 import { scaleUp } from './scale-up.ts';
-import { isUnschedulable, type Snapshot, snapshotOf } from './snapshot.ts';
+import { type Snapshot, snapshotOf } from './snapshot.ts';
 import { keepOnly } from './state.ts';
 import { markOf } from './taints.ts';
 
@@ -39,7 +39,7 @@ function scale(scan: Scan): boolean {
     made ??= snapshotOf(scan);
     return made;
   };
-  const hasWaitingPods = [...scan.context.store<Pod>('pods').values()].some(isUnschedulable);
+  const hasWaitingPods = scan.state.unschedulable.size > 0;
   if (!hasWaitingPods) keepOnly(scan.state.unhelped, []);
   const isGrowing = hasWaitingPods && scaleUp(scan, snapshot());
   judgeNodes(scan, snapshot);

@@ -17,6 +17,9 @@ export interface Snapshot {
 
 export const hasEnded = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
+export const needsRoom = ({ settings }: Scan, pod: Pod): boolean =>
+  !hasEnded(pod) && (pod.spec.priority ?? 0) >= settings.expendableBelow;
+
 /** Such a pod belongs to its node, so it neither needs a new node nor moves to another. */
 export const belongsToNode = (pod: Pod): boolean =>
   controllerOf(pod)?.kind === 'DaemonSet' ||
@@ -29,7 +32,7 @@ export const isUnschedulable = ({ metadata, spec, status }: Pod): boolean =>
   status?.conditions?.some(({ type, reason }) => type === 'PodScheduled' && reason === 'Unschedulable') === true;
 
 export function snapshotOf(scan: Scan): Snapshot {
-  const { context, settings, groups } = scan;
+  const { context, groups } = scan;
   const storage = [
     ...context.store('persistentvolumeclaims').values(),
     ...context.store('persistentvolumes').values(),
@@ -42,7 +45,7 @@ export function snapshotOf(scan: Scan): Snapshot {
 
   const waiting: Pod[] = [];
   for (const pod of context.store<Pod>('pods').values()) {
-    if (hasEnded(pod) || (pod.spec.priority ?? 0) < settings.expendableBelow) continue;
+    if (!needsRoom(scan, pod)) continue;
     // A pod that is preempting others will get their place.
     const node = pod.spec.nodeName || pod.status?.nominatedNodeName;
     if (node) simulation.place(pod, node);

@@ -21,7 +21,7 @@ export interface Backoff {
 }
 
 export interface AutoscalerState {
-  /** Null until the caches have synced. */
+  /** Null until the process has read its flags. */
   settings: Settings | null;
   hasScanned: boolean;
   /** Null while a scan is waiting for the cloud. */
@@ -36,6 +36,8 @@ export interface AutoscalerState {
   readonly backoffs: Table<Backoff>;
   /** By machine: since when it has had no Node. */
   readonly unregistered: Table<number>;
+  /** The keys of the pods for which the scheduler has found no node. */
+  readonly unschedulable: Table<true>;
   /** By the UID of a pod: why no node group could help it. */
   readonly unhelped: Table<string>;
   /** By node. */
@@ -45,6 +47,7 @@ export interface AutoscalerState {
 
 const newBackoffs = defineTable<Backoff>('cluster-autoscaler/backoffs');
 const newUnregistered = defineTable<number>('cluster-autoscaler/unregistered');
+const newUnschedulable = defineTable<true>('cluster-autoscaler/unschedulable');
 const newUnhelped = defineTable<string>('cluster-autoscaler/unhelped');
 const newJudged = defineTable<Judged>('cluster-autoscaler/judged');
 const newRemovals = defineTable<Removal>('cluster-autoscaler/removals');
@@ -58,6 +61,7 @@ export const newState = (): AutoscalerState => ({
   status: '',
   backoffs: newBackoffs(),
   unregistered: newUnregistered(),
+  unschedulable: newUnschedulable(),
   unhelped: newUnhelped(),
   judged: newJudged(),
   removals: newRemovals(),
