@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { restore } from '../index.ts';
-import { typist } from './typist.ts';
+import { typeLine, typist } from './typist.ts';
 
 /** Two versions of an app behind Services of their own, and a certificate for shop.test. */
 function withShop(...installs: string[]): ReturnType<typeof typist> {
@@ -145,6 +145,43 @@ describe('Ingress behind MetalLB', () => {
     expect(run(`curl -sS -m 2 ${ADDRESS}`)).toContain('(28)');
     metalLb('L2Advertisement', '{}');
     expect(run(`curl -s ${ADDRESS}`)).toContain('404 Not Found');
+  });
+
+  it('says why no node announces an address whose only local pod is on the control plane', () => {
+    const setPolicy = (policy: string): void => {
+      run(
+        `kubectl -n ingress-nginx patch svc ingress-nginx-controller -p '{"spec":{"externalTrafficPolicy":"${policy}"}}'`,
+      );
+      cluster.advance(3_000);
+    };
+    setPolicy('Local');
+    expect(run(`curl -sS -m 2 ${ADDRESS}`)).toContain('(28)');
+    expect(run('kubectl -n metallb-system logs ds/speaker')).toContain(`no node announces ${ADDRESS}`);
+    setPolicy('Cluster');
+  });
+
+  it('takes defaults from its ConfigMap, and names each key without effect', () => {
+    const copy = cluster.fork();
+    const type = (line: string): string => {
+      const { output } = typeLine(copy, line);
+      copy.advance(20_000);
+      return output;
+    };
+    const curl = `curl -s -H 'Host: a.test' ${ADDRESS}`;
+    const logs = 'kubectl -n ingress-nginx logs deploy/ingress-nginx-controller';
+    type(
+      `kubectl -n ingress-nginx patch deploy ingress-nginx-controller --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--configmap=default/nginx"}]'`,
+    );
+    type("kubectl create ingress a --class nginx --rule 'a.test/*=v1:80'");
+    type('kubectl create cm nginx --from-literal=whitelist-source-range=192.0.2.0/24 --from-literal=use-gzip=true');
+    expect(type(curl)).toContain('403');
+    expect(type(logs)).toContain('the key use-gzip of the ConfigMap is not modelled');
+    type('kubectl annotate ingress a nginx.ingress.kubernetes.io/whitelist-source-range=172.18.0.0/16');
+    expect(type(curl)).toContain('Version: 1.0.0');
+    type('kubectl get clusterrole -o yaml ingress-nginx | sed s/configmaps/pods/ | kubectl replace -f -');
+    type('kubectl -n ingress-nginx delete pod --all');
+    expect(type(logs)).toContain('may not watch ConfigMaps');
+    expect(type(curl)).toContain('Version: 1.0.0');
   });
 
   it('accepts the targetPort of a Service in place of its port', () => {

@@ -47,7 +47,7 @@ export function ingressNginx(flavour: 'kind' | 'minikube', nodeSelector: object)
   return [
     namespace(name),
     ...account(name, name, [
-      rule(READ, '', 'services pods secrets'),
+      rule(READ, '', 'services pods secrets configmaps'),
       rule(READ, 'networking.k8s.io', 'ingresses ingressclasses'),
       rule('update', 'networking.k8s.io', 'ingresses/status'),
       READ_SLICES,

@@ -3,7 +3,7 @@ import type { Ingress } from '../../../model/api/generated/types.ts';
 import type { ProxyRule, RateLimit } from '../../os/network/proxy-config.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 
-const PREFIX = 'nginx.ingress.kubernetes.io/';
+export const PREFIX = 'nginx.ingress.kubernetes.io/';
 
 const ANYTHING = /(?:)/;
 const NUMBER = /^\d+$/;
@@ -37,9 +37,11 @@ const MODELLED = new Map(
   }),
 );
 
+export const isModelled = (name: string, value: string): boolean => MODELLED.get(name)?.test(value) === true;
+
 export function annotation({ metadata }: Ingress, name: string): string | undefined {
   const value = metadata.annotations?.[PREFIX + name];
-  return value !== undefined && MODELLED.get(name)?.test(value) ? value : undefined;
+  return value !== undefined && isModelled(name, value) ? value : undefined;
 }
 
 /** A line for the log about each annotation that has no effect. */

@@ -17,6 +17,7 @@ import { upstreamName } from '../../os/network/http-proxy/software.ts';
 import type { ProxyBackend, ProxyConfig, ProxyRule, VirtualServer } from '../../os/network/proxy-config.ts';
 import { pem } from '../../os/node/credentials.ts';
 import { annotation, ignoredAnnotations, limitsOf } from './annotations.ts';
+import { ignoredKeys, withDefaults } from './config-map.ts';
 import type { IngressNginxState } from './state.ts';
 
 const FAKE_CERTIFICATE = pem(
@@ -66,12 +67,12 @@ const locationsOf = (ingress: Ingress): Location[] =>
 export function translate(state: IngressNginxState): { config: ProxyConfig; warnings: string[] } {
   const all = ingressesOf(state);
   const isCanary = (ingress: Ingress): boolean => annotation(ingress, 'canary') === 'true';
-  const ingresses = all.filter((one) => !isCanary(one));
+  const ingresses = all.filter((one) => !isCanary(one)).map((one) => withDefaults(state, one));
   const translation = {
     state,
     ingresses,
     canaries: all.filter(isCanary).flatMap(locationsOf),
-    warnings: new Set(all.flatMap(ignoredAnnotations)),
+    warnings: new Set([...ignoredKeys(state), ...all.flatMap(ignoredAnnotations)]),
   };
   const hosts = new Set(['', ...ingresses.flatMap(({ spec }) => (spec?.rules ?? []).map(({ host = '' }) => host))]);
   const servers = [...hosts].flatMap((host) => serversFor(translation, host)).sort(byHostname);

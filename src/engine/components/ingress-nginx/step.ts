@@ -16,6 +16,7 @@ import { type Body, type Effect, type Env, log, type Step, send, timer } from '.
 import { flagOf, serviceOfSlice, watching } from '../../os/network/add-on.ts';
 import type { ProxyConfig } from '../../os/network/proxy-config.ts';
 import { publishedAddresses } from './addresses.ts';
+import { dropForbiddenConfigMap, watchConfigMap } from './config-map.ts';
 import { ingressesOf, translate, whyIgnored } from './routes.ts';
 import { type IngressNginxState, leavesStatus } from './state.ts';
 
@@ -29,16 +30,20 @@ const PUBLISH = 'publish';
  */
 export const step: Step<IngressNginxState, Body> = (state, message, env) => {
   const { body } = message;
-  if (body.type === 'start') return startInformers(state.client, env);
+  if (body.type === 'start') {
+    watchConfigMap(state);
+    return startInformers(state.client, env);
+  }
   if (body.type === 'timer' && body.key === PUBLISH) {
     state.isPublishing = false;
     return publish(state, env);
   }
   const knewSecrets = state.client.informers.secrets?.synced;
+  const notes = dropForbiddenConfigMap(state, body);
   const received = receive(state.client, message, env);
-  if (received === undefined) return [];
-  if (!hasSynced(state)) return received.effects;
-  const { deltas } = received;
+  const effects = [...notes, ...(received?.effects ?? [])];
+  if (!hasSynced(state)) return effects;
+  const deltas = received?.deltas ?? [];
   const isFirst = !state.isInTouch;
   const changed = isFirst
     ? ([...(state.client.informers.ingresses?.objects.values() ?? [])] as Ingress[])
@@ -50,7 +55,7 @@ export const step: Step<IngressNginxState, Body> = (state, message, env) => {
     knewSecrets !== state.client.informers.secrets?.synced ||
     deltas.some((delta) => concernsRoutes(state, delta));
   return [
-    ...received.effects,
+    ...effects,
     ...changed.flatMap((ingress) => take(state, ingress, env)),
     ...(needsSync ? sync(state, env) : []),
     ...(mayBeStale && !state.isPublishing && statusUpdates(state).length > 0 ? nextRound(state, env) : []),

@@ -24,6 +24,7 @@ import {
   slicesOf,
 } from '../../os/network/add-on.ts';
 import type { AddOnConfig } from '../../os/network/messages.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import {
   addressOf,
   contains,
@@ -65,8 +66,14 @@ function sync(state: SpeakerState, env: Env): Effect[] {
   return listed<Service>(client, 'services').flatMap((service) => {
     const address = addressOf(service);
     if (address === undefined || !isBalanced(config, service)) return [];
-    const nodes = nodesFor(state, service, address);
+    const suitable = nodesFor(state, service, address);
+    if (suitable.length === 0) {
+      candidates.delete(address);
+      return [];
+    }
+    const nodes = suitable.filter((node) => !isExcluded(state, node));
     candidates.set(address, nodes);
+    if (nodes.length === 0) return before.get(address)?.length === 0 ? [] : [log(excludedLine(address, suitable))];
     if (nodes[0] !== env.host || before.get(address)?.[0] === env.host) return [];
     const line = {
       event: 'serviceAnnounced',
@@ -84,7 +91,15 @@ function sync(state: SpeakerState, env: Env): Effect[] {
   });
 }
 
-function nodesFor({ client, config }: SpeakerState, service: Service, address: string): string[] {
+const isExcluded = ({ client, config }: SpeakerState, node: string): boolean =>
+  cached<Node>(client, 'nodes', node)?.metadata.labels?.[EXCLUDED] !== undefined &&
+  flagOf(config, 'ignore-exclude-lb') !== 'true';
+
+/** This happens when a Service with a local traffic policy has pods only on the control plane. */
+const excludedLine = (address: string, nodes: readonly string[]): string =>
+  `${OWN_PREFIX}no node announces ${address}, because each that could (${nodes.join(', ')}) has the label ${EXCLUDED}; remove it, or start the speakers with --ignore-exclude-lb`;
+
+function nodesFor({ client }: SpeakerState, service: Service, address: string): string[] {
   const pool = listed<IPAddressPool>(client, 'ipaddresspools').find((one) => contains(one, address));
   const ready = slicesOf(client, objectKey(service))
     .flatMap(({ endpoints }) => endpoints ?? [])
@@ -99,7 +114,6 @@ function nodesFor({ client, config }: SpeakerState, service: Service, address: s
   });
   const rankOf = (node: string): string => sha256Hex(`${node}#${address}`);
   return listed<Node>(client, 'nodes')
-    .filter((node) => node.metadata.labels?.[EXCLUDED] === undefined || flagOf(config, 'ignore-exclude-lb') === 'true')
     .filter((node) => advertisements.some(({ spec }) => selectsAny(spec?.nodeSelectors, node)))
     .map(({ metadata }) => metadata.name)
     .filter((node) => service.spec.externalTrafficPolicy !== 'Local' || ready.some(({ nodeName }) => nodeName === node))

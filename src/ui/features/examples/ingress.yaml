@@ -32,7 +32,7 @@ rules:
     resources: [ingresses/status]
     verbs: [update]
   - apiGroups: [""]
-    resources: [pods, secrets]
+    resources: [configmaps, pods, secrets]
     verbs: [list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
