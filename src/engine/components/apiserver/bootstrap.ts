@@ -1,5 +1,6 @@
-import type { EndpointSlice } from '../../../model/api/generated/types.ts';
+import type { ClusterRole, EndpointSlice } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject, ObjectMeta } from '../../../model/api/object.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { storageKeyOf } from '../../api/kinds/index.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
 import { fieldTypeOf } from '../../api/patch/field-type.ts';
@@ -31,9 +32,20 @@ export function bootstrap(state: ApiServerState, env: Env): { key: string; objec
   const missing: { key: string; object: KubernetesObject }[] = [];
   for (const content of contents(state, env)) {
     const key = storageKeyOf(content as KubernetesObject) as string;
-    if (!state.objects.has(key)) missing.push({ key, object: complete(content, env) });
+    const stored = state.objects.get(key);
+    const object = stored ? withNewRules(stored, env) : complete(withNewRules(content, env), env);
+    if (object !== stored) missing.push({ key, object });
   }
   return missing;
+}
+
+/** A role with the rule that a newer version adds. A server also adds it to the stored role after an upgrade. */
+function withNewRules<Role extends Pick<Content, 'metadata'>>(role: Role, { version }: Env): Role {
+  const isProtector = role.metadata.name === 'system:controller:pvc-protection-controller';
+  const { rules } = role as Pick<ClusterRole, 'rules'>;
+  if (!isProtector || !rules || !hasFeature(version, 'ClaimProtectionWritesStatus')) return role;
+  if (rules.some(({ resources }) => resources?.includes('persistentvolumeclaims/status'))) return role;
+  return { ...role, rules: [...rules, ...rulesFrom('u /persistentvolumeclaims/status')] };
 }
 
 function* contents(state: ApiServerState, env: Env): Iterable<Content> {

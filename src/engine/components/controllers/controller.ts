@@ -107,6 +107,8 @@ export interface Controller<State extends object = object> {
   readonly watches: readonly InformerName[];
   /** The informers whose caches it reads without being notified. */
   readonly reads?: readonly InformerName[];
+  /** The kinds whose writes it waits to see before it syncs a key again, each with its informer (own-writes.ts). */
+  readonly awaitsWrites?: Readonly<Record<string, InformerName>>;
   readonly workers: number;
   /** Back-off other than from 5 ms to 1,000 s. */
   readonly backoff?: Backoff;

@@ -55,3 +55,27 @@ test('another manager has its own name, Lease, accounts and watches', () => {
   expect(cloud.view?.(state, 0)).toMatchObject({ controllers: [{ name: 'cloud-node-controller' }, { name: 'idle' }] });
   expect(definition.component).toBe('controller-manager');
 });
+
+test.each([
+  ['1.35', 1, 0],
+  ['1.36', 0, 1],
+])('on %s a key is synced %i times before its write is seen, and %i times after', (version, early, late) => {
+  const writer: Controller = { ...labeller, reads: ['pods'], awaitsWrites: { Pod: 'pods' } };
+  const manager = controllerManager({ component: 'cloud-controller-manager', name: 'writer' }, [writer]);
+  const state = manager.create({ server: 'apiserver@cp', identity: 'cp', account: 'writer' }, undefined, 'cp');
+  const hear = (body: object): ApiRequest[] =>
+    requests(
+      manager.step(state, { id: 1, from: 'apiserver@cp', body } as unknown as Message<never>, { ...env, version }),
+    );
+  const answer = (request: ApiRequest | undefined, body: object): ApiRequest[] =>
+    hear({ type: 'apiResponse', requestId: request?.requestId, status: 200, body });
+  const object = (kind: string, resourceVersion: string) => ({ kind, metadata: { name: 'n', resourceVersion } });
+  const show = (watch: ApiRequest | undefined, shown: object): ApiRequest[] =>
+    hear({ type: 'watchEvents', watchId: watch?.requestId, events: [{ type: 'MODIFIED', object: shown }] });
+
+  const [nodes, pods] = hear({ type: 'start' }).flatMap((list) => answer(list, { ...object('List', '1'), items: [] }));
+  const [write] = show(nodes, object('Node', '2'));
+  answer(write, object('Pod', '3'));
+  expect(show(nodes, object('Node', '4'))).toHaveLength(early);
+  expect(show(pods, object('Pod', '3'))).toHaveLength(late);
+});

@@ -4,7 +4,7 @@ import { type ElectionState, newElection } from '../../api/client/leader-electio
 import { type Limiter, newLimiter } from '../../api/client/limiter.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
-import { newWorkqueue, type Workqueue } from '../../api/client/workqueue.ts';
+import { newWorkqueue, type Queued, type Workqueue } from '../../api/client/workqueue.ts';
 import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Controller, ControllerManagerConfig, Progress } from './controller.ts';
@@ -19,9 +19,18 @@ export interface Round {
   readonly progress?: Progress;
 }
 
+/** What a controller has written for one key, and has not seen in its caches yet. */
+export interface UnseenWrites {
+  /** The resourceVersion that each informer has to reach. */
+  readonly versions: Readonly<Record<string, number>>;
+  /** The cause of the sync that is waiting for them. */
+  readonly waiting?: Queued;
+}
+
 export interface ControllerState {
   readonly queue: Workqueue;
   readonly rounds: Table<Round>;
+  unseen?: Table<UnseenWrites>;
   readonly limiter: Limiter;
   readonly recorder: Recorder;
   /** The controller's own state. */
@@ -40,6 +49,8 @@ export class ControllerManager {
   readonly election: ElectionState;
   readonly controllers: Record<string, ControllerState>;
   running: boolean;
+  /** Whether any controller has `unseen` writes. It saves asking each of them after every message. */
+  hasUnseenWrites: boolean;
 
   constructor(known: ManagerDump) {
     this.config = known.config;
@@ -47,6 +58,7 @@ export class ControllerManager {
     this.election = known.election;
     this.controllers = known.controllers;
     this.running = known.running;
+    this.hasUnseenWrites = Object.values(known.controllers).some(({ unseen }) => unseen?.size);
   }
 }
 

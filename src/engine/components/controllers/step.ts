@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import { EVENT_TAG } from '../../api/client/events.ts';
 import { call, hasSynced, receive, startInformers } from '../../api/client/index.ts';
 import {
@@ -25,6 +26,7 @@ import { Context, type Tag } from './context.ts';
 import type { Controller, Outcome } from './controller.ts';
 import { followDefinition, isCustomInformer } from './custom-informers.ts';
 import { awake } from './on-demand.ts';
+import { noteWrites, postponeSync, releaseSeen } from './own-writes.ts';
 import type { ControllerRegistry, Listed } from './registry.ts';
 import {
   type ControllerManager,
@@ -34,7 +36,7 @@ import {
   type Round,
 } from './state.ts';
 
-/** What a manager with this crew does with a message. */
+/** What a manager with these controllers does with a message. */
 export function stepOf(registry: ControllerRegistry): Step<ControllerManagerState, Body> {
   return ({ manager: state }, message, env) => {
     const { body } = message;
@@ -46,6 +48,7 @@ export function stepOf(registry: ControllerRegistry): Step<ControllerManagerStat
     const received = receive(state.client, message, env);
     if (received) {
       const turn = new Turn(registry, state, env, received.effects);
+      turn.releasePostponed();
       for (const delta of received.deltas) turn.observe(delta);
       turn.wake();
       for (const answer of received.answers) turn.takeAnswer(answer);
@@ -121,10 +124,23 @@ class Turn {
     this.effects.push(...call(client, this.env, what, undefined, { user }));
   }
 
+  releasePostponed(): void {
+    const { state } = this;
+    if (!state.hasUnseenWrites) return;
+    state.hasUnseenWrites = false;
+    for (const listed of this.registry.controllers) {
+      const own = state.controllers[listed.name];
+      if (!own?.unseen?.size) continue;
+      releaseSeen(own, state.client);
+      this.withWork.push(awake(listed));
+      if (own.unseen.size > 0) state.hasUnseenWrites = true;
+    }
+  }
+
   observe(delta: Delta): void {
     if (delta.informer === 'customresourcedefinitions')
       this.effects.push(...followDefinition(this.state.client, delta, this.env));
-    // Who watches definitions watches their objects too.
+    // A controller that watches definitions watches their objects too.
     const watched = isCustomInformer(delta.informer) ? 'customresourcedefinitions' : delta.informer;
     for (const listed of this.registry.observersOf(watched)) {
       const own = this.state.controllers[listed.name];
@@ -180,6 +196,10 @@ class Turn {
       return;
     }
     own.rounds.delete(tag.key);
+    if (controller.awaitsWrites && hasFeature(env.version, 'StaleControllerConsistency')) {
+      noteWrites(controller, own, state.client, tag.key, next);
+      if (own.unseen?.size) state.hasUnseenWrites = true;
+    }
     this.withWork.push(controller);
     this.finishRound(controller, own, tag.key, next);
   }
@@ -194,6 +214,10 @@ class Turn {
       while (own.queue.queued.size > 0 && own.queue.processing.size < controller.workers) {
         const next = take(own.queue);
         if (next === undefined) break;
+        if (postponeSync(own, next.key, next.cause)) {
+          done(own.queue, next.key);
+          continue;
+        }
         const before = this.effects.length;
         const outcome = controller.sync(own.own, next.key, this.context(controller, own, next.cause));
         this.settle(controller, own, next.key, outcome, next.cause);

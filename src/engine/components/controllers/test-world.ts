@@ -24,6 +24,7 @@ interface Timer {
  */
 export class World {
   now = 0;
+  version: string | undefined;
   /** How far the clock of the machine is ahead. */
   skew = 0;
   readonly calls: Call[] = [];
@@ -168,6 +169,7 @@ export class World {
       now: this.now,
       wallNow: this.now + this.skew,
       config: this.config,
+      version: this.version,
       store: <T extends KubernetesObject>(name: InformerName) => this.stores.get(name) as unknown as Table<T>,
       random: () => 0.5,
       enqueue: (key) => void queue.add(key),

@@ -3,10 +3,18 @@ import type { HorizontalPodAutoscalerStatus as Status } from '../../../../model/
 import { toRFC3339 } from '../../../api/time.ts';
 
 export type Said = readonly [
-  type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited',
+  type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited' | 'ScaledToZero',
   isTrue: boolean,
   reason: string,
   message: string,
+];
+
+/** Scaling to zero needs an object or external metric, and the model has no adapter that serves one. */
+export const NOT_SCALED_TO_ZERO: Said = [
+  'ScaledToZero',
+  false,
+  'NotScaledToZero',
+  'the HPA controller did not scale the workload to zero',
 ];
 
 const LIMITS: Readonly<Record<Scaling['limit'], string>> = {

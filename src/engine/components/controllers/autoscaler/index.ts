@@ -1,4 +1,5 @@
 import type { HorizontalPodAutoscaler } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Answer } from '../../../api/client/messages.ts';
 import { defineTable, type Table } from '../../../kernel/table.ts';
@@ -10,7 +11,7 @@ import { PERIOD_MS, proceed, type Round, reconcile } from './reconcile.ts';
 const newMemories = defineTable<Memory>('autoscaler/memories');
 const MAX_SHOWN = 100;
 
-/** Looks at each autoscaler every 15 s, and never sooner. Source: pkg/controller/podautoscaler/horizontal.go */
+/** Syncs each autoscaler every 15 s. Source: pkg/controller/podautoscaler/horizontal.go */
 export const autoscalerController: Controller<{ readonly memories: Table<Memory> }> = {
   ...AUTOSCALER,
   serviceAccount: 'horizontal-pod-autoscaler',
@@ -18,9 +19,12 @@ export const autoscalerController: Controller<{ readonly memories: Table<Memory>
   workers: 5,
   create: () => ({ memories: newMemories() }),
   observe({ memories }, { type, object, old }, context) {
-    if (type === 'update' && old?.metadata.uid === object.metadata.uid) return;
-    memories.delete(objectKey(object));
-    if (type !== 'delete') context.enqueueAfter(objectKey(object), context.config.autoscalerPeriodMs ?? PERIOD_MS);
+    const key = objectKey(object);
+    const isUpdate = type === 'update' && old?.metadata.uid === object.metadata.uid;
+    if (!isUpdate) memories.delete(key);
+    if (type === 'delete' || (isUpdate && old?.metadata.generation === object.metadata.generation)) return;
+    if (hasFeature(context.version, 'HPAImmediateSync')) context.enqueue(key);
+    else if (!isUpdate) context.enqueueAfter(key, context.config.autoscalerPeriodMs ?? PERIOD_MS);
   },
   sync(_state, key, context) {
     const scaler = context.store<HorizontalPodAutoscaler>('horizontalpodautoscalers').get(key);

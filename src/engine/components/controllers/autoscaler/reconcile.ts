@@ -6,6 +6,7 @@ import type {
 } from '../../../../model/api/generated/types.ts';
 import { groupOf } from '../../../../model/api/object.ts';
 import { matches, parseSelector } from '../../../../model/api/selectors.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import { KINDS } from '../../../api/kinds/index.ts';
@@ -19,7 +20,7 @@ import { customResourcesIn } from '../custom-informers.ts';
 import { asking, statusCall, stored } from '../object-calls.ts';
 import { errorOf } from '../pod-control.ts';
 import { type Memory, normalize, windowsOf, within } from './behavior.ts';
-import { type Said, saidOf, withConditions } from './conditions.ts';
+import { NOT_SCALED_TO_ZERO, type Said, saidOf, withConditions } from './conditions.ts';
 import { read } from './metrics.ts';
 
 /** `--horizontal-pod-autoscaler-sync-period` */
@@ -39,7 +40,7 @@ export type Round =
   | { readonly stage: 'rescale'; readonly work: Work; readonly replicas: number; readonly why: string }
   | { readonly stage: 'status' };
 
-/** One look begins with the replicas of the target. Source: pkg/controller/podautoscaler/horizontal.go (reconcileAutoscaler) */
+/** A sync begins by reading the replicas of the target. Source: pkg/controller/podautoscaler/horizontal.go (reconcileAutoscaler) */
 export function reconcile(scaler: HorizontalPodAutoscaler, context: ControllerContext): Outcome {
   const { kind, name, apiVersion = '' } = scaler.spec.scaleTargetRef;
   const resource = [...KINDS, ...customResourcesIn(context)].find(
@@ -52,7 +53,7 @@ export function reconcile(scaler: HorizontalPodAutoscaler, context: ControllerCo
   return routine({ method: 'GET', path }, { stage: 'scale', work: { ...work, path } });
 }
 
-/** Goes on with a look when its call has been answered. */
+/** Continues a sync when its call has been answered. */
 export function proceed(
   memories: Table<Memory>,
   key: string,
@@ -68,7 +69,7 @@ export function proceed(
   if (!isSuccess(answer))
     return withoutScale(work, errorOf(answer).replace(/^(\w+)(\S* ".*" not found)$/, '$1/scale$2'), context);
   const { spec: { replicas = 0 } = {}, status: { selector = '' } = {} } = answer.body as Scale;
-  // Who has just begun does not know what was needed lately: the present size counts as that.
+  // A controller that has just started has no earlier recommendations, so the present size counts as one.
   memories.set(key, {
     recommendations: [[context.now, replicas]],
     changes: [],
@@ -76,7 +77,12 @@ export function proceed(
     ...memories.get(key),
     selector,
   });
-  const status = { ...work.status, currentReplicas: replicas, currentMetrics: [] };
+  const status = {
+    ...work.status,
+    currentReplicas: replicas,
+    currentMetrics: [],
+    ...(hasFeature(context.version, 'HPAGeneration') && { observedGeneration: work.scaler.metadata.generation ?? 0 }),
+  };
   return withScale(
     memories,
     saying({ ...work, status }, [
@@ -261,18 +267,17 @@ function afterRescale(
     changes: [...within(memory.changes, MAX_POLICY_SECONDS, context.now), change],
   });
   const status = { ...work.status, desiredReplicas: replicas, lastScaleTime: toRFC3339(context.wallNow) };
-  return writeStatus(
-    saying({ ...work, status }, [
-      'AbleToScale',
-      true,
-      'SucceededRescale',
-      `the HPA controller was able to update the target scale to ${replicas}`,
-    ]),
-    context,
-  );
+  const rescaled = saying({ ...work, status }, [
+    'AbleToScale',
+    true,
+    'SucceededRescale',
+    `the HPA controller was able to update the target scale to ${replicas}`,
+  ]);
+  const reportsZero = hasFeature(context.version, 'HPAScaleToZero');
+  return writeStatus(reportsZero ? saying(rescaled, NOT_SCALED_TO_ZERO) : rescaled, context);
 }
 
-/** Ends a look, and sees to the next. New figures alone are routine: under load they never stand still. */
+/** Ends a sync, and plans the next. A change of the metrics alone is routine, because under load they always change. */
 function writeStatus({ scaler, said, status: counts }: Work, context: ControllerContext): Outcome {
   context.enqueueAfter(objectKey(scaler), context.config.autoscalerPeriodMs ?? PERIOD_MS, { periodic: true });
   const status = stored(withConditions(counts, said, context.wallNow), 'currentReplicas', 'currentMetrics');

@@ -15,6 +15,7 @@ export const daemonSetController: Controller<DaemonSetState> = {
   name: 'daemon-set-controller',
   eventSource: 'daemonset-controller',
   watches: ['daemonsets', 'controllerrevisions', 'pods', 'nodes'],
+  awaitsWrites: { Pod: 'pods', DaemonSet: 'daemonsets' },
   workers: 2,
   logsFailures: (key, error) => ['daemon_controller.go:367', `${key} failed with : ${error}`],
   create: createState,

@@ -27,9 +27,11 @@ export const csiResizer: Controller = {
     const sizeGiB = gibibytes(requestOf(claim));
     if (gibibytes(capacity?.storage) >= sizeGiB) {
       context.event(claim, 'Normal', 'VolumeResizeSuccessful', 'Resize volume succeeded');
-      return { calls: [patchingStatus(claim, { capacity, conditions: null })] };
+      const hasOthers = claim.status?.conditions?.some(({ type }) => type !== 'Resizing');
+      const conditions = hasOthers ? [{ type: 'Resizing', $patch: 'delete' }] : null;
+      return { calls: [patchingStatus(claim, { capacity, conditions })] };
     }
-    if (!claim.status?.conditions?.length)
+    if (!claim.status?.conditions?.some(({ type }) => type === 'Resizing'))
       return {
         calls: [
           patchingStatus(claim, {

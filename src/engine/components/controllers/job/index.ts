@@ -22,6 +22,7 @@ const ORPHAN = 'orphan|';
  */
 export const jobController: Controller<JobState> = {
   ...JOB,
+  awaitsWrites: { Pod: 'pods', Job: 'jobs' },
   workers: 5,
   logsFailures: (_key, error) => ['job_controller.go:659', `syncing job: ${error}`],
   backoff: [1000, 60_000],

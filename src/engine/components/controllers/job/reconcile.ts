@@ -1,5 +1,6 @@
 import type { Job, JobStatus, Pod } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../../model/api/object.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
 import { pathOf } from '../../../api/client/writes.ts';
@@ -47,7 +48,7 @@ export type Round =
 export const isOurs = ({ spec: { managedBy } }: Job): boolean =>
   managedBy === undefined || managedBy === 'kubernetes.io/job-controller';
 
-/** One look at a Job: its pods first, then the books. Source: pkg/controller/job/job_controller.go (syncJob) */
+/** Syncs a Job: first its pods, then its status. Source: pkg/controller/job/job_controller.go (syncJob) */
 export function reconcile(state: JobState, key: string, context: ControllerContext): Outcome {
   const job = context.store<Job>('jobs').get(key);
   if (job === undefined || !isOurs(job) || endOf(job)) return DONE;
@@ -126,7 +127,10 @@ function withSuspension({ job, status }: Work, context: ControllerContext): JobS
   const message = `Job ${word.toLowerCase()}`;
   context.event(job, 'Normal', word, message);
   const next = withCondition(status, { type: 'Suspended', reason: `Job${word}`, message }, context.wallNow, suspend);
-  return suspend ? next : { ...next, startTime: toRFC3339(context.wallNow) };
+  if (!suspend) return { ...next, startTime: toRFC3339(context.wallNow) };
+  return hasFeature(context.version, 'MutableSchedulingDirectivesForSuspendedJobs')
+    ? { ...next, startTime: undefined }
+    : next;
 }
 
 function deletePods(state: JobState, work: Work, pods: readonly Pod[], context: ControllerContext): Outcome {

@@ -1,4 +1,5 @@
 import type { Lease, Node, Pod } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import type { Involved } from '../../../api/client/events.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
@@ -8,6 +9,7 @@ import { NO_TIME, timeOf, toRFC3339 } from '../../../api/time.ts';
 import { type Controller, type ControllerContext, DONE, type Outcome } from '../controller.ts';
 import { lastSkippedRenewal, takesShortcuts } from '../shortcuts/index.ts';
 import { markPodNotReady, markUnknown } from './conditions.ts';
+import { checkLease, checksUnderWay, finishCheck, LEASES } from './lease-check.ts';
 import {
   createState,
   GRACE_MS,
@@ -30,7 +32,6 @@ import {
 } from './taints.ts';
 import { logZones, newZone, takeToken, updateZones } from './zones.ts';
 
-const LEASES = 'kube-node-lease';
 /** How often upstream looks into the queues of nodes to taint (NodeEvictionPeriod). */
 const TAINT_PERIOD_MS = 100;
 
@@ -59,6 +60,10 @@ export const nodeLifecycleController: Controller<NodeLifecycleState> = {
   timer(state, name, context) {
     if (name === 'monitor') monitor(state, context);
     else releaseWaiting(state, context);
+  },
+  answered(state, name, answer, context) {
+    if (finishCheck(state, name as string, answer, context)) fallSilent(state, name as string, context);
+    if (checksUnderWay(state) === 0) finishPass(state, context);
   },
   sync(state, key, context) {
     const slash = key.indexOf('/');
@@ -155,16 +160,26 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   const { monitorPeriodMs = MONITOR_PERIOD_MS, graceMs = GRACE_MS, startupGraceMs = STARTUP_GRACE_MS } = context.config;
   context.setTimer('monitor', monitorPeriodMs, { periodic: true });
   state.clock.set('nextPass', now + monitorPeriodMs);
+  if (checksUnderWay(state) > 0) return;
   announce(state, context);
-  const isPlain = !takesShortcuts(context);
-  for (const name of overdue(state.heartbeats, now - graceMs, isPlain)) {
+  const checksLeases = hasFeature(context.version, 'NodeControllerLeaseCircuitBreaker');
+  const isInOrder = !takesShortcuts(context) && !checksLeases;
+  for (const name of overdue(state.heartbeats, now - graceMs, isInOrder)) {
     // A renewal that was skipped counts from the first pass after it, like one that was seen. That upsets their order.
     const skippedAt = lastSkippedRenewal(context, name);
     const seenAt = now - Math.floor((now - skippedAt) / monitorPeriodMs) * monitorPeriodMs;
     if (seenAt > now - graceMs) state.heartbeats.set(name, seenAt);
+    else if (checksLeases) checkLease(state, name, context);
     else fallSilent(state, name, context);
   }
   for (const name of overdue(state.starting, context.wallNow - startupGraceMs, false)) fallSilent(state, name, context);
+  if (checksUnderWay(state) === 0) finishPass(state, context);
+}
+
+/** Judges the zones, once it is known which nodes are silent. */
+function finishPass(state: NodeLifecycleState, context: ControllerContext): void {
+  const { now } = context;
+  const isPlain = !takesShortcuts(context);
   for (const name of state.nodes.keysBy('unsettled', 'yes')) {
     // Nothing is left to do for a node that waits for its taint, and thousands do while a large cluster boots.
     if (isPlain || !state.waiting.has(name)) context.enqueue(`settle/${name}`);
@@ -172,7 +187,7 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   const before = new Map(state.zones.entries());
   const disruption = updateZones(state, now);
   logZones(before, state, disruption, context);
-  // Only when all is lost, or all is over, every node is looked at.
+  // Every node is looked at only when a disruption of all zones begins or ends.
   if (disruption === 'all-down') {
     state.waiting.clear();
     for (const name of state.nodes.keys()) context.enqueue(`settle/${name}`);

@@ -189,3 +189,18 @@ test('a conflict is tried again', () => {
   expect(ready(world, 'b').status).toBe('Unknown');
   expect(taints(world, 'b')).toEqual(['unreachable:NoSchedule', 'unreachable:NoExecute']);
 });
+
+test.each([
+  ['1.36', 'Unknown'],
+  ['1.37', 'True'],
+])('on %s a node whose Lease is old only in the cache has Ready=%s', (version, status) => {
+  const world = worldWith('a', 'b');
+  world.version = version;
+  world.intercept = ({ path }) =>
+    path.endsWith('/leases/a') ? { status: 200, body: { metadata: { resourceVersion: '9999' } } } : undefined;
+  live(world, 70_000, 'b');
+  expect(ready(world, 'a').status).toBe(status);
+  world.intercept = () => undefined;
+  live(world, 10_000, 'b');
+  expect(ready(world, 'a').status).toBe('Unknown');
+});

@@ -42,7 +42,10 @@ export interface NodeLifecycleState {
   readonly zones: Table<Zone>;
   /** Nodes that wait for their NoExecute taint, per zone in order. */
   readonly waiting: Table<{ readonly zone: string }>;
-  /** `nextPass`: when the monitor looks next. A sign of life counts from the pass that finds it. */
+  /**
+   * `nextPass`: when the monitor looks next. A heartbeat counts from the pass that finds it.
+   * `leaseChecks`: how many answers the current pass is waiting for.
+   */
   readonly clock: Table<number>;
 }
 

@@ -15,6 +15,7 @@ import { countPod, createState, observeSet, ownerKeyOf, type ReplicaSetState, se
 export const replicaSetController: Controller<ReplicaSetState> = {
   name: 'replicaset-controller',
   watches: ['replicasets', 'pods'],
+  awaitsWrites: { Pod: 'pods', ReplicaSet: 'replicasets' },
   workers: 5,
   logsFailures: (key, error) => ['replica_set.go:592', `sync "${key}" failed with ${error}`],
   create: createState,

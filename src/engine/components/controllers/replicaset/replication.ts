@@ -12,6 +12,7 @@ const newConverted = defineTable<ReplicaSet>('replication/converted', { controll
 export const replicationController: Controller<ReplicaSetState> = {
   ...replicaSetController,
   name: 'replicationcontroller-controller',
+  awaitsWrites: undefined,
   serviceAccount: 'replication-controller',
   eventSource: 'replication-controller',
   // Pods first: when it wakes, a new owner counts those that it finds, and must not hear of them afterwards.

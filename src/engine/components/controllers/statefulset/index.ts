@@ -1,5 +1,6 @@
 import type { ControllerRevision, Pod, StatefulSet } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, type Call, isSuccess } from '../../../api/client/messages.ts';
 import { pathOf } from '../../../api/client/writes.ts';
@@ -31,6 +32,7 @@ type Round = ClaimRound | ActionRound | { readonly stage: 'failed'; readonly err
  */
 export const statefulSetController: Controller<{ readonly claims: Claims }> = {
   ...STATEFUL_SET,
+  awaitsWrites: { Pod: 'pods', StatefulSet: 'statefulsets', PersistentVolumeClaim: 'persistentvolumeclaims' },
   workers: 5,
   create: () => ({ claims: newClaims('StatefulSet') }),
   observe({ claims }, delta, context) {
@@ -106,9 +108,12 @@ function carryOut(round: ActionRound, context: ControllerContext): Outcome {
 function afterActions(round: ActionRound, answers: readonly Answer[], context: ControllerContext): Outcome {
   const { set, size } = round;
   const errors = answers.flatMap((answer, i) => {
-    const error = isSuccess(answer) ? undefined : errorOf(answer);
+    const action = round.plan[i]?.[0] as PodAction;
+    const isGone =
+      action.verb === 'Delete' && answer.status === 404 && hasFeature(context.version, 'StatefulSetIgnoresMissingPod');
+    const error = isSuccess(answer) || isGone ? undefined : errorOf(answer);
     // What exists already was only not in the cache yet.
-    if (answer.status !== 409) tell(set, round.plan[i]?.[0] as PodAction, error, context);
+    if (answer.status !== 409) tell(set, action, error, context);
     return error ?? [];
   });
   const plan = round.plan
@@ -157,7 +162,7 @@ const LOOK_AGAIN_MS = 100;
 /** Status and history; it comes back when the next pod has been ready for `minReadySeconds`. */
 function keepBooks(world: World, context: ControllerContext): Outcome {
   const { set, pods, now } = world;
-  const status = statusOf(world);
+  const status = statusOf(world, context.version);
   const calls = expiredRevisions(world, context.store<ControllerRevision>('controllerrevisions')).map((one) =>
     deleteCall(one),
   );

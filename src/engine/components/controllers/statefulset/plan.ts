@@ -6,6 +6,7 @@ import type {
   StatefulSetStatus,
 } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../../model/api/object.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import type { Call } from '../../../api/client/messages.ts';
 import { creating, replacing } from '../../../api/client/writes.ts';
 import { firstOrdinal, isWanted, POD_NAME } from '../../../api/ordinals.ts';
@@ -148,13 +149,13 @@ function outdated(world: World): Pod[] {
 }
 
 /** Counts the pods; an update is over when all are new and ready. Source: the same file (computeReplicaStatus) */
-export function statusOf(world: World): StatefulSetStatus {
+export function statusOf(world: World, version?: string): StatefulSetStatus {
   const { set, pods, current, update, now } = world;
   const all = [...pods.values()];
   const ready = all.filter((pod) => isUp(pod, 0, now));
   const updatedReplicas = countOf(world, update);
   const isOver =
-    set.spec.updateStrategy?.type === 'RollingUpdate' &&
+    (set.spec.updateStrategy?.type === 'RollingUpdate' || hasFeature(version, 'OnDeleteCurrentRevision')) &&
     [all.length, ready.length, updatedReplicas].every((count) => count === set.spec.replicas);
   const reached = isOver ? update : current;
   const status: StatefulSetStatus = {

@@ -1,11 +1,15 @@
-import type { Pod } from '../../../../model/api/generated/types.ts';
+import type { PersistentVolumeClaim, Pod } from '../../../../model/api/generated/types.ts';
 import { isBeingDeleted, type KubernetesObject } from '../../../../model/api/object.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { replacing } from '../../../api/client/writes.ts';
+import { toRFC3339 } from '../../../api/time.ts';
 import { CLAIM_PROTECTION, VOLUME_PROTECTION } from '../../../api/volumes.ts';
 import type { Table } from '../../../kernel/table.ts';
 import { type Controller, DONE, type Outcome } from '../controller.ts';
+import { statusCall } from '../object-calls.ts';
 import { CLAIM_PROTECTOR, VOLUME_PROTECTOR } from '../on-demand.ts';
+import { isFinished } from '../pod-control.ts';
 import { claimsIn, newUsers, noteUser, volumesIn } from './stores.ts';
 
 /** A deleted claim stays while a pod on some node names it, a finished one too. Source: pkg/controller/volume/pvcprotection */
@@ -24,11 +28,26 @@ export const claimProtectionController: Controller<{ readonly users: Table<Pod> 
     const isDoneWith = ({ metadata }: Pod): boolean =>
       metadata.deletionGracePeriodSeconds === 0 &&
       claim.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid) === true;
-    return protect(claim, CLAIM_PROTECTION, () =>
+    const protection = protect(claim, CLAIM_PROTECTION, () =>
       users.by('claim', key).some((pod) => pod.spec.nodeName && !isDoneWith(pod)),
     );
+    if (protection.calls || !hasFeature(context.version, 'PersistentVolumeClaimUnusedSinceTime')) return protection;
+    return reportUse(claim, users.by('claim', key), context.wallNow);
   },
 };
+
+const IN_USE = { status: 'False', reason: 'PodUsingPVC', message: 'A pod is currently referencing this PVC' };
+const UNUSED = { status: 'True', reason: 'NoPodsUsingPVC', message: 'No pods are currently referencing this PVC' };
+
+/** For the condition `Unused`, a pod without a node counts as a user, and a finished one does not. */
+function reportUse(claim: PersistentVolumeClaim, pods: readonly Pod[], now: number): Outcome {
+  if (isBeingDeleted(claim) || claim.status?.phase !== 'Bound') return DONE;
+  const use = pods.every(isFinished) ? UNUSED : IN_USE;
+  const byType = new Map(claim.status.conditions?.map((one) => [one.type, one]));
+  if (byType.get('Unused')?.status === use.status) return DONE;
+  byType.set('Unused', { type: 'Unused', ...use, lastTransitionTime: toRFC3339(now) });
+  return { calls: [statusCall(claim, { ...claim.status, conditions: [...byType.values()] })] };
+}
 
 /** A deleted volume stays while it is bound. Source: pkg/controller/volume/pvprotection */
 export const volumeProtectionController: Controller = {
