@@ -92,6 +92,7 @@ export const CI: readonly string[] = [
   'src/engine/testing/cluster.test.ts',
   'src/engine/testing/disks.test.ts',
   'src/engine/testing/routing.test.ts',
+  'src/engine/testing/component-versions.test.ts',
   'src/engine/testing/skipped-heartbeats.test.ts',
   'src/engine/testing/sleeping-leases.test.ts',
   'src/scene/map/map.test.ts',
@@ -108,6 +109,8 @@ export const CI: readonly string[] = [
 
 /** What does not fit into CI. This list outranks the folders above. */
 export const LONG: readonly string[] = [
+  'src/engine/programs/kubeadm/upgrade.test.ts',
+  'src/engine/programs/kubeadm/flags.test.ts',
   'src/worker/lessons/strict-marking.test.ts',
   'src/ui/pages/full/presenter/what-if.test.ts',
   // Random runs and further seeds.

@@ -1,6 +1,7 @@
 import { addressBits } from '../../model/api/cidr.ts';
 import type { Match, Packet, ToldRule } from '../../model/network/packet.ts';
 import { nodeTables, ruleText } from '../components/kube-proxy/iptables-save.ts';
+import { masqueradeSets } from '../components/kube-proxy/nftables-rules.ts';
 import { fixedNftChains } from '../components/kube-proxy/nftables-table.ts';
 import { rulesFor, sharedChains } from '../components/kube-proxy/port-rules.ts';
 import { type Chain, type Match as Condition, DEFAULT_RULE_CONFIG, type Rule } from '../components/kube-proxy/rules.ts';
@@ -95,7 +96,11 @@ function withService(others: Chains, { node, config, large }: PacketFilter, writ
     const chains = rules.natChains.map((chain) =>
       inTable(chain.name.startsWith('firewall-') ? 'filter' : 'nat')(chain),
     );
-    return [...sharedChains(rules, config), ...chains];
+    return [
+      ...sharedChains(rules, config),
+      ...masqueradeSets(fragment, config, node.name).map(inTable('nat')),
+      ...chains,
+    ];
   });
   const chains = withChains(others, own);
   extended.set(others, (extended.get(others) ?? new WeakMap()).set(written, { large, chains }));

@@ -92,6 +92,7 @@ export class Passage {
         else this.mark ^= bitOf(rule);
         return undefined;
       case 'MASQUERADE':
+        if (rule.mark === 'clear') this.mark ^= bitOf(rule);
         this.isMasqueraded = true;
         this.isFullyRandom = rule.isFullyRandom === true;
         return 'ACCEPT';

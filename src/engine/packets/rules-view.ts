@@ -45,7 +45,12 @@ export function viewRules(kernel: Kernel, node: string): NodeRules {
 function viewPort(fragment: PortFragment, { config, large }: PacketFilter): PortView {
   const { port, cluster, local, hasEndpoints } = fragment;
   const lines = portLines(rulesFor(fragment, config, large), config);
-  const sending = new Map(lines.map((line) => [/(?:--to-destination|dnat to) (\S+)$/.exec(line)?.[1], line]));
+  const sending = new Map(
+    lines.map((line) => [
+      /(?:--to-destination|dnat to| map \{ \d+ :) ([\d.]+)(?::| \. )(\d+)/.exec(line)?.slice(1).join(':'),
+      line,
+    ]),
+  );
   const inside = [`${port.clusterIP}:${port.port}`];
   const outside = [...port.externalIPs, ...port.loadBalancerIPs].map((ip) => `${ip}:${port.port}`);
   const way = (addresses: readonly string[], nodePort: number, isLocal: boolean): WayIn => ({

@@ -46,6 +46,7 @@ export interface EndpointRule {
   /** `IP:port`. */
   readonly address: string;
   readonly node: string;
+  /** What the rule leads to, as it is written there: the endpoint's chain, or its address if it has none. */
   readonly chain: string;
   /** In iptables, the rule matches one in so many of the connections that reach it. In nftables, the size of the map. */
   readonly oneIn: number;

@@ -79,8 +79,11 @@ const IP = /\d+\.\d+\.\d+\.\d+/g;
 function* wrongRules(scene: Scene, { cluster }: Watched): Generator<string> {
   for (const { action, label = '' } of named(scene, 'rules/')) {
     if (action?.do !== 'show-rules') continue;
-    const lines = cluster.rules(action.node)?.text.split('\n') ?? [];
-    const ofEndpoints = new RegExp(`"${action.service}(:[\\w-]+)? -> |chain endpoint-\\w+-${action.service}/`);
+    // A rule of nftables that rewrites the address stays with the line before it, which may name its chain.
+    const lines = cluster.rules(action.node)?.text.split(/\n(?!\t\tmeta l4proto)/) ?? [];
+    const ofEndpoints = new RegExp(
+      `"${action.service}(:[\\w-]+)? -> |chain endpoint-\\w+-${action.service}/|chain (service|local)-\\w+-${action.service}/`,
+    );
     const real = new Set(lines.flatMap((line) => (ofEndpoints.test(line) ? (line.match(IP) ?? []) : [])));
     const drawn = label.match(IP) ?? [];
     const more = Number(/, \p{L}+ (\d+) \p{L}+$/u.exec(label)?.[1] ?? 0);

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { RuleFact } from '../../../words/facts.ts';
 import { sha256Base32 } from '../../kernel/sha256.ts';
 import { isExternallyAccessible, type PortFragment } from '../../os/network/fragments.ts';
@@ -12,6 +13,30 @@ export const nft = (text: string, rule: Rule, fact?: RuleFact): Rule => ({
   ...rule,
   nft: { text, ...(fact && { fact }) },
 });
+
+/** Whether the table has the layout in which rules mark packets and rewrite addresses without jumping to a chain. */
+export const isDirect = ({ version }: RuleConfig): boolean => hasFeature(version, 'NFTablesDirectDNAT');
+
+export const SET_MARK = 'meta mark set meta mark | 0x00004000';
+export const MARKS: Rule = { jump: 'MARK', mark: 'set' };
+export const MASQUERADES: Rule = { jump: 'MASQUERADE', isFullyRandom: true };
+
+/** The elements that a Service port has in the sets from which the direct layout decides what to masquerade. */
+export function masqueradeSets({ port, reachable }: PortFragment, config: RuleConfig, node: string): Chain[] {
+  if (!isDirect(config)) return [];
+  const { protocol, clusterIP } = port;
+  const hairpins = reachable
+    .filter(({ nodeName }) => nodeName === node)
+    .map(({ ip, key }) => {
+      const dport = Number(key.split(':')[1]);
+      const rule: Rule = { ...MASQUERADES, source: ip, destination: ip, matches: [{ match: 'port', protocol, dport }] };
+      return nft(`${ip} . ${ip} . ${protocol} . ${dport}`, rule);
+    });
+  return [
+    { name: '@cluster-ips', rules: [nft(clusterIP, { ...MARKS, destination: clusterIP })] },
+    { name: '@hairpin-connections', rules: hairpins },
+  ];
+}
 
 /** `service-LTLJUC5Y-shop/web/tcp/http`. */
 function chainOf(prefix: string, { name, protocol }: ServicePort, endpoint?: Endpoint): string {
@@ -79,14 +104,15 @@ function element(
 
 function chainsOf(fragment: PortFragment, config: RuleConfig, hasExternal: boolean): Chain[] {
   const { port, cluster, local, reachable, hasEndpoints } = fragment;
-  const chains = reachable.map((endpoint) => endpointChain(port, endpoint));
+  const hasEndpointChains = !isDirect(config) || port.affinitySeconds > 0;
+  const chains = hasEndpointChains ? reachable.map((endpoint) => endpointChain(port, endpoint, config)) : [];
   for (const [prefix, endpoints] of [
     ['service', cluster],
     ['local', local],
   ] as const) {
-    const head = port.internalLocal === (prefix === 'local') ? masqueradeOthers(port, config) : [];
-    if (endpoints.length > 0)
-      chains.push({ name: chainOf(prefix, port), rules: [...head, ...spread(port, endpoints)] });
+    const head = !isDirect(config) && port.internalLocal === (prefix === 'local') ? masqueradeOthers(port, config) : [];
+    const picks = hasEndpointChains ? spread(port, endpoints) : translate(port, endpoints, config);
+    if (endpoints.length > 0) chains.push({ name: chainOf(prefix, port), rules: [...head, ...picks] });
   }
   if (hasEndpoints && isExternallyAccessible(port))
     chains.push({ name: chainOf('external', port), rules: externalRules(port, config, hasExternal) });
@@ -94,7 +120,8 @@ function chainsOf(fragment: PortFragment, config: RuleConfig, hasExternal: boole
   return chains;
 }
 
-const STRANGER: RuleFact = { say: 'rule-marks', because: 'stranger' };
+export const ITSELF: RuleFact = { say: 'rule-marks', because: 'itself' };
+export const STRANGER: RuleFact = { say: 'rule-marks', because: 'stranger' };
 
 function masqueradeOthers({ clusterIP: destination }: ServicePort, { masqueradeAll, clusterCIDR }: RuleConfig): Rule[] {
   const rule = { destination, jump: MASQUERADE };
@@ -103,21 +130,23 @@ function masqueradeOthers({ clusterIP: destination }: ServicePort, { masqueradeA
   return clusterCIDR === '' ? [] : [nft(text, { ...rule, notSource: clusterCIDR }, STRANGER)];
 }
 
-function externalRules(port: ServicePort, { clusterCIDR: source }: RuleConfig, hasExternal: boolean): Rule[] {
+function externalRules(port: ServicePort, config: RuleConfig, hasExternal: boolean): Rule[] {
+  const source = config.clusterCIDR;
+  const mark = isDirect(config) ? SET_MARK : `jump ${MASQUERADE}`;
+  const marks = isDirect(config) ? MARKS : { jump: MASQUERADE };
   const jump = chainOf('service', port);
   const near = chainOf('local', port);
   if (!port.externalLocal)
-    return [nft(`jump ${MASQUERADE}`, { jump: MASQUERADE }, STRANGER), nft(`goto ${jump}`, { jump })];
+    return [
+      nft(isDirect(config) ? `${mark} comment "masquerade"` : mark, marks, STRANGER),
+      nft(`goto ${jump}`, { jump }),
+    ];
   const matches: Match[] = [{ match: 'addrtype', side: 'src' }];
   return [
     ...(source === ''
       ? []
       : [nft(`ip saddr ${source} goto ${jump} comment "short-circuit pod traffic"`, { source, jump })]),
-    nft(
-      `fib saddr type local jump ${MASQUERADE} comment "masquerade local traffic"`,
-      { matches, jump: MASQUERADE },
-      STRANGER,
-    ),
+    nft(`fib saddr type local ${mark} comment "masquerade local traffic"`, { matches, ...marks }, STRANGER),
     nft(`fib saddr type local goto ${jump} comment "short-circuit local traffic"`, { matches, jump }),
     ...(hasExternal ? [nft(`goto ${near}`, { jump: near })] : []),
   ];
@@ -130,7 +159,7 @@ function firewallChain({ port, allowFromNode }: PortFragment): Chain {
   return { name: chainOf('firewall', port), rules: [nft(text, { notSources: ranges, jump: 'DROP' }, fact)] };
 }
 
-/** Who is remembered stays; for all others one number is drawn, and each element of the map is a rule here. */
+/** A client with session affinity keeps its endpoint. For all others one number is drawn, and each element of the map is a rule here. */
 function spread(port: ServicePort, endpoints: readonly Endpoint[]): Rule[] {
   const { affinitySeconds: seconds } = port;
   const kept = (seconds > 0 ? endpoints : []).map((endpoint) => {
@@ -148,18 +177,29 @@ function spread(port: ServicePort, endpoints: readonly Endpoint[]): Rule[] {
   return [...kept, ...drawn];
 }
 
-function endpointChain(port: ServicePort, endpoint: Endpoint): Chain {
+/** The map leads straight to the endpoints' addresses. */
+function translate({ protocol }: ServicePort, endpoints: readonly Endpoint[], { version }: RuleConfig): Rule[] {
+  const mod = endpoints.length;
+  return endpoints.map(({ key: to }, is) => {
+    const rule = { protocol, jump: 'DNAT', to };
+    if (mod === 1 && hasFeature(version, 'NFTablesSingleEndpoint'))
+      return nft(`meta l4proto ${protocol} dnat to ${to}`, rule);
+    const text = `meta l4proto ${protocol} dnat ip to numgen random mod ${mod} map { ${is} : ${inMap(to)} }`;
+    return nft(text, { ...rule, numgen: { mod, is } }, { say: 'rule-picks', endpoint: to, oneIn: mod });
+  });
+}
+
+/** How a map writes `IP:port`. */
+export const inMap = (address: string): string => address.replace(':', ' . ');
+
+function endpointChain(port: ServicePort, endpoint: Endpoint, config: RuleConfig): Chain {
   const { protocol, affinitySeconds } = port;
   const { ip: source, key: to } = endpoint;
   const list = affinitySeconds > 0 && chainOf('affinity', port, endpoint);
   return {
     name: chainOf('endpoint', port, endpoint),
     rules: [
-      nft(
-        `ip saddr ${source} jump ${MASQUERADE}`,
-        { source, jump: MASQUERADE },
-        { say: 'rule-marks', because: 'itself' },
-      ),
+      ...(isDirect(config) ? [] : [nft(`ip saddr ${source} jump ${MASQUERADE}`, { source, jump: MASQUERADE }, ITSELF)]),
       ...(list ? [nft(`update @${list} { ip saddr }`, { matches: [{ match: 'recent', list }] })] : []),
       nft(`meta l4proto ${protocol} dnat to ${to}`, { protocol, jump: 'DNAT', to }),
     ],

@@ -1,8 +1,18 @@
 import { cidrContains } from '../../../model/api/cidr.ts';
 import type { PacketFilter } from '../../os/network/packet-filter.ts';
-import { MASQUERADE, nft } from './nftables-rules.ts';
+import {
+  ITSELF,
+  isDirect,
+  MARKS,
+  MASQUERADE,
+  MASQUERADES,
+  masqueradeSets,
+  nft,
+  SET_MARK,
+  STRANGER,
+} from './nftables-rules.ts';
 import { fragmentsOf, rulesFor, sharedChains } from './port-rules.ts';
-import type { Chain, PortRules, Rule } from './rules.ts';
+import type { Chain, PortRules, Rule, RuleConfig } from './rules.ts';
 
 /** A chain that is there without any Service; a base chain hangs on a hook of the kernel. */
 export interface FixedChain extends Chain {
@@ -14,7 +24,8 @@ const ADDRESS_MAP = 'ip daddr . meta l4proto . th dport vmap';
 
 /** Source: kubernetes/pkg/proxy/nftables/proxier.go (setupNFTables). */
 export function fixedNftChains(filter: PacketFilter): FixedChain[] {
-  const { serviceCIDR: range } = filter.config;
+  const { config } = filter;
+  const range = config.serviceCIDR;
   const byAddress = (jump: string): Rule => nft(`${ADDRESS_MAP} ${jump}`, { jump });
   const byPort = (jump: string): Rule =>
     nft(
@@ -42,10 +53,10 @@ export function fixedNftChains(filter: PacketFilter): FixedChain[] {
     { name: 'nodeport-endpoints-check', rules: [byPort('@no-endpoint-nodeports')] },
     { name: 'service-endpoints-check', rules: [byAddress('@no-endpoint-services')] },
     { name: 'firewall-check', rules: [byAddress('@firewall-ips')] },
-    { name: 'services', rules: [byAddress('@service-ips'), byPort('@service-nodeports')] },
-    { name: 'masquerading', rules: MASQUERADING },
+    { name: 'services', rules: [...markClusterIPs(config), byAddress('@service-ips'), byPort('@service-nodeports')] },
+    { name: 'masquerading', rules: isDirect(config) ? DIRECT_MASQUERADING : MASQUERADING },
     { name: 'cluster-ips-check', rules: range ? [wrongPort, nobody] : [wrongPort] },
-    { name: MASQUERADE, rules: [nft('meta mark set meta mark | 0x00004000', { jump: 'MARK', mark: 'set' })] },
+    ...(isDirect(config) ? [] : [{ name: MASQUERADE, rules: [nft(SET_MARK, MARKS)] }]),
     {
       name: 'reject-chain',
       head: 'comment "helper for @no-endpoint-services / @no-endpoint-nodeports"',
@@ -57,8 +68,32 @@ export function fixedNftChains(filter: PacketFilter): FixedChain[] {
 const MASQUERADING: readonly Rule[] = [
   nft('meta mark & 0x00004000 == 0x00000000 return', { matches: [{ match: 'mark', not: true }], jump: 'RETURN' }),
   nft('meta mark set meta mark ^ 0x00004000', { jump: 'MARK', mark: 'clear' }),
-  nft('masquerade fully-random', { jump: 'MASQUERADE', isFullyRandom: true }),
+  nft('masquerade fully-random', MASQUERADES),
 ];
+
+const DIRECT_MASQUERADING: readonly Rule[] = [
+  nft('meta mark & 0x00004000 != 0x00000000 meta mark set meta mark ^ 0x00004000 masquerade fully-random', {
+    ...MASQUERADES,
+    matches: [{ match: 'mark' }],
+    mark: 'clear',
+  }),
+  nft(
+    'ct status dnat ip saddr . ip daddr . meta l4proto . th dport @hairpin-connections masquerade fully-random',
+    { matches: [{ match: 'conntrack', states: 'DNAT' }], jump: '@hairpin-connections' },
+    ITSELF,
+  ),
+];
+
+/** In the direct layout, one rule marks the packets for all cluster IPs. */
+function markClusterIPs(config: RuleConfig): Rule[] {
+  if (!isDirect(config)) return [];
+  const { masqueradeAll, clusterCIDR } = config;
+  const jump = '@cluster-ips';
+  if (masqueradeAll)
+    return [nft(`ip daddr ${jump} ${SET_MARK} comment "masquerade all clusterIP traffic"`, { jump }, STRANGER)];
+  const text = `ip daddr ${jump} ip saddr != ${clusterCIDR} ${SET_MARK} comment "masquerade clusterIP traffic from outside cluster"`;
+  return clusterCIDR === '' ? [] : [nft(text, { notSource: clusterCIDR, jump }, STRANGER)];
+}
 
 function base(type: 'nat' | 'filter', hook: string, early: string, priority: string, ...jumps: string[]): FixedChain {
   return {
@@ -76,6 +111,12 @@ function nodePortAddress({ config: { nodePortAddresses: ranges }, node: { ip } }
 
 const BY_PORT = 'inet_proto . inet_service : verdict';
 const BY_ADDRESS = `ipv4_addr . ${BY_PORT}`;
+const HAIRPINS = [
+  'set',
+  'hairpin-connections',
+  'ipv4_addr . ipv4_addr . inet_proto . inet_service',
+  'service hairpin connections',
+] as const;
 const SETS = [
   ['set', 'cluster-ips', 'ipv4_addr', 'Active ClusterIPs'],
   ['set', 'nodeport-ips', 'ipv4_addr', 'IPs that accept NodePort traffic'],
@@ -89,9 +130,14 @@ const SETS = [
 /** What `nft list table ip kube-proxy` prints on a node; empty where kube-proxy has made no such table. */
 export function nftList(filter: PacketFilter | null): string {
   if (filter?.config.mode !== 'nftables') return '';
-  const ports = fragmentsOf(filter).map((fragment) => rulesFor(fragment, filter.config));
-  const shared = ports.flatMap((rules) => sharedChains(rules, filter.config));
-  const sets = SETS.map(([what, name, type, comment]) => {
+  const { config, node } = filter;
+  const fragments = fragmentsOf(filter);
+  const ports = fragments.map((fragment) => rulesFor(fragment, config));
+  const shared = [
+    ...ports.flatMap((rules) => sharedChains(rules, config)),
+    ...fragments.flatMap((fragment) => masqueradeSets(fragment, config, node.name)),
+  ];
+  const sets = (isDirect(config) ? [HAIRPINS, ...SETS] : SETS).map(([what, name, type, comment]) => {
     const texts = shared.filter((chain) => chain.name === `@${name}`).flatMap(({ rules }) => rules.map(textOf));
     const elements = name === 'nodeport-ips' ? nodePortAddress(filter) : [...new Set(texts)].join(',\n\t\t\t     ');
     return block(`${what} ${name}`, [`type ${type}`, `comment "${comment}"`, elements && `elements = { ${elements} }`]);
@@ -107,8 +153,9 @@ const block = (title: string, lines: readonly string[]): string =>
   `\t${title} {\n${lines.map((line) => line && `\t\t${line}\n`).join('')}\t}\n`;
 
 function chainBlock({ name, head = '', rules }: FixedChain): string {
-  const drawn = rules.flatMap(({ numgen, jump }) => (numgen ? `${numgen.is} : goto ${jump}` : []));
-  const draw = drawn.length === 0 ? '' : `numgen random mod ${drawn.length} vmap { ${drawn.join(', ')} }`;
+  // The elements of a map are rules of their own here, and nft prints them as one.
+  const drawn = rules.filter(({ numgen }) => numgen).map((rule) => textOf(rule).split(/ [{}] ?/));
+  const draw = drawn[0] ? `${drawn[0][0]} { ${drawn.map(([, element]) => element).join(', ')} }` : '';
   return block(`chain ${name}`, [head, ...rules.filter(({ numgen }) => !numgen).map(textOf), draw]);
 }
 

@@ -18,10 +18,17 @@ export interface KubeProxyConfig {
   readonly serviceCIDR?: string;
   /** KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1). */
   readonly config?: object;
-  /** The next three are absent unless it has read its files. */
+  /** The rest is absent unless it has read its files. */
   readonly user?: string;
   readonly credentials?: Credentials;
   readonly healthz?: Listener | null;
+  readonly warning?: ModeWarning;
+}
+
+/** The Event about its mode that it records when it starts. */
+export interface ModeWarning {
+  readonly reason: string;
+  readonly message: string;
 }
 
 /** Where one of its HTTP servers listens. */
@@ -77,6 +84,7 @@ export interface KubeProxyState {
   readonly detectsByNode?: true;
   /** Absent: the default address. Null: it does not listen. */
   readonly healthz?: Listener | null;
+  readonly warning?: ModeWarning;
   /** When it last logged that it cannot list its node. */
   complainedAt?: number;
   readonly nodeName: string;
@@ -130,8 +138,13 @@ export function serviceKeyOf({ metadata }: Pick<EndpointSlice, 'metadata'>): str
   return name === undefined ? undefined : `${metadata?.namespace}/${name}`;
 }
 
-export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
-  const { server, nodeName, nodeIP, credentials, healthz } = process;
+export function createKubeProxy(
+  process: KubeProxyConfig,
+  _disk?: unknown,
+  _host?: string,
+  version?: string,
+): KubeProxyState {
+  const { server, nodeName, nodeIP, credentials, healthz, warning } = process;
   const { user = 'system:serviceaccount:kube-system:kube-proxy' } = process;
   const given = (process.config ?? {}) as ProxyConfiguration;
   const isNft = given.mode === 'nftables';
@@ -150,6 +163,7 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
   return {
     client: newClient(server, user, 'kube-proxy', informers, credentials),
     ...(healthz !== undefined && { healthz }),
+    ...(warning && { warning }),
     ...(given.detectLocalMode === 'NodeCIDR' && { detectsByNode: true }),
     recorder: newRecorder('kube-proxy', nodeName),
     rules: {
@@ -158,6 +172,7 @@ export function createKubeProxy(process: KubeProxyConfig): KubeProxyState {
       nodePortAddresses: given.nodePortAddresses ?? [],
       localhostNodePorts: given.iptables?.localhostNodePorts ?? true,
       ...(isNft && { mode: 'nftables', serviceCIDR: process.serviceCIDR ?? '' }),
+      ...(isNft && version !== undefined && { version }),
     },
     nodeName,
     nodeIP,

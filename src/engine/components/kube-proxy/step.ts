@@ -1,4 +1,6 @@
 import type { EndpointSlice, Node, Service, Status } from '../../../model/api/generated/types.ts';
+import { TO_BE_DELETED } from '../../../model/machines/autoscaler-taints.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import type { KubeProxyView } from '../../../model/views/node.ts';
 import { type Delta, hasSynced, isFollowing, receive, recordEvent, startInformers } from '../../api/client/index.ts';
 import { extended } from '../../api/share.ts';
@@ -20,6 +22,7 @@ import { endpointCount, servicePorts } from '../../os/network/service-ports.ts';
 import type { IptablesRestored } from '../machine/messages.ts';
 import { healthOfProxy } from './health-ports.ts';
 import { portLines } from './iptables-save.ts';
+import { reasonToExit } from './node-watch.ts';
 import { rulesFor } from './port-rules.ts';
 import { LARGE_CLUSTER_ENDPOINTS } from './rules.ts';
 import { isCurrent, type KubeProxyState, nodeOf, type SyncChange, serviceKeyOf } from './state.ts';
@@ -64,6 +67,8 @@ export const step: Step<KubeProxyState, Body> = (state, message, env) => {
       ? [...received.effects, ...complaint(state, message, env), ...schedule(state, env)]
       : received.effects;
   }
+  const lastLine = hasFeature(env.version, 'KubeProxyExitsWithNode') && received.deltas.map(reasonToExit).find(Boolean);
+  if (lastLine) return [lastLine, { effect: 'exit', exitCode: 1 }];
   let changed = false;
   for (const delta of received.deltas) changed = observe(state, delta, message, env) || changed;
   return changed ? [...received.effects, ...schedule(state, env)] : received.effects;
@@ -97,9 +102,12 @@ function fullTimer(): Effect {
   return timer('full', FULL_SYNC_MS, { periodic: true });
 }
 
-function started(state: KubeProxyState, env: Env): Effect[] {
-  const node = { kind: 'Node', name: state.nodeName, uid: state.nodeName, apiVersion: 'v1' };
-  return recordEvent(state.recorder, state.client, env, node, 'Normal', 'Starting', '');
+function started({ nodeName, recorder, client, warning }: KubeProxyState, env: Env): Effect[] {
+  const node = { kind: 'Node', name: nodeName, uid: nodeName, apiVersion: 'v1' };
+  return [
+    ...(warning ? recordEvent(recorder, client, env, node, 'Warning', warning.reason, warning.message) : []),
+    ...recordEvent(recorder, client, env, node, 'Normal', 'Starting', ''),
+  ];
 }
 
 // Notes which Service needs new rules; false if the change has no effect on any.
@@ -134,7 +142,7 @@ function observeNode(state: KubeProxyState, { type, object }: Delta): boolean {
   state.nodeEligible =
     type !== 'delete' &&
     node.metadata?.deletionTimestamp === undefined &&
-    !(node.spec?.taints ?? []).some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler');
+    !(node.spec?.taints ?? []).some(({ key }) => key === TO_BE_DELETED);
   const clusterCIDR = node.spec?.podCIDR ?? '';
   if (state.detectsByNode && clusterCIDR !== state.rules.clusterCIDR) {
     state.rules = { ...state.rules, clusterCIDR };

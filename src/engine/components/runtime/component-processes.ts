@@ -29,7 +29,7 @@ declare module '../../os/node/administration.ts' {
 /** `flags` replace fields of the process's usual configuration. */
 export function startComponent(state: ContainerdState, row: Container, flags?: { readonly config?: object }): Effect[] {
   const process = componentOf(state, row);
-  if (row.program.component === 'kube-proxy') setUpConntrack(state, flags?.config);
+  if (row.program.component === 'kube-proxy') setUpConntrack(state, row.config.image, flags?.config);
   if (!process || !startsAnew(state, row)) return [];
   return [
     { effect: 'stopProcess', component: process.component },

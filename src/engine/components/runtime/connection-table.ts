@@ -11,6 +11,7 @@ import {
 } from '../../os/network/conntrack.ts';
 import { addToJournal } from '../../os/node/journal.ts';
 import { putFile } from '../../os/shell/disk.ts';
+import { versionOfImage } from './component-config.ts';
 import type { ContainerdState } from './state.ts';
 
 /** The kernel limits the rate of its message. */
@@ -30,10 +31,11 @@ export function dropsNewConnection(state: ContainerdState, now: number, wallNow:
 }
 
 /** kube-proxy sets the table's size each time it starts, whatever somebody has set before. Source: cmd/kube-proxy/app/conntrack.go */
-export function setUpConntrack(state: ContainerdState, proxyConfig = state.config.proxyConfig): void {
+export function setUpConntrack(state: ContainerdState, image: string, proxyConfig = state.config.proxyConfig): void {
   const config = conntrackConfigOf(proxyConfig);
   const set = (name: string, value: number): void => putFile(state.files, pathOfSetting(name), { text: `${value}\n` });
-  const size = sizeFor(config, state.config.cpu);
+  const { version = state.config.version } = versionOfImage(image, state.config);
+  const size = sizeFor(config, state.config.cpu, version);
   if (size !== undefined && size > 0 && size !== tableSize(state)) set('max', size);
   const udpMs = durationMs(String(config.udpTimeout)) ?? 0;
   if (udpMs >= 1_000) set('udp_timeout', Math.floor(udpMs / 1_000));

@@ -1,4 +1,5 @@
 /** The details of a node and of its packet filter, for the view of the node. */
+
 import type {
   EndpointRule,
   EntryRule,
@@ -8,6 +9,7 @@ import type {
   PortTree,
   Termination,
 } from '../../../model/protocol/node-details.ts';
+import { inMap } from '../../components/kube-proxy/nftables-rules.ts';
 import { rulesFor, sharedChains } from '../../components/kube-proxy/port-rules.ts';
 import type { Rule } from '../../components/kube-proxy/rules.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -99,13 +101,15 @@ function pickersOf(fragment: PortFragment, { config, large }: PacketFilter): Pic
   const { natChains } = rulesFor(fragment, config, large);
   const targets = new Map(natChains.map(({ name, rules }) => [name, rules.at(-1)?.to]));
   const nodes = new Map(fragment.reachable.map(({ key, nodeName }) => [key, nodeName]));
-  const endpointOf = ({ jump: chain = '', matches = [], numgen }: Rule): EndpointRule[] => {
-    const address = targets.get(chain);
+  const endpointOf = ({ jump = '', to, matches = [], numgen }: Rule): EndpointRule[] => {
+    const address = to ?? targets.get(jump);
+    const chain = to && numgen ? inMap(to) : (to ?? jump);
     if (address === undefined || matches.some(({ match }) => match === 'recent')) return [];
     const oneIn = numgen?.mod ?? matches.find((one) => one.match === 'statistic')?.oneIn ?? 1;
     return [{ address, node: nodes.get(address) ?? '', chain, oneIn }];
   };
   return natChains
+    .filter(({ name }) => /^(KUBE-SV[CL]|service|local)-/.test(name))
     .map(({ name, rules }) => ({
       chain: name,
       isLocal: /^(KUBE-SVL|local)-/.test(name),

@@ -2,7 +2,9 @@
  * A node's connection table. Entries are only counted, by the second in which they time out, so a table costs the same at
  * any size. Source: Linux, net/netfilter/nf_conntrack_core.c and Documentation/networking/nf_conntrack-sysctl.rst
  */
+
 import { cpuMillis } from '../../../model/api/quantity.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { Disk } from '../shell/disk.ts';
 
@@ -40,8 +42,13 @@ export const conntrackConfigOf = (proxyConfig: unknown): ConntrackConfig =>
   (proxyConfig as { conntrack?: ConntrackConfig } | null | undefined)?.conntrack ?? {};
 
 /** The size that kube-proxy sets, if any. Source: cmd/kube-proxy/app/server_linux.go (getConntrackMax) */
-export const sizeFor = ({ maxPerCore, min }: ConntrackConfig, cpu: string): number | undefined =>
-  maxPerCore === 0 ? undefined : Math.max((maxPerCore ?? 32_768) * Math.ceil(cpuMillis(cpu) / 1000), min ?? 131_072);
+export function sizeFor({ maxPerCore, min }: ConntrackConfig, cpu: string, version?: string): number | undefined {
+  if (maxPerCore === 0) return undefined;
+  const scaled = (maxPerCore ?? 32_768) * Math.ceil(cpuMillis(cpu) / 1000);
+  return scaled > SIZE_CAP && hasFeature(version, 'ConntrackMaxCap') ? SIZE_CAP : Math.max(scaled, min ?? 131_072);
+}
+
+const SIZE_CAP = 1_048_576;
 
 /** Linux's own size on a machine with more than 4 GB. */
 const KERNEL_SIZE = 262_144;

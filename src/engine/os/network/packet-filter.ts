@@ -15,6 +15,8 @@ export interface RuleConfig {
   readonly mode?: 'nftables';
   /** Of nftables: addresses of this range that no Service has are dropped. */
   readonly serviceCIDR?: string;
+  /** Of nftables: kube-proxy's version, which decides the layout of its table. */
+  readonly version?: string;
 }
 
 /** What the rules of one Service were made from: they follow from these objects, which all nodes share. */

@@ -77,6 +77,7 @@ const SELECTORS = new Map<string, Selector>([
     'ct state',
     oneOf(/^(new|established|related|invalid|untracked)$/, (seen, value) => hasState(seen, value.toUpperCase())),
   ],
+  ['ct status', oneOf(/^dnat$/, ({ isTranslated }) => isTranslated)],
   ['fib saddr type', oneOf(/^local$/, ({ host, packet }) => host.isLocal(packet.source))],
   ['fib daddr type', oneOf(/^local$/, ({ host, packet }) => host.isLocal(packet.destination))],
   ['iif', device('source')],
@@ -91,6 +92,8 @@ const VERDICTS = new Map(['accept', 'drop', 'return'].map((verdict) => [verdict,
 export function parseNftRule(text: string, table: NftTable): ParsedNftRule {
   return new RuleReader(text, table).read();
 }
+
+type MapKind = 'vmap' | 'map';
 
 class RuleReader {
   private readonly words: string[];
@@ -107,7 +110,9 @@ class RuleReader {
   read(): ParsedNftRule {
     const { words, matches, uses, text } = this;
     while (words.length > 0) {
-      if (this.take('numgen random mod')) return this.draw();
+      if (this.take('numgen random mod')) return this.draw('vmap');
+      if (this.take('dnat ip to numgen random mod') || this.take('dnat ip addr . port to numgen random mod'))
+        return this.draw('map');
       const selectors = this.selectors();
       if (selectors.length > 0 && this.take('vmap')) return this.lookUp(selectors);
       if (selectors.length > 0) this.compare(selectors);
@@ -190,17 +195,21 @@ class RuleReader {
     if (to && isIPv4(to.replace(/:\d+$/, ''))) return { jump: 'DNAT', to };
     const [, operator, bit] = /^meta mark set meta mark ([|^]) (0x[\da-f]+)$/.exec(phrase) ?? [];
     if (bit) return { jump: 'MARK', mark: operator === '|' ? 'set' : 'clear', bit: bit as Bit };
+    const cleared = /^meta mark set meta mark \^ (0x[\da-f]+) masquerade fully-random$/.exec(phrase)?.[1];
+    if (cleared) return { jump: 'MASQUERADE', isFullyRandom: true, mark: 'clear', bit: cleared as Bit };
     throw notUnderstood(phrase);
   }
 
-  /** The map that ends the rule: each key with its verdict. */
-  private entries(): { text: string; key: string[]; action: Rule }[] {
+  /** The map that ends the rule: each key with its verdict, or with the address and port of a DNAT. */
+  private entries(kind: MapKind = 'vmap'): { text: string; key: string[]; action: Rule }[] {
     const [word = '', ...rest] = this.words;
-    if (rest.length > 0 || !/^[@{]/.test(word)) throw notUnderstood(`vmap ${this.words.join(' ')}`);
+    if (rest.length > 0 || !/^[@{]/.test(word)) throw notUnderstood(`${kind} ${this.words.join(' ')}`);
     return (word.startsWith('@') ? this.setNamed(word).elements : itemsOf(word)).map((text) => {
       const words = withoutComment(wordsIn(text));
       const colon = words.indexOf(':');
-      return { text, key: words.slice(0, colon), action: this.action(words.slice(colon + 1)) };
+      const value = words.slice(colon + 1);
+      const action = this.action(kind === 'vmap' ? value : ['dnat', 'to', value.join(' ').replace(' . ', ':')]);
+      return { text, key: words.slice(0, colon), action };
     });
   }
 
@@ -217,13 +226,14 @@ class RuleReader {
   }
 
   /** One number is drawn, and each element is a line of its own. */
-  private draw(): ParsedNftRule {
+  private draw(kind: MapKind): ParsedNftRule {
     const mod = Number(this.words.shift());
-    const entries = this.take('vmap') ? this.entries() : [];
+    const entries = this.take(kind) ? this.entries(kind) : [];
     if (entries.length !== mod || entries.some(({ key }, at) => key.join() !== String(at)))
       throw notUnderstood('numgen without a verdict for each number');
+    const before = kind === 'map' ? this.text.slice(0, this.text.indexOf('numgen')) : '';
     const lines = entries.map(({ text, action }, is) => ({
-      text: `numgen random mod ${mod} vmap { ${text} }`,
+      text: `${before}numgen random mod ${mod} ${kind} { ${text} }`,
       rule: { ...action, matches: this.matches, numgen: { mod, is } },
     }));
     return { lines, uses: this.uses };

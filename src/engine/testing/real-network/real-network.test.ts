@@ -52,20 +52,26 @@ const CONNECTIONS = [
   ['kind-control-plane', '10.96.1.6:80', 1],
 ] as const;
 
-const MODES = ['iptables', 'nftables'].map((mode) => [mode, whyNot(mode)]);
+/** CI has no time for the last one. */
+const LAYOUTS = [
+  ['iptables', '1.35'],
+  ['nftables', '1.35'],
+  ...(process.env.SUITE === 'ci' ? [] : ([['nftables', '1.36']] as const)),
+] as const;
+const MODES = LAYOUTS.map(([mode, version]) => [mode, whyNot(mode), version] as const);
 const [skipped, need] = MODES.find(([, missing]) => missing !== undefined) ?? [];
 if (need !== undefined)
   process.stdout.write(`Skipped: the comparison with the real ${skipped} of this computer ${need}.\n`);
 
-for (const [mode, missing] of MODES)
+for (const [mode, missing, version] of MODES)
   describe.skipIf(missing !== undefined)(
-    `${mode}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
+    `${mode} of ${version}: the model's packets and those of this computer (${missing ?? 'with its kernel'})`,
     () => {
       let cluster: SimulatedCluster;
       let real: Namespaces;
 
       beforeAll(async () => {
-        cluster = createCluster({ workers: 2, seed: 1, proxyConfig: { mode } });
+        cluster = createCluster({ workers: 2, seed: 1, version, proxyConfig: { mode } });
         cluster.apply(APP);
         cluster.advance(30_000);
         real = new Namespaces(cluster);

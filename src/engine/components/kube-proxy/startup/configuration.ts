@@ -71,6 +71,8 @@ export class Configuration {
   /** The value or its default, for a check that gives it no effect. */
   peek = (path: string): unknown => this.values.get(path) ?? fieldAt(path).usual;
 
+  isSet = (path: string): boolean => this.values.has(path);
+
   private use(path: string): unknown {
     this.used.add(path);
     return this.peek(path);
