@@ -1,23 +1,27 @@
 // Writes the field numbers with which the bridge reads protobuf bodies, from the source of Kubernetes:
-// `node scripts/generate-protobuf.mjs <checkout> <its version>`. Numbers and types are those of the .proto files; what
+// `node scripts/generate-protobuf.mjs <checkout> <its version> [<checkout of a newer kubernetes/api>]`.
+// Field numbers are never reused, so the newest table reads older clients too. Numbers and types are those of the .proto files; what
 // a field is called in JSON, and whether it is left out when empty, is only said by the Go types beside them.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import protobuf from 'protobufjs';
 
-const [checkout, version] = process.argv.slice(2);
+const [checkout, version, newerApi] = process.argv.slice(2);
 if (version === undefined) {
   console.error('usage: node scripts/generate-protobuf.mjs <checkout of kubernetes/kubernetes> <its version>');
   process.exit(2);
 }
 const staging = join(checkout, 'staging/src/k8s.io');
+const api = resolve(newerApi ?? join(staging, 'api'));
 const folders = [
-  ...readdirSync(join(staging, 'api')).flatMap((group) => [`api/${group}/v1`, `api/${group}/v2`]),
+  ...readdirSync(api).flatMap((group) => [join(api, group, 'v1'), join(api, group, 'v2')]),
+  // A Job refers to types of this package.
+  join(api, 'scheduling/v1alpha3'),
   ...['apis/meta/v1', 'api/resource', 'runtime', 'util/intstr'].map((path) => `apimachinery/pkg/${path}`),
   'apiextensions-apiserver/pkg/apis/apiextensions/v1',
   'kube-aggregator/pkg/apis/apiregistration/v1',
 ]
-  .map((path) => join(staging, path))
+  .map((path) => resolve(staging, path))
   .filter((folder) => existsSync(join(folder, 'generated.proto')));
 
 const root = new protobuf.Root();

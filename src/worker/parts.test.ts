@@ -253,6 +253,13 @@ describe('parts that are loaded when they are missed', () => {
     expect(JSON.stringify(page.heard('frame'))).toContain('Namespace//copied');
   });
 
+  it.each(['1.36', '1.37'])('include only the schemas of the version %s when it boots', async (version) => {
+    const page = new Page('lazily', { workers: 1, version });
+    await page.wait(100);
+    for (const name of page.downloads) needed.add(name);
+    expect(page.downloads).toEqual([`version-${version.replace('.', '-')}`]);
+  });
+
   it('have all been missed in those runs', () => {
     expect([...needed].sort()).toEqual(Object.keys(PARTS).sort());
   });

@@ -65,7 +65,7 @@ const isKubeadmAtWork = ({ runtime, wallNow }: Host): boolean =>
 /** True if there was something to tell. */
 function rereadManifests(host: Host, { config, startedAt }: KubeletState, directory: string): boolean {
   const { files, name, wallNow } = host;
-  const read = readManifests(files, host.config, directory);
+  const read = readManifests(files, host.config, directory, config.kubeletVersion);
   const complaints = manifestComplaints(read, files, directory);
   addToJournal(
     host.runtime.files,

@@ -97,7 +97,7 @@ function attempt(
   };
   try {
     const settings = readKubeletConfig(args, files, machine, env.wallNow, log, kubeletVersion);
-    const manifests = readManifests(files, machine, settings.staticPodPath);
+    const manifests = readManifests(files, machine, settings.staticPodPath, kubeletVersion);
     for (const line of manifestComplaints(manifests, files, settings.staticPodPath)) log(`E ${line}`);
     return { ...settings, manifests: manifests.pods, kubeletVersion, version: kubeletVersion, argv };
   } catch (error) {

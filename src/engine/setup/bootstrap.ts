@@ -43,7 +43,7 @@ export interface BootStage {
 declare module '../kernel/parts.ts' {
   interface Parts {
     'cluster-copy': {
-      stagesOfCopy(kernel: Kernel, copy: string): BootStage[];
+      stagesOfCopy(kernel: Kernel, copy: string, version?: string): BootStage[];
       storable(object: KubernetesObject): KubernetesObject | string;
       toRFC3339(ms: number): string;
       readonly revisionOf: typeof revisionOf;
@@ -54,8 +54,8 @@ declare module '../kernel/parts.ts' {
 }
 
 /** Each call of the result boots on until `stop` says true, and says whether time 0 has been reached. */
-export function bootInSteps(kernel: Kernel, { copy }: ClusterOptions): (stop?: () => boolean) => boolean {
-  const stages = copy === undefined ? [] : part('cluster-copy').stagesOfCopy(kernel, copy);
+export function bootInSteps(kernel: Kernel, { copy, version }: ClusterOptions): (stop?: () => boolean) => boolean {
+  const stages = copy === undefined ? [] : part('cluster-copy').stagesOfCopy(kernel, copy, version);
   return (stop) => {
     while (stages[0] !== undefined) {
       if (!kernel.advanceTo(stages[0].at, stop)) return false;

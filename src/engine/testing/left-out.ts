@@ -76,7 +76,7 @@ const REQUIRED: Readonly<Record<string, object>> = {
 export function fullCluster(): SimulatedCluster {
   const cluster = createCluster({ workers: 2 });
   const recorded = record.objects.map(({ sent }) => sent as unknown as KubernetesObject).filter(kindOf);
-  const others = KINDS.filter(({ kind }) => !recorded.some((object) => object.kind === kind)).map(
+  const others = KINDS.filter(({ kind, feature }) => !feature && !recorded.some((object) => object.kind === kind)).map(
     ({ apiVersion, kind }) => ({ apiVersion, kind, metadata: { name: 'plain' }, ...REQUIRED[kind] }),
   );
   for (const body of [...recorded, ...others]) cluster.request({ method: 'POST', path: pathTo(body), body });

@@ -14,11 +14,12 @@ import {
   checkSubdomain,
   checkWildcardSubdomain,
 } from '../../../model/api/names.ts';
-import { checkLegacyIP, isIP } from '../ip.ts';
+import { isIP } from '../ip.ts';
 import { complain, type Errors, invalid, required, unsupported, validateReference } from '../validation/field.ts';
 import { created, NONE } from './columns.ts';
 import { ingressClass } from './ingressclass.ts';
 import { kind, subresource } from './kind.ts';
+import { loadBalancerWarnings, NOT_A_NAME, validateLoadBalancerStatus } from './load-balancer-status.ts';
 import { checkServiceName } from './service/validation.ts';
 
 /** In older manifests it says the class. */
@@ -45,16 +46,9 @@ export const ingress = kind<Ingress>('networking.k8s.io/v1', 'Ingress', {
         );
     },
     update: (errors, given) => validate(errors, given.spec ?? {}),
-    status(errors, { status }, old) {
-      const known = old.status?.loadBalancer?.ingress?.map(({ ip }) => ip) ?? [];
-      for (const [index, { ip = '', hostname = '' }] of (status?.loadBalancer?.ingress ?? []).entries()) {
-        const at = `status.loadBalancer.ingress[${index}]`;
-        if (ip !== '' && !known.includes(ip)) complain(errors, `${at}.ip`, ip, checkLegacyIP(ip, errors.version));
-        if (hostname !== '') complain(errors, `${at}.hostname`, hostname, checkSubdomain(hostname));
-        if (isIP(hostname)) invalid(errors, `${at}.hostname`, hostname, NOT_A_NAME);
-      }
-    },
+    status: validateLoadBalancerStatus,
   },
+  statusWarnings: loadBalancerWarnings,
   warnings: ({ metadata, spec }, old) =>
     old === undefined && metadata.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
       ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
@@ -72,7 +66,6 @@ export const ingress = kind<Ingress>('networking.k8s.io/v1', 'Ingress', {
   },
 });
 
-const NOT_A_NAME = 'must be a DNS name, not an IP address';
 const HOSTS_SHOWN = 3;
 /** An address takes at most so many characters of a table. */
 const ADDRESS_CHARS = 16;

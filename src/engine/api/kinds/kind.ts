@@ -28,8 +28,10 @@ export interface Behaviour<Object extends KubernetesObject> {
   readonly checks: Checks<Object>;
   /** Changed metadata is left to the check that all kinds share. */
   readonly leavesMetadata?: boolean;
-  /** What is let through and hardly meant, a sentence each; `old` is what the object replaces. */
+  /** What is accepted but probably a mistake, a sentence each; `old` is what the object replaces. */
   warnings?(object: Object, old?: Object, version?: string): string[];
+  /** The same for a write of the status. */
+  statusWarnings?(object: Object, version?: string): readonly string[] | undefined;
   /** What `kubectl get` shows. */
   readonly columns: Columns<Object>;
   /** What is filled in before admission. Source: pkg/apis/<group>/v1/defaults.go */

@@ -15,26 +15,29 @@ interface Entry {
 }
 const record = discovery as unknown as Record<string, Entry[]>;
 
-test.each(KINDS.map((resource) => [resource.plural, resource] as const))('%s as in discovery', (plural, resource) => {
-  const entries = record[resource.apiVersion]?.filter((entry) => entry.name.split('/')[0] === plural) ?? [];
-  expect({
-    name: resource.plural,
-    singularName: resource.singular,
-    namespaced: resource.namespaced,
-    kind: resource.kind,
-    verbs: resource.verbs,
-    ...(resource.shortNames.length > 0 && { shortNames: resource.shortNames }),
-    ...(resource.categories.length > 0 && { categories: resource.categories }),
-  }).toEqual(entries[0]);
-  expect(
-    resource.subresources.map(({ name, ...rest }) => ({
-      ...rest,
-      name: `${plural}/${name}`,
-      singularName: '',
+test.each(KINDS.filter(({ feature }) => !feature).map((resource) => [resource.plural, resource] as const))(
+  '%s as in discovery',
+  (plural, resource) => {
+    const entries = record[resource.apiVersion]?.filter((entry) => entry.name.split('/')[0] === plural) ?? [];
+    expect({
+      name: resource.plural,
+      singularName: resource.singular,
       namespaced: resource.namespaced,
-    })),
-  ).toEqual(entries.slice(1));
-});
+      kind: resource.kind,
+      verbs: resource.verbs,
+      ...(resource.shortNames.length > 0 && { shortNames: resource.shortNames }),
+      ...(resource.categories.length > 0 && { categories: resource.categories }),
+    }).toEqual(entries[0]);
+    expect(
+      resource.subresources.map(({ name, ...rest }) => ({
+        ...rest,
+        name: `${plural}/${name}`,
+        singularName: '',
+        namespaced: resource.namespaced,
+      })),
+    ).toEqual(entries.slice(1));
+  },
+);
 
 test('finds a resource by kind and path', () => {
   expect(kindOf({ apiVersion: 'apps/v1', kind: 'Deployment' })?.plural).toBe('deployments');

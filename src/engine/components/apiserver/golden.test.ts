@@ -4,8 +4,13 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { ApiResponse, Call } from '../../api/client/messages.ts';
 import { kindOf } from '../../api/kinds/index.ts';
 import { collectionPath } from '../../api/resources.ts';
+import { loadAllParts } from '../../parts.ts';
 import { agreement } from '../../testing/agreement.ts';
+import { API_CHANGES, RECORDED_VERSIONS } from '../../testing/api-changes.ts';
+import { EXTENSIONS } from './extensions/wake.ts';
 import { TestServer } from './test-server.ts';
+
+loadAllParts();
 
 const golden = (file: string): unknown =>
   JSON.parse(readFileSync(new URL(`../../testdata/golden/${file}`, import.meta.url), 'utf8'));
@@ -73,9 +78,9 @@ class Mask {
   }
 }
 
-describe('a conversation with an API server', () => {
+describe.each(RECORDED_VERSIONS)('a conversation with an API server, %s', (version) => {
   const { steps } = golden('api-conversation-v1.35.json') as { steps: Recorded[] };
-  const server = new TestServer();
+  const server = new TestServer(version);
   server.call({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'talk' } }, agent: 'node' });
   const account = { metadata: { name: 'default' } };
   server.call({ method: 'POST', path: '/api/v1/namespaces/talk/serviceaccounts', body: account });
@@ -94,9 +99,9 @@ describe('a conversation with an API server', () => {
   );
 });
 
-describe('refusals', () => {
+describe.each(RECORDED_VERSIONS)('refusals, %s', (version) => {
   const { requests } = golden('refusals-v1.35.json') as { requests: Recorded[] };
-  const server = withDefaultAccount();
+  const server = withDefaultAccount(version);
   const agrees = agreement('refusals', requests.length);
 
   it.each(
@@ -114,7 +119,7 @@ describe('refusals', () => {
   });
 });
 
-describe('objects as they are stored', () => {
+describe.each(RECORDED_VERSIONS)('objects as they are stored, %s', (version) => {
   interface Stored {
     sent: KubernetesObject;
     code: number;
@@ -122,7 +127,7 @@ describe('objects as they are stored', () => {
   }
   const { objects } = golden('defaults-v1.35.json') as { objects: Stored[] };
   const modelled = objects.filter(({ sent }) => kindOf(sent) !== undefined);
-  const server = withDefaultAccount();
+  const server = withDefaultAccount(version);
   const agrees = agreement('objects as they are stored', modelled.length);
 
   it.each(
@@ -142,8 +147,40 @@ describe('objects as they are stored', () => {
   });
 });
 
-function withDefaultAccount(): TestServer {
-  const server = new TestServer();
+describe('what 1.36 changes', () => {
+  const steps = API_CHANGES.steps as (Recorded & { feature: string })[];
+
+  it.each([...new Set(steps.map(({ feature }) => feature))])('%s is as recorded, and different in 1.35', (feature) => {
+    const own = steps.filter((step) => step.feature === feature);
+    const answersOf = (version: string): unknown[] => {
+      const server = withDefaultAccount(version);
+      return own.map((step) => {
+        server.fire(EXTENSIONS);
+        return summaryOf(send(server, step));
+      });
+    };
+    const recorded = own.map(({ code, answer }) => ({ code, ...(answer as object) }));
+    expect(answersOf('v1.35.6')).not.toEqual(recorded);
+    expect(answersOf('v1.36.3')).toEqual(recorded);
+  });
+});
+
+/** The parts of an answer that the recording of 1.36 keeps. */
+function summaryOf({ status, body, warnings = [] }: ApiResponse): object {
+  const answer = Object(body);
+  return {
+    code: status,
+    warnings,
+    message: answer.message,
+    cells: answer.rows?.[0].cells.filter((cell: string) => !/^\d+s$/.test(cell)),
+    generation: answer.metadata?.generation,
+    qosClass: answer.status?.qosClass,
+    spec: answer.kind === 'Service' ? undefined : answer.spec,
+  };
+}
+
+function withDefaultAccount(version: string): TestServer {
+  const server = new TestServer(version);
   const body = { metadata: { name: 'default' } };
   server.call({ method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body });
   return server;

@@ -138,6 +138,8 @@ export function replaceObject(
     return denied ? refuse(denied) : answer(200, live);
   }
   if (subresource === '') handling.warnings.push(...warningsOn(object, live, resource, env.version));
+  const ofStatus = subresource === 'status' && resource.statusWarnings?.(object, env.version);
+  if (ofStatus) handling.warnings.push(...ofStatus);
   const refused = review(handling, 'update', object, live);
   if (refused !== undefined) return refuse(refused);
   const quota = chargeQuota(handling, object, live);

@@ -84,6 +84,4 @@ export function informersFor(names: ReadonlySet<InformerName>): Partial<Record<I
 }
 
 /** Kinds whose objects go with their owners and count in quotas: the controllers that see to it watch them all. */
-export const COLLECTED = (Object.keys(kinds) as InformerName[]).filter(
-  (name) => kinds[name].isUncollected !== true && kinds[name].feature === undefined,
-);
+export const COLLECTED = (Object.keys(kinds) as InformerName[]).filter((name) => kinds[name].isUncollected !== true);

@@ -29,7 +29,8 @@ export function controllerManager(
   return {
     component,
     registry,
-    create: (config) => createControllerManager(name, registry, config),
+    create: (config, _disk, _host, version) =>
+      createControllerManager(name, new ControllerRegistry(registry.controllers, version), config),
     step: stepOf(registry),
     peers: ({ manager }) => [manager.client.server],
     view: (state) => view(registry, state),

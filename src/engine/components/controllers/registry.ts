@@ -1,4 +1,5 @@
 import type { InformerSpec } from '../../api/client/state.ts';
+import { isServedBy, kinds } from '../../api/kinds/index.ts';
 import type { Controller } from './controller.ts';
 import { type InformerName, informersFor } from './informers.ts';
 import { awake, type Dormant } from './on-demand.ts';
@@ -13,10 +14,12 @@ export class ControllerRegistry {
   private readonly byName: ReadonlyMap<string, Listed>;
   private readonly observers = new Map<string, Listed[]>();
 
-  constructor(controllers: readonly Listed[]) {
+  /** It has informers only for the kinds that `version` serves. */
+  constructor(controllers: readonly Listed[], version?: string) {
     this.controllers = controllers;
     this.byName = new Map(controllers.map((controller) => [controller.name, controller]));
-    this.informers = informersFor(new Set(controllers.flatMap(({ watches, reads = [] }) => [...watches, ...reads])));
+    const names = controllers.flatMap(({ watches, reads = [] }) => [...watches, ...reads]);
+    this.informers = informersFor(new Set(names.filter((name) => isServedBy(version, kinds[name] ?? {}))));
     for (const controller of controllers)
       for (const informer of controller.watches)
         this.observers.set(informer, [...this.observersOf(informer), controller]);

@@ -37,8 +37,8 @@ const WRITES_AT_ONCE = 100;
 /** The agents of the nodes are stopped too, because one list costs them much less than an event for each object. */
 const STOPPED = ['controller-manager', 'kubelet', 'kube-proxy'];
 
-export function stagesOfCopy(kernel: Kernel, copy: string): BootStage[] {
-  const objects = objectsOfCopy(copy);
+export function stagesOfCopy(kernel: Kernel, copy: string, version?: string): BootStage[] {
+  const objects = objectsOfCopy(copy, version);
   const nodes = objects.filter(({ kind }) => kind === 'Node') as Node[];
   const stray = nodes.find(({ metadata }) => !kernel.machines.has(metadata.name));
   if (stray) throw new OptionsError(`copy has the Node ${stray.metadata.name}, which is not among the machines`);

@@ -4,6 +4,7 @@ import { fill, mapField, mapShared } from '../../share.ts';
 import { type Cell, CREATED_AT } from '../columns.ts';
 import { kind, subresource } from '../kind.ts';
 import type { validateDefinition } from './definition-checks.ts';
+import type { formatWarnings } from './formats.ts';
 import type { kindsOfDefinition } from './kind.ts';
 import { isEstablished } from './resources.ts';
 import { decoded } from './schema.ts';
@@ -24,6 +25,7 @@ export const customResourceDefinition = kind<CustomResourceDefinition>(
     needsVersion: true,
     defaults,
     finish: withStoredVersion,
+    warnings: (...given) => part('custom-resources').formatWarnings(...given),
     checks: { create: validate, update: validate },
     columns: {
       ...CREATED_AT,
@@ -75,6 +77,10 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
 
 declare module '../../../kernel/parts.ts' {
   interface Parts {
-    'custom-resources': { validateDefinition: typeof validateDefinition; kindsOfDefinition: typeof kindsOfDefinition };
+    'custom-resources': {
+      formatWarnings: typeof formatWarnings;
+      validateDefinition: typeof validateDefinition;
+      kindsOfDefinition: typeof kindsOfDefinition;
+    };
   }
 }

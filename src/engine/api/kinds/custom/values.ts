@@ -13,6 +13,7 @@ import {
   tooMany,
   unsupported,
 } from '../../validation/field.ts';
+import { numberFormatOf } from './formats.ts';
 import {
   below,
   EMBEDDED,
@@ -91,7 +92,8 @@ export function placesIn({ at, schema, value, old }: FieldValue): FieldValue[] {
 function typeOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
-  return Number.isInteger(value) ? 'integer' : typeof value;
+  // The largest int64 is rounded up to 2 ** 63 when JavaScript reads it.
+  return Number.isInteger(value) && Math.abs(Number(value)) <= 2 ** 63 ? 'integer' : typeof value;
 }
 
 function wrongType(errors: Errors, at: string, wanted: string, value: string): void {
@@ -147,25 +149,10 @@ export function hasFormat(text: string, format: string): boolean {
   return !shape || matchesPattern(text, `(?i)^${shape}$`);
 }
 
-const NUMBER_FORMATS: Readonly<Record<string, readonly string[]>> = {
-  integer: ['int32', 'int64'],
-  number: ['float', 'double'],
-};
-
-/** The format of a number, or '' if the server does not check it. */
-function numberFormatOf({ type = '', format = '' }: Schema, version: string | undefined): string {
-  const isNumber = type === 'integer' || type === 'number';
-  return isNumber && NUMBER_FORMATS[type]?.includes(format) && hasFeature(version, 'CustomResourceNumberFormats')
-    ? format
-    : '';
-}
-
 /** Source: k8s.io/kube-openapi/pkg/validation/validate/values.go (IsValueValidAgainstRange) */
 function validateRange(errors: Errors, at: string, schema: Schema, value: number): void {
   const format = numberFormatOf(schema, errors.version);
-  // The largest int64 is rounded up to 2 ** 63 when JavaScript reads it.
-  const fitsInteger =
-    format === 'int32' ? (value | 0) === value : Number.isInteger(value) && Math.abs(value) <= 2 ** 63;
+  const fitsInteger = format === 'int32' ? (value | 0) === value : typeOf(value) === 'integer';
   const fits = schema.type === 'integer' ? fitsInteger : format !== 'float' || Number.isFinite(Math.fround(value));
   const which = format === '' ? '(default format)' : `with format ${format}`;
   if (!fits) invalid(errors, ROOT, '', `Checked value must be of type ${schema.type} ${which} in ${at}`);

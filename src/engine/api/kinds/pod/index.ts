@@ -4,7 +4,7 @@ import { kind, PROXY_VERBS, subresource } from '../kind.ts';
 import { podCells } from './cells.ts';
 import { defaultPod } from './defaults.ts';
 import { preparePodForResize, validatePodResize } from './resize.ts';
-import { validatePodStatusUpdate } from './status.ts';
+import { podStatusWarnings, validatePodStatusUpdate } from './status.ts';
 import { preparePodForCreate, preparePodForDebug, preparePodForStatusUpdate, preparePodForUpdate } from './strategy.ts';
 import { validatePodUpdate } from './update.ts';
 import { podUsage } from './usage.ts';
@@ -44,6 +44,7 @@ export const pod = kind<Pod>('v1', 'Pod', {
     ephemeralcontainers: validatePodDebugUpdate,
   },
   warnings: podWarnings,
+  statusWarnings: podStatusWarnings,
   columns: {
     names: 'Name,Ready,Status,Restarts,Age,IP*,Node*,Nominated Node*,Readiness Gates*',
     cells: podCells,

@@ -61,10 +61,11 @@ export function validatePodResize(errors: Errors, pod: Pod, old: Pod): void {
 function validateContainer(errors: Errors, list: string, i: number, now: Container, before: Container): void {
   const at = `spec.${list}[${i}]`;
   if (now.name !== before.name) forbidden(errors, `${at}.name`, `${list} may not be renamed or reordered on resize`);
-  if (deepEqual(now.resources, before.resources)) return;
+  const changesPolicy = !deepEqual(now.resizePolicy, before.resizePolicy);
+  if (!changesPolicy && deepEqual(now.resources, before.resources)) return;
   for (const side of sidesWithRemovals(now.resources, before.resources))
     forbidden(errors, `${at}.resources.${side}`, `resource ${side} cannot be removed`);
-  const changesOthers = !deepEqual(otherResources(now.resources), otherResources(before.resources));
+  const changesOthers = changesPolicy || !deepEqual(otherResources(now.resources), otherResources(before.resources));
   const runsOnce = list === 'initContainers' && now.restartPolicy !== 'Always';
   if (list === 'initContainers' && hasFeature(errors.version, 'InPlacePodVerticalScalingInitContainers')) {
     if (changesOthers)

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod, PodStatus } from '../../../../model/api/generated/types.ts';
 import { checkQualifiedName, checkSubdomain } from '../../../../model/api/names.ts';
 import { hasFeature } from '../../../../model/versions/features.ts';
-import { checkLegacyIP, isIPv4 } from '../../ip.ts';
+import { addressWarnings, checkLegacyIP, isIPv4 } from '../../ip.ts';
 import { complain, duplicate, type Errors, forbidden, IMMUTABLE, invalid } from '../../validation/field.ts';
 import { internalForm } from '../internal-form.ts';
 import { validateAnnotationsUpdate } from './annotations.ts';
@@ -38,6 +38,12 @@ export function validatePodStatusUpdate(errors: Errors, pod: Pod, old: Pod): voi
   if (host !== undefined && status.hostIP !== host.ip)
     invalid(errors, 'status.hostIPs[0].ip', host.ip, 'must be equal to `hostIP`');
   validateAddresses(errors, 'hostIPs', status, before);
+}
+
+/** Kubelets write the status all the time, so the usual single IPv4 address is not parsed. */
+export function podStatusWarnings({ status }: Pod, version?: string): string[] | undefined {
+  if (status?.podIPs?.length === 1 && !status.podIP?.includes(':')) return undefined;
+  return status?.podIPs?.flatMap(({ ip }, index) => addressWarnings(`status.podIPs[${index}].ip`, ip, version));
 }
 
 function validateGeneration(errors: Errors, at: string, generation = 0): void {

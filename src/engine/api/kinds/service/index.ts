@@ -3,6 +3,7 @@ import { put } from '../../share.ts';
 import { type Cell, created, labelsText, NONE } from '../columns.ts';
 import { selectable } from '../fields.ts';
 import { kind, PROXY_VERBS, subresource, type Usage } from '../kind.ts';
+import { loadBalancerWarnings, validateLoadBalancerStatus } from '../load-balancer-status.ts';
 import { defaultService } from './defaults.ts';
 import { prepareServiceForCreate, prepareServiceForUpdate } from './strategy.ts';
 import { checkServiceName, validateService, validateServiceUpdate } from './validation.ts';
@@ -20,7 +21,8 @@ export const service = kind<Service>('v1', 'Service', {
   prepareForCreate: prepareServiceForCreate,
   prepareForUpdate: (service, old, subresource) =>
     subresource === 'status' ? put(service, 'spec', old.spec) : prepareServiceForUpdate(service, old),
-  checks: { create: validateService, update: validateServiceUpdate },
+  checks: { create: validateService, update: validateServiceUpdate, status: validateLoadBalancerStatus },
+  statusWarnings: loadBalancerWarnings,
   warnings: serviceWarnings,
   columns: { names: 'Name,Type,Cluster-IP,External-IP,Port(s),Age,Selector*', cells },
   fields: selectable('spec.clusterIP', 'spec.type'),

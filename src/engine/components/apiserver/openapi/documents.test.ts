@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { SERVED_KINDS } from '../../../api/kinds/index.ts';
+import { kindsServedBy } from '../../../api/kinds/index.ts';
 import { loadAllParts } from '../../../parts.ts';
 import { openApiDocument } from './documents.ts';
 
@@ -18,14 +18,16 @@ const essence = ({ required = [], properties = {} }: Schemas[string]): unknown =
 ];
 
 it.each(['apps/v1', 'networking.k8s.io/v1', 'policy/v1'])('%s has the names and fields of a real server', (group) => {
-  const document = openApiDocument(`/openapi/v3/apis/${group}`, SERVED_KINDS) as { components: { schemas: Schemas } };
+  const document = openApiDocument(`/openapi/v3/apis/${group}`, kindsServedBy('1.35')) as {
+    components: { schemas: Schemas };
+  };
   const schemas = Object.entries(document.components.schemas);
   expect(schemas.length).toBeGreaterThan(5);
   for (const [name, schema] of schemas) expect(essence(schema), name).toEqual(real[name] && essence(real[name]));
 });
 
-it('version 2 defines all that it refers to', () => {
-  const document = openApiDocument('/openapi/v2', SERVED_KINDS) as { definitions: Schemas };
+it.each(['1.35', '1.36', '1.37'])('version 2 defines all that it refers to in %s', (version) => {
+  const document = openApiDocument('/openapi/v2', kindsServedBy(version), version) as { definitions: Schemas };
   const names = [...JSON.stringify(document).matchAll(/"\$ref":"([^"]+)"/g)].map(([, to = '']) => to.split('/')[2]);
   expect(new Set(names)).toEqual(new Set(Object.keys(document.definitions)));
 });

@@ -4,11 +4,12 @@ import type { Pod } from '../../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { age, humanDuration } from '../../../api/kinds/age.ts';
 import type { Cell } from '../../../api/kinds/columns.ts';
-import { KINDS, kindNamed } from '../../../api/kinds/index.ts';
+import { isServedBy, KINDS, kindNamed } from '../../../api/kinds/index.ts';
 import { podCells } from '../../../api/kinds/pod/cells.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { loadAllParts } from '../../../parts.ts';
 import { agreement } from '../../../testing/agreement.ts';
+import { API_CHANGES, RECORDED_VERSIONS } from '../../../testing/api-changes.ts';
 import { columnsOf, rowOf, tableOf } from './table.ts';
 
 loadAllParts();
@@ -18,12 +19,16 @@ const golden = (file: string): string =>
 const NOW = 1000 * 86_400_000;
 const ago = (seconds: number): string => toRFC3339(NOW - seconds * 1000);
 
-describe('columns', () => {
-  const recorded = JSON.parse(golden('table-columns-v1.35.json')) as Record<string, object[]>;
-  const agrees = agreement('table columns, kinds', KINDS.length);
+describe.each(RECORDED_VERSIONS)('columns of %s', (release) => {
+  const recorded: Record<string, object[]> = {
+    ...JSON.parse(golden('table-columns-v1.35.json')),
+    ...API_CHANGES.columns,
+  };
+  const kinds = KINDS.filter((kind) => isServedBy(release, kind));
+  const agrees = agreement('table columns, kinds', kinds.length);
 
-  it.each(KINDS.map((resource) => [resource.apiVersion, resource.kind]))('of %s %s as recorded', (version, kind) => {
-    const columns = columnsOf(kindNamed(kind)!).map(({ name, type, format, priority }) => ({
+  it.each(kinds.map((resource) => [resource.apiVersion, resource.kind]))('of %s %s as recorded', (version, kind) => {
+    const columns = columnsOf(kindNamed(kind)!, release).map(({ name, type, format, priority }) => ({
       name,
       type,
       format,

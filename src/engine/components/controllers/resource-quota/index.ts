@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../../../model/api/quantity.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import type { Delta } from '../../../api/client/state.ts';
-import { kinds } from '../../../api/kinds/index.ts';
+import { isServedBy, kinds } from '../../../api/kinds/index.ts';
 import type { Usage } from '../../../api/kinds/kind.ts';
 import { isQuotaResource, quotaConcerns, quotaUsage } from '../../../api/kinds/quota.ts';
 import { qualifiedResource } from '../../../api/resources.ts';
@@ -124,7 +124,8 @@ function count(quota: ResourceQuota, context: ControllerContext): Usage {
   const custom = customResourcesIn(context).map(qualifiedResource) as InformerName[];
   for (const name in quota.spec.hard)
     if (isQuotaResource(name) || custom.some((one) => name === `count/${one}`)) used[name] = '0';
-  for (const informer of [...COUNTED, ...custom]) {
+  const builtIn = COUNTED.filter((name) => isServedBy(context.version, kinds[name]));
+  for (const informer of [...builtIn, ...custom]) {
     for (const object of context.store<KubernetesObject>(informer).by('namespace', quota.metadata.namespace ?? '')) {
       if (!quotaConcerns(quota, object)) continue;
       const usage = usageOf(informer, object);

@@ -25,7 +25,12 @@ export interface Manifests {
 export const nameOf = ({ metadata }: Pod): string => `${metadata.namespace ?? 'default'}/${metadata.name}`;
 
 /** Reads every file that is not hidden, whatever its ending. Of two pods with the same name, the later file counts. */
-export function readManifests(files: FileSystem, config: MachineConfig, directory: string): Manifests {
+export function readManifests(
+  files: FileSystem,
+  config: MachineConfig,
+  directory: string,
+  version?: string,
+): Manifests {
   const names = directory === '' ? [] : files.list(directory)?.filter((name) => !name.startsWith('.'));
   const pods = new Map<string, Pod>();
   const problems: Record<string, string> = {};
@@ -33,7 +38,7 @@ export function readManifests(files: FileSystem, config: MachineConfig, director
     const text = files.readFile(path);
     if (text === undefined) continue;
     try {
-      const pod = podIn(text, config);
+      const pod = podIn(text, config, version);
       pods.set(nameOf(pod), pod);
     } catch (error) {
       if (!(error instanceof StartError)) throw error;
@@ -46,18 +51,19 @@ export function readManifests(files: FileSystem, config: MachineConfig, director
 }
 
 /** A manifest that says what the machine began with gives the pod that it began with, so that nothing is restarted. */
-function podIn(text: string, config: MachineConfig): Pod {
-  const pod = decodePod(text, config.name);
+function podIn(text: string, config: MachineConfig, version?: string): Pod {
+  const pod = decodePod(text, config.name, version);
   const original = config.manifests.find((one) => nameOf(one) === nameOf(pod));
   const given = original && givenText(config, manifestPath(original.metadata.name));
   return original && given && decodePod(given, config.name).metadata.uid === pod.metadata.uid ? original : pod;
 }
 
 /** The uid that a kubelet on this node gives the pod of a manifest. */
-export function decodePod(text: string, node: string): Pod {
+export function decodePod(text: string, node: string, version?: string): Pod {
   const decoded = decode(
     { group: '', version: 'v1', kind: 'Pod' },
     configurationIn(text, 'v1', 'Pod', 'pkg/api/legacyscheme/scheme.go:30'),
+    { version },
   );
   if ('status' in decoded) throw new StartError(decoded.status.message?.replace(/^.*? as a Pod: /, '') ?? '');
   const { apiVersion, kind, metadata: given, spec } = applyDefaults(decoded.object) as Pod;
@@ -67,7 +73,7 @@ export function decodePod(text: string, node: string): Pod {
   const metadata = { name, namespace, ...(labels && { labels }), ...(annotations && { annotations }) };
   const pod = { apiVersion, kind, metadata, spec } as Pod;
   const placed = { ...pod, metadata: { ...metadata, name: `${name}-${node}` }, spec: { ...spec, nodeName: node } };
-  const errors = validateCreate(placed as KubernetesObject);
+  const errors = validateCreate(placed as KubernetesObject, undefined, version);
   if (errors.length > 0)
     throw invalid(`invalid pod: [${errors.map((one) => `${one.field}: ${fieldErrorBody(one)}`).join(' ')}]`);
   const reference =
