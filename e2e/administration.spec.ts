@@ -20,7 +20,7 @@ test(
   "a worker's menu adds and removes machines, and a node shows a version that differs",
   { tag: '@long' },
   async ({ page }, info) => {
-    await page.goto('index.html?seed=1&workers=2&paused');
+    await page.goto('index.html?seed=1&version=1.36&workers=2&paused');
     await chooseForNode(page, 'kind-worker', say('commands.add-machine'));
     await expect(button(page, say('free-play.hurry'))).toBeVisible();
     await advance(page, 60);
@@ -29,9 +29,10 @@ test(
     await expect(node(page, 'kind-worker2')).toBeHidden();
     await chooseForNode(page, 'kind-worker', say('commands.add-bare-machine'));
     await button(page, pattern`^${say('app.tabs.terminal')}`).click();
-    const upgrade = 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet';
-    await run(page, `ssh kind-worker '${upgrade}'`, 'Setting up kubelet');
-    await expect(page.getByRole('main').locator('.react-flow').getByText('v1.35.7')).toBeVisible();
+    const downgrade =
+      'apt-mark unhold kubelet; apt-get install -y --allow-downgrades kubelet=1.36.2-1.1; systemctl restart kubelet';
+    await run(page, `ssh kind-worker '${downgrade}'`, 'Setting up kubelet');
+    await expect(page.getByRole('main').locator('.react-flow').getByText('v1.36.2')).toBeVisible();
     await page.screenshot({ path: info.outputPath('machines.png') });
   },
 );

@@ -270,7 +270,7 @@ export class ClusterClock extends ClusterQueries {
   }
 
   private followCloud(change: InstanceChange): void {
-    part('optional-components').followCloud(this.kernel, change);
+    part('optional-components').followCloud(this.site, change);
     if (change.launched === undefined) this.faultScheduler.forgetMachine(change.name);
   }
 

@@ -13,10 +13,10 @@ import { definition as loadBalancer } from './components/load-balancer/index.ts'
 import { definition as machine } from './components/machine/index.ts';
 import { definition as containerd } from './components/runtime/index.ts';
 import { definition as scheduler } from './components/scheduler/index.ts';
-import type { Kernel } from './kernel/kernel.ts';
 import { part } from './kernel/parts.ts';
 import type { Definitions } from './kernel/types.ts';
 import type { InstanceChange } from './os/node/administration.ts';
+import type { Site } from './packets/site.ts';
 import { definition as kubectl } from './programs/api-client/index.ts';
 import { definition as outsideProgram } from './programs/api-client/outside-program.ts';
 
@@ -60,7 +60,7 @@ for (const [where, names] of Object.entries(IN_PARTS))
 
 interface OptionalComponents {
   readonly definitions: readonly { readonly component: string }[];
-  followCloud(kernel: Kernel, change: InstanceChange): void;
+  followCloud(site: Site, change: InstanceChange): void;
 }
 
 declare module './kernel/parts.ts' {

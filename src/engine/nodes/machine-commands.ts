@@ -1,26 +1,32 @@
 /** A user adds or removes a machine. */
 
+import { goYaml } from '../../model/api/go-yaml.ts';
 import { type MachineCommand, Refusal } from '../../model/protocol/act.ts';
+import { applyMergePatch } from '../api/patch/merge-patch.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { hostOf } from '../kernel/types.ts';
 import { certificatesIn } from '../os/node/certificates.ts';
 import type { MachineConfig } from '../os/node/config.ts';
-import { kubeletFiles } from '../os/node/given-files.ts';
+import { documentsIn } from '../os/node/documents.ts';
+import { StartError } from '../os/node/flags.ts';
+import { KUBELET_CONFIG, kubeletConfiguration, kubeletFiles } from '../os/node/given-files.ts';
 import { PKI } from '../os/node/manifests.ts';
 import { issue, kubeletCredentialFiles, nodeSubject } from '../os/node/pki.ts';
 import type { Site } from '../packets/site.ts';
 import { bareAddress, nodeAddress } from '../setup/machines.ts';
 import { Host } from './host.ts';
-import { addMachine, configsOf, isNode, modelledOn, removeMachine } from './machines.ts';
+import { addMachine, configsOf, isNode, modelledOn, removeMachine, withClusterSettings } from './machines.ts';
 
 /** As many as the dialog for a new cluster allows. */
 const MOST_NODES = 1000;
 
-export function changeMachines({ kernel }: Site, command: MachineCommand): { name: string; messageId: number } {
+export function changeMachines(site: Site, command: MachineCommand): { name: string; messageId: number } {
+  const { kernel } = site;
   const nodes = configsOf(kernel).filter(isNode);
   if (nodes.some(({ isInCloud }) => isInCloud)) throw new Refusal('in a cloud, the provider adds and removes machines');
   const name = command.name ?? (command.do === 'remove' ? '' : freeName(kernel));
-  const added = command.do === 'remove' ? undefined : newMachine(kernel, nodes, name, command.do === 'addBare');
+  const machine = command.do === 'remove' ? undefined : newMachine(kernel, nodes, name, command.do === 'addBare');
+  const added = machine && command.do === 'add' ? withClusterSettings(site, machine) : machine;
   if (added === undefined) checkRemoval(nodes, name);
   const { id } = kernel.act(`machine@${name}`, { type: 'machineNews' }, () =>
     added ? addMachine(kernel, added) : removeMachine(kernel, name),
@@ -61,6 +67,20 @@ function newMachine(kernel: Kernel, nodes: readonly MachineConfig[], name: strin
     ...((isBare || files) && { isBare: true }),
     ...(files && { files }),
   };
+}
+
+export function withKubeletConfig(machine: MachineConfig, text: string): MachineConfig {
+  const withFile = (content: string): MachineConfig => ({
+    ...machine,
+    files: { ...machine.files, [KUBELET_CONFIG]: content },
+  });
+  try {
+    return withFile(goYaml(applyMergePatch(kubeletConfiguration(machine.serviceSubnet), documentsIn(text)[0] ?? {})));
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    // The kubelet will say in its journal what is wrong with the text.
+    return withFile(text);
+  }
 }
 
 /** What `kubeadm join` would write in a cluster that somebody has set up by hand. */

@@ -1,6 +1,14 @@
 /** Machines come and go while the cluster runs. */
+
+import type { ConfigMap } from '../../model/api/generated/types.ts';
+import { gitVersionOf, nearestVersion, releaseOf } from '../../model/versions/releases.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { part } from '../kernel/parts.ts';
+import { dnsAddress } from '../os/network/machine-names.ts';
 import type { MachineConfig } from '../os/node/config.ts';
+import { compareReleases, isInstallable } from '../os/node/patch-releases.ts';
+import type { Site } from '../packets/site.ts';
+import { usualKubeletData } from '../setup/config-maps.ts';
 
 export const configsOf = (kernel: Kernel): MachineConfig[] =>
   [...kernel.machines.values()].map(({ config }) => config as MachineConfig).filter((one) => one.apiServer);
@@ -30,6 +38,7 @@ export function modelledOn(kernel: Kernel, model: MachineConfig, name: string, i
   });
   return {
     ...common,
+    ...releaseFor(kernel, model),
     name,
     internalIP,
     role: 'worker',
@@ -37,6 +46,33 @@ export function modelledOn(kernel: Kernel, model: MachineConfig, name: string, i
     ...(hosts && { hosts: { ...hosts, [internalIP]: name } }),
     ...(agents && { agents: agents.map(({ component, config }) => ({ component, config: renamed(config) })) }),
   };
+}
+
+/** After an upgrade to another minor version, a new node follows the oldest API server, because no kubelet may be newer. */
+function releaseFor(kernel: Kernel, model: MachineConfig): Partial<MachineConfig> {
+  const [oldest] = configsOf(kernel)
+    .flatMap(({ name }) => kernel.processes.get(`apiserver@${name}`) ?? [])
+    .map(({ version }) => gitVersionOf(version))
+    .sort(compareReleases);
+  if (oldest === undefined || nearestVersion(oldest) === nearestVersion(model.kubeletVersion)) return {};
+  const version = isInstallable(oldest) ? oldest : releaseOf(oldest).kubernetes;
+  return { version, kubeletVersion: version };
+}
+
+declare module '../os/node/administration.ts' {
+  interface Administration {
+    /** The machine with the file that `kubeadm join` makes of this KubeletConfiguration. */
+    withKubeletConfig(machine: MachineConfig, text: string): MachineConfig;
+  }
+}
+
+/** A node that joins takes its kubelet's settings from the ConfigMap `kubelet-config`. */
+export function withClusterSettings(site: Site, machine: MachineConfig): MachineConfig {
+  const text = (site.get('ConfigMap', 'kube-system', 'kubelet-config') as ConfigMap | undefined)?.data?.kubelet;
+  // The settings of a real cluster name files that its copy does not have.
+  if (text === undefined || machine.copied || text === usualKubeletData(dnsAddress(machine.serviceSubnet)))
+    return machine;
+  return part('administration').withKubeletConfig(machine, text);
 }
 
 export function addMachine(kernel: Kernel, added: MachineConfig): void {

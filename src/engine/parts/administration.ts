@@ -8,7 +8,7 @@ import type { Parts } from '../kernel/parts.ts';
 import { keepRules } from '../nodes/keep-rules.ts';
 import { launch } from '../nodes/launch.ts';
 import { checkProxyFile } from '../nodes/launch-proxy.ts';
-import { changeMachines } from '../nodes/machine-commands.ts';
+import { changeMachines, withKubeletConfig } from '../nodes/machine-commands.ts';
 import { startKubelet } from '../nodes/start-kubelet.ts';
 import { delivered } from '../nodes/watch.ts';
 import { editedIptablesText, editedNftText } from '../packets/edited/current.ts';
@@ -20,7 +20,7 @@ import { endEtcdCommand } from '../programs/node-tools/etcd-requests.ts';
 import { packageTools } from '../programs/node-tools/packages.ts';
 import { answerScp, scp } from '../programs/node-tools/scp.ts';
 import { systemTools } from '../programs/node-tools/system.ts';
-import { RUN_ON_NODE, restartMachine, runTool } from '../programs/node-tools/tools.ts';
+import { RUN_ON_NODE, restartMachine, runOnNode, runTool } from '../programs/node-tools/tools.ts';
 import { answerShareKubeconfig, vagrant } from '../programs/node-tools/vagrant.ts';
 import { faketime } from '../programs/openssl/faketime.ts';
 import { openssl } from '../programs/openssl/index.ts';
@@ -33,8 +33,10 @@ export default {
   acceptRequest,
   admissionPlugins,
   changeMachines,
+  withKubeletConfig,
   launch,
   openData,
+  runOnNode,
   startKubelet,
   syncStaticPods,
   writeNetworkConfig,

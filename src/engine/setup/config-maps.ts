@@ -32,18 +32,7 @@ networking:
   podSubnet: ${podSubnet}
   serviceSubnet: ${serviceSubnet}
 `;
-  const kubelet = `apiVersion: kubelet.config.k8s.io/v1beta1
-authorization:
-  mode: Webhook
-cgroupDriver: systemd
-clusterDNS:
-- ${dnsIP}
-clusterDomain: cluster.local
-healthzBindAddress: 127.0.0.1
-healthzPort: 10248
-kind: KubeletConfiguration
-staticPodPath: /etc/kubernetes/manifests
-`;
+  const kubelet = usualKubeletData(dnsIP);
   const kubeconfig = `apiVersion: v1
 clusters:
 - cluster:
@@ -63,6 +52,20 @@ users: null
     ...readable('kube-public', 'cluster-info', { kubeconfig }, 'kubeadm:bootstrap-signer-clusterinfo', anybody),
   ] as KubernetesObject[];
 }
+
+/** What the ConfigMap `kubelet-config` holds until somebody edits it. */
+export const usualKubeletData = (dnsIP: string): string => `apiVersion: kubelet.config.k8s.io/v1beta1
+authorization:
+  mode: Webhook
+cgroupDriver: systemd
+clusterDNS:
+- ${dnsIP}
+clusterDomain: cluster.local
+healthzBindAddress: 127.0.0.1
+healthzPort: 10248
+kind: KubeletConfiguration
+staticPodPath: /etc/kubernetes/manifests
+`;
 
 function readable(namespace: string, name: string, data: object, role: string, subject: object): object[] {
   const common = { apiVersion: `${RBAC}/v1`, metadata: { name: role, namespace } };

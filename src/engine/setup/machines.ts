@@ -140,14 +140,14 @@ export function planMachines(options: ClusterOptions): MachineLayout {
 export function etcdMachine(kernel: Kernel, name: string, others: readonly string[]): MachineConfig {
   const configs = [...kernel.machines.values()].map(({ config }) => config as MachineConfig);
   const known = configs.find(({ apiServer }) => apiServer !== undefined) as MachineConfig;
-  const { apiServer, podSubnet, serviceSubnet } = known;
+  const { apiServer, podSubnet, serviceSubnet, version } = known;
   const taken = new Set(configs.map(({ internalIP }) => internalIP));
   let i = 0;
   while (taken.has(nodeAddress(i))) i++;
   const peers = [...others.filter((other) => other !== name), name].map((host) => ({ name: host, host }));
   const agents = [{ component: 'etcd', config: { name, peers } }];
   const common = { ...DEFAULT_SIZE, apiServer, podSubnet, serviceSubnet, manifests: [], kubeletVersion: '' };
-  return { ...common, name, role: 'etcd', internalIP: nodeAddress(i), agents };
+  return { ...common, ...(version && { version }), name, role: 'etcd', internalIP: nodeAddress(i), agents };
 }
 
 /** Members are stacked on control-plane nodes; what is left gets machines of its own. */

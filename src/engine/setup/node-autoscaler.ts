@@ -3,6 +3,7 @@
 import type { Taint } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
+import { nearestVersion } from '../../model/versions/releases.ts';
 import type { Instance } from '../../model/views/cloud.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { rulesFrom } from '../api/policy-rules.ts';
@@ -102,7 +103,7 @@ function deploymentSpec(flags: readonly string[], machines: readonly MachineConf
   const key = 'node-role.kubernetes.io/control-plane';
   const container = {
     name: NAME,
-    image: `registry.k8s.io/autoscaling/${NAME}:v1.35.0`,
+    image: `registry.k8s.io/autoscaling/${NAME}:v${nearestVersion(machines[0]?.version)}.0`,
     command: [`./${NAME}`, '--cloud-provider=cloud', '--leader-elect=false', '--v=4', ...flags],
     resources: { requests: { cpu: '100m', memory: '100Mi' } },
   };

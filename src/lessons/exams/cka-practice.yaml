@@ -4,7 +4,7 @@ marking: strict
 title: Practice exam for the CKA
 description: Twenty tasks on running and repairing a cluster. It is unofficial, and its tasks are our own.
 minutes: 120
-cluster: { workers: 4 }
+cluster: { version: '1.36', workers: 4 }
 vary:
   app: [shop, blog, wiki, forum, tickets, gallery]
   user: [ana, bo, chidi, dara, emil]
@@ -674,14 +674,15 @@ stops:
           points: 5
           lessons: [upgrade, one-node-behind]
           text: |
-            Upgrade `kind-control-plane` to v1.35.7, including its kubelet. The workers keep their version.
+            Upgrade `kind-control-plane` to v1.37.0, including its kubelet. The workers keep their version.
           checks:
             - text: The API server runs the new version.
-              until: { pods: component=kube-apiserver, namespace: kube-system, are: ready, where: { spec.containers.0.image: { contains: v1.35.7 } } }
+              until: { pods: component=kube-apiserver, namespace: kube-system, are: ready, where: { spec.containers.0.image: { contains: v1.37.0 } } }
             - text: The node’s kubelet has the new version, and no other kubelet does.
               until:
-                - { objects: Node/kind-control-plane, where: { status.nodeInfo.kubeletVersion: v1.35.7, status.conditions.Ready.status: true } }
-                - { objects: Node, where: { status.nodeInfo.kubeletVersion: v1.35.7 }, count: 1 }
+                - { objects: Node/kind-control-plane, where: { status.nodeInfo.kubeletVersion: v1.37.0, status.conditions.Ready.status: true } }
+                - { objects: Node, where: { status.nodeInfo.kubeletVersion: v1.37.0 }, count: 1 }
           solution:
-            - ssh kind-control-plane 'apt-mark unhold kubeadm; apt-get install -y kubeadm=1.35.7-1.1; kubeadm upgrade apply v1.35.7 -y'
-            - ssh kind-control-plane 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet'
+            - ssh kind-control-plane 'sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list; apt-get update'
+            - ssh kind-control-plane 'apt-mark unhold kubeadm; apt-get install -y kubeadm=1.37.0-1.1; kubeadm upgrade apply v1.37.0 -y'
+            - ssh kind-control-plane 'apt-mark unhold kubelet; apt-get install -y kubelet=1.37.0-1.1; systemctl restart kubelet'

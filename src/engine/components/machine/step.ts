@@ -116,7 +116,7 @@ declare module '../../os/node/administration.ts' {
 
 function readsFiles({ config }: MachineState, env: Env): boolean {
   const node = nodeDiskAt(env, env.host);
-  return node ? isAdministered(node.config, node.files) : config.isBare === true;
+  return node ? isAdministered(node.config, node.files) : isAdministered(config);
 }
 
 function start(state: MachineState, service: Service, env: Env): Effect[] {

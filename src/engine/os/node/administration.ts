@@ -18,8 +18,9 @@ export interface Administration {
 export const ADMINISTERED = 'administered';
 const CHANGED = 'changed';
 
-export const isAdministered = (config: { readonly isBare?: true }, disk: Disk): boolean =>
-  config.isBare === true || disk.has(ADMINISTERED);
+/** A machine that begins bare or with files of its own is administered from the start. */
+export const isAdministered = (config: { readonly isBare?: true; readonly files?: object }, disk?: Disk): boolean =>
+  config.isBare === true || config.files !== undefined || disk?.has(ADMINISTERED) === true;
 
 /** Where the kubelet, systemd and the control plane have their files unless somebody moves them. */
 export const SYSTEM_FILES =

@@ -1,6 +1,7 @@
 /** What the packages and kubeadm have put on a node before anybody changes it. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
+import { nearestVersion } from '../../../model/versions/releases.ts';
 import { hostOf } from '../../kernel/types.ts';
 import { dnsAddress } from '../network/machine-names.ts';
 import { directories, type Tree, treeOf } from '../shell/disk.ts';
@@ -29,6 +30,10 @@ export const wantedLink = (unit: string): string => `/etc/systemd/system/multi-u
 export const CONTAINERD_SOCKET = 'unix:///run/containerd/containerd.sock';
 export const PACKAGES = ['kubeadm', 'kubectl', 'kubelet'] as const;
 export const HELD_PACKAGES = '/var/lib/dpkg/held';
+export const PACKAGE_SOURCE = '/etc/apt/sources.list.d/kubernetes.list';
+/** It names the repositories whose lists `apt-get update` has fetched. */
+export const PACKAGE_LISTS = '/var/lib/apt/lists/pkgs.k8s.io';
+export const repositoryOf = (minor: string): string => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb`;
 
 /** A program's file holds its name and its version. */
 export const programText = (name: string, version: string): string => `\x7fELF ${name} ${version}\n`;
@@ -51,12 +56,13 @@ export const givenText = (config: MachineConfig, path: string): string | undefin
 };
 
 function filesOf(config: MachineConfig): Record<string, string> {
+  const repository = repositoryOf(nearestVersion(config.kubeletVersion));
   return {
     ...directories('root etc/apt/keyrings etc/modules-load.d usr/lib/systemd/system'),
     ...Object.fromEntries(PACKAGES.map((name) => [`/usr/bin/${name}`, programText(name, config.kubeletVersion)])),
     [HELD_PACKAGES]: PACKAGES.map((name) => `${name}\n`).join(''),
-    '/etc/apt/sources.list.d/kubernetes.list':
-      'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.35/deb/ /\n',
+    [PACKAGE_SOURCE]: `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${repository}/ /\n`,
+    [PACKAGE_LISTS]: `${repository}\n`,
     '/etc/crictl.yaml': `runtime-endpoint: ${CONTAINERD_SOCKET}\n`,
     '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
     '/etc/sysctl.d/k8s.conf': 'net.ipv4.ip_forward = 1\n',

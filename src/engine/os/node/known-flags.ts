@@ -10,7 +10,7 @@ const SERVER = `emulated-version feature-gates bind-address cert-dir disable-htt
   authorization-webhook-cache-authorized-ttl~ authorization-webhook-cache-unauthorized-ttl~ allow-metric-labels
   allow-metric-labels-manifest disabled-metrics show-hidden-metrics-for-version log-flush-frequency~
   log-json-info-buffer-size log-json-split-stream? log-text-info-buffer-size log-text-split-stream? logging-format v
-  vmodule min-compatibility-version`;
+  vmodule min-compatibility-version help? version?`;
 
 const CLIENT = `${SERVER} kube-api-burst# kube-api-content-type kube-api-qps leader-elect? leader-elect-lease-duration~
   leader-elect-renew-deadline~ leader-elect-resource-lock leader-elect-resource-name leader-elect-resource-namespace
@@ -49,7 +49,8 @@ export const API_SERVER_FLAGS = `${SERVER} advertise-address cors-allowed-origin
   kubelet-client-key kubelet-preferred-address-types kubelet-timeout~ kubernetes-service-node-port#
   max-connection-bytes-per-sec# peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file
   proxy-client-key-file service-account-signing-endpoint service-account-signing-key-file service-cluster-ip-range
-  service-node-port-range apiserver-count# default-watch-cache-size# kubelet-port# kubelet-read-only-port#`;
+  service-node-port-range apiserver-count# default-watch-cache-size# kubelet-port# kubelet-read-only-port#
+  audit-webhook-batch-initial-backoff~`;
 
 export const CONTROLLER_MANAGER_FLAGS = `${CLIENT} enable-leader-migration? leader-migration-config allocate-node-cidrs? cidr-allocator-type cloud-config
   cloud-provider cluster-cidr cluster-name configure-cloud-routes? controller-start-interval~ controllers
@@ -78,7 +79,7 @@ export const CONTROLLER_MANAGER_FLAGS = `${CLIENT} enable-leader-migration? lead
   terminated-pod-gc-threshold# concurrent-replicaset-syncs# concurrent-rc-syncs# concurrent-resource-quota-syncs#
   resource-quota-sync-period~ concurrent-serviceaccount-token-syncs# root-ca-file service-account-private-key-file
   concurrent-ttl-after-finished-syncs# concurrent-validating-admission-policy-status-syncs#
-  concurrent-device-taint-eviction-syncs#`;
+  concurrent-device-taint-eviction-syncs# allow-untagged-cloud? controller-shutdown-timeout~ node-sync-period~`;
 
 export const SCHEDULER_FLAGS = `${CLIENT} config write-config-to pod-max-in-unschedulable-pods-duration~`;
 

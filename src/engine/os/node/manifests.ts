@@ -1,11 +1,7 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { releaseOf } from '../../../model/versions/releases.ts';
 
-/** Versions that kubeadm v1.35 installs (cmd/kubeadm/app/constants). */
-export const KUBERNETES_VERSION = 'v1.35.6';
 export const PKI = '/etc/kubernetes/pki';
-export const ETCD_IMAGE = 'registry.k8s.io/etcd:3.6.6-0';
-export const COREDNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1';
 export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${releaseOf(version).etcd}-0`;
 export const coreDNSImage = (version: string): string =>
   `registry.k8s.io/coredns/coredns:v${releaseOf(version).coreDNS}`;

@@ -33,7 +33,7 @@ declare module '../../kernel/parts.ts' {
 
 /** The paths at which they may have put something. */
 const INSTALLED =
-  /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/log\/|var\/lib($|\/(etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
+  /^\/($|etc|root|kind|proc|usr($|\/(bin|lib))|var\/log\/|var\/lib($|\/(apt|etcd|dpkg|kubelet(?!\/(pods|plugins)))))/;
 
 /** Undefined without power or a container runtime. */
 export function nodeDiskAt(env: Env, host: string): NodeDisk | undefined {

@@ -3,7 +3,6 @@ import { toRFC3339 } from '../../api/time.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { SERVER } from '../../os/node/credentials.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
-import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
 import { macOf } from '../../os/shell/network.ts';
 import type { Dict } from '../go-template/values.ts';
 import type { LocalCluster } from '../local-clusters/cluster.ts';
@@ -23,9 +22,10 @@ const isMinikube = ({ cluster }: DockerHost): boolean => cluster.tool === 'minik
 export const networkOf = (host: DockerHost): string => (isMinikube(host) ? host.cluster.name : 'kind');
 export const networkIdOf = (host: DockerHost): string => sha256Hex(`network ${networkOf(host)}`);
 
-export function imageOf(host: DockerHost, { role }: NodeContainer): string {
+export function imageOf(host: DockerHost, { role, kubeletVersion }: NodeContainer): string {
+  const version = kubeletVersion || host.containers.find((one) => one.kubeletVersion)?.kubeletVersion;
   if (isMinikube(host)) return 'gcr.io/k8s-minikube/kicbase';
-  return role === 'outside' ? 'kindest/haproxy' : `kindest/node:${KUBERNETES_VERSION}`;
+  return role === 'outside' ? 'kindest/haproxy' : `kindest/node:${version}`;
 }
 
 export const commandOf = ({ role }: NodeContainer): string[] =>

@@ -2,11 +2,12 @@
 import type { ConfigMap } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { hasFeature } from '../../../model/versions/features.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { dnsAddress } from '../../os/network/machine-names.ts';
 import { accounts, addons } from '../../os/node/addons.ts';
-import { documentsIn } from '../../os/node/documents.ts';
-import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { documentsIn, type Fields } from '../../os/node/documents.ts';
+import { coreDNSImage } from '../../os/node/manifests.ts';
 import { patched } from './patches.ts';
 import type { Session, Work } from './session.ts';
 import { endpointOf, type Settings, withDomain } from './settings.ts';
@@ -19,7 +20,7 @@ export const isDisabled = (addon: Addon, { dns, proxy }: Settings): boolean =>
 export function* installAddon(session: Session, settings: Settings, addon: Addon): Work {
   const isDns = addon === 'coredns';
   if (isDisabled(addon, settings)) return session.say(`[addons] Skipping the disabled addon: ${addon}`);
-  const objects = objectsOf(session, settings)
+  const objects = addonObjects(session, settings)
     .filter(({ metadata }) => (isDns ? /dns/ : /prox/).test(metadata.name))
     .map((object) => configured(session, object));
   if (session.flags.isOn('print-manifest')) return session.io.out(objects.map((one) => `---\n${goYaml(one)}`).join(''));
@@ -31,11 +32,25 @@ export function* installAddon(session: Session, settings: Settings, addon: Addon
   session.say(`[addons] Applied essential addon: ${isDns ? 'CoreDNS' : addon}`);
 }
 
-function objectsOf(session: Session, settings: Settings): KubernetesObject[] {
+export function addonObjects(session: Session, settings: Settings): KubernetesObject[] {
   const { podSubnet = '', serviceSubnet } = settings.networking;
   const endpoint = endpointOf(session, settings);
-  const text = JSON.stringify([...accounts(), ...addons(podSubnet, dnsAddress(serviceSubnet), { endpoint })]);
-  return JSON.parse(withDomain(text, settings).replaceAll(KUBERNETES_VERSION, settings.kubernetesVersion));
+  const version = settings.kubernetesVersion;
+  const proxy = { endpoint, config: { mode: proxyModeOf(session) } };
+  const text = JSON.stringify([...accounts(), ...addons(podSubnet, dnsAddress(serviceSubnet), proxy, version)]);
+  // The version of CoreDNS follows kubeadm, and not the control plane.
+  return JSON.parse(withDomain(text, settings).replace(coreDNSImage(version), coreDNSImage(session.version)));
+}
+
+/** The mode that kubeadm writes for a KubeProxyConfiguration. The warning's wording is the model's own. */
+export function proxyModeOf({ version, io }: Session, config: Fields = {}): string {
+  const mode = String(config.mode ?? '');
+  if (!hasFeature(version, 'KubeadmExplicitProxyMode')) return mode;
+  if (mode === 'ipvs')
+    io.err(
+      'WARNING: the "ipvs" mode of kube-proxy is deprecated since v1.35. Use "nftables", or "iptables" on older kernels.',
+    );
+  return mode || 'iptables';
 }
 
 function configured(session: Session, object: KubernetesObject): KubernetesObject {
@@ -44,5 +59,6 @@ function configured(session: Session, object: KubernetesObject): KubernetesObjec
   const given = session.documents.KubeProxyConfiguration;
   if (data?.['config.conf'] === undefined || given === undefined) return object;
   const [usual] = documentsIn(data['config.conf']);
-  return { ...object, data: { ...data, 'config.conf': goYaml(applyMergePatch(usual, given)) } } as ConfigMap;
+  const config = applyMergePatch(usual, { ...given, mode: proxyModeOf(session, given) });
+  return { ...object, data: { ...data, 'config.conf': goYaml(config) } } as ConfigMap;
 }

@@ -168,6 +168,7 @@ function* reachableSettings(session: Session): Work<Settings | undefined> {
     return yield* storedSettings(session);
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
+    session.say('[renew] Error reading configuration from the Cluster. Falling back to default configuration');
     return undefined;
   }
 }

@@ -1,10 +1,11 @@
 /** All commands of kubeadm. Source: cmd/kubeadm/app/cmd */
 import { goYaml } from '../../../model/api/go-yaml.ts';
-import { ignoredLine, StartError } from '../../os/node/flags.ts';
+import { minorOf } from '../../../model/versions/releases.ts';
+import { ignoredLine, StartError, wrapped } from '../../os/node/flags.ts';
 import { CONTAINERD_SOCKET } from '../../os/node/given-files.ts';
-import { COREDNS_IMAGE, ETCD_IMAGE, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { coreDNSImage, etcdImage, pauseImage } from '../../os/node/manifests.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { isDisabled } from './addons.ts';
+import { isDisabled, proxyModeOf } from './addons.ts';
 import { OUTPUT_FLAGS } from './arguments.ts';
 import { checkExpiration, renewCommand } from './certs.ts';
 import { API_VERSION } from './config-file.ts';
@@ -16,10 +17,13 @@ import { kubeletConfigText } from './kubelet-config.ts';
 import { COMPONENTS } from './node.ts';
 import { RESET } from './reset.ts';
 import type { Session, Work } from './session.ts';
-import { givenSettings, SETTINGS_KINDS, settingsText, storedSettings, versionOf } from './settings.ts';
+import { givenSettings, SETTINGS_KINDS, settingsText, storedSettings } from './settings.ts';
 import { createToken, deleteTokens, listTokens, newToken, randomText } from './tokens.ts';
-import { PLAN_FLAGS, plan, UPGRADE_APPLY, UPGRADE_NODE, wantedVersion } from './upgrade.ts';
+import { PLAN_FLAGS, UPGRADE_APPLY, UPGRADE_NODE } from './upgrade.ts';
+import { wantedVersion } from './upgrade-checks.ts';
 import { printDifferences } from './upgrade-manifests.ts';
+import { plan } from './upgrade-plan.ts';
+import { checkNotTooOld, versionOf } from './versions.ts';
 import { type Command, commandsOf } from './workflow.ts';
 
 const TOKEN_FLAGS = 'kubeconfig dry-run?';
@@ -52,7 +56,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   'config print reset-defaults': notModelled('kubeconfig'),
   'config print upgrade-defaults': notModelled('kubeconfig'),
   'config validate': {
-    flags: 'allow-experimental-api? config kubeconfig',
+    flags: 'allow-deprecated-api? allow-experimental-api? config kubeconfig',
     reads: [...Object.keys(CONFIG_KINDS), ...SETTINGS_KINDS],
     run: validate,
   },
@@ -86,19 +90,19 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
 };
 
 function imagesOf(session: Session): string[] {
-  const settings = givenSettings(session);
+  const settings = wrapped('could not convert cfg to an internal cfg', () => givenSettings(session));
   const own = isDisabled('kube-proxy', settings) ? COMPONENTS : [...COMPONENTS, 'kube-proxy'];
   return [
     ...own.map((name) => `registry.k8s.io/${name}:${settings.kubernetesVersion}`),
-    ...(isDisabled('coredns', settings) ? [] : [COREDNS_IMAGE]),
-    'registry.k8s.io/pause:3.10.1',
-    ETCD_IMAGE,
+    ...(isDisabled('coredns', settings) ? [] : [coreDNSImage(session.version)]),
+    pauseImage(session.version),
+    etcdImage(session.version),
   ];
 }
 
-/** A node has the images of the usual version from the beginning. */
+/** A node has the images of the version that it was set up with. */
 function pullImages(session: Session): void {
-  if (givenSettings(session).kubernetesVersion !== KUBERNETES_VERSION)
+  if (givenSettings(session).kubernetesVersion !== session.node.preloaded)
     session.io.err(ignoredLine('pulling the images of another version in advance'));
   for (const image of imagesOf(session)) session.say(`[config/images] Pulled ${image}`);
 }
@@ -115,7 +119,7 @@ function printInitDefaults(session: Session): void {
   const components = flags.list('component-configs').map((kind) => {
     if (kind === 'KubeletConfiguration') return kubeletConfigText(session, settings, {});
     if (kind === 'KubeProxyConfiguration')
-      return goYaml({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind, mode: '' });
+      return goYaml({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind, mode: proxyModeOf(session) });
     throw new StartError(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
   });
   io.out([goYaml(init), settingsText(settings), ...components].join('---\n'));
@@ -137,22 +141,25 @@ function printJoinDefaults({ io, node }: Session): void {
 function validate(session: Session): void {
   if (session.flags.text('config') === undefined) throw new StartError('the --config flag is mandatory');
   givenSettings(session);
+  proxyModeOf(session, session.documents.KubeProxyConfiguration);
   session.say('ok');
 }
 
 function* diff(session: Session): Work {
   session.connect();
   const settings = yield* storedSettings(session, 'upgrade/diff');
-  const kubernetesVersion = versionOf(wantedVersion(session) ?? settings.kubernetesVersion);
+  checkNotTooOld(settings.kubernetesVersion, session.version);
+  const kubernetesVersion = versionOf(wantedVersion(session) ?? settings.kubernetesVersion, session.version);
   printDifferences(session, { ...settings, kubernetesVersion });
 }
 
 function printVersion(session: Session): void {
   const { version, flags, io } = session;
   const format = flags.text('output') ?? '';
-  const info = { clientVersion: { major: '1', minor: '35', gitVersion: version, platform: 'linux/amd64' } };
+  const minor = String(minorOf(version));
+  const info = { clientVersion: { major: '1', minor, gitVersion: version, platform: 'linux/amd64' } };
   const texts: Readonly<Record<string, string>> = {
-    '': `kubeadm version: &version.Info{Major:"1", Minor:"35", GitVersion:"${version}", Platform:"linux/amd64"}\n`,
+    '': `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${version}", Platform:"linux/amd64"}\n`,
     short: `${version}\n`,
     json: `${JSON.stringify(info, undefined, 2)}\n`,
     yaml: goYaml(info),

@@ -1,4 +1,6 @@
 /** Reads kubeadm's configuration, from a file or a ConfigMap. Source: cmd/kubeadm/app/util/config */
+
+import { hasFeature } from '../../../model/versions/features.ts';
 import { isRecord } from '../../api/scalars.ts';
 import { KUBELET_FIELDS } from '../../components/kubelet/startup/fields.ts';
 import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
@@ -9,13 +11,21 @@ import { CONFIG_KINDS, USUAL_VALUES } from './config-kinds.ts';
 export const API_VERSION = 'kubeadm.k8s.io/v1beta4';
 const OLDER_VERSION = 'kubeadm.k8s.io/v1beta3';
 
+/** The release of kubeadm that can still migrate each removed version of its API. */
+const MIGRATED_BY = new Map([
+  ['kubeadm.k8s.io/v1alpha1', 'v1.11'],
+  ['kubeadm.k8s.io/v1alpha2', 'v1.12'],
+  ['kubeadm.k8s.io/v1alpha3', 'v1.14'],
+  ['kubeadm.k8s.io/v1beta1', 'v1.15'],
+  ['kubeadm.k8s.io/v1beta2', 'v1.22'],
+  [OLDER_VERSION, 'v1.35'],
+]);
+
 export interface ConfigFile {
   /** By their kind. */
   readonly documents: Readonly<Record<string, Fields>>;
   /** The fields that say the same as a flag, written as that flag. */
   readonly flags: readonly string[];
-  /** Those that a real kubeadm warns of. */
-  readonly unknownFields: readonly string[];
 }
 
 export interface Reader {
@@ -24,6 +34,11 @@ export interface Reader {
   /** The command's part of an UpgradeConfiguration. */
   readonly section?: string;
   readonly nodeName: string;
+  /** The version of kubeadm. */
+  readonly version: string;
+  readonly allowsDeprecated?: boolean;
+  /** An unknown field is an error, and not only a warning. */
+  readonly isStrict?: boolean;
   warn(line: string): void;
 }
 
@@ -31,7 +46,6 @@ export interface Reader {
 export function readConfig(text: string, reader: Reader): ConfigFile {
   const documents: Record<string, Fields> = {};
   const flags: string[] = [];
-  const unknownFields: string[] = [];
   for (const given of documentsIn(text)) {
     const { apiVersion, kind } = given;
     if (typeof apiVersion !== 'string' || typeof kind !== 'string')
@@ -51,9 +65,12 @@ export function readConfig(text: string, reader: Reader): ConfigFile {
       own?.shape ?? (kind === 'KubeletConfiguration' ? KUBELET_FIELDS : 'any'),
       kind,
     );
-    for (const path of unknown)
-      reader.warn(`error unmarshaling configuration ${kind}: strict decoding error: unknown field "${path}"`);
-    unknownFields.push(...unknown);
+    for (const path of unknown) {
+      const [group, version] = apiVersion.split('/');
+      const problem = `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: strict decoding error: unknown field "${path}"`;
+      if (reader.isStrict) throw new StartError(problem);
+      reader.warn(problem);
+    }
     documents[kind] = document;
     if (own === undefined) continue;
     for (const [path, value] of leavesOf(document)) {
@@ -65,21 +82,23 @@ export function readConfig(text: string, reader: Reader): ConfigFile {
       else if (!isUsual(path, value, reader.nodeName)) reader.warn(ignoredLine(`the field ${path} of the ${kind}`));
     }
   }
-  return { documents, flags, unknownFields };
+  return { documents, flags };
 }
 
-function inNewestVersion(document: Fields, { warn }: Reader): Fields {
+function inNewestVersion(document: Fields, { warn, version, allowsDeprecated }: Reader): Fields {
   const { apiVersion, kind } = document;
   if (apiVersion === API_VERSION) return document;
   const spec = `API spec: "${apiVersion}" (kind: "${kind}")`;
-  const migrate = "'kubeadm config migrate --old-config old-config-file --new-config new-config-file'";
-  if (apiVersion === OLDER_VERSION) {
-    warn(`your configuration file uses a deprecated ${spec}. Please use ${migrate}`);
+  const migrate =
+    "'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.";
+  if (apiVersion === OLDER_VERSION && !hasFeature(version, 'KubeadmWithoutV1beta3')) {
+    if (!allowsDeprecated) warn(`your configuration file uses a deprecated ${spec}. Please use ${migrate}`);
     return { ...(withListedArguments(document) as Fields), apiVersion: API_VERSION };
   }
-  if (/^kubeadm\.k8s\.io\/v1(alpha[1-3]|beta[12])$/.test(String(apiVersion)))
+  const migrator = MIGRATED_BY.get(String(apiVersion));
+  if (migrator)
     throw new StartError(
-      `your configuration file uses an old ${spec}. Please use an older kubeadm instead and run ${migrate}`,
+      `your configuration file uses an old ${spec}. Please use kubeadm ${migrator} instead and run ${migrate}`,
     );
   throw new StartError(
     `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:110"`,

@@ -34,7 +34,7 @@ const VERSIONED = `${COMMON} cert-dir kubernetes-version`;
 const ENDPOINT = `${ADDRESS_FLAGS} control-plane-endpoint`;
 const SERVICES = 'service-cidr service-dns-domain';
 const MANIFEST = `${VERSIONED} image-repository patches`;
-const ADDON = `${COMMON} kubeconfig kubernetes-version image-repository print-manifest?`;
+const ADDON = `${COMMON} kubeconfig kubernetes-version image-repository`;
 
 const COMPONENT_FLAGS = {
   'kube-apiserver': `${ENDPOINT} apiserver-extra-args feature-gates service-cidr`,
@@ -46,14 +46,18 @@ const PHASES: readonly Phase<Init>[] = [
   {
     name: 'preflight',
     flags: `${COMMON} image-repository cri-socket ignore-preflight-errors`,
-    run: (session) => preflight(session, ['etcd', ...COMPONENTS].map(manifestPath), true),
+    run: (session, { settings }) =>
+      preflight(session, ['etcd', ...COMPONENTS].map(manifestPath), true, settings.kubernetesVersion),
   },
   // The model's own step, which needs a machine that has passed the checks.
   { name: 'new-cluster', run: beginCluster },
   ...[...CERTIFICATES.map(({ name }) => name), 'sa'].map(
     (name): Phase<Init> => ({
       name: `certs/${name}`,
-      flags: name === 'apiserver' ? `${VERSIONED} ${ENDPOINT} ${SERVICES} apiserver-cert-extra-sans` : VERSIONED,
+      flags:
+        name === 'apiserver'
+          ? `${VERSIONED} ${SERVICES} apiserver-advertise-address control-plane-endpoint apiserver-cert-extra-sans`
+          : VERSIONED,
       run: (session, { settings }) => writeCertificates(session, settings, name),
     }),
   ),
@@ -65,7 +69,11 @@ const PHASES: readonly Phase<Init>[] = [
         name === 'kubelet' ? writeKubeletConf(session, settings) : writeKubeconfigs(session, settings, name),
     }),
   ),
-  { name: 'etcd/local', flags: MANIFEST, run: (session, data) => writeManifest(session, data, 'etcd') },
+  {
+    name: 'etcd/local',
+    flags: `${COMMON} cert-dir image-repository patches`,
+    run: (session, data) => writeManifest(session, data, 'etcd'),
+  },
   ...COMPONENTS.map(
     (component): Phase<Init> => ({
       name: component.replace('kube-', 'control-plane/'),
@@ -107,15 +115,15 @@ const PHASES: readonly Phase<Init>[] = [
   { name: 'mark-control-plane', flags: `${COMMON} node-name`, run: markControlPlane },
   { name: 'bootstrap-token', flags: `${COMMON} kubeconfig skip-token-print?`, run: bootstrapToken },
   // The model's kubelet.conf names the rotated certificate from the beginning.
-  { name: 'kubelet-finalize/enable-client-cert-rotation', flags: 'config cert-dir', run: () => undefined },
+  { name: 'kubelet-finalize/enable-client-cert-rotation', flags: `${COMMON} cert-dir`, run: () => undefined },
   {
     name: 'addon/coredns',
-    flags: `${ADDON} ${SERVICES} feature-gates`,
+    flags: `${ADDON} ${SERVICES} feature-gates print-manifest?`,
     run: (session, { settings }) => installAddon(session, settings, 'coredns'),
   },
   {
     name: 'addon/kube-proxy',
-    flags: `${ADDON} ${ENDPOINT} pod-network-cidr`,
+    flags: `${ADDON} ${ENDPOINT} pod-network-cidr print-manifest?`,
     run: (session, { settings }) => installAddon(session, settings, 'kube-proxy'),
   },
   { name: 'show-join-command', flags: '', run: showJoinCommand },
@@ -127,6 +135,7 @@ export const INIT: Workflow<Init> = {
     upload-certs?`,
   reads: SETTINGS_KINDS,
   phases: PHASES,
+  groupFlags: { addon: `${ADDON} ${SERVICES} ${ENDPOINT} feature-gates pod-network-cidr` },
   prepare(session) {
     const settings = givenSettings(session);
     const token = session.flags.text('token') ?? newToken(session);

@@ -2,7 +2,7 @@
 import type { CertificateSigningRequest, Node, Secret } from '../../../model/api/generated/types.ts';
 import { encodeBase64 } from '../../api/base64.ts';
 import { type Certificate, certificatePem, certificatesIn, publicKeyHash } from '../../os/node/certificates.ts';
-import { StartError } from '../../os/node/flags.ts';
+import { StartError, wrapped } from '../../os/node/flags.ts';
 import { manifestPath } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { PKI } from '../../os/node/manifests.ts';
@@ -26,6 +26,7 @@ import {
 import { KUBELET_CONF, type Session, type Work } from './session.ts';
 import { type Settings, storedSettings } from './settings.ts';
 import { checkToken, downloadCertificates, fieldsOf, isExpired, SECRETS, SHARED_FILES, TOKEN_GROUP } from './tokens.ts';
+import { checkNotTooOld } from './versions.ts';
 import type { Phase, Workflow } from './workflow.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
@@ -43,7 +44,7 @@ interface Join {
 
 const COMMON = 'config dry-run?';
 const MEMBER = `${COMMON} control-plane? node-name`;
-const PREPARE = `${MEMBER} ${DISCOVERY_FLAGS}`;
+const PREPARE = `${COMMON} control-plane? ${DISCOVERY_FLAGS}`;
 
 /** A phase that a worker leaves out. */
 const ofControlPlane = (
@@ -59,7 +60,7 @@ const ofControlPlane = (
 const PHASES: readonly Phase<Join>[] = [
   {
     name: 'preflight',
-    flags: `${PREPARE} ${ADDRESS_FLAGS} certificate-key cri-socket ignore-preflight-errors`,
+    flags: `${PREPARE} ${ADDRESS_FLAGS} node-name certificate-key cri-socket ignore-preflight-errors`,
     run: check,
   },
   ofControlPlane('control-plane-prepare/download-certs', `${PREPARE} certificate-key`, function* (session, data) {
@@ -67,17 +68,21 @@ const PHASES: readonly Phase<Join>[] = [
     yield* settingsOf(session, data);
     if (key !== undefined) yield* downloadCertificates(session, key);
   }),
-  ofControlPlane('control-plane-prepare/certs', `${PREPARE} apiserver-advertise-address`, function* (session, data) {
-    const missing = SHARED_FILES.find((file) => session.read(`${PKI}/${file}`) === undefined);
-    if (missing) throw unfit(`failure loading certificate: open ${PKI}/${missing}: no such file or directory`);
-    yield* writeCertificates(session, yield* settingsOf(session, data));
-  }),
+  ofControlPlane(
+    'control-plane-prepare/certs',
+    `${PREPARE} apiserver-advertise-address node-name`,
+    function* (session, data) {
+      const missing = SHARED_FILES.find((file) => session.read(`${PKI}/${file}`) === undefined);
+      if (missing) throw unfit(`failure loading certificate: open ${PKI}/${missing}: no such file or directory`);
+      yield* writeCertificates(session, yield* settingsOf(session, data));
+    },
+  ),
   ofControlPlane('control-plane-prepare/kubeconfig', `${PREPARE} certificate-key`, function* (session, data) {
     yield* writeKubeconfigs(session, yield* settingsOf(session, data));
   }),
   ofControlPlane(
     'control-plane-prepare/control-plane',
-    `${MEMBER} ${ADDRESS_FLAGS} patches`,
+    `${COMMON} ${ADDRESS_FLAGS} control-plane? patches`,
     function* (session, data) {
       // The model's components start only after their etcd member, if that is to come.
       if (!session.plan.phases.includes('etcd-join'))
@@ -105,10 +110,11 @@ const PHASES: readonly Phase<Join>[] = [
 ];
 
 export const JOIN: Workflow<Join> = {
-  flags: `${PREPARE} ${ADDRESS_FLAGS} certificate-key cri-socket ignore-preflight-errors patches`,
+  flags: `${PREPARE} ${ADDRESS_FLAGS} node-name certificate-key cri-socket ignore-preflight-errors patches`,
   operands: 1,
   reads: ['JoinConfiguration'],
   phases: PHASES,
+  groupFlags: { 'control-plane-join': `${MEMBER} apiserver-advertise-address patches` },
   prepare,
   finish: (session, { isControlPlane }) =>
     session.say(`
@@ -150,6 +156,8 @@ function* settingsOf(session: Session, data: Join): Work<Settings> {
   if (endpoint === undefined || token === undefined) session.connect();
   else data.ca = yield* discover(session, endpoint, token, session.flags.list('discovery-token-ca-cert-hash'));
   data.settings = yield* storedSettings(session, 'preflight');
+  const { kubernetesVersion } = data.settings;
+  wrapped('unable to fetch the kubeadm-config ConfigMap', () => checkNotTooOld(kubernetesVersion, session.version));
   return data.settings;
 }
 

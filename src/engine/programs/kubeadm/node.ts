@@ -2,8 +2,15 @@
 
 import type { Certificate } from '../../os/node/certificates.ts';
 import { StartError } from '../../os/node/flags.ts';
-import { CONTAINERD_SOCKET, MANIFESTS, manifestPath, manifestText, wantedLink } from '../../os/node/given-files.ts';
-import { type EtcdFlags, KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import {
+  CONTAINERD_SOCKET,
+  MANIFESTS,
+  manifestPath,
+  manifestText,
+  versionIn,
+  wantedLink,
+} from '../../os/node/given-files.ts';
+import { type EtcdFlags, etcdImage } from '../../os/node/manifests.ts';
 import { kubeletCredentialFiles, nodeSubject } from '../../os/node/pki.ts';
 import { usualManifests } from '../../os/node/usual-manifests.ts';
 import { only } from '../node-tools/tool.ts';
@@ -13,6 +20,7 @@ import { registrationOf, taintText } from './kubelet-config.ts';
 import { patched } from './patches.ts';
 import type { Session, Work } from './session.ts';
 import { type Settings, withDomain } from './settings.ts';
+import { controlPlaneWarning, kubeletProblem } from './versions.ts';
 
 export const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 const PORTS = { 'kube-apiserver': 6443, 'kube-scheduler': 10259, 'kube-controller-manager': 10257, etcd: 2379 };
@@ -27,8 +35,13 @@ export function checkAddress({ flags, node }: Session): void {
     throw only(`the address of this machine, ${node.ip}, as --apiserver-advertise-address`);
 }
 
-/** `absent` are files that must not exist yet. */
-export function* preflight(session: Session, absent: readonly string[], isControlPlane: boolean): Work {
+/** `absent` are files that must not exist yet, and `version` is that of a new cluster. */
+export function* preflight(
+  session: Session,
+  absent: readonly string[],
+  isControlPlane: boolean,
+  version?: string,
+): Work {
   const { node, flags, io, read } = session;
   const socket = flags.text('cri-socket') ?? CONTAINERD_SOCKET;
   session.say('[preflight] Running pre-flight checks');
@@ -43,6 +56,11 @@ export function* preflight(session: Session, absent: readonly string[], isContro
     if (isControlPlane && component in node.containers) found.set(`Port-${port}`, `Port ${port} is in use`);
   for (const path of absent)
     if (read(path) !== undefined) found.set(ofPath('FileAvailable', path), `${path} already exists`);
+  const warning = version && controlPlaneWarning(version, session.version);
+  if (warning) io.err(`\t[WARNING KubernetesVersion]: ${warning}`);
+  const kubelet = versionIn(read('/usr/local/bin/kubelet') ?? read('/usr/bin/kubelet'), 'kubelet');
+  const skew = kubeletProblem(kubelet, session.version, version);
+  if (skew) found.set('KubeletVersion', skew);
   if (node.hasKubelet) found.set('Port-10250', 'Port 10250 is in use');
   if (isControlPlane && io.world.list(ETCD_DATA)?.length)
     found.set(ofPath('DirAvailable', ETCD_DATA), `${ETCD_DATA} is not empty`);
@@ -76,12 +94,14 @@ export function manifestOf(
 ): string {
   const { name, ip: internalIP } = session.node;
   const { podSubnet = '', serviceSubnet } = settings.networking;
-  const usual = usualManifests({ name, internalIP, podSubnet, serviceSubnet }, peers).find(
+  const version = settings.kubernetesVersion;
+  const usual = usualManifests({ name, internalIP, podSubnet, serviceSubnet, version }, peers).find(
     ({ metadata }) => metadata.name === component,
   );
   const { dataDir = ETCD_DATA, extraArgs = [], extraEnvs } = settings.etcd?.local ?? {};
   const text = withDomain(JSON.stringify(usual), settings)
-    .replace(`:${KUBERNETES_VERSION}`, `:${settings.kubernetesVersion}`)
+    // The version of etcd follows kubeadm, and not the control plane.
+    .replace(etcdImage(version), etcdImage(session.version))
     .replaceAll(ETCD_DATA, () => JSON.stringify(dataDir).slice(1, -1));
   const joining = peers ? [{ name: 'initial-cluster-state', value: 'existing' }] : [];
   const extras =
@@ -135,11 +155,18 @@ export function* waitForControlPlane(session: Session): Work {
   for (const component of COMPONENTS) session.say(`[control-plane-check] ${component} is healthy`);
 }
 
-/** Until these run, in another container than `replaced`, and the API server answers. */
-export function* waitForComponents(session: Session, components: readonly string[], replaced?: string): Work {
+/** How the container of a changed manifest is told from the one before it. */
+interface Replacement {
+  readonly oldId: string | undefined;
+  readonly newTag: string;
+}
+
+/** Waits until these components run and the API server answers. */
+export function* waitForComponents(session: Session, components: readonly string[], replacement?: Replacement): Work {
   const isHealthy = yield* session.until(PATIENCE_SECONDS, function* () {
-    const { containers } = yield* session.ask({});
-    if (components.some((component) => [undefined, replaced].includes(containers[component]))) return false;
+    const { containers, tags } = yield* session.ask({});
+    if (components.some((component) => [undefined, replacement?.oldId].includes(containers[component]))) return false;
+    if (replacement?.newTag && components.some((component) => tags[component] !== replacement.newTag)) return false;
     return (yield* session.attempt({ method: 'GET', path: '/api/v1/namespaces/kube-public' })).status === 200;
   });
   if (!isHealthy)

@@ -1,5 +1,6 @@
 /** What kubeadm needs of the machine that it runs on, beyond files and programs. */
 
+import type { Deployment, Pod, PodSpec } from '../../../model/api/generated/types.ts';
 import type { ApiServerProcess } from '../../components/apiserver/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { hostOf } from '../../kernel/types.ts';
@@ -10,6 +11,8 @@ import { machineFor } from '../../os/network/machine-names.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { givenText, manifestPath } from '../../os/node/given-files.ts';
 import { PKI } from '../../os/node/manifests.ts';
+import { tagOf } from '../../os/node/patch-releases.ts';
+import type { Site } from '../../packets/site.ts';
 import { LAPTOP } from '../../setup/machines.ts';
 import type { KubectlState } from '../api-client/state.ts';
 import type { Arrival } from '../node-tools/index.ts';
@@ -23,16 +26,30 @@ export interface Order {
   readonly forgetsEtcd?: true;
   /** The name or address of an API server whose authority is wanted. */
   readonly server?: string;
+  readonly listsInstances?: true;
+}
+
+/** A component with the version that the API server reports for it. CoreDNS has no node. */
+export interface Instance {
+  readonly component: string;
+  readonly node: string;
+  readonly version: string;
 }
 
 export interface NodeFacts {
   readonly name: string;
   readonly ip: string;
+  /** The version whose images the node has had from the beginning. */
+  readonly preloaded: string;
   readonly hasRuntime: boolean;
   readonly hasKubelet: boolean;
   readonly isBare?: true;
   /** The id of each component's container that runs. */
   readonly containers: Readonly<Record<string, string>>;
+  /** The tags of their images. */
+  readonly tags: Readonly<Record<string, string>>;
+  /** The whole control plane and CoreDNS, if they were asked for. */
+  readonly instances?: readonly Instance[];
   /** The other nodes that have the manifest of an API server. */
   readonly controlPlanes: readonly string[];
   /** The certificate of the authority of the server that was asked for, if it answers. */
@@ -45,7 +62,8 @@ declare module '../../os/node/machine-requests.ts' {
   }
 }
 
-export function answerKubeadm(order: Order, { site: { kernel }, message }: Arrival): NodeFacts | null {
+export function answerKubeadm(order: Order, { site, message }: Arrival): NodeFacts | null {
+  const { kernel } = site;
   const host = Host.named(kernel, hostOf(message.to));
   if (host === undefined) return null;
   const { name, runtime } = host;
@@ -62,7 +80,7 @@ export function answerKubeadm(order: Order, { site: { kernel }, message }: Arriv
   }
   const authority = server && authorityAt(host, server);
   const running = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].flatMap((component) =>
-    [...runtime.containers.by('component', component)].map(({ id }) => [component, id]),
+    [...runtime.containers.by('component', component)].map(({ id, image }) => ({ component, id, image })),
   );
   const hasServer = (other: string): boolean =>
     other !== name && Host.named(kernel, other)?.files.readFile(manifestPath('kube-apiserver')) !== undefined;
@@ -70,12 +88,29 @@ export function answerKubeadm(order: Order, { site: { kernel }, message }: Arriv
     name,
     ip: host.config.internalIP,
     ...(host.config.isBare && { isBare: true }),
-    containers: Object.fromEntries(running),
+    containers: Object.fromEntries(running.map(({ component, id }) => [component, id])),
+    tags: Object.fromEntries(running.map(({ component, image }) => [component, tagOf(image)])),
+    ...(order.listsInstances && { instances: instancesAt(site) }),
+    preloaded: host.config.kubeletVersion,
     hasRuntime: kernel.processes.has(`containerd@${name}`),
     hasKubelet: kernel.processes.has(`kubelet@${name}`),
     controlPlanes: [...kernel.machines.keys()].filter(hasServer),
     ...(authority && { authority }),
   };
+}
+
+function instancesAt(site: Site): Instance[] {
+  const instanceOf = (component: string, { nodeName = '', containers }: PodSpec): Instance => ({
+    component,
+    node: nodeName,
+    version: tagOf(containers[0]?.image ?? ''),
+  });
+  const pods = (site.list('Pod', 'kube-system') as readonly Pod[])
+    .filter(({ metadata }) => metadata.labels?.tier === 'control-plane')
+    .map(({ metadata, spec }) => instanceOf(metadata.labels?.component ?? '', spec))
+    .sort((a, b) => Number(a.node > b.node) - Number(a.node < b.node));
+  const dns = (site.get('Deployment', 'kube-system', 'coredns') as Deployment | undefined)?.spec.template.spec;
+  return dns ? [...pods, instanceOf('coredns', dns)] : pods;
 }
 
 /** The load balancer's servers, or the one server. */

@@ -17,7 +17,7 @@ export type Work<Result = void> = Run<Result>;
 
 export const KUBELET_CONF = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
 export const ADMIN_CONF = `${KUBERNETES_DIRECTORY}/admin.conf`;
-/** So long a phase lasts at least, so that the story can tell them apart. */
+/** The least duration of a phase, so that a story can tell the phases apart. */
 const PHASE_MS = 1_500;
 
 export class Session {
@@ -26,6 +26,8 @@ export class Session {
   /** The phases that run, and whether that is the whole command. */
   plan: { readonly isWhole: boolean; readonly phases: readonly string[] } = { isWhole: true, phases: [] };
   readonly isDryRun: boolean;
+  /** The wall time at which the command began. */
+  readonly startedAt: number;
   /** The files that a dry run has kept to itself. */
   private readonly unwritten = new Map<string, string>();
   private readonly told = new Set<string>();
@@ -43,6 +45,7 @@ export class Session {
     readonly node: NodeFacts,
   ) {
     this.isDryRun = flags.isOn('dry-run');
+    this.startedAt = io.world.wallNow;
   }
 
   say(text: string): void {

@@ -5,11 +5,10 @@ import { checkSubdomain } from '../../../model/api/names.ts';
 import type { Fields } from '../../os/node/documents.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { PKI } from '../../os/node/manifests.ts';
-import { NEWEST, VERSIONS } from '../node-tools/packages.ts';
-import { only } from '../node-tools/tool.ts';
 import { type ComponentExtras, SECTIONS } from './component-extras.ts';
 import { API_VERSION, readConfig } from './config-file.ts';
 import type { Session, Work } from './session.ts';
+import { versionOf } from './versions.ts';
 
 export interface Settings {
   readonly kubernetesVersion: string;
@@ -47,13 +46,6 @@ function withDefaults(session: Session, fields: Fields = {}): Settings {
   return { ...given, kubernetesVersion: given.kubernetesVersion || session.version, networking };
 }
 
-/** A version as it is written in a flag or a file. */
-export function versionOf(text: string): string {
-  const version = /^(stable|latest)/.test(text) ? NEWEST : text.replace(/^v?/, 'v');
-  if (!VERSIONS.includes(version)) throw only(`the versions ${VERSIONS.at(-1)} to ${NEWEST}`);
-  return version;
-}
-
 /** What the flags and the file of `kubeadm init` say. */
 export function givenSettings(session: Session): Settings {
   const { flags, documents } = session;
@@ -70,7 +62,7 @@ export function givenSettings(session: Session): Settings {
   if (complaint) throw new StartError(`networking.dnsDomain: Invalid value: "${dnsDomain}": ${complaint}`);
   return {
     ...file,
-    kubernetesVersion: versionOf(flags.text('kubernetes-version') ?? file.kubernetesVersion),
+    kubernetesVersion: versionOf(flags.text('kubernetes-version') ?? file.kubernetesVersion, session.version),
     networking: { serviceSubnet, ...(podSubnet && { podSubnet }), ...(dnsDomain && { dnsDomain }) },
     ...(endpoint && { controlPlaneEndpoint: endpoint.replace(/(:\d+)?$/, (port) => port || ':6443') }),
     ...(certSANs.length > 0 && { apiServer: { ...file.apiServer, certSANs } }),
@@ -95,6 +87,7 @@ export function* storedSettings(session: Session, tag?: string): Work<Settings> 
   const { data } = yield* session.call<ConfigMap>({ method: 'GET', path: SETTINGS_PATH });
   const reader = {
     kinds: ['ClusterConfiguration'],
+    version: session.version,
     nodeName: session.node.name,
     warn: (line: string) => session.io.err(line),
   };

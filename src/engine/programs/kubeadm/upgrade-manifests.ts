@@ -1,8 +1,10 @@
 /** Replaces the manifests of the control plane. Source: cmd/kubeadm/app/phases/upgrade/staticpods.go, cmd/upgrade/diff.go */
 import { unifiedDiff } from '../../api/unified-diff.ts';
 import { decodePod } from '../../components/kubelet/startup/manifest-files.ts';
-import { ignoredLine, StartError } from '../../os/node/flags.ts';
+import { StartError } from '../../os/node/flags.ts';
 import { manifestPath } from '../../os/node/given-files.ts';
+import { etcdImage } from '../../os/node/manifests.ts';
+import { compareReleases, tagOf } from '../../os/node/patch-releases.ts';
 import { KUBERNETES_DIRECTORY } from '../../os/node/pki.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { renew } from './certs.ts';
@@ -12,16 +14,32 @@ import type { Settings } from './settings.ts';
 
 /** The manifests are written anew from the settings, so changes by hand are lost. */
 export function* upgradeControlPlane(session: Session, settings: Settings): Work {
-  const { flags, io } = session;
+  const { flags } = session;
   session.say(
     `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${settings.kubernetesVersion}" (timeout: 5m0s)...`,
   );
   yield* session.announce('upgrade');
   if (flags.isOn('certificate-renewal', true)) renew(session, 'all', settings);
-  // All versions that the model has come with the same etcd.
-  if (flags.isOn('etcd-upgrade', true) && settings.etcd?.local?.extraArgs)
-    io.err(ignoredLine("rewriting etcd's manifest in an upgrade"));
+  if (flags.isOn('etcd-upgrade', true)) yield* upgradeEtcd(session, settings);
   for (const component of COMPONENTS) yield* replaceManifest(session, settings, component);
+}
+
+/** The tag of the first image in a manifest. */
+export const tagIn = (manifest: string): string => tagOf(/\bimage"?: *["']?([^\s"',]+)/.exec(manifest)?.[1] ?? '');
+
+/** etcd gets the version that comes with kubeadm, but is never downgraded. */
+function* upgradeEtcd(session: Session, settings: Settings): Work {
+  const old = session.read(manifestPath('etcd'));
+  if (old === undefined) return;
+  const installed = tagIn(old);
+  const wanted = tagOf(etcdImage(session.version));
+  if (compareReleases(wanted, installed) < 0)
+    return session.say(
+      `[upgrade/etcd] Non fatal issue encountered during upgrade: the desired etcd version "${wanted}" is older than the currently installed "${installed}". Skipping etcd upgrade`,
+    );
+  const { extraArgs, extraEnvs } = settings.etcd?.local ?? {};
+  if (wanted !== installed || extraArgs || extraEnvs || session.flags.text('patches'))
+    yield* replaceManifest(session, settings, 'etcd');
 }
 
 function* replaceManifest(session: Session, settings: Settings, component: string): Work {
@@ -36,7 +54,7 @@ function* replaceManifest(session: Session, settings: Settings, component: strin
 [upgrade/staticpods] Waiting for the kubelet to restart the component`);
   session.write({ [path]: text });
   try {
-    yield* waitForComponents(session, [component], session.node.containers[component]);
+    yield* waitForComponents(session, [component], { oldId: session.node.containers[component], newTag: tagIn(text) });
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     session.write({ [path]: old });
@@ -50,10 +68,10 @@ function versionsOf(session: Session, settings: Settings, component: string): { 
   const old = session.read(path);
   if (old === undefined) throw new StartError(`open ${path}: no such file or directory`);
   const text = manifestOf(session, settings, component);
-  if (session.read(manifestPath('etcd')) !== undefined) return { old, text };
-  // The model's ConfigMap does not name the members of an etcd that runs on other machines.
-  const servers = /--etcd-servers=\S+/;
-  return { old, text: text.replace(servers, (usual) => servers.exec(old)?.[0] ?? usual) };
+  const keeping = (flag: RegExp): string => text.replace(flag, (usual) => flag.exec(old)?.[0] ?? usual);
+  // The model's ConfigMap does not name the members of etcd that run on other machines.
+  if (component === 'etcd') return { old, text: keeping(/--initial-cluster=\S+/) };
+  return { old, text: session.read(manifestPath('etcd')) === undefined ? keeping(/--etcd-servers=\S+/) : text };
 }
 
 /** The same for two texts between which the kubelet sees no difference. A text that it cannot read stands for itself. */
@@ -66,9 +84,9 @@ function uidOf(text: string): string | undefined {
   }
 }
 
-/** Copies a file into a new directory of kubeadm's, and gives the path of the copy. */
+/** Copies a file into this command's backup directory, and returns the path of the copy. */
 export function backUp(session: Session, name: string, path: string): string {
-  const time = formatDate(session.io.world.wallNow, '%Y-%m-%d-%H-%M-%S');
+  const time = formatDate(session.startedAt, '%Y-%m-%d-%H-%M-%S');
   const copy = `${KUBERNETES_DIRECTORY}/tmp/${name}-${time}/${path.replace(/.*\//, '')}`;
   session.write({ [copy]: session.read(path) ?? '' });
   return copy;

@@ -25,8 +25,12 @@ export interface Phase<Data> {
 
 export interface Workflow<Data> extends Omit<Command, 'run'> {
   readonly phases: readonly Phase<Data>[];
+  /** The flags of `phase GROUP all`, where they are not those of the group's members together. */
+  readonly groupFlags?: Readonly<Record<string, string>>;
   /** What the phases share. */
   prepare(session: Session): Data;
+  /** Runs before the first phase, and cannot be skipped. */
+  check?(session: Session, data: Data): Work;
   /** After the last phase, unless only one was asked for. */
   finish?(session: Session, data: Data): void;
 }
@@ -40,7 +44,7 @@ export function commandsOf<Data>(name: string, workflow: Workflow<Data>): Record
     [name]: { flags: `${workflow.flags} skip-phases`, operands, reads, run: (session) => run(session, workflow) },
   };
   const add = (words: string, members: readonly Phase<Data>[]): void => {
-    const flags = members.map((member) => member.flags).join(' ');
+    const flags = workflow.groupFlags?.[words.replace(/ all$/, '')] ?? members.map((member) => member.flags).join(' ');
     commands[`${name} phase ${words}`] = { flags, operands, reads, run: (session) => run(session, workflow, members) };
   };
   const visible = phases.filter(({ flags }) => flags !== undefined);
@@ -67,6 +71,7 @@ function* run<Data>(session: Session, workflow: Workflow<Data>, chosen?: readonl
   );
   session.plan = { isWhole: chosen === undefined, phases: phases.map(({ name }) => name) };
   const data = workflow.prepare(session);
+  if (workflow.check) yield* workflow.check(session, data);
   for (const phase of phases) {
     try {
       const work = phase.run(session, data);

@@ -1,8 +1,11 @@
+import { part } from '../../kernel/parts.ts';
 import { cancel, timer } from '../../kernel/types.ts';
+import type { Administration } from '../../os/node/administration.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { killedBy, signalNamed } from '../../os/shell/jobs.ts';
 import { waitsForJobs } from '../../os/shell/state.ts';
 import type { Io, JobStatus } from '../../os/shell/world.ts';
+import type { Run, TerminalWorld } from './program.ts';
 import { show } from './screen.ts';
 import type { Job, Laptop, Shell } from './state.ts';
 import { type LaptopStep, SHELL_TIMER } from './step.ts';
@@ -109,8 +112,29 @@ const kill: Command = (step, id, args, io) => {
   return 2;
 };
 
+declare module '../../os/node/administration.ts' {
+  interface Administration {
+    /** Has the node of this shell run one of its tools. */
+    runOnNode(argv: readonly string[], io: Io<TerminalWorld>): Run;
+  }
+}
+
+const jobsNamed = (step: LaptopStep, id: string, args: readonly string[]): Job[] =>
+  runningIn(step, id).filter(({ line }) => args.length > 0 && line.includes(args.at(-1) as string));
+
+/** On a node, `killall` and `pkill` mean the node's processes unless they name a job of the shell. */
+export function nodeKiller(
+  step: LaptopStep,
+  id: string,
+  name: string,
+  args: readonly string[],
+): Administration['runOnNode'] | undefined {
+  const isForNode = JOB_COMMANDS[name] === killByName && jobsNamed(step, id, args).length === 0;
+  return isForNode ? part('administration').runOnNode : undefined;
+}
+
 const killByName: Command = (step, id, args) => {
-  const found = runningIn(step, id).filter(({ line }) => args.length > 0 && line.includes(args.at(-1) as string));
+  const found = jobsNamed(step, id, args);
   for (const job of found) terminate(step, id, job);
   return found.length > 0 ? 0 : 1;
 };

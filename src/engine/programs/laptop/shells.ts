@@ -11,7 +11,8 @@ import { baseName } from '../../os/shell/tools/io.ts';
 import type { Answer } from '../../os/shell/world.ts';
 import { noteApplied, noteEnd, withNotes } from './ended.ts';
 import { filesAt, USER } from './files.ts';
-import { addJob, endJob, JOB_COMMANDS, reportJobs, statusesOf, stop, stopShell } from './jobs.ts';
+import { addJob, endJob, JOB_COMMANDS, nodeKiller, reportJobs, statusesOf, stop, stopShell } from './jobs.ts';
+import { installedKubectl } from './kubectl-version.ts';
 import { promptOf } from './logins.ts';
 import type { LaptopCall, TerminalWorld } from './program.ts';
 import { show, waitFor } from './screen.ts';
@@ -192,6 +193,7 @@ function worldOf(step: LaptopStep, id: string): TerminalWorld {
     wallNow: env.wallNow,
     host,
     hostname: host ?? 'laptop',
+    kubectlVersion: () => installedKubectl(files, env.version),
     isShown: owner === undefined,
     size: (laptop.terminals.get(terminal) as Terminal).size,
     random: () => env.random(),
@@ -209,6 +211,8 @@ function worldOf(step: LaptopStep, id: string): TerminalWorld {
     noteApplied: (...outcome) => noteApplied(laptop, env.now, ...outcome),
     find: (words) => {
       const name = baseName(words[0] ?? '');
+      const killer = host !== undefined && nodeKiller(step, id, name, words.slice(1));
+      if (killer) return killer;
       if (Object.hasOwn(JOB_COMMANDS, name))
         return (argv, io) => JOB_COMMANDS[name]?.(step, id, argv.slice(1), io) ?? 0;
       const program = Object.hasOwn(programs, name) ? programs[name] : undefined;

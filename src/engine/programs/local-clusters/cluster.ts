@@ -1,5 +1,6 @@
 /** The one cluster that the laptop has at a time, as kind and minikube see it. */
 import type { Node } from '../../../model/api/generated/types.ts';
+import { releaseOf, VERSIONS } from '../../../model/versions/releases.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
 import type { Io } from '../../os/shell/world.ts';
 import { HOME } from '../laptop/files.ts';
@@ -32,13 +33,20 @@ export function* machines(io: Io, power?: boolean): Run<readonly MachineSummary[
   return (yield* askMachine(io.world.wallNow, { kind: 'machines', ...(power !== undefined && { power }) })) ?? [];
 }
 
-/** Puts a cluster, or none, in the place of the present one, and writes its kubeconfig. */
-export function* replaceCluster(io: Io, cluster: LocalCluster | null, plan?: ClusterPlan, path?: string): Run<void> {
+/** Puts a cluster, or none, in the place of the present one, and writes its kubeconfig. Returns its release. */
+export function* replaceCluster(io: Io, cluster: LocalCluster | null, plan?: ClusterPlan, path?: string): Run<string> {
   const old = yield* currentCluster();
   if (old && cluster) io.err(`Orrery runs one cluster at a time, so this one replaces "${old.name}".`);
   yield* noteCluster(cluster);
   yield* writeKubeconfig(io, cluster, path);
-  yield* askMachine(io.world.wallNow, { kind: 'replaceCluster', ...(plan && { plan }) });
+  const version = yield* askMachine(io.world.wallNow, { kind: 'replaceCluster', ...(plan && { plan }) });
+  return releaseOf(version).kubernetes;
+}
+
+/** Says that a new cluster runs another release than the one that was asked for. */
+export function noteOtherRelease(io: Io, wanted: string, release: string): void {
+  const valid = VERSIONS.map((version) => releaseOf(version).kubernetes).join(', ');
+  io.err(`Orrery uses ${release} instead of ${wanted}. A new cluster runs one of ${valid} on all its nodes.`);
 }
 
 export function* writeKubeconfig(io: Io, cluster: LocalCluster | null, path?: string): Run<void> {

@@ -1,7 +1,7 @@
 /** Reads the configuration file of kind. Source: kind's pkg/apis/config/v1alpha4 and pkg/internal/apis/config/validate.go */
 import type { ClusterOptions, MachineSpec } from '../../../model/cluster.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { modelledMinorOf, tagOf } from '../../os/node/patch-releases.ts';
 import { checkOptions, OptionsError } from '../../setup/options.ts';
 import { componentsIn, type NodeExtras } from './kind-extras.ts';
 import type { ClusterPlan } from './machines.ts';
@@ -25,6 +25,8 @@ export interface KindConfig {
   readonly name: string;
   readonly plan: ClusterPlan;
   readonly extras: readonly NodeExtras[];
+  /** The node images that were asked for. That of the control plane decides the version. */
+  readonly images: readonly string[];
   /** The settings that the model does not have. */
   readonly ignored: readonly string[];
 }
@@ -54,6 +56,8 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
   if (nodes.length > MOST_NODES) wrong(`kind makes at most ${MOST_NODES} nodes here`);
   const machines: MachineSpec[] = [];
   const extras: NodeExtras[] = [];
+  const images = new Set<string>();
+  let version: ClusterOptions['version'];
   const publishedPorts: Record<string, Record<number, number>> = {};
   for (const node of nodes.length > 0 ? nodes : [{} as Fields]) {
     const role = String(node.role ?? 'control-plane');
@@ -72,8 +76,9 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
     const phase = role === 'control-plane' && before === 0 ? 'InitConfiguration' : 'JoinConfiguration';
     const own = Object.entries(node.labels ?? {}).map(([key, value]) => [key, String(value)]);
     machines.push({ name: host, role, labels: Object.fromEntries([...labelsIn(patches, phase), ...own]) });
-    const wanted = String(image ?? node.image ?? KUBERNETES_VERSION);
-    if (!wanted.includes(KUBERNETES_VERSION.replace(/\d+$/, ''))) ignored.add(`the image ${wanted.replace(/@.*/, '')}`);
+    const wanted = image ?? node.image;
+    if (wanted) images.add(String(wanted).replace(/@.*/, ''));
+    if (wanted && role === 'control-plane') version ??= modelledMinorOf(tagOf(String(wanted)));
     for (const mapping of listOf(node.extraPortMappings)) {
       const { containerPort, hostPort, protocol = 'TCP' } = fieldsOf(mapping, 'PortMapping');
       const [inner = 0, outer = 0] = [containerPort, hostPort].map(portOf);
@@ -88,12 +93,13 @@ export function readKindConfig(text: string | undefined, givenName?: string, ima
   for (const other of Object.keys(otherGates)) ignored.add(`the feature gate ${other}`);
   const options: ClusterOptions = {
     machines,
+    ...(version && { version }),
     ...networkingOf(fieldsOf(config.networking, 'Networking'), ignored),
-    ...(gate === true && { featureGates: { MaxUnavailableStatefulSet: true } }),
+    ...(typeof gate === 'boolean' && { featureGates: { MaxUnavailableStatefulSet: gate } }),
   };
   checkOptions(options);
   if (machines.filter(({ role }) => role === 'control-plane').length > 7) wrong('at most 7 control-plane nodes fit');
-  return { name, plan: { options, publishedPorts }, extras, ignored: [...ignored] };
+  return { name, plan: { options, publishedPorts }, extras, images: [...images], ignored: [...ignored] };
 }
 
 function documentOf(text: string): unknown {

@@ -2,7 +2,7 @@
 
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
 import { StartError } from '../../os/node/flags.ts';
-import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { tagOf } from '../../os/node/patch-releases.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
@@ -17,6 +17,7 @@ import {
   DEFAULT_ACCOUNT,
   fail,
   machines,
+  noteOtherRelease,
   replaceCluster,
   waitFor,
   waitForNodes,
@@ -110,7 +111,7 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
     if (!(error instanceof OptionsError || error instanceof StartError)) throw error;
     return fail(io, FAILED + error.message);
   }
-  const { name, plan, extras, ignored } = config;
+  const { name, plan, extras, images, ignored } = config;
   const old = yield* currentCluster();
   if (old?.tool === 'kind' && old.name === name)
     return fail(io, `${FAILED}node(s) already exist for a cluster with the name "${name}"`);
@@ -118,14 +119,15 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
   if (extras.some(({ mounts }) => mounts.length > 0))
     io.err('Orrery copies the files of extraMounts to the nodes once; later changes are not shared.');
   const cluster = { tool: 'kind', name } as const;
-  yield* replaceCluster(io, cluster, plan, options.value('kubeconfig'));
+  const release = yield* replaceCluster(io, cluster, plan, options.value('kubeconfig'));
+  for (const image of images) if (tagOf(image) !== release) noteOtherRelease(io, `the image ${image}`, release);
   const nodes = plan.options.machines ?? [];
   const controlPlanes = nodes.filter(({ role }) => role === 'control-plane').length;
   const done = (...steps: (string | false)[]): void => {
     for (const step of steps) if (step) io.err(` ✓ ${step}`);
   };
   io.err(`Creating cluster "${name}" ...`);
-  done(`Ensuring node image (kindest/node:${KUBERNETES_VERSION}) 🖼`, `Preparing nodes ${'📦 '.repeat(nodes.length)}`);
+  done(`Ensuring node image (kindest/node:${release}) 🖼`, `Preparing nodes ${'📦 '.repeat(nodes.length)}`);
   done(controlPlanes > 1 && 'Configuring the external load balancer ⚖️', 'Writing configuration 📜');
   if (!(yield* waitFor(io, DEFAULT_ACCOUNT))) return fail(io, `${FAILED}failed to init node with kubeadm`);
   done('Starting control-plane 🕹️', 'Installing CNI 🔌', 'Installing StorageClass 💾');

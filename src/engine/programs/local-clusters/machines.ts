@@ -1,5 +1,6 @@
 /** What kind and minikube do to the machines: one cluster takes the place of another, and the laptop stays. */
 import type { ActiveFault, ClusterOptions } from '../../../model/cluster.ts';
+import { type KubernetesVersion, nearestVersion } from '../../../model/versions/releases.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
@@ -17,7 +18,7 @@ export interface ClusterPlan {
   readonly publishedPorts: Readonly<Record<string, NonNullable<MachineConfig['publishedPorts']>>>;
 }
 
-export interface MachineSummary extends Pick<MachineConfig, 'name' | 'role' | 'internalIP'> {
+export interface MachineSummary extends Pick<MachineConfig, 'name' | 'role' | 'internalIP' | 'kubeletVersion'> {
   readonly isOn: boolean;
 }
 
@@ -25,8 +26,8 @@ declare module '../../os/node/machine-requests.ts' {
   interface MachineQueries {
     /** Lists the machines, after switching them on or off if `power` is given. */
     readonly machines: { readonly asked: { readonly power?: boolean }; readonly result: readonly MachineSummary[] };
-    /** Without a plan there is no cluster afterwards. */
-    readonly replaceCluster: { readonly asked: { readonly plan?: ClusterPlan }; readonly result: true };
+    /** Without a plan there is no cluster afterwards. The result is the plan's version, or else the laptop's. */
+    readonly replaceCluster: { readonly asked: { readonly plan?: ClusterPlan }; readonly result: KubernetesVersion };
   }
 }
 
@@ -37,19 +38,20 @@ export const ANSWERS: Answerers = {
   machines: ({ power }, { site: { kernel }, faults }) =>
     namesIn(kernel).flatMap((name) => {
       const machine = kernel.machine(name);
-      const { role, internalIP, isRemoved } = machine.config as MachineConfig;
+      const { role, internalIP, kubeletVersion, isRemoved } = machine.config as MachineConfig;
       if (isRemoved) return [];
       if (power) for (const { id } of powerFaultsOf(faults.active(), name)) faults.heal(id);
       if (power !== undefined) kernel[power ? 'powerOn' : 'powerOff'](name);
-      return { name, role, internalIP, isOn: machine.powered };
+      return { name, role, internalIP, kubeletVersion, isOn: machine.powered };
     }),
   replaceCluster: ({ plan }, { site }) => {
     const { kernel } = site;
     const news = { type: 'machineNews', isNewData: true, replaced: hasWork(site) ? 'work' : 'nothing' } as const;
     removeMachines(kernel);
     kernel.post(KUBECTL, `machine@${LAPTOP}`, news, kernel.now, kernel.current, false);
-    if (plan) addMachines(kernel, plan);
-    return true;
+    const version = plan?.options.version ?? nearestVersion((kernel.machine(LAPTOP).config as MachineConfig).version);
+    if (plan) addMachines(kernel, { ...plan, options: { ...plan.options, version } });
+    return version;
   },
 };
 

@@ -1,8 +1,9 @@
 /** minikube with the docker driver on Linux. Source: kubernetes/minikube, cmd/minikube/cmd */
 import type { MachineSpec } from '../../../model/cluster.ts';
+import { VERSIONS } from '../../../model/versions/releases.ts';
 import { standardClass } from '../../api/local-path-addon.ts';
 import { LOCAL_PATH, MINIKUBE_HOST_PATH } from '../../api/volumes.ts';
-import { KUBERNETES_VERSION } from '../../os/node/manifests.ts';
+import { modelledMinorOf } from '../../os/node/patch-releases.ts';
 import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { quoted } from '../../os/shell/state.ts';
@@ -18,6 +19,7 @@ import {
   fail,
   type LocalCluster,
   machines,
+  noteOtherRelease,
   replaceCluster,
   waitFor,
   waitForNodes,
@@ -40,9 +42,9 @@ export const MINIKUBE: Usage = {
     'help|': {},
     version: { options: 'short' },
     start: {
-      options: 'n|nodes= addons= d|driver|vm-driver=',
+      options: 'n|nodes= addons= d|driver|vm-driver= kubernetes-version=',
       implied: 'force interactive wait= install-addons',
-      ignored: `cpus= memory|m= disk-size= kubernetes-version= c|container-runtime= cni= network-plugin= extra-config=
+      ignored: `cpus= memory|m= disk-size= c|container-runtime= cni= network-plugin= extra-config=
         feature-gates= insecure-registry= registry-mirror= image-repository= image-mirror-country= base-image= ports=
         listen-address= apiserver-ips= apiserver-names= apiserver-port= mount mount-string= embed-certs ha vm
         delete-on-failure no-vtx-check namespace= network= subnet= static-ip= service-cluster-ip-range= dns-domain=
@@ -130,15 +132,23 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
   if (existing && options.has('nodes'))
     io.err('❗  You cannot change the number of nodes for an existing minikube cluster.');
   const cluster = existing ?? { tool: 'minikube', name };
+  const wanted = wantedRelease(options.value('kubernetes-version'));
+  const version = wanted && modelledMinorOf(wanted);
+  const planned = { machines: specsOf(name, count), ...(version && { version }) };
   if (existing) yield* writeKubeconfig(io, cluster);
-  else yield* replaceCluster(io, cluster, { options: { machines: specsOf(name, count) }, publishedPorts: {} });
+  else yield* replaceCluster(io, cluster, { options: planned, publishedPorts: {} });
   const nodes = yield* machines(io, true);
+  const release = nodes[0]?.kubeletVersion ?? '';
+  if (wanted && !`${release}.`.startsWith(`${wanted}.`)) {
+    if (existing) warn(io, 'changing the version of an existing minikube cluster', 'it keeps its version');
+    else noteOtherRelease(io, wanted, release);
+  }
   print(io, [
     `😄  minikube ${VERSION} on Linux`,
     `✨  Using the docker driver based on ${existing ? 'existing profile' : 'user configuration'}`,
     `👍  Starting "${name}" primary control-plane node in "${name}" cluster`,
     existing ? `🔄  Restarting existing docker container for "${name}" ...` : '🔥  Creating docker container ...',
-    `📦  Preparing Kubernetes ${KUBERNETES_VERSION} on containerd ...`,
+    `📦  Preparing Kubernetes ${release} on containerd ...`,
   ]);
   const isUp = yield* waitFor(io, DEFAULT_ACCOUNT);
   print(io, ['🔗  Configuring CNI (Container Networking Interface) ...', '🔎  Verifying Kubernetes components...']);
@@ -152,6 +162,12 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
     `🌟  Enabled addons: ${enabled.join(', ')}`,
     `🏄  Done! kubectl is now configured to use "${name}" cluster and "default" namespace by default`,
   ]);
+}
+
+/** What `--kubernetes-version` asks for. `stable` is the default, which is the laptop's version. */
+function wantedRelease(text: string | undefined): string | undefined {
+  if (text === 'latest' || text === 'newest') return `v${VERSIONS.at(-1)}`;
+  return text === 'stable' ? undefined : text?.replace(/^(?=\d)/, 'v');
 }
 
 /** minikube's class binds a claim at once, where kind's waits for a pod. */

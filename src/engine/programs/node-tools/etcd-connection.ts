@@ -8,6 +8,7 @@ import { readOrFail, StartError } from '../../os/node/flags.ts';
 import type { EtcdClient } from '../../os/node/start.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
+import { etcdVersionAt } from './etcd-output.ts';
 import type { NodeIo } from './tool.ts';
 
 export const NO_ANSWER = 'Error: context deadline exceeded';
@@ -17,6 +18,7 @@ export interface Reached extends Pick<EtcdState, 'store' | 'config'> {
   readonly endpoint: string;
   readonly host: string;
   readonly raft: Raft;
+  readonly version: string;
 }
 
 /** Throws a `StartError`. */
@@ -42,7 +44,15 @@ export function connect(io: NodeIo, endpoint: string, client: EtcdClient): Reach
     const member = kernel.state<EtcdState>(`etcd@${host}`);
     if (kernel.disturbances?.wire(`machine@${hostname}`, `etcd@${host}`).dead)
       problem = 'transport: Error while dialing: i/o timeout';
-    else if (member?.raft) return { endpoint, host, raft: member.raft, store: member.store, config: member.config };
+    else if (member?.raft)
+      return {
+        endpoint,
+        host,
+        raft: member.raft,
+        store: member.store,
+        config: member.config,
+        version: etcdVersionAt(io.world, host),
+      };
   }
   io.err(
     JSON.stringify({

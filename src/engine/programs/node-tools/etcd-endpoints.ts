@@ -5,11 +5,10 @@ import type { EtcdClient } from '../../os/node/start.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { CommandLine } from '../../os/shell/tools/usage.ts';
 import { connect, connectToAny, NO_ANSWER, type Reached } from './etcd-connection.ts';
-import { alarmLine, ETCD_VERSION, headerOf, hexOf, numberOf, rows, sizeText, urlOf } from './etcd-output.ts';
+import { alarmLine, headerOf, hexOf, numberOf, rows, sizeText, storageVersionOf, urlOf } from './etcd-output.ts';
 import { fail, type NodeIo } from './tool.ts';
 
 const TIMED_OUT = 'context deadline exceeded';
-const STORAGE_VERSION = '3.6.0';
 
 interface Endpoint {
   readonly url: string;
@@ -60,7 +59,7 @@ function statusOf(member: Reached): object {
   const errors = errorsOf(member);
   return {
     header: headerOf(member),
-    version: ETCD_VERSION,
+    version: member.version,
     dbSize: fileBytes(store),
     leader: raft.leader === '' ? undefined : numberOf(raft.leader),
     raftIndex: raft.commit,
@@ -69,7 +68,7 @@ function statusOf(member: Reached): object {
     errors: errors.length > 0 ? errors : undefined,
     dbSizeInUse: bytesInUse(store),
     isLearner: raft.members[raft.id]?.learner || undefined,
-    storageVersion: STORAGE_VERSION,
+    storageVersion: storageVersionOf(member.version),
     dbSizeQuota: quotaOf(member),
     downgradeInfo: {},
   };
@@ -81,8 +80,8 @@ function statusCells(member: Reached): string[] {
   return [
     endpoint,
     hexOf(raft.id),
-    ETCD_VERSION,
-    STORAGE_VERSION,
+    member.version,
+    storageVersionOf(member.version),
     sizeText(fileBytes(store)),
     sizeText(bytesInUse(store)),
     `${100 - Math.floor((100 * bytesInUse(store)) / fileBytes(store))}%`,

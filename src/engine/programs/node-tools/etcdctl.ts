@@ -11,7 +11,17 @@ import { clientOf, connectToAny, NO_ANSWER, type Reached } from './etcd-connecti
 import { atEachEndpoint } from './etcd-endpoints.ts';
 import { del, get, put } from './etcd-keys.ts';
 import { changeMembers, listMembers } from './etcd-members.ts';
-import { alarmLine, ETCD_VERSION, formatOf, headerOf, jsonText, numberOf, sizeText } from './etcd-output.ts';
+import {
+  alarmLine,
+  etcdVersionAt,
+  formatOf,
+  headerOf,
+  jsonText,
+  numberOf,
+  printVersion,
+  sizeText,
+  storageVersionOf,
+} from './etcd-output.ts';
 import { askMember } from './etcd-requests.ts';
 import { onSnapshot, SNAPSHOT_COMMANDS } from './etcdutl.ts';
 import { fail, type NodeIo, only } from './tool.ts';
@@ -50,7 +60,7 @@ const FORMATTED = /^(get|alarm list|endpoint .*|member list|snapshot status)$/;
 export function etcd(argv: readonly string[], io: NodeIo): number {
   if (!readCommandLine(argv, io, { options: 'version' }).has('version'))
     throw only('etcd --version; the kubelet starts etcd from its manifest');
-  return print(io, [`etcd Version: ${ETCD_VERSION}`, 'Go OS/Arch: linux/amd64']);
+  return print(io, [`etcd Version: ${etcdVersionAt(io.world)}`, 'Go OS/Arch: linux/amd64']);
 }
 
 export function etcdctl([name = '', ...words]: readonly string[], io: NodeIo): number {
@@ -58,7 +68,7 @@ export function etcdctl([name = '', ...words]: readonly string[], io: NodeIo): n
   const { command } = line;
   if (!FORMATTED.test(command) && (line.value('write-out') ?? 'simple') !== 'simple')
     warn(io, `the option --write-out of etcdctl ${command}`, 'it has no effect');
-  if (command === 'version') return print(io, [`etcdctl version: ${ETCD_VERSION}`, 'API version: 3.6']);
+  if (command === 'version') return printVersion(io, 'etcdctl');
   if (command === 'snapshot restore' || command === 'snapshot status') {
     io.err(
       `Deprecated: Use \`etcdutl ${command}\` instead.\n${OWN_PREFIX}etcdctl 3.6 no longer has this command; the model runs it as 3.5 did.`,
@@ -133,7 +143,7 @@ function disarm(io: NodeIo, line: CommandLine, { host, store: { alarms = [] } }:
   return askMember(io, line, host, { type: 'alarm', requestId: io.world.request.id }, alarms.map(alarmLine).join('\n'));
 }
 
-function save(io: NodeIo, { operands: [file] }: CommandLine, { endpoint, store }: Reached): number {
+function save(io: NodeIo, { operands: [file] }: CommandLine, { endpoint, store, version }: Reached): number {
   if (file === undefined) return fail(io, 'Error: snapshot save expects one argument <filename>', 128);
   const text = snapshotText(snapshotOf(store));
   const path = io.path(file);
@@ -149,5 +159,5 @@ function save(io: NodeIo, { operands: [file] }: CommandLine, { endpoint, store }
   say('fetching snapshot', { endpoint });
   say('fetched snapshot', { endpoint, size: sizeText(text.length) });
   say('saved', { path: file });
-  return print(io, [`Snapshot saved at ${file}`, 'Server version 3.6.0']);
+  return print(io, [`Snapshot saved at ${file}`, `Server version ${storageVersionOf(version)}`]);
 }

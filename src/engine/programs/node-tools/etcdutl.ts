@@ -6,10 +6,9 @@ import { newKeyId } from '../../os/node/certificates.ts';
 import { databasePath, dataFiles } from '../../os/node/given-files.ts';
 import { addressIn } from '../../os/node/kubeconfig.ts';
 import { install } from '../../os/shell/file-system.ts';
-import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import { type CommandLine, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
-import { ETCD_VERSION, rows, sizeText } from './etcd-output.ts';
+import { etcdVersionAt, printVersion, rows, sizeText, storageVersionOf } from './etcd-output.ts';
 import { machineNamed } from './network.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 
@@ -36,7 +35,7 @@ export function etcdutl(argv: readonly string[], io: NodeIo): number {
     .find((name) => /^--(cacert|cert|key|endpoints)$/.test(name ?? ''));
   if (foreign) return fail(io, `Error: unknown flag: ${foreign}`);
   const line = readCommandLine(argv, io, ETCDUTL);
-  if (line.command === 'version') return print(io, [`etcdutl version: ${ETCD_VERSION}`, 'API version: 3.6']);
+  if (line.command === 'version') return printVersion(io, 'etcdutl');
   return onSnapshot(io, line);
 }
 
@@ -67,7 +66,7 @@ export function onSnapshot(io: NodeIo, options: CommandLine): number {
     revision,
     totalKey: keys.length,
     totalSize: text.length,
-    version: '3.6.0',
+    version: storageVersionOf(etcdVersionAt(io.world)),
   };
   const cells = [hash, String(revision), String(keys.length), sizeText(text.length), json.version];
   return rows(io, options, 'HASH, REVISION, TOTAL KEYS, TOTAL SIZE, VERSION', [cells], json);

@@ -1,5 +1,8 @@
-/** apt and its relatives on a node. The repository has the patch releases of one minor version. */
-import { HELD_PACKAGES, PACKAGES, programText, versionIn } from '../../os/node/given-files.ts';
+/** apt and its relatives on a node. */
+
+import { nearestVersion } from '../../../model/versions/releases.ts';
+import { HELD_PACKAGES, PACKAGES, programText, repositoryOf, versionIn } from '../../os/node/given-files.ts';
+import { compareReleases } from '../../os/node/patch-releases.ts';
 import { OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';
 import { install } from '../../os/shell/file-system.ts';
 import { matchesPattern } from '../../os/shell/regex.ts';
@@ -9,12 +12,8 @@ import { MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts
 import type { Io, Programs } from '../../os/shell/world.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
 import { confirm } from './confirm.ts';
+import { offeredReleases, updateLists, whyNotOffered } from './package-sources.ts';
 import { fail, only } from './tool.ts';
-
-/** Newest first. The first stands for the patch release after the one that a cluster begins with. */
-export const VERSIONS = [7, 6, 5, 4, 3, 2, 1, 0].map((patch) => `v1.35.${patch}`);
-export const NEWEST = VERSIONS[0] as string;
-const REPOSITORY = 'https://pkgs.k8s.io/core:/stable:/v1.35/deb';
 
 /** What guides install beside Kubernetes, and every node has. */
 const PRESENT = `apt-transport-https bash-completion ca-certificates conntrack containerd containerd.io cri-tools curl
@@ -27,11 +26,17 @@ const READING = [
   'Reading state information... Done',
 ];
 
-export const patchOf = (version: string): number => Number(version.split('.')[2]);
 const debian = (version: string): string => `${version.slice(1)}-1.1`;
 const isOurs = (name: string): boolean => (PACKAGES as readonly string[]).includes(name);
 const installed = (io: Io, name: string): string | undefined => versionIn(io.world.readFile(`/usr/bin/${name}`), name);
 const held = (io: Io): string[] => linesOf(io.world.readFile(HELD_PACKAGES) ?? '');
+const originOf = (version: string): string => `${repositoryOf(nearestVersion(version))}  Packages`;
+
+/** The versions on offer and the installed one, newest first. The first is apt's candidate. */
+function versionsOf(io: Io, name: string): string[] {
+  const has = installed(io, name);
+  return [...new Set([...offeredReleases(io), ...(has ? [has] : [])])].sort((a, b) => compareReleases(b, a));
+}
 
 export const packageTools: Programs<TerminalWorld> = {
   apt,
@@ -72,11 +77,7 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const wanted = verb === 'install' || verb === 'upgrade' ? [] : packagesNamed(io, names);
   switch (verb) {
     case 'update':
-      return print(io, [
-        'Hit:1 http://deb.debian.org/debian bookworm InRelease',
-        `Hit:2 ${REPOSITORY}  InRelease`,
-        READING[0] as string,
-      ]);
+      return updateLists(io);
     case 'install':
       return yield* installPackages(io, names, options);
     case 'upgrade':
@@ -88,7 +89,7 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
             (name) =>
               !names.some((word) => word.startsWith(name)) &&
               !held(io).includes(name) &&
-              installed(io, name) !== NEWEST,
+              installed(io, name) !== versionsOf(io, name)[0],
           ),
         ],
         options,
@@ -97,44 +98,53 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
       return print(
         io,
         wanted.flatMap((name) =>
-          VERSIONS.map((version) => `${name.padStart(10)} | ${debian(version)} | ${REPOSITORY}  Packages`),
+          offeredReleases(io).map((version) => `${name.padStart(10)} | ${debian(version)} | ${originOf(version)}`),
         ),
       );
     case 'policy':
       return print(
         io,
-        wanted.flatMap((name) => policyOf(name, installed(io, name))),
+        wanted.flatMap((name) => policyOf(io, name)),
       );
     case 'show':
       return print(
         io,
         wanted.flatMap((name) =>
-          VERSIONS.slice(0, options.has('a') ? undefined : 1).map(
-            (version) => `Package: ${name}\nVersion: ${debian(version)}\n`,
-          ),
+          versionsOf(io, name)
+            .slice(0, options.has('a') ? undefined : 1)
+            .map((version) => `Package: ${name}\nVersion: ${debian(version)}\n`),
         ),
       );
     default:
-      return print(io, ['Listing... Done', ...wanted.flatMap((name) => listed(name, installed(io, name), options))]);
+      return print(io, ['Listing... Done', ...wanted.flatMap((name) => listed(io, name, options))]);
   }
 }
 
-const policyOf = (name: string, has: string | undefined): string[] => [
-  `${name}:\n  Installed: ${has ? debian(has) : '(none)'}\n  Candidate: ${debian(NEWEST)}\n  Version table:`,
-  ...VERSIONS.map(
-    (version) => ` ${version === has ? '***' : '   '} ${debian(version)} 500\n        500 ${REPOSITORY}  Packages`,
-  ),
-];
+function policyOf(io: Io, name: string): string[] {
+  const has = installed(io, name);
+  const versions = versionsOf(io, name);
+  const offered = offeredReleases(io);
+  const shown = (version: string | undefined): string => (version ? debian(version) : '(none)');
+  const rows = versions.map((version) => {
+    const priority = offered.includes(version) ? 500 : 100;
+    const origin = offered.includes(version) ? originOf(version) : '/var/lib/dpkg/status';
+    return ` ${version === has ? '***' : '   '} ${debian(version)} ${priority}\n        ${priority} ${origin}`;
+  });
+  return [`${name}:\n  Installed: ${shown(has)}\n  Candidate: ${shown(versions[0])}\n  Version table:`, ...rows];
+}
 
-function listed(name: string, has: string | undefined, options: Options): string[] {
+function listed(io: Io, name: string, options: Options): string[] {
+  const has = installed(io, name);
+  const [newest] = versionsOf(io, name);
+  if (newest === undefined) return [];
   const line = (version: string): string => {
     const remark =
-      version === has ? ' [installed]' : version === NEWEST && has ? ` [upgradable from: ${debian(has)}]` : '';
+      version === has ? ' [installed]' : version === newest && has ? ` [upgradable from: ${debian(has)}]` : '';
     return `${name}/unknown ${debian(version)} amd64${remark}`;
   };
-  if (options.has('a', 'all-versions')) return VERSIONS.map(line);
+  if (options.has('a', 'all-versions')) return versionsOf(io, name).map(line);
   if (options.has('installed')) return has ? [line(has)] : [];
-  return options.has('upgradable', 'upgradeable') && has === NEWEST ? [] : [line(NEWEST)];
+  return options.has('upgradable', 'upgradeable') && has === newest ? [] : [line(newest)];
 }
 
 function* installPackages(io: Io<TerminalWorld>, words: readonly string[], options: Options): Run {
@@ -153,15 +163,11 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
         100,
       );
     const [start = ''] = pattern.split('*');
-    const to = VERSIONS.find((version) =>
+    const to = versionsOf(io, name).find((version) =>
       pattern.includes('*') ? debian(version).startsWith(start) : debian(version) === pattern,
     );
     if (to === undefined)
-      return fail(
-        io,
-        `E: Version '${pattern}' for '${name}' was not found\n${OWN_PREFIX}the model has only patch releases of 1.35; apt-cache madison ${name} lists them.`,
-        100,
-      );
+      return fail(io, `E: Version '${pattern}' for '${name}' was not found\n${whyNotOffered(io, name, pattern)}`, 100);
     const from = installed(io, name);
     if (from === to) print(io, [`${name} is already the newest version (${debian(to)}).`]);
     else if (!from && options.has('only-upgrade'))
@@ -175,8 +181,8 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
       .sort();
   const onHold = namesOf(({ name }) => held(io).includes(name));
   const added = namesOf(({ from }) => !from);
-  const raised = namesOf(({ from, to }) => from && patchOf(from) < patchOf(to));
-  const lowered = namesOf(({ from, to }) => from && patchOf(from) > patchOf(to));
+  const raised = namesOf(({ from, to }) => from && compareReleases(from, to) < 0);
+  const lowered = namesOf(({ from, to }) => from && compareReleases(from, to) > 0);
   const lists = {
     'held packages will be changed': onHold,
     'NEW packages will be installed': added,
@@ -186,7 +192,7 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
   for (const [title, names] of Object.entries(lists))
     if (names.length > 0) print(io, [`The following ${title}:`, `  ${names.join(' ')}`]);
   const behind = PACKAGES.filter(
-    (name) => (changes.find((one) => one.name === name)?.to ?? installed(io, name)) !== NEWEST,
+    (name) => (changes.find((one) => one.name === name)?.to ?? installed(io, name)) !== versionsOf(io, name)[0],
   ).length;
   const down = lowered.length > 0 ? `${lowered.length} downgraded, ` : '';
   print(io, [

@@ -5,7 +5,7 @@ import type { Process } from '../../os/shell/world.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { startOf, UNITS } from './journalctl.ts';
 import { commandLineOf } from './systemd.ts';
-import type { NodeWorld } from './tool.ts';
+import { type NodeWorld, only } from './tool.ts';
 
 /** The node's services, and the first process of each container. */
 export function processesOn(node: NodeWorld): Process[] {
@@ -30,4 +30,17 @@ export function processesOn(node: NodeWorld): Process[] {
   });
   const init = { pid: 1, uid: 0, argv: ['/sbin/init'], startedAt: startOf(node, 'machine') ?? 0 };
   return [init, ...services, ...others].sort((a, b) => a.pid - b.pid);
+}
+
+/** Ends the container of the control plane that has this process, and its kubelet starts it again. */
+export function signalOn(node: NodeWorld, pid: number, signal: string): boolean {
+  // Signal 0 only asks whether the process is there.
+  if (signal === 'EXIT') return true;
+  const running = networkOf(node.kernel, node.config.name).runtime?.containers.by('running', 'yes') ?? [];
+  const container = running.find(({ id, startedAt }) => pidOf(id, startedAt) === pid);
+  if (container?.program.component === undefined || (signal !== 'TERM' && signal !== 'KILL'))
+    throw only('SIGTERM and SIGKILL for the containers of Kubernetes itself on a node; use systemctl or crictl stop');
+  const timeoutSeconds = signal === 'KILL' ? 0 : 30;
+  node.tell('containerd', { type: 'stopContainer', requestId: 0, containerId: container.id, timeoutSeconds });
+  return true;
 }

@@ -1,5 +1,9 @@
 /** The commands with which guides prepare a machine for kubeadm. */
+
+import { gitVersionOf } from '../../../model/versions/releases.ts';
+import { versionIn } from '../../os/node/given-files.ts';
 import { applySettings, settingFiles, settingPath } from '../../os/node/kernel-settings.ts';
+import { pauseImage } from '../../os/node/manifests.ts';
 import { NotModelled, OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { install } from '../../os/shell/file-system.ts';
@@ -11,11 +15,11 @@ import { only } from './tool.ts';
 const MODULES = '/proc/modules';
 const modulesOf = (io: Io): string[] => linesOf(io.world.readFile(MODULES) ?? 'overlay\n');
 
-const CONTAINERD_CONFIG = `# ${OWN_PREFIX}this file is not modelled; it has no effect.
+const containerdConfig = (version: string): string => `# ${OWN_PREFIX}this file is not modelled; it has no effect.
 version = 3
 
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
-  sandbox = 'registry.k8s.io/pause:3.10.1'
+  sandbox = '${pauseImage(version)}'
 
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
   SystemdCgroup = false`;
@@ -79,7 +83,7 @@ export const systemTools: Programs = {
     const { command, has } = readCommandLine(argv, io, { commands });
     if (has('version')) return print(io, ['containerd github.com/containerd/containerd/v2 v2.2.0']);
     if (command === '') throw only('containerd config default and --version; systemctl starts it');
-    return print(io, [CONTAINERD_CONFIG]);
+    return print(io, [containerdConfig(gitVersionOf(versionIn(io.world.readFile('/usr/bin/kubelet'), 'kubelet')))]);
   },
 };
 

@@ -28,7 +28,7 @@ import { type Arrival, filesOn } from './index.ts';
 import { iptables, iptablesRestore, iptablesSaved } from './iptables.ts';
 import { journalctl } from './journalctl.ts';
 import { nft } from './nft.ts';
-import { processesOn } from './processes.ts';
+import { processesOn, signalOn } from './processes.ts';
 import { systemctl } from './systemd.ts';
 import { type NodeIo, type NodeWorld, only } from './tool.ts';
 
@@ -42,7 +42,7 @@ declare module '../../kernel/types.ts' {
   }
 }
 
-/** So long the machine takes to shut down. */
+/** The time that a machine takes to shut down. */
 const SHUTDOWN_MS = 500;
 
 const PROGRAMS: Programs<NodeWorld> = {
@@ -95,7 +95,7 @@ function report(argv: readonly string[], io: NodeIo): number {
 /** In a terminal, each of these asks the node to run it. */
 export const RUN_ON_NODE: Programs<TerminalWorld> = {
   ...Object.fromEntries(
-    [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'].map((name) => [name, onNode]),
+    [...Object.keys(PROGRAMS), 'ifconfig', 'ip', 'pgrep', 'pidof', 'ps'].map((name) => [name, runOnNode]),
   ),
   reboot,
   shutdown: reboot,
@@ -107,7 +107,7 @@ function readsInput([program = '', ...args]: readonly string[]): boolean {
   return program.endsWith('nft') && args.some((word) => word === '-' || word === '/dev/stdin');
 }
 
-function* onNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
+export function* runOnNode(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const { host, wallNow } = io.world;
   const variables = io.env().filter((entry) => entry.startsWith('ETCDCTL_'));
   const env = variables.length > 0 && { env: Object.fromEntries(variables.map((entry) => entry.split(/=(.*)/s, 2))) };
@@ -125,7 +125,7 @@ function* reboot(argv: readonly string[], io: Io<TerminalWorld>): Run {
   if (argv[0] === 'shutdown' && !has('reboot'))
     throw only("shutdown -r; docker stop and the node's menu cut its power");
   if (when !== 'now' && when !== '+0') warn(io, `waiting until ${when}`, 'the node reboots at once');
-  yield* onNode(['reboot'], io);
+  yield* runOnNode(['reboot'], io);
   io.err(`Connection to ${io.world.host} closed by remote host.`);
   yield { ask: 'logout' };
   return 255;
@@ -186,6 +186,7 @@ function worldOf({ site, message, laptop }: Arrival, containerId: string | undef
     random: () => kernel.randomOf(to),
     find: ([name = '']) => (Object.hasOwn(PROGRAMS, name) ? PROGRAMS[name] : undefined),
     processes: () => processesOn(world),
+    signal: (pid, signal) => signalOn(world, pid, signal),
     devices: () => devicesOf(networkOf(kernel, host)),
     routes: () => routesOf(networkOf(kernel, host)),
     tell: (component, said, afterMs = 0) =>

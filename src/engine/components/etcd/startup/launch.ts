@@ -27,7 +27,9 @@ export function etcd(start: Start): Settings {
     const [peer = '', url = ''] = member.split('=');
     return { name: peer, host: machineFor(machine, addressIn(url).host) ?? peer };
   });
-  flags.text('initial-cluster-state');
+  const clusterState = flags.text('initial-cluster-state') ?? 'new';
+  if (clusterState !== 'new' && clusterState !== 'existing')
+    throw new StartError(`invalid value "${clusterState}" for flag -initial-cluster-state: invalid value`, true);
   const directory = `/${flags.text('data-dir') ?? `${name}.etcd`}`.replace(/^\/+/, '/').replace(/\/+$/, '');
   const text = files.readFile(databasePath(directory));
   if (text === undefined && peers.length > 0 && !peers.some((peer) => peer.name === name))
