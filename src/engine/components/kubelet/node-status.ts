@@ -129,6 +129,7 @@ export function sendNodeStatus(k: Kubelet): void {
     ...resources,
   };
   if (!deepEqual(stored.status?.images ?? [], images)) status.images = images;
+  if (stored.status?.declaredFeatures && !wanted.declaredFeatures && !config.copied) status.declaredFeatures = null;
   if (!hasSameDisks) status.volumesInUse = inUse;
   for (const [field, value] of Object.entries(rest)) {
     if (field !== 'addresses' && !deepEqual(stored.status?.[field as keyof NodeStatus], value)) status[field] = value;

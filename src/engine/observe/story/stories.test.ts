@@ -79,6 +79,12 @@ it.each([1, 96, 341, 392])("counts the pod of a Gateway's proxy as the Gateway's
 
 const mainSteps = (name: string): readonly Beat[] => lookAhead(begin(STORIES[name] as StoryToTell), 'gist').beats;
 
+it('tells the same steps of a rollout when the kubelet relists on demand', () => {
+  const story = STORIES['rolling-update'] as StoryToTell;
+  const { beats } = lookAhead(begin({ ...story, options: { ...story.options, version: '1.36' } }), 'gist');
+  expect(beats.map(({ fact }) => fact.say)).toEqual(mainSteps('rolling-update').map(({ fact }) => fact.say));
+});
+
 it('notices a sentence that disagrees with the cluster', () => {
   const early = mainSteps('apply').map((beat) => ({ ...beat, to: beat.from }));
   expect(disagreements(begin(STORIES.apply as StoryToTell), early).join()).toMatch(/pods-ready.* says 3, but .* has 0/);

@@ -3,7 +3,7 @@
 import type { PortRequest, StreamInput } from '../../api/client/kubelet-api.ts';
 import type { BaseBody } from '../../kernel/types.ts';
 import type { Url } from '../shell/network.ts';
-import type { ContainerConfig } from './configs.ts';
+import type { ContainerConfig, PodSandboxConfig } from './configs.ts';
 import type { CriResponse } from './response.ts';
 
 /** Not in CRI: the kubelet offers to skip a probe that passes (runtime/shortcuts/). */

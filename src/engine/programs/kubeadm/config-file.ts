@@ -2,7 +2,7 @@
 
 import { hasFeature } from '../../../model/versions/features.ts';
 import { isRecord } from '../../api/scalars.ts';
-import { KUBELET_FIELDS } from '../../components/kubelet/startup/fields.ts';
+import { kubeletFields } from '../../components/kubelet/startup/fields.ts';
 import { checkShape, documentsIn, type Fields } from '../../os/node/documents.ts';
 import { ignoredLine, StartError } from '../../os/node/flags.ts';
 import { withListedArguments } from './component-extras.ts';
@@ -62,7 +62,7 @@ export function readConfig(text: string, reader: Reader): ConfigFile {
     const document = own ? inNewestVersion(given, reader) : given;
     const unknown = checkShape(
       document,
-      own?.shape ?? (kind === 'KubeletConfiguration' ? KUBELET_FIELDS : 'any'),
+      own?.shape ?? (kind === 'KubeletConfiguration' ? kubeletFields(reader.version) : 'any'),
       kind,
     );
     for (const path of unknown) {
