@@ -76,9 +76,11 @@ function kill([tool = '', ...words]: readonly string[], io: Io): number {
   const signal = signalNamed(given ?? value('s') ?? 'TERM');
   const send = (target: string | number): boolean =>
     io.signalJob(String(target), signal) || io.world.signal?.(Number(target), signal) === true;
-  return each(tool === 'pkill' ? { ...io, err: () => {} } : io, tool, operands, (target) => {
+  const reachesNone = (name: string): boolean =>
+    found(tool, name, options, io).filter(({ pid }) => send(pid)).length === 0;
+  if (tool === 'pkill') return Number(operands.filter(reachesNone).length > 0);
+  return each(io, tool, operands, (target) => {
     if (tool === 'kill' && !send(target)) throw new Failure(`can't kill pid ${target}: No such process`);
-    if (tool !== 'kill' && found(tool, target, options, io).filter(({ pid }) => send(pid)).length === 0)
-      throw new Failure(`${target}: no process killed`);
+    if (tool !== 'kill' && reachesNone(target)) throw new Failure(`${target}: no process killed`);
   });
 }
