@@ -93,8 +93,8 @@ describe('a part of the engine', () => {
     const files = sourceFiles().filter((file) => file.startsWith('engine/') && !isForTests(file));
     const found = (pattern: RegExp): (readonly [name: string, file: string])[] =>
       files.flatMap((file) => [...readSource(file).matchAll(pattern)].map(([, name = '']) => [name, file] as const));
-    const declared = new Map(found(/(?<=interface Parts \{\n(?: {4}.*\n)*) {4}'?([a-z-]+)'?: /g));
-    const lookups = found(/\bpart\('([a-z-]+)'\)/g).filter(
+    const declared = new Map(found(/(?<=interface Parts \{\n(?: {4}.*\n)*) {4}'?([a-z\d-]+)'?: /g));
+    const lookups = found(/\bpart\('([a-z\d-]+)'\)/g).filter(
       ([name, file]) => declared.has(name) && !isIn(file, 'engine/parts'),
     );
     expect([...declared.keys()].sort()).toEqual(Object.keys(PARTS).sort());
