@@ -46,6 +46,27 @@ describe('the API server', () => {
     );
   });
 
+  it('names the mutating policy that has added a field, and its ignored error', () => {
+    const head = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'owner' } };
+    const rule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] };
+    const mutations = ['Object{data: {"team": "shop"}}', 'Object{no: 1}'].map((expression) => ({
+      patchType: 'ApplyConfiguration',
+      applyConfiguration: { expression },
+    }));
+    const spec = {
+      matchConstraints: { resourceRules: [rule] },
+      failurePolicy: 'Ignore',
+      reinvocationPolicy: 'Never',
+      mutations,
+    };
+    const commands = [
+      { ...head, kind: 'MutatingAdmissionPolicy', spec },
+      { ...head, kind: 'MutatingAdmissionPolicyBinding', spec: { policyName: 'owner' } },
+    ].map((object) => `echo '${JSON.stringify(object)}' | kubectl create -f -`);
+    const watched = clusterAfter([...commands, 'kubectl create configmap c'], { version: '1.36' });
+    expect(stage(watched, 'mutating')).toMatch(/team: shop owner .*The policy owner has failed/);
+  });
+
   it('shows the request behind a selected message, also through a load balancer', () => {
     const watched = clusterAfter(['kubectl run p --image=nginx:1.27'], { profile: 'ha' });
     const { id = 0 } = watched.state.messages.find(({ label }) => label === 'POST pods/p/binding') ?? {};
