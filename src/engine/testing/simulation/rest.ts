@@ -214,7 +214,9 @@ function* staleRules(cluster: SimulatedCluster): Generator<string> {
   const text = [...wanted].sort().join(' ');
   for (const { metadata } of cluster.list('Node')) {
     if (!cluster.kernel.processes.has(`kube-proxy@${metadata.name}`)) continue;
-    const found = (cluster.rules(metadata.name)?.text ?? '').matchAll(/(?:--to-destination|dnat to) (\S+)/g);
+    // An element of a map in nftables is read like a rule of its own.
+    const rules = (cluster.rules(metadata.name)?.text ?? '').replace(/\d : ([\d.]+) \. (\d+)/g, 'dnat to $1:$2 ');
+    const found = rules.matchAll(/(?:--to-destination|dnat to) (\S+)/g);
     const rules = [...new Set([...found].map(([, to]) => to))].sort().join(' ');
     if (rules !== text) yield `the rules of ${metadata.name} lead to [${rules}], not to [${text}]`;
   }

@@ -164,7 +164,7 @@ function monitor(state: NodeLifecycleState, context: ControllerContext): void {
   announce(state, context);
   const checksLeases = hasFeature(context.version, 'NodeControllerLeaseCircuitBreaker');
   const isInOrder = !takesShortcuts(context) && !checksLeases;
-  for (const name of overdue(state.heartbeats, now - graceMs, isInOrder)) {
+  for (const name of [...overdue(state.heartbeats, now - graceMs, isInOrder)]) {
     // A renewal that was skipped counts from the first pass after it, like one that was seen. That upsets their order.
     const skippedAt = lastSkippedRenewal(context, name);
     const seenAt = now - Math.floor((now - skippedAt) / monitorPeriodMs) * monitorPeriodMs;
