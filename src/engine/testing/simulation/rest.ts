@@ -215,8 +215,8 @@ function* staleRules(cluster: SimulatedCluster): Generator<string> {
   for (const { metadata } of cluster.list('Node')) {
     if (!cluster.kernel.processes.has(`kube-proxy@${metadata.name}`)) continue;
     // An element of a map in nftables is read like a rule of its own.
-    const rules = (cluster.rules(metadata.name)?.text ?? '').replace(/\d : ([\d.]+) \. (\d+)/g, 'dnat to $1:$2 ');
-    const found = rules.matchAll(/(?:--to-destination|dnat to) (\S+)/g);
+    const table = (cluster.rules(metadata.name)?.text ?? '').replace(/\d : ([\d.]+) \. (\d+)/g, 'dnat to $1:$2 ');
+    const found = table.matchAll(/(?:--to-destination|dnat to) (\S+)/g);
     const rules = [...new Set([...found].map(([, to]) => to))].sort().join(' ');
     if (rules !== text) yield `the rules of ${metadata.name} lead to [${rules}], not to [${text}]`;
   }
