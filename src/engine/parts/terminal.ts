@@ -3,6 +3,7 @@ import { adminConfig, SERVER } from '../os/node/credentials.ts';
 import { programsIn } from '../os/shell/builtins.ts';
 import { install } from '../os/shell/file-system.ts';
 import type { Programs } from '../os/shell/world.ts';
+import type { Site } from '../packets/site.ts';
 import { completions } from '../programs/kubectl/complete.ts';
 import { kubectlInPod } from '../programs/kubectl/in-cluster.ts';
 import { kubectl } from '../programs/kubectl/index.ts';
@@ -10,6 +11,7 @@ import { keepApplied } from '../programs/laptop/copy-files.ts';
 import { examples } from '../programs/laptop/examples/index.ts';
 import { HOME, laptopFiles } from '../programs/laptop/files.ts';
 import { laptopWith } from '../programs/laptop/index.ts';
+import { installedKubectl } from '../programs/laptop/kubectl-version.ts';
 import type { TerminalWorld } from '../programs/laptop/program.ts';
 import { LAPTOP_PROGRAMS, PROGRAMS } from '../programs/laptop/programs/index.ts';
 import { sshKeygen } from '../programs/laptop/programs/ssh-keygen.ts';
@@ -54,9 +56,17 @@ export default {
   answerMachineRequest,
   nodeFile,
   tools: { kubectl: kubectlInPod },
-  complete: (laptop, terminal, line, site) =>
-    completions({ laptop, terminal, list: site.list, files: filesSeenAt(laptop, terminal, site), programs }, line),
+  complete,
 } satisfies Parts['terminal'];
+
+function complete(laptop: Laptop, terminal: string, line: string, site: Site): readonly string[] {
+  const versionOf = (name: string): string | undefined =>
+    [...site.kernel.processes.values()].find(({ component }) => component === name)?.version;
+  const files = filesSeenAt(laptop, terminal, site);
+  const kubectlVersion = installedKubectl(files, versionOf('kubectl'));
+  const serverVersion = versionOf('apiserver');
+  return completions({ laptop, terminal, list: site.list, files, programs, kubectlVersion, serverVersion }, line);
+}
 
 /** With what `kind create cluster` leaves on the user's computer. */
 function create(): Laptop {

@@ -33,6 +33,8 @@ export function answerOtherPath(
     const status = document === undefined ? unknownResource() : methodNotAllowed();
     return { code: status.code as number, body: status };
   }
+  if (/^\/metrics(\/|$)/.test(path))
+    return { code: 404, body: { ...unknownResource(), message: "the API server's metrics are not modelled" } };
   return { code: 404, body: '404 page not found\n' };
 }
 

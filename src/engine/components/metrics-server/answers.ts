@@ -4,6 +4,7 @@ import { addQuantities, quantityOf } from '../../../model/api/quantity.ts';
 import { matches, parseSelector } from '../../../model/api/selectors.ts';
 import { objectKey } from '../../api/client/informer.ts';
 import type { ApiRequest, ApiResponse } from '../../api/client/messages.ts';
+import { matchesFields, parseFieldSelector } from '../../api/kinds/field-selectors.ts';
 import { METRICS_VERSION, metricsTarget, type NodeMetrics, type PodMetrics, type Usage } from '../../api/metrics.ts';
 import { badRequest, methodNotAllowed, notFound, unknownResource } from '../../api/status.ts';
 import { toRFC3339 } from '../../api/time.ts';
@@ -29,10 +30,13 @@ export function answer(
   if (method !== 'GET' || query.watch === 'true') return refusal(methodNotAllowed());
   const parsed = parseSelector(query.labelSelector ?? '');
   if ('error' in parsed) return refusal(badRequest(parsed.error));
+  const fields = parseFieldSelector(undefined, query.fieldSelector ?? '');
+  if ('error' in fields) return refusal(badRequest(fields.error));
   const { plural, namespace, name } = target;
   const store = state.client.informers[plural]?.objects;
   const items = [...((namespace ? store?.by('namespace', namespace) : store?.values()) ?? [])]
     .filter(({ metadata }) => metadata.name === (name || metadata.name) && matches(parsed.selector, metadata.labels))
+    .filter((object) => matchesFields(fields.terms, object))
     .sort((a, b) => (objectKey(a) < objectKey(b) ? -1 : 1))
     .flatMap((object) => metricsOf(state, object, now) ?? []);
   const kind = plural === 'pods' ? 'PodMetrics' : 'NodeMetrics';

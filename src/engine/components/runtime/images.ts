@@ -1,3 +1,4 @@
+import { isVersion, RELEASES } from '../../../model/versions/releases.ts';
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { readDescription } from '../../os/cri/image-description.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
@@ -35,6 +36,13 @@ export function imageOf(reference: ImageReference): Image {
     const tagged = { ...image, system, version: versionOf(image, tag) } as const;
     return name === 'postgres' ? postgresOf(tagged) : tagged;
   });
+}
+
+/** The version in the tag of an image of kubectl, such as `bitnami/kubectl:1.36`; undefined for other images. */
+export function kubectlVersionOf(image: string): string | undefined {
+  const [, minor, patch] = /(?:kubectl|alpine\/k8s):v?(1\.\d+)(\.\d+)?/.exec(image) ?? [];
+  if (patch === undefined && isVersion(minor)) return RELEASES[minor].kubernetes;
+  return minor && `v${minor}${patch ?? '.0'}`;
 }
 
 function remembered(key: string, find: () => Image): Image {

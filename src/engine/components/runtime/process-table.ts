@@ -28,6 +28,29 @@ export function processTable(state: ContainerdState, container: Container): Seen
   );
 }
 
+/** The difference between the ids that a container sees for its processes and their `ownPid`. */
+export function pidOffsetOf(state: ContainerdState, container: Container): number {
+  if (container.config.seesProcessesOf === undefined) return 0;
+  const own = processTable(state, container).find(({ containerId }) => containerId === container.id);
+  return own === undefined ? 0 : own.pid - own.ownPid;
+}
+
+/** Names the processes that a real container would see, and that its table lacks. */
+export function unlistedProcessesOf(state: ContainerdState, container: Container): string | undefined {
+  if (state.sandboxes.get(container.podSandboxId)?.config.hostPID) return "the node's processes in a pod";
+  const hasNginx = processTable(state, container).some(({ argv }) => argv[0]?.startsWith('nginx'));
+  return hasNginx ? "nginx's worker processes" : undefined;
+}
+
+/** The shells of `kubectl exec -it`. */
+function sessionShells(state: ContainerdState, { id, processes = [] }: Container): ScriptProcess[] {
+  return [...state.execs.entries()].flatMap(([owner, { containerId, session, shell }]) => {
+    const { pid, frames } = shell;
+    if (containerId !== id || !session?.tty || processes.some((one) => one.pid === pid)) return [];
+    return { owner, pid, argv: [frames[0]?.name ?? 'sh'], isJob: false, isBusy: false };
+  });
+}
+
 /** nginx gives its first process a title. */
 const titled = (argv: readonly string[]): readonly string[] =>
   argv[0] === 'nginx' ? ['nginx: master process', ...argv] : argv;
@@ -38,7 +61,7 @@ function processesIn(state: ContainerdState, container: Container, place: number
   const own: ScriptProcess = { owner: '', pid: 1, argv, isJob: false, isBusy: false };
   const all = processes.some(({ pid }) => pid === 1) ? processes : [own, ...processes];
   const first = place * PIDS_A_CONTAINER;
-  return all.map(({ owner, pid, argv, isBusy, running }) => {
+  return [...all, ...sessionShells(state, container)].map(({ owner, pid, argv, isBusy, running }) => {
     const { cpuMillis = 0, memoryBytes = 0 } = running?.program ?? (pid === 1 ? program : {});
     return {
       pid: first + pid,

@@ -14,8 +14,9 @@ import { type EtcdToolWorld, etcdToolNamed, leadsToMachine } from './etcdctl.ts'
 import { filesOf, userOf } from './files.ts';
 import { isNamesake } from './image-content.ts';
 import { codeFor, imageProgram } from './image-programs.ts';
+import { kubectlVersionOf } from './images.ts';
 import { appendLog, filledIn } from './logs.ts';
-import { processTable } from './process-table.ts';
+import { pidOffsetOf, processTable, unlistedProcessesOf } from './process-table.ts';
 import { neighboursOf, programsOf } from './processes.ts';
 import { programFileIn } from './program-files.ts';
 import {
@@ -102,6 +103,7 @@ export function worldOf(
     isUnknownImage: !launch.image.known,
     assume: context.isTyped ? undefined : (assumption) => void assumptions.push(assumption),
     random: () => env.random(),
+    kubectlVersion: () => kubectlVersionOf(image) ?? state.config.version,
     hostname: state.sandboxes.get(container.podSandboxId)?.config.hostname ?? '',
     searchesShortNamesOnly: isBusybox && !/busybox:1\.2[0-8]|(k8s|google).*busybox/.test(image),
     writeFile: (path, text, append) => {
@@ -112,6 +114,8 @@ export function worldOf(
     can: (capability) => userOf(container).uid === 0 && hasCapability(container.config.security, capability),
     has: (name) => hasProgram(files, launch, name),
     programFile: (command, searchPath) => programFileIn(state, container, files, command, searchPath),
+    pidOffset: () => pidOffsetOf(state, container),
+    unlistedProcesses: () => unlistedProcessesOf(state, container),
     processes: () => processTable(state, container),
     signal: (target, signal) => {
       const found = processTable(state, container).find((one) => one.pid === target);

@@ -234,7 +234,7 @@ export class Machine implements Scope {
     if (name === '?') return String(this.captured[0]?.before ?? status);
     if (name === 'PIPESTATUS' || name === 'PIPESTATUS[0]') return vars['PIPESTATUS[0]'] ?? this.get('?');
     if (name === '0') return frames.findLast((frame) => frame.name)?.name;
-    if (name === '$') return String(this.world.pid ?? 1);
+    if (name === '$') return String((this.world.pid ?? 1) + (this.world.pidOffset?.() ?? 0));
     if (name === '!') return this.s.jobs.length > 0 ? String(lastPid) : undefined;
     if (name === '#') return String(this.list('@').length);
     if (name === '-') return options;

@@ -53,14 +53,19 @@ function takeTurn({ run, recorder }: Live, before: Progress, reply?: unknown): O
   recorder.recorded = [reply === undefined ? {} : { value: reply }];
   const { done, value } = run.next(reply);
   if (done) return value;
+  const { kubectlVersion } = recorder;
   // Frozen, so that storing it does not search all earlier turns for drafts again.
-  const progress = Object.freeze({ ...before, turns: [...before.turns, withoutDrafts(recorder.recorded)] });
+  const progress = Object.freeze({
+    ...before,
+    ...(kubectlVersion && { kubectlVersion }),
+    turns: [...before.turns, withoutDrafts(recorder.recorded)],
+  });
   live.set(progress, { run, recorder });
   return { wait: 'ask' in value ? { for: 'call', call: value } : value, progress };
 }
 
-function replayed(program: Program, argv: readonly string[], io: Io, { turns }: Progress): Live {
-  const recorder = new Recorder(io);
+function replayed(program: Program, argv: readonly string[], io: Io, { turns, kubectlVersion }: Progress): Live {
+  const recorder = new Recorder(io, kubectlVersion);
   const run = program(argv, recorder.io) as Run;
   for (const turn of turns) {
     recorder.replay = turn.values();
@@ -76,8 +81,11 @@ class Recorder {
   replay: Iterator<Recorded, undefined> | undefined;
   readonly io: Io;
 
-  constructor(public real: Io) {
-    const world = this.watched(() => this.real.world);
+  constructor(
+    public real: Io,
+    public kubectlVersion?: string,
+  ) {
+    const world = this.watched(() => this.real.world, { kubectlVersion: () => this.recordVersion() });
     this.io = this.watched(() => this.real, { world });
   }
 
@@ -91,6 +99,11 @@ class Recorder {
           this.record(() => Reflect.apply(Reflect.get(source(), key) as typeof member, undefined, args));
       },
     }) as T;
+  }
+
+  private recordVersion(): string | undefined {
+    if (!this.replay) this.kubectlVersion ??= this.real.world.kubectlVersion?.();
+    return this.kubectlVersion;
   }
 
   private record(get: () => unknown): unknown {

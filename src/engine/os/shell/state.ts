@@ -125,6 +125,8 @@ export interface Cleanup {
 /** A program that waits, as plain data: all that it has been told since it began, in one list for each turn. */
 export interface Progress {
   readonly turns: readonly (readonly Recorded[])[];
+  /** The answer to `kubectlVersion`. It is kept outside the turns, so that snapshots without it still replay. */
+  readonly kubectlVersion?: string;
   /** What it has left for itself when it began again. */
   readonly carried?: unknown;
 }

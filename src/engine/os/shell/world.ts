@@ -10,6 +10,8 @@ export interface ShellWorld extends FileSystem {
   readonly hostname: string;
   /** In [0, 1). */
   random(): number;
+  /** The version of the kubectl that is installed here; undefined for the default version. */
+  readonly kubectlVersion?: () => string | undefined;
   /** A program of the world's own, which comes before the tools of the same name. */
   readonly find?: (argv: readonly string[]) => Program<never> | undefined;
   /** A world that keeps the jobs itself: `detach` runs the copy of the shell that `&` has made, and gives its process id. */
@@ -41,6 +43,10 @@ export interface ShellWorld extends FileSystem {
   readonly user: User;
   /** Whether its processes have a capability, such as `NET_ADMIN`; without it nothing is known of that. */
   readonly can?: (capability: string) => boolean;
+  /** What is added to `pid` where several containers share their processes. */
+  readonly pidOffset?: () => number;
+  /** Names the processes that a real `ps` would list in addition to `processes`. */
+  readonly unlistedProcesses?: () => string | undefined;
   readonly processes?: () => readonly Process[];
   readonly devices?: () => readonly Device[];
   /** As `ip route` prints them. */

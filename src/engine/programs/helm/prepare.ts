@@ -59,11 +59,12 @@ export function dryRunOf(helm: Helm, usual: DryRun = 'none'): DryRun {
 }
 
 export function* capabilitiesOf(helm: Helm, clusterVersion: string | undefined): Run<Capabilities> {
+  const clientVersion = helm.invocation.version;
   if (clusterVersion === undefined)
-    return assumedCapabilities(helm.flags.text('kube-version'), helm.flags.list('api-versions'));
+    return assumedCapabilities(helm.flags.text('kube-version'), helm.flags.list('api-versions'), clientVersion);
   const known = yield* resources(helm.client, true);
   const apiVersions = new Set(known.flatMap((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`]));
-  return { kubeVersion: clusterVersion, apiVersions: [...apiVersions] };
+  return { kubeVersion: clusterVersion, clientVersion, apiVersions: [...apiVersions] };
 }
 
 export interface Rendered {

@@ -8,6 +8,7 @@ import { Failure, failuresIn, refusalOf, throwAll, withoutFailures, wrong } from
 import { type Manifest, manifestEntries } from './files.ts';
 import { pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
+import { patchedHere } from './patch.ts';
 import { nameOf, printerOf } from './print/printer.ts';
 import { prune } from './prune.ts';
 import { recorded } from './record.ts';
@@ -85,7 +86,7 @@ function* applyOne(kubectl: Kubectl, manifest: Manifest, dryRun: DryRun): Run<Ap
     const read = yield* kubectl.ask({ method: 'GET', path });
     if (read.status >= 400 && read.status !== 404) throw refusalOf(statusOf(read));
     const live = read.status === 404 ? undefined : (read.body as KubernetesObject);
-    if (dryRun === 'client')
+    if (dryRun === 'client' && (live === undefined || !kubectl.has('KubectlMergedDryRun')))
       return live === undefined
         ? { object: withLastApplied(object, namespace), done: 'created' }
         : { object: live, done: 'configured' };
@@ -94,6 +95,10 @@ function* applyOne(kubectl: Kubectl, manifest: Manifest, dryRun: DryRun): Run<Ap
     if ('verb' in write) {
       if (write.status !== undefined) throw wrong((write.status as { message: string }).message);
       return { object: live as KubernetesObject, done: 'unchanged' };
+    }
+    if (dryRun === 'client') {
+      const type = write.contentType?.includes('strategic') ? 'strategic' : 'merge';
+      return { object: patchedHere(live as KubernetesObject, type, write.body), done: 'configured' };
     }
     const query = writeQuery(kubectl, dryRun, 'kubectl-client-side-apply');
     const answer = yield* kubectl.ask({ ...write, query });

@@ -1,7 +1,14 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import { ALIASES, COMMANDS } from './flag-table.ts';
 
+const exists = (command: string, version: string | undefined): boolean =>
+  Object.hasOwn(COMMANDS, command) && (command !== 'kuberc' || hasFeature(version, 'KubectlKuberc'));
+
 /** The command that the first words name, however many it has; flags may stand before it. */
-export function commandOf(words: readonly string[]): { command: string; rest: readonly string[] } {
+export function commandOf(
+  words: readonly string[],
+  version: string | undefined,
+): { command: string; rest: readonly string[] } {
   const rest = [...words];
   let command = '';
   for (let at = 0; at < rest.length; ) {
@@ -14,7 +21,7 @@ export function commandOf(words: readonly string[]): { command: string; rest: re
     }
     const longer = `${command} ${word}`.trimStart();
     const known = ALIASES[longer] ?? longer;
-    if (!Object.hasOwn(COMMANDS, known)) break;
+    if (!exists(known, version)) break;
     command = known;
     rest.splice(at, 1);
   }
@@ -22,7 +29,7 @@ export function commandOf(words: readonly string[]): { command: string; rest: re
 }
 
 /** The words that may follow a command and make a longer one. */
-export const commandsUnder = (command: string): string[] =>
+export const commandsUnder = (command: string, version: string | undefined): string[] =>
   Object.keys(COMMANDS)
-    .filter((name) => name.replace(/ ?\S+$/, '') === command)
+    .filter((name) => name.replace(/ ?\S+$/, '') === command && exists(name, version))
     .map((name) => name.slice(command.length).trimStart());

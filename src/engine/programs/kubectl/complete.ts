@@ -1,4 +1,4 @@
-import { KINDS } from '../../api/kinds/index.ts';
+import { isServedBy, KINDS } from '../../api/kinds/index.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { part } from '../../kernel/parts.ts';
 import type { Kubeconfig } from '../../os/node/kubeconfig-types.ts';
@@ -21,6 +21,8 @@ interface CompletionContext {
   readonly programs: Installed;
   readonly list: Site['list'];
   readonly files: FileSystem;
+  readonly kubectlVersion: string | undefined;
+  readonly serverVersion: string | undefined;
 }
 
 const VALUES: Readonly<Record<string, string>> = {
@@ -62,9 +64,9 @@ function candidates(
 }
 
 function forKubectl(context: CompletionContext, words: readonly string[], word: string): readonly string[] {
-  const { command, rest } = commandOf(words);
+  const { command, rest } = commandOf(words, context.kubectlVersion);
   if (rest.includes('--')) return [];
-  const flags = flagsOf(command);
+  const flags = flagsOf(command, context.kubectlVersion);
   const flagOf = (text = '') =>
     flags.find(({ name, short, type }) => type !== 'b' && [`--${name}`, `-${short}`].includes(text))?.name;
   const awaited = (text?: string) => ((flagOf(text) ?? '') in WITHOUT_VALUE ? undefined : flagOf(text));
@@ -96,14 +98,15 @@ function argumentsOf(
   word: string,
   namespace: string,
 ): readonly string[] {
-  const under = commandsUnder(command);
+  const under = commandsUnder(command, context.kubectlVersion);
   if (under.length > 0 || /^(create|config|run)\b/.test(command)) return under;
   if (command === 'cp' || command === 'kustomize') return filesFor(context, word);
   const [kind = '', name] = word.split('/');
   if (name !== undefined) return namesOf(context, kind, namespace).map((one) => `${kind}/${one}`);
   if (/^(logs|exec|attach|port-forward|debug|top pod)$/.test(command)) return namesOf(context, 'pod', namespace);
   if (/cordon|drain|top node/.test(command)) return namesOf(context, 'node', '');
-  return first === undefined ? KINDS.map(({ plural }) => plural) : namesOf(context, first, namespace);
+  if (first !== undefined) return namesOf(context, first, namespace);
+  return KINDS.filter((one) => isServedBy(context.serverVersion, one)).map(({ plural }) => plural);
 }
 
 function namesOf({ list }: CompletionContext, called: string, namespace: string): string[] {

@@ -1,5 +1,11 @@
 import type { Container, Pod, SecurityContext } from '../../../model/api/generated/types.ts';
-import { type Run, random } from '../laptop/program.ts';
+import { fieldTypeOf } from '../../api/patch/field-type.ts';
+import type { JsonObject } from '../../api/patch/json.ts';
+import { applyStrategicMergePatch } from '../../api/patch/strategic-merge-patch.ts';
+import { parseYaml } from '../../api/yaml.ts';
+import { isMap } from '../api-client/patch-type.ts';
+import { absolute } from '../laptop/paths.ts';
+import { type Run, random, readFile } from '../laptop/program.ts';
 import { pairsOf } from './expose.ts';
 import { wrong } from './failure.ts';
 import { pathOf } from './found.ts';
@@ -27,18 +33,22 @@ export function* debug(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   const named = flags.dash < 0 ? args : args.slice(0, flags.dash);
   check(kubectl, named);
+  const customized = yield* customProfile(kubectl);
   const found = yield* oneNamed(kubectl, named);
   const { kind } = found.object;
   if (kind !== 'Pod' && kind !== 'Node')
     throw wrong(`"${found.resource.group}/${found.resource.version}, Kind=${kind}" not supported by debug`);
   const name = flags.text('container') || (kind === 'Node' ? 'debugger' : yield* newName(kubectl));
-  const container = containerFor(kubectl, name);
+  const container = containerFor(kubectl, name, kind);
   let pod: Pod;
   if (kind === 'Pod' && !flags.has('copy-to')) {
     const target = flags.has('target') && { targetContainerName: flags.text('target') };
     const body = {
       spec: {
-        ephemeralContainers: [...((found.object as Pod).spec.ephemeralContainers ?? []), { ...container, ...target }],
+        ephemeralContainers: [
+          ...((found.object as Pod).spec.ephemeralContainers ?? []),
+          { ...customized(container), ...target },
+        ],
       },
     };
     const contentType = 'application/strategic-merge-patch+json';
@@ -50,20 +60,21 @@ export function* debug(kubectl: Kubectl): Run {
     });
   } else {
     const made =
-      kind === 'Pod' ? copyOf(kubectl, found.object as Pod, container) : yield* podOn(kubectl, found.name, container);
+      kind === 'Pod'
+        ? copyOf(kubectl, found.object as Pod, container, customized)
+        : yield* podOn(kubectl, found.name, container, customized);
     const path = `/api/v1/namespaces/${yield* kubectl.namespace()}/pods`;
     pod = yield* kubectl.call<Pod>({ method: 'POST', path, body: { apiVersion: 'v1', kind: 'Pod', ...made } });
     if (kind === 'Pod' && flags.isOn('replace'))
       yield* kubectl.call({ method: 'DELETE', path: pathOf(found), body: { gracePeriodSeconds: 0 } });
   }
-  if (name !== '' && flags.isOn(flags.has('attach') ? 'attach' : 'stdin')) yield* sitDown(kubectl, pod, name);
+  if (name !== '' && flags.isOn(flags.has('attach') ? 'attach' : 'stdin')) yield* attachWhenStarted(kubectl, pod, name);
   return 0;
 }
 
 function check(kubectl: Kubectl, named: readonly string[]): void {
   const { flags } = kubectl;
   if (!Object.hasOwn(PROFILES, flags.text('profile'))) throw wrong(`unknown profile: ${flags.text('profile')}`);
-  if (flags.has('custom')) throw wrong('--custom is not modelled; --profile is');
   if (!flags.has('copy-to')) {
     for (const flag of ['replace', 'same-node', 'set-image'])
       if (flags.has(flag)) throw wrong(`--${flag} may only be used with --copy-to.`);
@@ -82,8 +93,27 @@ function check(kubectl: Kubectl, named: readonly string[]): void {
     throw wrong('-i/--stdin is required for containers with -t/--tty=true');
   if (flags.text('profile') === 'legacy')
     kubectl.err(
-      '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
+      kubectl.has('KubectlGeneralDebugProfile')
+        ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+        : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
     );
+}
+
+type Customize = (container: Container) => Container;
+
+/** `--custom` names a patch for the debugging container. */
+function* customProfile({ flags, invocation }: Kubectl): Run<Customize> {
+  const file = flags.text('custom');
+  if (file === '') return (container) => container;
+  const text = yield* readFile(absolute(invocation, file));
+  if (text === undefined)
+    throw wrong(`must pass a container spec json file for custom profile: open ${file}: no such file or directory`);
+  const patch = parseYaml(text).documents[0]?.value;
+  if (!isMap(patch)) throw wrong(`${file} does not contain a valid container spec`);
+  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => patch[field]))
+    throw wrong('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
+  return (container) =>
+    applyStrategicMergePatch(container as never, patch as JsonObject, fieldTypeOf('Container')) as never;
 }
 
 function* suffix(): Run<string> {
@@ -101,9 +131,10 @@ function* newName(kubectl: Kubectl): Run<string> {
   return name;
 }
 
-function containerFor({ flags, args }: Kubectl, name: string): Container {
+function containerFor({ flags, args }: Kubectl, name: string, kind: 'Pod' | 'Node'): Container {
   const words = flags.dash < 0 ? [] : args.slice(flags.dash);
-  const securityContext = PROFILES[flags.text('profile')];
+  const profile = flags.text('profile');
+  const securityContext = kind === 'Node' && profile === 'general' ? undefined : PROFILES[profile];
   const env = flags.list('env').flatMap((pair) => Object.entries(pairsOf(pair)));
   return {
     name,
@@ -117,7 +148,7 @@ function containerFor({ flags, args }: Kubectl, name: string): Container {
   };
 }
 
-function copyOf({ flags }: Kubectl, { metadata, spec }: Pod, added: Container): object {
+function copyOf({ flags }: Kubectl, { metadata, spec }: Pod, added: Container, customized: Customize): object {
   const isLegacy = flags.text('profile') === 'legacy';
   const images = flags.has('set-image') ? pairsOf(flags.list('set-image').join()) : {};
   const probes = isLegacy ? [] : ['liveness', 'readiness', 'startup'].filter((probe) => !flags.isOn(`keep-${probe}`));
@@ -125,7 +156,7 @@ function copyOf({ flags }: Kubectl, { metadata, spec }: Pod, added: Container): 
     ...one,
     ...Object.fromEntries(probes.map((probe) => [`${probe}Probe`, null])),
     image: images[one.name] ?? images['*'] ?? one.image,
-    ...(one.name === added.name && added),
+    ...(one.name === added.name && changedContainer(one, added, flags.text('profile'))),
   }));
   const isNew = added.name !== '' && !containers.some(({ name }) => name === added.name);
   if (isNew && added.image === undefined) throw wrong('you must specify image when creating new container');
@@ -138,7 +169,9 @@ function copyOf({ flags }: Kubectl, { metadata, spec }: Pod, added: Container): 
     },
     spec: {
       ...spec,
-      containers: isNew ? [...containers, added] : containers,
+      containers: (isNew ? [...containers, added] : containers).map((one) =>
+        one.name === added.name ? customized(one) : one,
+      ),
       ephemeralContainers: null,
       initContainers: kept('keep-init-containers', spec.initContainers),
       nodeName: kept('same-node', spec.nodeName),
@@ -147,30 +180,37 @@ function copyOf({ flags }: Kubectl, { metadata, spec }: Pod, added: Container): 
   };
 }
 
-function* podOn(kubectl: Kubectl, nodeName: string, container: Container): Run<object> {
+/** The profiles that grant something add it to the container's own security context. */
+function changedContainer({ securityContext: own }: Container, changes: Container, profile: string): Container {
+  const granted = changes.securityContext;
+  if (granted === undefined || profile === 'restricted') return changes;
+  const add = [...(own?.capabilities?.add ?? []), ...(granted.capabilities?.add ?? [])];
+  const capabilities = add.length > 0 && { capabilities: { ...own?.capabilities, add } };
+  return { ...changes, securityContext: { ...own, ...granted, ...capabilities } };
+}
+
+function* podOn(kubectl: Kubectl, nodeName: string, container: Container, customized: Customize): Run<object> {
   const name = `node-debugger-${nodeName}-${yield* suffix()}`;
   if (!kubectl.flags.isOn('quiet'))
     kubectl.out(`Creating debugging pod ${name} with container ${container.name} on node ${nodeName}.\n`);
-  const onHost = !['baseline', 'restricted'].includes(kubectl.flags.text('profile')) && {
-    containers: [{ ...container, volumeMounts: [{ name: 'host-root', mountPath: '/host' }] }],
-    volumes: [{ name: 'host-root', hostPath: { path: '/' } }],
-    hostIPC: true,
-    hostNetwork: true,
-    hostPID: true,
-  };
+  const profile = kubectl.flags.text('profile');
+  const sharesNamespaces = !['baseline', 'restricted'].includes(profile);
+  const mountsRoot = sharesNamespaces && profile !== 'netadmin';
+  const mounts = mountsRoot && { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] };
   return {
-    metadata: { name },
+    metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
     spec: {
       nodeName,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],
-      containers: [container],
-      ...onHost,
+      containers: [customized({ ...container, ...mounts })],
+      ...(mountsRoot && { volumes: [{ name: 'host-root', hostPath: { path: '/' } }] }),
+      ...(sharesNamespaces && { hostIPC: true, hostNetwork: true, hostPID: true }),
     },
   };
 }
 
-function* sitDown(kubectl: Kubectl, made: Pod, name: string): Run<void> {
+function* attachWhenStarted(kubectl: Kubectl, made: Pod, name: string): Run<void> {
   const stateIn = ({ status }: Pod) =>
     [...(status?.containerStatuses ?? []), ...(status?.ephemeralContainerStatuses ?? [])].find(
       (one) => one.name === name,

@@ -27,11 +27,12 @@ export function* diff(kubectl: Kubectl): Run {
       const answer = yield* kubectl.ask({ method: 'GET', path });
       if (answer.status >= 400 && answer.status !== 404) throw refusalOf(statusOf(answer));
       const live = answer.status === 404 ? undefined : (answer.body as KubernetesObject);
-      const [from, to] = masked(live, yield* merged(kubectl, manifest, live));
+      const applied = yield* merged(kubectl, manifest, live);
+      const [from, to] = flags.isOn('show-secrets') ? [live, applied] : masked(live, applied);
       const { group, version, kind } = resource;
       const name = `${group && `${group}.`}${version}.${kind}.${namespace}.${object.metadata.name}`;
       const text = (shown: KubernetesObject | undefined): string =>
-        shown === undefined ? '' : goYaml(flags.isOn('show-managed-fields') ? shown : withoutBooks(shown));
+        shown === undefined ? '' : goYaml(flags.isOn('show-managed-fields') ? shown : withoutManagedFields(shown));
       files.push({ name, live: text(from), merged: text(to) });
     }
     const folders = [`/tmp/LIVE-${yield* number()}`, `/tmp/MERGED-${yield* number()}`];
@@ -56,7 +57,7 @@ function* number(): Run<number> {
   return Math.floor((yield* random()) * 2 ** 32);
 }
 
-const withoutBooks = (object: KubernetesObject): KubernetesObject => ({
+const withoutManagedFields = (object: KubernetesObject): KubernetesObject => ({
   ...object,
   metadata: without(object.metadata, 'managedFields'),
 });

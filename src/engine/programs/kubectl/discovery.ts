@@ -28,8 +28,10 @@ export function* resources(kubectl: Kubectl, isFresh = false): Run<readonly Reso
 /** What `po`, `pods`, `Pod`, `deployments.apps` or `deployments.v1.apps` means; ends the command for anything else. */
 export function* resourceNamed(kubectl: Kubectl, text: string): Run<Resource> {
   const found = find(yield* resources(kubectl), text) ?? find(yield* resources(kubectl, true), text);
-  if (found === undefined) throw wrong(`the server doesn't have a resource type ${JSON.stringify(text.split('.')[0])}`);
-  return found;
+  if (found !== undefined) return found;
+  const [name, group] = text.split(/\.(.*)/);
+  const where = group && kubectl.has('KubectlUnknownGroup') ? ` in group ${JSON.stringify(group)}` : '';
+  throw wrong(`the server doesn't have a resource type ${JSON.stringify(name)}${where}`);
 }
 
 export function find(all: readonly Resource[], text: string): Resource | undefined {

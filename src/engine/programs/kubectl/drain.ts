@@ -73,7 +73,8 @@ interface Verdict {
 }
 
 /** Source: staging/src/k8s.io/kubectl/pkg/drain/filters.go */
-function verdictOn({ flags }: Kubectl, { metadata, spec, status }: Pod): Verdict {
+function verdictOn(kubectl: Kubectl, { metadata, spec, status }: Pod): Verdict {
+  const { flags } = kubectl;
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
   const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
   if (owner?.kind === 'DaemonSet' && !isOver)
@@ -86,9 +87,10 @@ function verdictOn({ flags }: Kubectl, { metadata, spec, status }: Pod): Verdict
   if (keepsData && !flags.isOn('delete-emptydir-data'))
     return { goes: false, refusal: 'Pods with local storage (use --delete-emptydir-data to override)' };
   if (owner !== undefined) return { goes: true };
+  const repeated = kubectl.has('KubectlDrainMessage') ? '' : 'cannot delete ';
   return flags.isOn('force')
     ? { goes: true, warning: 'deleting Pods that declare no controller' }
-    : { goes: false, refusal: 'cannot delete Pods that declare no controller (use --force to override)' };
+    : { goes: false, refusal: `${repeated}Pods that declare no controller (use --force to override)` };
 }
 
 /** `why: namespace/pod, namespace/pod`, for each reason. */

@@ -9,6 +9,7 @@ interface Schema {
   readonly allOf?: readonly Schema[];
   readonly type?: string;
   readonly description?: string;
+  readonly externalDocs?: { readonly description?: string; readonly url?: string };
   readonly enum?: readonly unknown[];
   readonly required?: readonly string[];
   readonly items?: Schema;
@@ -28,6 +29,9 @@ export function* explain(kubectl: Kubectl): Run {
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
     );
   if (args.length > 1) throw wrong('We accept only this format: explain RESOURCE');
+  const maxDepth = flags.number('max-depth') ?? 0;
+  if (maxDepth > 0 && !flags.isOn('recursive')) throw wrong('--max-depth requires --recursive');
+  if (maxDepth < 0) throw wrong('--max-depth must be non-negative');
   const all = yield* resources(kubectl);
   const whole = all.map(fullName).findLast((name) => `${asked}.`.startsWith(`${name}.`)) ?? asked.replace(/\..*/, '');
   const resource = find(all, whole) ?? (yield* resourceNamed(kubectl, whole));
@@ -51,8 +55,8 @@ export function* explain(kubectl: Kubectl): Run {
   if (fields.length > 0) kubectl.out(`FIELD: ${fields.at(-1)} <${typeOf(schema)}>\n${values}\n\n`);
   const described = layersOf(schemas, schema).flatMap(({ description }) => description ?? []);
   kubectl.out(`DESCRIPTION:\n${described.length > 0 ? `${wrapped(described.join('\n'))}    \n` : '    <empty>\n'}`);
-  const list = fieldsOf(schemas, schema, flags.isOn('recursive'), []);
-  kubectl.out(`${list && `FIELDS:\n${list}`}\n`);
+  const list = fieldsOf(kubectl, schemas, schema, []);
+  kubectl.out(`${externalDocsOf(kubectl, schema, '')}${list && `FIELDS:\n${list}`}\n`);
   return 0;
 }
 
@@ -72,20 +76,27 @@ function typeOf({ items, additionalProperties, allOf, $ref, type }: Schema): str
   return $ref?.split('.').at(-1) ?? (type === undefined || type === 'object' ? 'Object' : type);
 }
 
-function fieldsOf(schemas: Schemas, schema: Schema, isDeep: boolean, above: readonly Schema[]): string {
+function fieldsOf(kubectl: Kubectl, schemas: Schemas, schema: Schema, above: readonly Schema[]): string {
   const struct = layersOf(schemas, schema).at(-1) as Schema;
-  if (above.includes(struct)) return '';
+  if (above.includes(struct) || above.length >= (kubectl.flags.number('max-depth') || Infinity)) return '';
   const indent = '  '.repeat(above.length + 1);
   const fields = Object.entries(struct.properties ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
   const texts = fields.map(([name, field]) => {
     const head = `${indent}${name}\t<${typeOf(field)}>${struct.required?.includes(name) ? ' -required-' : ''}\n`;
     const shown = field.enum?.slice(0, 5).map((value, i) => (i === 4 ? '....' : value || '""'));
-    const rest = isDeep
-      ? fieldsOf(schemas, field, true, [...above, struct])
-      : `${wrapped(field.description ?? '<no description>')}\n`;
+    const rest = kubectl.flags.isOn('recursive')
+      ? fieldsOf(kubectl, schemas, field, [...above, struct])
+      : `${wrapped(field.description ?? '<no description>')}${externalDocsOf(kubectl, field, '    ')}\n`;
     return head + (shown ? `${indent}enum: ${shown.join(', ')}\n` : '') + rest;
   });
   return texts.join('');
+}
+
+function externalDocsOf(kubectl: Kubectl, { externalDocs }: Schema, indent: string): string {
+  if (externalDocs === undefined || !kubectl.has('KubectlExplainExternalDocs')) return '';
+  const { description = '', url } = externalDocs;
+  const lines = wrapped(description) + (url ? `    URL: ${url}\n` : '');
+  return `\n${indent}EXTERNAL DOCS:\n${indent ? lines.replace(/^ /gm, '   ') : lines}`;
 }
 
 const wrapped = (text: string): string =>

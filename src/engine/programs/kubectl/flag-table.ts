@@ -1,3 +1,5 @@
+import type { Feature } from '../../../model/versions/features.ts';
+
 /**
  * The flags of each command, as `kubectl COMMAND --help` lists them: `name/shorthand:type=default`. Types are `s` (text),
  * `l` (may be given several times, or as a list), `i` (a whole number) and `d` (a duration); without one it is a switch.
@@ -132,6 +134,9 @@ export const COMMANDS: Readonly<Record<string, string>> = {
   'config unset': '',
   'config use-context': '',
   'config view': '@print flatten merge=true minify raw',
+  kuberc: '',
+  'kuberc set': 'allowlist-entry:l appendarg:l command:s name:s option:l overwrite policy:s prependarg:l section:s',
+  'kuberc view': '@print',
   plugin: '',
   'plugin list': 'name-only',
   version: 'client output/o:s',
@@ -140,6 +145,29 @@ export const COMMANDS: Readonly<Record<string, string>> = {
 /** Flags of every command. */
 export const GLOBAL =
   'as:s as-group:l as-uid:s as-user-extra:l cache-dir:s certificate-authority:s client-certificate:s client-key:s cluster:s context:s disable-compression help/h insecure-skip-tls-verify kubeconfig:s kuberc:s log-flush-frequency:d match-server-version namespace/n:s password:s profile:s profile-output:s request-timeout:s server/s:s tls-server-name:s token:s user:s username:s v/v:i vmodule:s warnings-as-errors';
+
+/** Flags that later versions add to a command, or define differently. The command '' stands for every command. */
+export const LATER_FLAGS: readonly (readonly [
+  feature: Feature,
+  command: string,
+  flag: string,
+  deprecation?: string,
+])[] = [
+  ['KubectlDetachKeys', 'attach', 'detach-keys:s=ctrl-p,ctrl-q'],
+  ['KubectlDetachKeys', 'run', 'detach-keys:s=ctrl-p,ctrl-q'],
+  ['KubectlExplainMaxDepth', 'explain', 'max-depth:i=0'],
+  ['KubectlExplainShorthand', 'explain', 'recursive/R'],
+  ['KubectlGeneralDebugProfile', 'debug', 'profile:s=general'],
+  ['KubectlProxyURL', '', 'proxy-url:s'],
+  [
+    'KubectlRunValidation',
+    'run',
+    'filename/f:l',
+    'it is ignored by kubectl run and will be removed in a future release',
+  ],
+  ['KubectlShowSecrets', 'diff', 'show-secrets'],
+  ['KubectlWaitForSeveral', 'wait', 'for:l'],
+];
 
 export const GROUPS: Readonly<Record<string, string>> = {
   '@print': 'output/o:s template:s allow-missing-template-keys=true show-managed-fields',

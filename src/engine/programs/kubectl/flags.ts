@@ -1,6 +1,7 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import { durationMs } from '../../api/go-duration.ts';
 import { Failure } from './failure.ts';
-import { COMMANDS, DEPRECATED, GLOBAL, GROUPS, WITHOUT_VALUE } from './flag-table.ts';
+import { COMMANDS, DEPRECATED, GLOBAL, GROUPS, LATER_FLAGS, WITHOUT_VALUE } from './flag-table.ts';
 
 type Type = 's' | 'l' | 'i' | 'd' | 'b';
 
@@ -13,6 +14,7 @@ export interface Flag {
   readonly bare?: string | undefined;
   /** What to use instead, if it is deprecated. */
   readonly deprecation?: string | undefined;
+  readonly isShorthandDeprecated?: boolean;
 }
 
 /** What was typed after a command: its flags, and the rest. */
@@ -88,8 +90,8 @@ export class Flags {
   }
 }
 
-export const parseFlags = (command: string, words: readonly string[]): Flags =>
-  readWords(new Flags(`kubectl ${command}`.trimEnd(), flagsOf(command)), words);
+export const parseFlags = (command: string, words: readonly string[], version?: string): Flags =>
+  readWords(new Flags(`kubectl ${command}`.trimEnd(), flagsOf(command, version)), words);
 
 /** Reads what was typed after a command, as spf13/pflag does. */
 export function readWords(flags: Flags, words: readonly string[]): Flags {
@@ -128,6 +130,8 @@ function short(flags: Flags, known: readonly Flag[], word: string, next: () => s
     const letter = rest.charAt(0);
     const flag = known.find((candidate) => candidate.short === letter);
     if (flag === undefined) flags.refuse(`unknown shorthand flag: '${letter}' in -${rest}`);
+    if (flag.isShorthandDeprecated)
+      flags.remarks.push(`Flag shorthand -${letter} has been deprecated, ${flag.deprecation}`);
     const as = `-${letter}, --${flag.name}`;
     if (rest.charAt(1) === '=') {
       flags.give(flag, rest.slice(2), as);
@@ -149,12 +153,21 @@ function short(flags: Flags, known: readonly Flag[], word: string, next: () => s
 const withoutValue = ({ type, bare }: Flag): string | undefined => (type === 'b' ? 'true' : bare);
 
 /** The flags of a command and those of every command, as `--help` names them. */
-export function flagsOf(command: string): readonly Flag[] {
+export function flagsOf(command: string, version: string | undefined): readonly Flag[] {
   const own = (COMMANDS[command] ?? '').replace(/@\w+/g, (group) => GROUPS[group] ?? '');
-  return `${own} ${GLOBAL}`
-    .split(' ')
-    .filter(Boolean)
-    .map((text) => readFlag(text, WITHOUT_VALUE, DEPRECATED));
+  return [...(own === '' ? [] : readFlags(own, command, version)), ...readFlags(GLOBAL, '', version)];
+}
+
+function readFlags(entries: string, command: string, version: string | undefined): Iterable<Flag> {
+  const first = entries.split(' ').map((text) => readFlag(text, WITHOUT_VALUE, DEPRECATED));
+  const later = LATER_FLAGS.filter(([feature, owner]) => owner === command && hasFeature(version, feature)).map(
+    ([, , text, deprecation]) => ({
+      ...readFlag(text, {}, {}),
+      deprecation,
+      isShorthandDeprecated: deprecation !== undefined,
+    }),
+  );
+  return new Map([...first, ...later].map((flag) => [flag.name, flag])).values();
 }
 
 type ByFlag = Readonly<Record<string, string>>;

@@ -28,6 +28,9 @@ export function* get(kubectl: Kubectl): Run {
     );
   }
   const printer = yield* printerOf(kubectl, true);
+  const hasCustomColumns = flags.text('output').startsWith('custom-columns');
+  if (hasCustomColumns && flags.has('label-columns') && kubectl.has('KubectlRefusesIgnoredArguments'))
+    throw wrong(`--label-columns option cannot be used with ${flags.text('output')} printer`);
   if (printer !== undefined && flags.isOn('show-labels'))
     throw wrong(`--show-labels option cannot be used with ${flags.text('output')} printer`);
   const unusable: Failure[] = [];

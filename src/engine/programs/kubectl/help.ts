@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../model/versions/features.ts';
 import { commandsUnder } from './commands.ts';
 import { Failure } from './failure.ts';
 import { flagsOf } from './flags.ts';
@@ -48,6 +49,7 @@ const ABOUT: Readonly<Record<string, string>> = {
   explain: 'Show the fields of a kind|pod.spec.containers',
   expose: 'Create a Service for a workload|deployment web --port=80',
   get: 'List objects|pods -o wide',
+  kuberc: 'Show and set aliases and default flags|view|set --section defaults --command get --option output=wide',
   kustomize: 'Print what a kustomization makes|app/base',
   label: 'Change the labels of objects|pod web tier=front',
   logs: 'Print what a container has written|-f deployment/web',
@@ -71,21 +73,23 @@ const ABOUT: Readonly<Record<string, string>> = {
 const section = (title: string, lines: readonly string[]): string =>
   lines.length === 0 ? '' : `\n${title}:\n${lines.map((line) => `  ${line.trimEnd()}\n`).join('')}`;
 
-const flagLines = (command: string): string[] =>
-  flagsOf(command).map(
+const flagLines = (command: string, version: string | undefined): string[] =>
+  flagsOf(command, version).map(
     ({ name, short, type, fallback }) =>
       `${short ? `-${short},` : '   '} --${name}=${fallback || { b: 'false', l: '[]', s: "''", i: 'N', d: '0s' }[type]}`,
   );
 
 /** `kubectl options`. */
-export const globalHelp = (): string =>
-  section('The following options can be passed to any command', flagLines('')).trimStart();
+export const globalHelp = (version: string | undefined): string =>
+  section('The following options can be passed to any command', flagLines('', version)).trimStart();
 
 /** `--help`: the real commands and flags, in fewer words. */
-export function helpOf(command: string): string {
+export function helpOf(command: string, version: string | undefined): string {
   const verb = Object.keys(ABOUT).findLast((known) => `${command} `.startsWith(`${known} `)) ?? '';
   const [about, ...examples] = (ABOUT[verb] ?? 'kubectl controls the Kubernetes cluster manager').split('|');
-  const under = commandsUnder(command).map((name) => (command ? name : name.padEnd(16) + ABOUT[name]?.split('|')[0]));
+  const under = commandsUnder(command, version).map((name) =>
+    command ? name : name.padEnd(16) + ABOUT[name]?.split('|')[0],
+  );
   return [
     `${about}.\n`,
     section(
@@ -93,18 +97,23 @@ export function helpOf(command: string): string {
       examples.map((rest) => `kubectl ${verb} ${rest}`).filter((line) => line.startsWith(`kubectl ${command}`)),
     ),
     section('Available Commands', under),
-    section('Options', flagLines(command).slice(0, -flagsOf('').length)),
+    section('Options', flagLines(command, version).slice(0, -flagsOf('', version).length)),
     section('Usage', [`kubectl ${command || 'COMMAND'} [flags] [options]`]),
     '\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n',
   ].join('');
 }
 
-const MEANT: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
+/** For each command, the words of other tools for which it is suggested. */
+const suggestedFor = (version: string | undefined): Readonly<Record<string, readonly string[]>> =>
+  hasFeature(version, 'KubectlMoreSuggestions')
+    ? { get: ['list', 'ls'], delete: ['rm', 'remove'], describe: ['inspect'], top: ['stats'] }
+    : { get: ['list', 'ps'], delete: ['rm'], wait: ['list', 'ps'] };
 
-/** With the commands that are spelt nearly so. Source: spf13/cobra command.go (SuggestionsFor) */
-export function unknownCommand(word: string): Failure {
-  const near = commandsUnder('').filter(
-    (name) => distance(word.toLowerCase(), name) <= 2 || name.startsWith(word) || MEANT[word] === name,
+/** The error suggests similar commands. Source: spf13/cobra command.go (SuggestionsFor) */
+export function unknownCommand(word: string, version: string | undefined): Failure {
+  const near = commandsUnder('', version).filter(
+    (name) =>
+      distance(word.toLowerCase(), name) <= 2 || name.startsWith(word) || suggestedFor(version)[name]?.includes(word),
   );
   const advice = near.length === 0 ? '' : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join('')}`;
   return new Failure(`error: unknown command ${JSON.stringify(word)} for "kubectl"${advice}`);

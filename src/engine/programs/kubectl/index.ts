@@ -10,6 +10,7 @@ import { Failure, wrong } from './failure.ts';
 import { parseFlags } from './flags.ts';
 import { globalHelp, helpOf, unknownCommand } from './help.ts';
 import { Kubectl } from './kubectl.ts';
+import { applyDefaults, commandLineOf, readPreferences } from './preferences.ts';
 import { VERBS } from './verbs.ts';
 
 /** What the libraries throw at a user's template or patch. */
@@ -18,10 +19,13 @@ const MISTAKES = [JsonPathError, JsonPatchError, StrategicMergeError, PatchError
 /** kubectl, the program: reads a command line, asks the API server, prints. Source: staging/src/k8s.io/kubectl/pkg/cmd */
 export function* kubectl(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const invocation = invocationOf(argv, io);
+  const { version } = invocation;
   try {
-    const { command, rest } = commandOf(invocation.argv.slice(1));
-    if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? '')) throw unknownCommand(rest[0] as string);
-    const flags = parseFlags(command, rest);
+    const { command, rest, preference } = commandLineOf(invocation, yield* readPreferences(invocation));
+    if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? ''))
+      throw unknownCommand(rest[0] as string, version);
+    const flags = parseFlags(command, rest, version);
+    if (preference !== undefined) applyDefaults(flags, preference);
     for (const remark of flags.remarks) invocation.err(`${remark}\n`);
     const act = (!flags.isOn('help') && VERBS[command]) || help;
     const result = act(new Kubectl(invocation, command, flags));
@@ -44,11 +48,12 @@ export function* kubectl(argv: readonly string[], io: Io<TerminalWorld>): Run {
 /** For `--help`, and for a command that only has others under it. */
 function help(kubectl: Kubectl): number {
   const { command, args, flags } = kubectl;
+  const { version } = kubectl.invocation;
   const [word, ...rest] = args;
-  if (word === undefined || (command !== '' && flags.isOn('help'))) kubectl.out(helpOf(command));
+  if (word === undefined || (command !== '' && flags.isOn('help'))) kubectl.out(helpOf(command, version));
   else if (command !== '') throw kubectl.usage(`unknown command ${JSON.stringify(args.join(' '))}`);
-  else if (word === 'help') kubectl.out(helpOf(commandOf(rest).command));
-  else if (word === 'options') kubectl.out(globalHelp());
-  else throw unknownCommand(word);
+  else if (word === 'help') kubectl.out(helpOf(commandOf(rest, version).command, version));
+  else if (word === 'options') kubectl.out(globalHelp(version));
+  else throw unknownCommand(word, version);
   return command === '' || flags.isOn('help') ? 0 : 1;
 }

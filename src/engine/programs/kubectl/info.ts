@@ -1,14 +1,13 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { gitVersionOf, minorOf, nearestVersion } from '../../../model/versions/releases.ts';
 import { goJson } from '../../api/go-json.ts';
-import { type Run, readFile } from '../laptop/program.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import type { Run } from '../laptop/program.ts';
 import { fullName, groupVersion, type Resource, resources } from './discovery.ts';
 import { wrong } from './failure.ts';
 import type { Kubectl } from './kubectl.ts';
 import { align, GET_TABS } from './print/tab-writer.ts';
-
-const CLIENT_VERSION = 'v1.35.6';
-const KUSTOMIZE_VERSION = 'v5.7.1';
 
 interface VersionInfo {
   readonly gitVersion: string;
@@ -20,22 +19,30 @@ export function* version(kubectl: Kubectl): Run {
   if (args.length > 0) throw wrong(`extra arguments: [${args.join(' ')}]`);
   const output = flags.text('output');
   if (!['', 'yaml', 'json'].includes(output)) throw wrong("--output must be 'yaml' or 'json'");
-  const installed = kubectl.invocation.host && (yield* readFile('/usr/bin/kubectl'));
-  const client = { gitVersion: /v[\d.]+/.exec(installed || '')?.[0] ?? CLIENT_VERSION };
+  const gitVersion = gitVersionOf(kubectl.invocation.version);
+  const minor = minorOf(gitVersion);
+  const nearest = nearestVersion(gitVersion);
+  if (minor !== minorOf(nearest))
+    kubectl.err(`${OWN_PREFIX}kubectl ${gitVersion} is not modelled; it behaves like ${nearest}\n`);
+  const kustomizeVersion = kubectl.has('KubectlKustomize58') ? 'v5.8.1' : 'v5.7.1';
   const known = flags.isOn('client') ? undefined : yield* kubectl.ask({ method: 'GET', path: '/version' });
   const server = known?.body as VersionInfo | undefined;
-  const [, major = '', minor = ''] = /v(\d+)\.(\d+)/.exec(CLIENT_VERSION) ?? [];
   const all = {
-    clientVersion: { ...server, major, minor, ...client },
-    kustomizeVersion: KUSTOMIZE_VERSION,
+    clientVersion: { ...server, major: '1', minor: String(minor), gitVersion },
+    kustomizeVersion,
     ...(server && { serverVersion: server }),
   };
   if (output === 'json') kubectl.out(`${goJson(all, 2)}\n`);
   else if (output === 'yaml') kubectl.out(`${goYaml(all)}\n`);
   else {
-    kubectl.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`);
+    kubectl.out(`Client Version: ${gitVersion}\nKustomize Version: ${kustomizeVersion}\n`);
     if (server !== undefined) kubectl.out(`Server Version: ${server.gitVersion}\n`);
   }
+  const serverMinor = minorOf(server?.gitVersion ?? gitVersion);
+  if (Math.abs(minor - serverMinor) <= 1) return 0;
+  const skew = `version difference between client (1.${minor}) and server (1.${serverMinor}) exceeds the supported minor version skew of +/-1`;
+  if (flags.isOn('warnings-as-errors')) throw wrong(skew);
+  kubectl.err(`Warning: ${skew}\n`);
   return 0;
 }
 
@@ -143,7 +150,7 @@ export function pluginList(): number {
 
 const SHELLS = ['bash', 'fish', 'powershell', 'zsh'];
 
-/** The terminal knows by itself what can follow, so that its shell is told nothing. */
+/** The terminal completes commands by itself, so the script is only a comment. */
 export function completion(kubectl: Kubectl): number {
   const [shell, ...more] = kubectl.args;
   if (shell === undefined) throw kubectl.usage('Shell not specified.');

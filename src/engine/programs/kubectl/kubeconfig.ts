@@ -2,6 +2,7 @@ import { decodeBase64 } from '../../api/base64.ts';
 import { parseYaml } from '../../api/yaml.ts';
 import { ADMIN, FIRST_CA, pem, SERVER, userIn } from '../../os/node/credentials.ts';
 import type { ClusterEntry, Kubeconfig, Named } from '../../os/node/kubeconfig-types.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Identity, type Invocation, type Run, readFile } from '../laptop/program.ts';
 import { Failure, wrong } from './failure.ts';
@@ -66,6 +67,8 @@ export function* accessOf(invocation: Invocation, flags: Flags): Run<Access> {
   const context = entry?.context ?? {};
   const clusterName = flags.everywhere('cluster') || context.cluster;
   const cluster = config.clusters?.find((candidate) => candidate.name === clusterName)?.cluster;
+  if (flags.everywhere('proxy-url') || cluster?.['proxy-url'])
+    throw new Failure(`${OWN_PREFIX}a proxy between kubectl and the API server is not modelled`);
   const userName = flags.everywhere('user') || context.user;
   const user = config.users?.find((candidate) => candidate.name === userName)?.user;
   const file = flags.everywhere('client-certificate') || (user?.['client-certificate'] as string | undefined);

@@ -1,5 +1,6 @@
 import type { Status } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { type Feature, hasFeature } from '../../../model/versions/features.ts';
 import { type Answer, type Call, TLS_FAILED } from '../../api/client/messages.ts';
 import { isApiServer } from '../../os/node/credentials.ts';
 import { askMachine, type Identity, type Invocation, type Run, request } from '../laptop/program.ts';
@@ -26,6 +27,11 @@ export class Kubectl {
 
   get args(): readonly string[] {
     return this.flags.args;
+  }
+
+  /** Whether this version of kubectl has the feature. */
+  has(feature: Feature): boolean {
+    return hasFeature(this.invocation.version, feature);
   }
 
   out(text: string): void {
@@ -89,7 +95,7 @@ export class Kubectl {
     return yield* this.call<Body>({ method: 'GET', path, ...(query && { query }), ...(accept && { accept }) });
   }
 
-  /** As whom it speaks; ends the command when there is no way to the server that the configuration names. */
+  /** The identity for its requests. Ends the command if the configured server cannot be reached. */
   *reach(): Run<Identity> {
     const { server, identity } = yield* this.context();
     if (isApiServer(server) || this.isReached) return identity;

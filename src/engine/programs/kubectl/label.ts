@@ -33,6 +33,8 @@ export function* label(kubectl: Kubectl): Run {
   for (const other of flags.isOn('all') ? ['selector', 'field-selector'] : [])
     if (flags.has(other)) throw wrong(`cannot set --all and --${other} at the same time`);
   const lists = flags.isOn('list');
+  if (lists && flags.has('output') && (isLabel || kubectl.has('KubectlRefusesIgnoredArguments')))
+    throw wrong('--list and --output may not be specified together');
   if (pairs.length === 0 && !lists) throw wrong(`at least one ${isLabel ? 'label' : 'annotation'} update is required`);
   const dryRun = dryRunOf(kubectl);
   const report = yield* reporterOf(kubectl, dryRun);
@@ -60,8 +62,8 @@ export function* label(kubectl: Kubectl): Run {
       ...version,
       ...(record && { annotations: { ...(isLabel ? {} : changes), ...record } }),
     };
-    const done = isLabel ? doneTo(before, after.metadata.labels ?? {}, flags.isOn('overwrite')) : 'annotated';
-    if (dryRun === 'client') {
+    const done = isLabel ? doneTo(kubectl, before, after.metadata.labels ?? {}) : 'annotated';
+    if (dryRun === 'client' || (done === 'not labeled' && kubectl.has('KubectlLabelModified'))) {
       report(after, done);
       return;
     }
@@ -82,9 +84,14 @@ function checkNotTaken(before: Texts, set: Texts, isLabel: boolean): void {
     throw wrong(`--overwrite is false but found the following declared annotation(s): ${taken.join('; ')}`);
 }
 
-/** kubectl says `unlabeled` when the object has become shorter. */
-function doneTo(before: Texts, after: Texts, overwrites: boolean): string {
+function doneTo(kubectl: Kubectl, before: Texts, after: Texts): string {
   if (deepEqual(before, after)) return 'not labeled';
+  if (kubectl.has('KubectlLabelModified')) {
+    if (Object.keys(before).every((key) => Object.hasOwn(after, key))) return 'labeled';
+    return Object.keys(after).every((key) => after[key] === before[key]) ? 'unlabeled' : 'modified';
+  }
+  // Older versions say `unlabeled` when the object has become shorter.
+  const overwrites = kubectl.flags.isOn('overwrite');
   return !overwrites && JSON.stringify(after).length < JSON.stringify(before).length ? 'unlabeled' : 'labeled';
 }
 

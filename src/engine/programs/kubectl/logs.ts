@@ -3,10 +3,11 @@ import type { Answer, Call } from '../../api/client/messages.ts';
 import { next, open, type Run } from '../laptop/program.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
-import { containersOf, defaultContainer, oneNamed, podsOf } from './pods.ts';
+import { containersOf, DEFAULT_CONTAINER, defaultContainer, invalidContainer, oneNamed, podsOf } from './pods.ts';
 
-/** Lines of each pod that a selector picks, when it is not said how many. */
+/** The default of `--tail` with a selector. */
 const TAIL_OF_MANY = 10;
+const RETRY_MS = 1000;
 
 interface Source {
   readonly pod: Pod;
@@ -79,11 +80,13 @@ function sourcesOf(kubectl: Kubectl, pod: Pod): readonly Source[] {
   if (flags.isOn('all-containers')) return all.map(({ container }) => ({ pod, container: container.name }));
   const wanted = flags.text('container') || args[1];
   if (wanted === undefined) {
+    const preferred = pod.metadata.annotations?.[DEFAULT_CONTAINER];
+    if (preferred && !all.some(({ container }) => container.name === preferred))
+      kubectl.err(`Default container name ${JSON.stringify(preferred)} not found in pod ${pod.metadata.name}\n`);
     const tell = (text: string): void => (flags.isOn('all-pods') ? undefined : kubectl.err(text));
     return [{ pod, container: defaultContainer(pod, tell).container.name }];
   }
-  if (!all.some(({ container }) => container.name === wanted))
-    throw wrong(`container ${wanted} is not valid for pod ${pod.metadata.name}`);
+  if (!all.some(({ container }) => container.name === wanted)) throw wrong(invalidContainer(kubectl, pod, wanted));
   return [{ pod, container: wanted }];
 }
 
@@ -124,15 +127,28 @@ function refuse(kubectl: Kubectl, answer: Answer): void {
 function* followAll(kubectl: Kubectl, sources: readonly Source[], query: Query): Run {
   const streams = new Map<number, Source>();
   for (const source of sources) streams.set(yield* open(callOf(source, query), yield* kubectl.reach()), source);
-  while (streams.size > 0) {
-    const happening = yield* next();
-    if (happening.type === 'data') {
+  const { flags, invocation } = kubectl;
+  const isPatient = kubectl.has('KubectlLogsRetry') && !flags.isOn('ignore-errors');
+  const deadline = isPatient ? invocation.now() + (flags.duration('pod-running-timeout') ?? 0) : 0;
+  const retries: { readonly source: Source; readonly at: number }[] = [];
+  while (streams.size + retries.length > 0) {
+    const [retry] = retries;
+    const happening = yield* next(retry?.at);
+    if (happening.type === 'time' && retry !== undefined) {
+      if (retry.at >= deadline) throw wrong('context deadline exceeded');
+      retries.shift();
+      streams.set(yield* open(callOf(retry.source, query), yield* kubectl.reach()), retry.source);
+    } else if (happening.type === 'data') {
       const source = streams.get(happening.stream);
       if (source !== undefined) kubectl.out(prefixed(kubectl, source, happening.text));
     } else if (happening.type === 'end') {
+      const source = streams.get(happening.stream);
       streams.delete(happening.stream);
       const { answer } = happening;
-      if (answer !== undefined && (answer.status >= 400 || answer.status === 0)) refuse(kubectl, answer);
+      if (isPatient && source !== undefined && answer !== undefined && answer.status >= 400) {
+        kubectl.err(`${statusOf(answer).message}\n`);
+        retries.push({ source, at: Math.min(invocation.now() + RETRY_MS, deadline) });
+      } else if (answer !== undefined && (answer.status >= 400 || answer.status === 0)) refuse(kubectl, answer);
     }
   }
   return 0;

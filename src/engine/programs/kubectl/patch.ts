@@ -78,7 +78,8 @@ function* patchTyped({ flags, invocation }: Kubectl): Run<unknown> {
   return documents[0]?.value;
 }
 
-function patchedHere(object: KubernetesObject, type: string, body: unknown): KubernetesObject {
+/** Applies a patch without the server. */
+export function patchedHere(object: KubernetesObject, type: string, body: unknown): KubernetesObject {
   if (type === 'json') return applyJsonPatch(object, body) as KubernetesObject;
   if (type === 'merge') return applyMergePatch(object, body) as KubernetesObject;
   const { kind } = object;

@@ -8,6 +8,7 @@ import { type Found, objectsFound } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
 
 const POLL_MS = 500;
+export const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The one object that a command line names; a name alone is that of a pod. */
 export function* oneNamed(kubectl: Kubectl, args: readonly string[]): Run<Found> {
@@ -87,20 +88,27 @@ export function containersOf({ spec }: Pod): readonly PodContainer[] {
 const SUFFIXES = { containers: '', ephemeralContainers: ' (ephem)', initContainers: ' (init)' } as const;
 
 /**
- * The container that a command means when none is named; `tell`: with a word about it where there are several.
+ * The container that a command means when none is named. If there are several, `tell` gets a notice.
  * Source: staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go
  */
 export function defaultContainer(pod: Pod, tell: (text: string) => void): PodContainer {
   const all = containersOf(pod);
-  const preferred = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'];
+  const preferred = pod.metadata.annotations?.[DEFAULT_CONTAINER];
   const chosen = all.find(({ container }) => container.name === preferred);
   if (chosen !== undefined) return chosen;
   const first = all.find(({ kind }) => kind === 'containers') as PodContainer;
-  if (all.length > 1) {
-    const names = (['containers', 'ephemeralContainers', 'initContainers'] as const).flatMap((kind) =>
-      all.filter((one) => one.kind === kind).map(({ container }) => container.name + SUFFIXES[kind]),
-    );
-    tell(`Defaulted container ${JSON.stringify(first.container.name)} out of: ${names.join(', ')}\n`);
-  }
+  if (all.length > 1)
+    tell(`Defaulted container ${JSON.stringify(first.container.name)} out of: ${containerNames(pod)}\n`);
   return first;
 }
+
+/** The message for a container that the pod does not have. */
+export function invalidContainer(kubectl: Kubectl, pod: Pod, name: string): string {
+  const choices = kubectl.has('KubectlContainerNames') ? ` out of: ${containerNames(pod)}` : '';
+  return `container ${name} is not valid for pod ${pod.metadata.name}${choices}`;
+}
+
+const containerNames = ({ spec }: Pod): string =>
+  (['containers', 'ephemeralContainers', 'initContainers'] as const)
+    .flatMap((kind) => spec[kind]?.map(({ name }) => name + SUFFIXES[kind]) ?? [])
+    .join(', ');

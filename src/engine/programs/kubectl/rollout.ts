@@ -2,6 +2,7 @@ import type { PodSpec } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { deepEqual, without } from '../../api/share.ts';
 import { toRFC3339 } from '../../api/time.ts';
+import { LAST_APPLIED } from '../api-client/last-applied.ts';
 import type { Run } from '../laptop/program.ts';
 import { at, numberAt } from './describe/at.ts';
 import { podTemplate, selectorLine } from './describe/pod-parts.ts';
@@ -9,7 +10,7 @@ import { DescribeWriter } from './describe/sheet.ts';
 import { REVISION } from './describe/workloads.ts';
 import { fullName } from './discovery.ts';
 import { type Failure, visitAll, wrong } from './failure.ts';
-import { type Found, objectsFound, pathOf } from './found.ts';
+import { type Found, objectName, objectsFound, pathOf } from './found.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
 import { align, DESCRIBE_TABS } from './print/tab-writer.ts';
 import { CHANGE_CAUSE } from './record.ts';
@@ -85,7 +86,7 @@ export function* rolloutHistory(kubectl: Kubectl): Run {
     }
     const revision = revisions.find(({ number }) => number === wanted);
     if (revision === undefined) throw wrong('unable to find the specified revision');
-    const sheet = new DescribeWriter(invocation.now());
+    const sheet = new DescribeWriter(invocation.now(), invocation.version);
     podTemplate(sheet, annotated(revision));
     const shown = flags.has('output') ? ({ ...one.object, spec: revision.template } as KubernetesObject) : one.object;
     report(shown, `with revision #${wanted}\n${sheet.raw}`);
@@ -125,6 +126,10 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
   const report = yield* reporterOf(kubectl, dryRun);
   const wanted = flags.number('to-revision') ?? 0;
   yield* visitAll(yield* workloads(kubectl), function* (one) {
+    if (kubectl.has('KubectlUndoWarning') && one.object.metadata.annotations?.[LAST_APPLIED] !== undefined)
+      kubectl.err(
+        `Warning: resource ${objectName(one)} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+      );
     checkHistory(one, 'rollbacker');
     const { object } = one;
     const revisions = yield* revisionsOf(kubectl, one);
@@ -137,7 +142,7 @@ export function* rolloutUndo(kubectl: Kubectl): Run {
     const revision = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
     if (revision === undefined) throw wrong(`unable to find specified revision ${wanted} in history`);
     if (dryRun === 'client') {
-      const sheet = new DescribeWriter(invocation.now());
+      const sheet = new DescribeWriter(invocation.now(), invocation.version);
       podTemplate(sheet, revision.template);
       report(object, object.kind === 'Deployment' ? sheet.raw : `will roll back to ${sheet.raw}`);
       return;

@@ -1,5 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { toRFC3339 } from '../../api/time.ts';
 import type { Run } from '../laptop/program.ts';
 import { submit } from './create.ts';
 import { removeOne } from './delete.ts';
@@ -7,73 +8,102 @@ import { type Resource, resourceOf } from './discovery.ts';
 import { pairsOf } from './expose.ts';
 import { Failure, wrong } from './failure.ts';
 import { object as made, needed } from './generate/workloads.ts';
-import type { Kubectl } from './kubectl.ts';
+import { type Kubectl, statusOf } from './kubectl.ts';
 import { overridden } from './overrides.ts';
 import { defaultContainer, type PodContainer } from './pods.ts';
 import { attachTo } from './sessions.ts';
 import { follow } from './waiting.ts';
-import { dryRunOf, reporterOf } from './writing.ts';
+import { type DryRun, dryRunOf, reporterOf } from './writing.ts';
 
-const RESTARTS = ['Always', 'OnFailure', 'Never'];
+const POLICIES = [
+  { flag: 'restart', title: 'restart policy', values: ['Always', 'OnFailure', 'Never'] },
+  { flag: 'image-pull-policy', title: 'image pull policy', values: ['Always', 'IfNotPresent', 'Never'] },
+];
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/run/run.go */
 export function* run(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
-  const [name] = args;
+  const [name = ''] = args;
   const image = needed(kubectl, 'image');
-  if (name === undefined || flags.dash === 0) throw kubectl.usage('NAME is required for run');
-  if (!/^[\w][\w.:/@-]*$/.test(image))
-    throw wrong(`Invalid image name ${JSON.stringify(image)}: invalid reference format`);
-  const isInteractive = flags.isOn('stdin');
-  if (flags.isOn('tty') && !isInteractive)
-    throw kubectl.usage('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.isOn('expose') && !flags.has('port')) throw kubectl.usage('--port must be set when exposing a service');
-  const restart = flags.text('restart');
-  if (!RESTARTS.includes(restart)) throw kubectl.usage(`invalid restart policy: ${restart}`);
-  const attaches = flags.has('attach') ? flags.isOn('attach') : isInteractive;
-  if (!attaches && flags.isOn('rm')) throw kubectl.usage('--rm should only be used for attached containers');
+  const restart = flags.text('restart') || (flags.isOn('stdin') ? 'OnFailure' : 'Always');
+  const attaches = flags.isOn(flags.has('attach') ? 'attach' : 'stdin');
   const dryRun = dryRunOf(kubectl);
-  if (attaches && dryRun !== 'none')
-    throw kubectl.usage(
-      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-    );
+  check(kubectl, attaches, dryRun);
   const report = yield* reporterOf(kubectl, dryRun);
   const pod = yield* submit(kubectl, overridden(kubectl, podFor(kubectl, name, image, restart)), dryRun);
-  if (flags.isOn('expose')) {
-    const service = yield* submit(kubectl, serviceFor(kubectl, name), dryRun);
+  const service = flags.isOn('expose') && (yield* submit(kubectl, serviceFor(kubectl, name), dryRun));
+  const isPodFirst = kubectl.has('KubectlRunValidation');
+  if (service && !isPodFirst) {
     report(service, 'created');
     if (flags.text('output') === 'yaml') kubectl.out('---\n');
   }
   if (!attaches) {
     report(pod, 'created');
+    if (service && isPodFirst) report(service, 'created');
     return 0;
   }
   try {
-    yield* sitDown(kubectl, pod as unknown as Pod);
+    yield* attachWhenReady(kubectl, pod as unknown as Pod);
     return restart === 'Always' || flags.isOn('leave-stdin-open') ? 0 : yield* exitOf(kubectl, pod, restart);
   } finally {
     if (flags.isOn('rm')) yield* discard(kubectl, pod);
   }
 }
 
-const PODS = '/api/v1/namespaces/';
+function check(kubectl: Kubectl, attaches: boolean, dryRun: DryRun): void {
+  const { flags, args } = kubectl;
+  const isReworded = kubectl.has('KubectlRunValidation');
+  const refusal = (message: string): Failure => (isReworded ? wrong(message) : kubectl.usage(message));
+  if (args.length === 0 || flags.dash === 0) throw refusal('NAME is required for run');
+  const image = flags.text('image');
+  if (!/^[\w][\w.:/@-]*$/.test(image))
+    throw wrong(`${isReworded ? 'invalid' : 'Invalid'} image name ${JSON.stringify(image)}: invalid reference format`);
+  if (flags.isOn('tty') && !flags.isOn('stdin'))
+    throw refusal('-i/--stdin is required for containers with -t/--tty=true');
+  if (flags.isOn('expose') && !flags.has('port')) throw refusal('--port must be set when exposing a service');
+  if (isReworded && !/^([-+]?\d+)?$/.test(flags.text('port'))) throw refusal('--port must be a number');
+  for (const { flag, title, values } of POLICIES) {
+    const choices = isReworded ? `, valid values are: ${values.join(', ')}` : '';
+    if (!['', ...values].includes(flags.text(flag))) throw refusal(`invalid ${title}: ${flags.text(flag)}${choices}`);
+  }
+  if (!attaches && flags.isOn('rm')) throw refusal('--rm should only be used for attached containers');
+  if (attaches && dryRun !== 'none')
+    throw refusal(
+      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+    );
+}
 
-/** Waits for the pod to run, and attaches to it; of one that is over already the log is left. */
-function* sitDown(kubectl: Kubectl, pod: Pod): Run<void> {
+const logPath = ({ metadata }: Pod): string => `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log`;
+
+/** Waits for the pod to run, and attaches to it. If it has already ended, prints its log. */
+function* attachWhenReady(kubectl: Kubectl, pod: Pod): Run<void> {
   const running = yield* untilPod(kubectl, pod, ({ status }) => {
     const isReady = status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
     return isOver(status?.phase) || (status?.phase === 'Running' && isReady === true);
   });
-  yield* attachOrShowLog(
-    kubectl,
-    running,
-    defaultContainer(running, () => {}),
-    isOver(running.status?.phase),
-  );
+  const chosen = defaultContainer(running, () => {});
+  const hasEnded = isOver(running.status?.phase);
+  let sinceTime: string | undefined;
+  if (!hasEnded && kubectl.has('KubectlLogsBeforeAttach')) {
+    const query = { container: chosen.container.name };
+    const answer = yield* kubectl.ask({ method: 'GET', path: logPath(running), query });
+    if (answer.status >= 400) kubectl.err(`warning: couldn't fetch pre-attach logs: ${statusOf(answer).message}\n`);
+    else {
+      kubectl.out(String(answer.body));
+      if (kubectl.has('KubectlRunValidation')) sinceTime = toRFC3339(kubectl.invocation.now());
+    }
+  }
+  yield* attachOrShowLog(kubectl, running, chosen, hasEnded, sinceTime);
 }
 
 /** Attaches to a container, or prints its log when that is too late. */
-export function* attachOrShowLog(kubectl: Kubectl, running: Pod, chosen: PodContainer, hasEnded: boolean): Run<void> {
+export function* attachOrShowLog(
+  kubectl: Kubectl,
+  running: Pod,
+  chosen: PodContainer,
+  hasEnded: boolean,
+  sinceTime?: string,
+): Run<void> {
   if (!hasEnded) {
     try {
       yield* attachTo(kubectl, running, chosen);
@@ -84,8 +114,8 @@ export function* attachOrShowLog(kubectl: Kubectl, running: Pod, chosen: PodCont
       kubectl.err(`warning: couldn't attach to pod/${running.metadata.name}, falling back to streaming logs: ${why}\n`);
     }
   }
-  const { namespace, name } = running.metadata;
-  kubectl.out(yield* kubectl.get<string>(`${PODS}${namespace}/pods/${name}/log`, { container: chosen.container.name }));
+  const query = { container: chosen.container.name, ...(sinceTime && { sinceTime }) };
+  kubectl.out(yield* kubectl.get<string>(logPath(running), query));
 }
 
 const isOver = (phase = ''): boolean => phase === 'Succeeded' || phase === 'Failed';
@@ -121,7 +151,7 @@ function* exitOf(kubectl: Kubectl, pod: Pick<Pod, 'metadata'>, restart: string):
   throw new Failure(`${about} terminated (${reason})\n${message}`, exitCode);
 }
 
-/** `--rm`: the pod was for this once. */
+/** Deletes the pod, for `--rm`. */
 function* discard(kubectl: Kubectl, { metadata }: KubernetesObject): Run<void> {
   const resource = yield* resourceOf(kubectl, 'v1', 'Pod');
   if (resource === undefined) return;
@@ -171,5 +201,6 @@ function serviceFor({ flags }: Kubectl, name: string): KubernetesObject {
   const port = Number(flags.text('port'));
   const selector = flags.has('labels') ? pairsOf(flags.text('labels')) : { run: name };
   const spec = { ports: [{ port, protocol: 'TCP', targetPort: port }], selector };
-  return made('v1', 'Service', name, { spec, status: { loadBalancer: {} } });
+  const service = made('v1', 'Service', name, { spec, status: { loadBalancer: {} } });
+  return flags.has('labels') ? { ...service, metadata: { name, labels: selector } } : service;
 }

@@ -54,7 +54,9 @@ export function* scale(kubectl: Kubectl): Run {
       if (timeout > 0 && dryRun === 'none' && (yield* follow(kubectl, one, isThere, timeout)) === undefined)
         throw wrong('timed out waiting for the condition');
     }
-    report(one.object, 'scaled');
+    const scaled: Scaled = { ...one.object, spec: { ...(one.object as Scaled).spec, replicas } };
+    const showsCount = kubectl.has('KubectlScaleShowsCount') && ['', 'apps'].includes(one.resource.group);
+    report(showsCount ? scaled : one.object, 'scaled');
   }
   if (failure !== undefined) throw failure;
   return 0;

@@ -1,16 +1,26 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { Answer, Call } from '../../api/client/messages.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { nextInSession, open, type Run, type } from '../laptop/program.ts';
 import { Failure, refusalOf, wrong } from './failure.ts';
 import { type Kubectl, statusOf } from './kubectl.ts';
-import { containersOf, defaultContainer, oneNamed, type PodContainer, podsOf } from './pods.ts';
+import {
+  containersOf,
+  DEFAULT_CONTAINER,
+  defaultContainer,
+  invalidContainer,
+  oneNamed,
+  type PodContainer,
+  podsOf,
+} from './pods.ts';
 
 /** Source: staging/src/k8s.io/kubectl/pkg/cmd/exec/exec.go */
 export function* exec(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   const named = flags.dash === 0 ? [] : args.slice(0, 1);
   const command = flags.dash < 0 ? [] : args.slice(flags.dash);
-  if (flags.dash < 0 && (args.length > 1 || (args.length > 0 && flags.has('filename'))))
+  const lacksDash = flags.dash < 0 || (flags.dash > 1 && kubectl.has('KubectlRefusesIgnoredArguments'));
+  if (lacksDash && (args.length > 1 || (args.length > 0 && flags.has('filename'))))
     throw kubectl.usage('exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead');
   if (named.length === 0 && !flags.has('filename')) throw wrong('pod, type/name or --filename must be specified');
   if (command.length === 0) throw wrong('you must specify at least one command for the container');
@@ -39,16 +49,18 @@ function refuseCompleted({ status }: Pod, doing: string): void {
 
 /** The container that `-c` names, or the pod's default one. */
 export function containerOf(kubectl: Kubectl, pod: Pod): PodContainer {
-  const wanted = kubectl.flags.text('container');
+  const checksName = kubectl.has('KubectlContainerNames');
+  const wanted = kubectl.flags.text('container') || (checksName && pod.metadata.annotations?.[DEFAULT_CONTAINER]) || '';
   const tell = (text: string): void => (kubectl.flags.isOn('quiet') ? undefined : kubectl.err(text));
   if (wanted === '') return defaultContainer(pod, tell);
   const found = containersOf(pod).find(({ container }) => container.name === wanted);
   if (found !== undefined) return found;
-  const message = `container ${wanted} is not valid for pod ${pod.metadata.name}`;
-  throw new Failure(`Error from server (BadRequest): ${message}`);
+  const message = invalidContainer(kubectl, pod, wanted);
+  if (checksName && kubectl.command === 'attach') throw wrong(`cannot attach to the container: ${message}`);
+  throw checksName ? wrong(message) : new Failure(`Error from server (BadRequest): ${message}`);
 }
 
-/** Sits down at a container's own process. */
+/** Attaches to the main process of a container. */
 export function* attachTo(kubectl: Kubectl, pod: Pod, { container, kind }: PodContainer): Run {
   const { flags } = kubectl;
   const { name, tty = false } = container;
@@ -59,13 +71,18 @@ export function* attachTo(kubectl: Kubectl, pod: Pod, { container, kind }: PodCo
     kubectl.err(
       "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.\n",
     );
+  if (flags.has('detach-keys')) kubectl.err(`${OWN_PREFIX}--detach-keys is not modelled; it has no effect\n`);
   const code = yield* session(kubectl, pod, 'attach', { container: name });
-  if (isQuiet || !flags.isOn('stdin') || !tty || pod.spec.restartPolicy !== 'Always') return code;
-  const again = `using 'kubectl attach ${pod.metadata.name} -c ${name} -i -t'`;
+  const canDetach = kubectl.has('KubectlDetachKeys');
+  const isTerminal = tty && kubectl.invocation.input === undefined;
+  if (isQuiet || !flags.isOn('stdin') || !isTerminal || (pod.spec.restartPolicy !== 'Always' && !canDetach))
+    return code;
+  const namespace = canDetach ? ` -n ${pod.metadata.namespace}` : '';
+  const again = `using 'kubectl attach ${pod.metadata.name} -c ${name}${namespace} -i -t'`;
   kubectl.out(
     kind === 'ephemeralContainers'
       ? `Session ended, the ephemeral container will not be restarted but may be reattached ${again} if it is still running\n`
-      : `Session ended, resume ${again} command when the pod is running\n`,
+      : `Session ended, resume ${again} command${canDetach ? '' : ' when the pod is running'}\n`,
   );
   return code;
 }

@@ -46,19 +46,32 @@ export function* top(kubectl: Kubectl): Run {
   return 0;
 }
 
-function* read<Item>(kubectl: Kubectl, path: string): Run<readonly Item[]> {
+function* read<Item>(
+  kubectl: Kubectl,
+  path: string,
+  fieldSelector = kubectl.flags.text('field-selector'),
+): Run<readonly Item[]> {
   const { args, flags } = kubectl;
   if (args[0] !== undefined) return [yield* kubectl.get<Item>(`${path}/${args[0]}`)];
   return (yield* kubectl.get<{ items: Item[] }>(path, {
     labelSelector: flags.text('selector'),
-    fieldSelector: flags.text('field-selector'),
+    fieldSelector,
   })).items;
+}
+
+const keyOf = ({ metadata }: Metrics): string => `${metadata.namespace} ${metadata.name}`;
+
+function* selected(kubectl: Kubectl, path: string): Run<readonly Metrics[]> {
+  if (!kubectl.flags.has('field-selector') || !kubectl.has('KubectlTopFieldSelector'))
+    return yield* read<Metrics>(kubectl, METRICS + path);
+  const all = yield* read<Metrics>(kubectl, METRICS + path, '');
+  const pods = new Set((yield* read<Metrics>(kubectl, `/api/v1${path}`)).map(keyOf));
+  return all.filter((one) => pods.has(keyOf(one)));
 }
 
 function* measured(kubectl: Kubectl, path: string): Run<readonly Metrics[]> {
   const by = kubectl.flags.text('sort-by') as '' | 'cpu' | 'memory';
-  const keyOf = ({ metadata }: Metrics): string => `${metadata.namespace} ${metadata.name}`;
-  return (yield* read<Metrics>(kubectl, METRICS + path)).toSorted(
+  return (yield* selected(kubectl, path)).toSorted(
     (a, b) => (by && totalOf(b)[by] - totalOf(a)[by]) || (keyOf(a) < keyOf(b) ? -1 : 1),
   );
 }

@@ -22,6 +22,7 @@ import { portForward, proxy } from './forward.ts';
 import { get } from './get.ts';
 import { apiResources, apiVersions, clusterInfo, completion, pluginList, version } from './info.ts';
 import type { Kubectl } from './kubectl.ts';
+import { setKuberc, viewKuberc } from './kuberc.ts';
 import { showKustomized } from './kustomize/show.ts';
 import { label } from './label.ts';
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied.ts';
@@ -112,6 +113,8 @@ export const VERBS: Readonly<Record<string, (kubectl: Kubectl) => Run | number>>
   explain,
   expose,
   get,
+  'kuberc set': setKuberc,
+  'kuberc view': viewKuberc,
   kustomize: showKustomized,
   label,
   logs,

@@ -18,26 +18,29 @@ type IsMet = (object: KubernetesObject) => boolean;
 export function* wait(kubectl: Kubectl): Run {
   const { flags, invocation } = kubectl;
   const print = yield* printerOf(kubectl);
-  const wanted = flags.text('for');
-  const isMet = conditionOf(wanted);
+  const wanted = kubectl.has('KubectlWaitForSeveral') ? flags.texts('for') : [flags.text('for')];
+  if (wanted.length === 0) throw wrong('unrecognized condition: []');
+  const conditions = wanted.map(conditionOf);
   const given = flags.duration('timeout') ?? 30_000;
   const end = invocation.now() + (given < 0 ? WEEK_MS : given);
-  const isForDelete = wanted.toLowerCase() === 'delete';
-  const found = yield* lookFor(kubectl, wanted.toLowerCase() === 'create' ? end : undefined);
+  const isForDelete = conditions.includes(undefined);
+  const found = yield* lookFor(kubectl, wanted.some((text) => /^create$/i.test(text)) ? end : undefined);
   const entries = found.entries.filter((one) => !(isForDelete && one instanceof Failure && one.isNotFound));
   yield* visitAll(entries, function* (one) {
-    const left = end - invocation.now();
-    if (given === 0 && (isForDelete || !isMet(one.object))) throw wrong(`condition not met for ${objectName(one)}`);
-    // All objects share the timeout. Once it has passed, kubectl does not look at the remaining ones.
-    if (given !== 0 && left <= 0 && !isForDelete) throw wrong(`${TIMED_OUT} on ${objectName(one)}`);
-    const object = yield* until(kubectl, one, isForDelete ? undefined : isMet, Math.max(0, left));
-    kubectl.out(print === undefined ? `${nameOf(object)} condition met\n` : print(object));
+    for (const isMet of conditions) {
+      const left = end - invocation.now();
+      if (given === 0 && !isMet?.(one.object)) throw wrong(`condition not met for ${objectName(one)}`);
+      // All objects share the timeout. Once it has passed, kubectl does not look at the remaining ones.
+      if (given !== 0 && left <= 0 && isMet) throw wrong(`${TIMED_OUT} on ${objectName(one)}`);
+      const object = yield* until(kubectl, one, isMet, Math.max(0, left));
+      kubectl.out(print === undefined ? `${nameOf(object)} condition met\n` : print(object));
+    }
   });
   if (found.list.length === 0 && !isForDelete) throw wrong('no matching resources found');
   return 0;
 }
 
-/** What the command names; with a time, it may still have to be created. */
+/** The objects that the command names. With `until`, it waits that long for them to be created. */
 function* lookFor(kubectl: Kubectl, until: number | undefined) {
   for (;;) {
     const found = yield* objectsFound(kubectl, kubectl.args, { allowsAll: false });
@@ -73,8 +76,10 @@ interface Conditions {
   };
 }
 
-function conditionOf(text: string): IsMet {
-  if (/^(delete|create)$/i.test(text)) return () => true;
+/** Undefined for `delete`, which no existing object meets. */
+function conditionOf(text: string): IsMet | undefined {
+  if (/^delete$/i.test(text)) return undefined;
+  if (/^create$/i.test(text)) return () => true;
   if (text.startsWith('condition=')) {
     const [, name = '', value = 'true'] = text.split('=');
     return (object) => {

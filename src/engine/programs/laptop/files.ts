@@ -9,8 +9,11 @@ import type { Laptop } from './state.ts';
 export const HOME = '/home/user';
 export const USER: User = { uid: 1000, gid: 1000, groups: [] };
 
+/** The user owns these, because `sudo` changes no permissions here. */
+const WRITABLE = ['/etc/hosts', '/usr/local/bin'];
+
 const TREE = treeOf({
-  ...directories('home/user opt tmp'),
+  ...directories('home/user opt tmp usr/local/bin'),
   ...accountFiles({ user: USER.uid }),
   '/etc/hostname': 'laptop\n',
   '/etc/hosts': '127.0.0.1\tlocalhost\n',
@@ -20,7 +23,7 @@ export function laptopFiles({ files }: Laptop, now = 0): FileSystem {
   const place = (path: string): DiskLocation => ({
     key: path.replace(/\/$/, ''),
     given: () => TREE.get(path),
-    usual: () => (path.startsWith(HOME) || path === '/etc/hosts' ? { uid: USER.uid, gid: USER.gid } : undefined),
+    usual: () => (path.startsWith(HOME) || WRITABLE.includes(path) ? { uid: USER.uid, gid: USER.gid } : undefined),
     isTop: path === '/',
   });
   return fileSystem({ disk: files, user: USER, now, place });

@@ -1,19 +1,20 @@
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import { releaseFile } from './examples/downloads.ts';
 import { examples, standInFor } from './examples/index.ts';
 import { type Invocation, type Run, request } from './program.ts';
 
 /** Where k8s.io has its examples from, on a server that lets web pages read. */
 const EXAMPLES_SOURCE = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/';
 
-/** Where a transfer tells what it does, and its clock. */
-export type Output = Pick<Invocation, 'out' | 'err' | 'now'>;
+/** What a transfer needs of the program that makes it. */
+export type Output = Pick<Invocation, 'out' | 'err' | 'now' | 'version'>;
 
 /** An address outside the model; status 0 when it could not be had. */
 export function* download(invocation: Output, address: string): Run<{ status: number; text: string }> {
   const url = address
     .replace(/^http:/, 'https:')
     .replace(/^https:\/\/(k8s|kubernetes)\.io\/examples\//, EXAMPLES_SOURCE);
-  const standIn = standInFor(url);
+  const standIn = releaseFile(url, invocation.version) ?? standInFor(url);
   if (standIn) invocation.err(`A web page cannot fetch ${url}, so Orrery uses a shorter file of its own.\n`);
   const example = examples().get(url.replace(EXAMPLES_SOURCE, ''));
   if (example) invocation.err(`${OWN_PREFIX}${address} is not fetched; a built-in version stands in for it.\n`);

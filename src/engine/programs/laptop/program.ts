@@ -26,6 +26,7 @@ export function invocationOf(argv: readonly string[], io: Io<TerminalWorld>): In
     env: Object.fromEntries(io.env().map((entry) => entry.split(/=(.*)/s, 2))),
     cwd: io.cwd,
     host: world.host,
+    version: world.kubectlVersion?.(),
     input: io.isPiped ? io.input() : undefined,
     isSeen: !io.isCaptured && world.isShown,
     size: world.size,
@@ -42,9 +43,11 @@ export interface Invocation {
   readonly cwd: string;
   /** The node on which it runs, after `ssh`. */
   readonly host?: string | undefined;
-  /** What a pipe or file brings; undefined: somebody may type. */
+  /** The version of kubectl; undefined for the default version. */
+  readonly version?: string | undefined;
+  /** Its input from a pipe or a file; undefined if it reads from the terminal. */
   readonly input: string | undefined;
-  /** Somebody reads what it prints: it goes to no pipe and no file. */
+  /** Its output goes to a terminal, and not to a pipe or a file. */
   readonly isSeen: boolean;
   /** Of its terminal's window, when it was started. */
   readonly size: TerminalSize;

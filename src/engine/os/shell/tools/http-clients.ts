@@ -58,7 +58,9 @@ function proxyFor(io: Io, { scheme, host }: Url): Url | undefined {
     .map((one) => one.replace(/^\./, ''));
   const covers = (one: string): boolean =>
     one === '*' || `.${host}`.endsWith(`.${one}`) || (one.includes('/') && isAddress(host) && cidrContains(one, host));
-  return exempt.some(covers) ? undefined : urlOf(proxy);
+  if (exempt.some(covers)) return undefined;
+  if (/^socks\w*:\/\//.test(proxy)) throw new NotModelled('a SOCKS proxy');
+  return urlOf(proxy);
 }
 
 function* fetchPage(io: Io, network: Network, first: Url, wanted: Wanted): Run<HttpReply> {

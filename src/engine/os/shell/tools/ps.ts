@@ -89,6 +89,8 @@ export function ps(argv: readonly string[], io: Io): number {
   const [, bsd = ''] = /^(?:-(?=aux))?([auxwf]+)$/.exec(argv[1] ?? '') ?? [];
   const { has, values } = readCommandLine(bsd ? argv.toSpliced(1, 1) : argv, io, PS);
   if (bsd.includes('f')) warn(io, 'the tree of processes', 'they are listed by their ids');
+  const unlisted = !io.world.assume && io.world.unlistedProcesses?.();
+  if (unlisted) warn(io, `the list of ${unlisted}`, 'they are left out');
   const listed = (option: string): string[] => values(option).flatMap((list) => list.split(/[ ,]/));
   const isChosen = (row: Row): boolean =>
     listed('pid').includes(String(row.pid)) ||

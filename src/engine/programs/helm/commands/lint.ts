@@ -154,7 +154,7 @@ function lintTemplates(helm: Helm, findings: Findings, chart: Chart, given: Dict
   }
   const rendered = renderChart(chart, values, {
     release: { name: 'test-release', namespace: flags.text('namespace') || 'default', revision: 1, isUpgrade: false },
-    capabilities: assumedCapabilities(flags.text('kube-version'), []),
+    capabilities: assumedCapabilities(flags.text('kube-version'), [], helm.invocation.version),
     chance: helm.chance(),
     lookup: () => ({}),
     complain: (message) => helm.err(`level=WARN msg="missing required value" message=${JSON.stringify(message)}\n`),

@@ -1,6 +1,6 @@
 import { Struct } from '../../go-template/values.ts';
 import type { Run } from '../../laptop/program.ts';
-import { BUILD } from '../built-in-objects.ts';
+import { buildInfo } from '../built-in-objects.ts';
 import { fail } from '../failure.ts';
 import type { Helm } from '../helm.ts';
 import { cachePath, configPath, OFFLINE_HINT } from '../repositories.ts';
@@ -157,12 +157,13 @@ export const ALIASES: Readonly<Record<string, string>> = {
 };
 
 function version(helm: Helm): void {
-  const text = `version.BuildInfo{${Object.entries(BUILD)
+  const build = buildInfo(helm.invocation.version);
+  const text = `version.BuildInfo{${Object.entries(build)
     .map(([name, value]) => `${name}:"${value}"`)
     .join(', ')}}`;
   if (helm.flags.has('template'))
-    helm.out(fillTemplate(helm, '_', helm.flags.text('template'), new Struct('version.BuildInfo', { fields: BUILD })));
-  else helm.out(`${helm.flags.isOn('short') ? BUILD.Version : text}\n`);
+    helm.out(fillTemplate(helm, '_', helm.flags.text('template'), new Struct('version.BuildInfo', { fields: build })));
+  else helm.out(`${helm.flags.isOn('short') ? build.Version : text}\n`);
 }
 
 function* env(helm: Helm): Run<void> {

@@ -1,4 +1,5 @@
 import type { Container, ContainerState, ContainerStatus, Pod, Probe } from '../../../../model/api/generated/types.ts';
+import { hasFeature } from '../../../../model/versions/features.ts';
 import { type DescribeWriter, longTime, type Texts } from './sheet.ts';
 
 export function containers(
@@ -26,7 +27,7 @@ export function containers(
       ['Readiness', container.readinessProbe],
       ['Startup', container.startupProbe],
     ] as const)
-      if (probe !== undefined) sheet.field(name, probeText(probe), 2);
+      if (probe !== undefined) sheet.field(name, probeText(probe, sheet.version), 2);
     environment(sheet, container, pod);
     mounts(sheet, container);
   }
@@ -82,7 +83,7 @@ export function resources(sheet: DescribeWriter, given: Container['resources'], 
   }
 }
 
-function probeText(probe: Probe): string {
+function probeText(probe: Probe, version: string | undefined): string {
   const {
     initialDelaySeconds = 0,
     timeoutSeconds = 1,
@@ -90,7 +91,10 @@ function probeText(probe: Probe): string {
     successThreshold = 1,
     failureThreshold = 3,
   } = probe;
-  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`;
+  const thresholds = hasFeature(version, 'KubectlProbeThresholds')
+    ? `successThreshold=${successThreshold} failureThreshold=${failureThreshold}`
+    : `#success=${successThreshold} #failure=${failureThreshold}`;
+  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s ${thresholds}`;
   if (probe.exec) return `exec [${(probe.exec.command ?? []).join(' ')}] ${times}`;
   if (probe.httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet;

@@ -8,7 +8,6 @@ import type { DescribeWriter } from './sheet.ts';
 
 /** Events about an object, as `describe` ends with them. */
 export function* describeEvents(kubectl: Kubectl, sheet: DescribeWriter, object: KubernetesObject): Run<void> {
-  if (!kubectl.flags.isOn('show-events')) return;
   const { name, namespace, uid, annotations } = object.metadata;
   // A kubelet calls its node by the name, and a static pod by the hash of its file.
   const uids = object.kind === 'Node' ? [uid, name] : [annotations?.['kubernetes.io/config.mirror'] ?? uid];

@@ -71,7 +71,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   StorageClass: describeStorageClass,
 };
 
-/** Kinds whose events are not told. */
+/** Kinds whose Events are never shown. */
 const QUIET = new Set([
   'ClusterRole',
   'ClusterRoleBinding',
@@ -89,9 +89,13 @@ export function* describe(kubectl: Kubectl): Run {
   const { flags, args } = kubectl;
   if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) throw wrong(kubectl.nothingNamed());
   const found = yield* objectsFound(kubectl, args, { allowsAll: true, prefixes: args.length === 2 });
+  const isOne = found.list.length === 1 && found.failure === undefined && !found.list[0]?.isByPrefix;
+  const showsEvents = flags.has('show-events')
+    ? flags.isOn('show-events')
+    : isOne || !kubectl.has('KubectlEventsOfOneObject');
   let isFirst = true;
   for (const { object, isByPrefix } of found.list) {
-    const text = yield* describeObject(kubectl, object);
+    const text = yield* describeObject(kubectl, object, showsEvents);
     kubectl.out(isByPrefix ? `${text}\n` : isFirst ? text : `\n\n${text}`);
     isFirst = false;
   }
@@ -105,11 +109,11 @@ export function* describe(kubectl: Kubectl): Run {
   return 0;
 }
 
-function* describeObject(kubectl: Kubectl, object: KubernetesObject): Run<string> {
-  const sheet = new DescribeWriter(kubectl.invocation.now());
+function* describeObject(kubectl: Kubectl, object: KubernetesObject, showsEvents: boolean): Run<string> {
+  const sheet = new DescribeWriter(kubectl.invocation.now(), kubectl.invocation.version);
   const describer = DESCRIBERS[object.kind] ?? describeAnything;
   const run = describer(sheet, object, kubectl);
   if (run !== undefined) yield* run;
-  if (!QUIET.has(object.kind)) yield* describeEvents(kubectl, sheet, object);
+  if (showsEvents && !QUIET.has(object.kind)) yield* describeEvents(kubectl, sheet, object);
   return sheet.toString();
 }

@@ -10,6 +10,7 @@ interface Port {
   readonly port: number;
   readonly protocol?: string;
   readonly targetPort?: string | number;
+  readonly appProtocol?: string;
   readonly nodePort?: number;
 }
 
@@ -59,10 +60,14 @@ export function* describeService(sheet: DescribeWriter, object: KubernetesObject
       'LoadBalancer Ingress',
       ingress.map(({ ip, ipMode, hostname }) => (ip ? ip + (ipMode ? ` (${ipMode})` : '') : hostname)).join(', '),
     );
-  for (const { name: called, port, protocol = 'TCP', targetPort, nodePort } of listAt<Port>(object, 'spec.ports')) {
+  for (const { name: called, port, protocol = 'TCP', targetPort, appProtocol, nodePort } of listAt<Port>(
+    object,
+    'spec.ports',
+  )) {
     const title = called || '<unset>';
     sheet.field('Port', `${title}\t${port}/${protocol}`);
     sheet.field('TargetPort', `${targetPort}/${protocol}`);
+    if (kubectl.has('KubectlDescribeMoreFields')) sheet.field('AppProtocol', appProtocol);
     if (nodePort) sheet.field('NodePort', `${title}\t${nodePort}/${protocol}`);
     sheet.field('Endpoints', endpointsText(slices, called ?? ''));
   }

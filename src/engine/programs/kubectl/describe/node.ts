@@ -48,8 +48,11 @@ export function* describeNode(sheet: DescribeWriter, object: KubernetesObject, k
   const allocatable = at<Texts>(object, 'status.allocatable');
   if (capacity !== undefined) amounts('Capacity', capacity);
   if (allocatable !== undefined) amounts('Allocatable', allocatable);
+  if (kubectl.has('KubectlDescribeMoreFields')) yield* resourceSlices(sheet, metadata.name, kubectl);
   sheet.line(0, 'System Info:');
   for (const [title, field] of SYSTEM_INFO) sheet.field(title, at(object, `status.nodeInfo.${field}`) ?? '', 1);
+  if (!kubectl.has('KubectlDescribeMoreFields'))
+    sheet.field('Kube-Proxy Version', at(object, 'status.nodeInfo.kubeProxyVersion') ?? '', 1);
   sheet.field('PodCIDR', at(object, 'spec.podCIDR'));
   const ranges = listAt<string>(object, 'spec.podCIDRs');
   if (ranges.length > 0) sheet.field('PodCIDRs', ranges.join(','));
@@ -69,8 +72,26 @@ const SYSTEM_INFO = [
   ['Architecture', 'architecture'],
   ['Container Runtime Version', 'containerRuntimeVersion'],
   ['Kubelet Version', 'kubeletVersion'],
-  ['Kube-Proxy Version', 'kubeProxyVersion'],
 ] as const;
+
+const MAX_POOLS = 10;
+
+function* resourceSlices(sheet: DescribeWriter, node: string, kubectl: Kubectl): Run<void> {
+  const query = { fieldSelector: `spec.nodeName=${node}` };
+  const { body } = yield* kubectl.ask({ method: 'GET', path: '/apis/resource.k8s.io/v1/resourceslices', query });
+  const slices = listAt(body, 'items');
+  if (slices.length === 0) return;
+  const poolOf = (slice: unknown): string => `${at(slice, 'spec.driver')}\t${at(slice, 'spec.pool.name')}`;
+  const pools = [...new Set(slices.map(poolOf))].sort();
+  sheet.line(0, 'Node-Local ResourceSlices:');
+  sheet.line(1, 'Driver\tPool\tSlices\tDevices');
+  sheet.line(1, '------\t----\t------\t-------');
+  for (const pool of pools.slice(0, MAX_POOLS)) {
+    const own = slices.filter((slice) => poolOf(slice) === pool);
+    sheet.line(1, `${pool}\t${own.length}\t${own.flatMap((slice) => listAt(slice, 'spec.devices')).length}`);
+  }
+  if (pools.length > MAX_POOLS) sheet.line(1, `...and ${pools.length - MAX_POOLS} more pools`);
+}
 
 function* lease(sheet: DescribeWriter, name: string, kubectl: Kubectl): Run<void> {
   const answer = yield* kubectl.ask({

@@ -14,8 +14,12 @@ export class DescribeWriter {
   private done = '';
   private text = '';
 
-  /** The laptop's time, for ages. */
-  constructor(readonly now: number) {}
+  constructor(
+    /** The laptop's time, for ages. */
+    readonly now: number,
+    /** The version of kubectl. */
+    readonly version?: string,
+  ) {}
 
   /** A line at a level; a tab parts its columns. */
   line(level: number, text: string): void {

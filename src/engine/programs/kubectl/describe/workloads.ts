@@ -130,10 +130,7 @@ export function* describeSet(sheet: DescribeWriter, object: KubernetesObject, ku
     sheet.field('Controlled By', controllerOf(object));
     sheet.field('Replicas', `${count('replicas')} current / ${at(object, 'spec.replicas')} desired`);
   } else if (kind === 'StatefulSet') {
-    sheet.field('Replicas', `${at(object, 'spec.replicas')} desired | ${count('replicas')} total`);
-    sheet.field('Update Strategy', at(object, 'spec.updateStrategy.type'));
-    sheet.field('Partition', at(object, 'spec.updateStrategy.rollingUpdate.partition'), 1);
-    sheet.field('MaxUnavailable', at(object, 'spec.updateStrategy.rollingUpdate.maxUnavailable'), 1);
+    statefulSetFields(sheet, object, kubectl.has('KubectlDescribeStatefulSet'));
   } else {
     sheet.line(0, `Desired Number of Nodes Scheduled: ${count('desiredNumberScheduled')}`);
     sheet.line(0, `Current Number of Nodes Scheduled: ${count('currentNumberScheduled')}`);
@@ -153,6 +150,22 @@ export function* describeSet(sheet: DescribeWriter, object: KubernetesObject, ku
   podTemplate(sheet, templateOf(object));
   if (kind.startsWith('Replica')) conditions(sheet, object);
   if (kind === 'StatefulSet') claimTemplates(sheet, listAt(object, 'spec.volumeClaimTemplates'));
+}
+
+function statefulSetFields(sheet: DescribeWriter, object: KubernetesObject, showsPolicies: boolean): void {
+  if (showsPolicies) {
+    sheet.field('Service Name', at(object, 'spec.serviceName') || undefined);
+    sheet.field('Pod Management Policy', at(object, 'spec.podManagementPolicy'));
+  }
+  sheet.field('Replicas', `${at(object, 'spec.replicas')} desired | ${numberAt(object, 'status.replicas')} total`);
+  sheet.field('Update Strategy', at(object, 'spec.updateStrategy.type'));
+  sheet.field('Partition', at(object, 'spec.updateStrategy.rollingUpdate.partition'), 1);
+  sheet.field('MaxUnavailable', at(object, 'spec.updateStrategy.rollingUpdate.maxUnavailable'), 1);
+  const retention = at<Texts>(object, 'spec.persistentVolumeClaimRetentionPolicy');
+  if (!showsPolicies || retention === undefined) return;
+  sheet.line(0, 'Persistent Volume Claim Retention Policy:');
+  sheet.field('WhenDeleted', retention.whenDeleted, 1);
+  sheet.field('WhenScaled', retention.whenScaled, 1);
 }
 
 function claimTemplates(sheet: DescribeWriter, templates: readonly KubernetesObject[]): void {
@@ -198,13 +211,14 @@ export function describeJob(sheet: DescribeWriter, object: KubernetesObject): vo
   podTemplate(sheet, templateOf(object));
 }
 
-export function describeCronJob(sheet: DescribeWriter, object: KubernetesObject): void {
+export function describeCronJob(sheet: DescribeWriter, object: KubernetesObject, kubectl: Kubectl): void {
   sheet.head(object);
   sheet.marks(object.metadata);
   sheet.field('Schedule', at(object, 'spec.schedule'));
   sheet.field('Concurrency Policy', at(object, 'spec.concurrencyPolicy'));
   const suspend = at<boolean>(object, 'spec.suspend');
   sheet.field('Suspend', suspend === undefined ? '<unset>' : suspend ? 'True' : 'False');
+  if (kubectl.has('KubectlDescribeMoreFields')) sheet.fieldOr('Time Zone', at(object, 'spec.timeZone'), '<unset>');
   sheet.fieldOr('Successful Job History Limit', at(object, 'spec.successfulJobsHistoryLimit'), '<unset>');
   sheet.fieldOr('Failed Job History Limit', at(object, 'spec.failedJobsHistoryLimit'), '<unset>');
   const deadline = at(object, 'spec.startingDeadlineSeconds');

@@ -43,9 +43,10 @@ const manualClaim = (name: string, storage: string): object =>
 function redis(role: string, replicas: number, image: string): Examples {
   const name = `redis-${role}`;
   const labels = { app: 'redis', role, tier: 'backend' };
+  const spec = runs(role, image, { ...SMALL, ...listens(6379) });
   return {
     [`application/guestbook/${name}-deployment`]: [
-      deployment(name, labels, replicas, runs(role, image, { ...SMALL, ...listens(6379) }), true),
+      workload('Deployment', name, labels, spec, { replicas, selector: { matchLabels: { app: 'redis' } } }, { labels }),
     ],
     [`application/guestbook/${name}-service`]: [service(name, labels, { port: 6379 })],
   };
@@ -70,7 +71,10 @@ const fluentd = runs(
   'quay.io/fluentd_elasticsearch/fluentd:v5.0.1',
   { ...needs({ cpu: '100m', memory: '200Mi' }, { memory: '200Mi' }), ...mounts('varlog', '/var/log') },
   {
-    tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }],
+    tolerations: [
+      { key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' },
+      { key: 'node-role.kubernetes.io/master', operator: 'Exists', effect: 'NoSchedule' },
+    ],
     ...volume('varlog', { hostPath: { path: '/var/log' } }),
   },
 );
@@ -131,7 +135,9 @@ export const APPLICATIONS: Examples = {
   ],
   'application/mysql/mysql-pv': [hostVolume('mysql-pv-volume', '20Gi'), manualClaim('mysql-pv-claim', '20Gi')],
   'application/mysql/mysql-deployment': [
-    service('mysql', { app: 'mysql' }, { port: 3306 }, { clusterIP: 'None' }),
+    object('v1', 'Service', 'mysql', {
+      spec: { selector: { app: 'mysql' }, ports: [{ port: 3306 }], clusterIP: 'None' },
+    }),
     workload('Deployment', 'mysql', { app: 'mysql' }, mysql, { strategy: { type: 'Recreate' } }),
   ],
   ...redis('leader', 1, 'redis:6.0.5'),

@@ -48,7 +48,8 @@ export const fromTerminal = function* (io: Io<TerminalWorld>, question: Question
     return { failure: 'empty', why: 'Addresses outside the model can only be read' };
   if (isApiServer(originOf(url)) && !isTrusting) return UNTRUSTED;
   const until = world.now + patienceOf(question).connectMs;
-  const reply = yield* transfer({ out: io.out, err: io.errText, now: () => world.wallNow }, question, world.host);
+  const output = { out: io.out, err: io.errText, now: () => world.wallNow, version: world.kubectlVersion?.() };
+  const reply = yield* transfer(output, question, world.host);
   if ('failure' in reply && reply.failure === 'silence' && until > world.now) yield* pause(io, until - world.now);
   return reply;
 } as Network;
