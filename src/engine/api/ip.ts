@@ -131,7 +131,7 @@ const verdict = (version?: string): string =>
     ? 'is invalid'
     : 'will be considered invalid in a future Kubernetes release';
 
-/** What is odd about an address that was let through. Source: apimachinery/pkg/util/validation/ip.go (GetWarningsForIP) */
+/** The warnings about an accepted address. Source: apimachinery/pkg/util/validation/ip.go (GetWarningsForIP) */
 export function addressWarnings(field: string, text: string, version?: string): string[] {
   const address = parseAddress(text);
   if (address === undefined) return [];

@@ -59,7 +59,7 @@ export function outlineOf(text: string): ManifestOutline {
   return { objects: read.objects, lines, isWhole: read.ended === undefined };
 }
 
-/** What came of the objects of a text, with what the text itself has to be told. */
+/** The results of applying a manifest's objects, together with the warnings about its text. */
 export function withRemarks(read: Manifests, results: readonly ApplyResult[]): ApplyResult[] {
   if ('error' in read) return [{ verb: 'failed', status: badRequest(read.error.message) }];
   const told = results.map((result, i) => {

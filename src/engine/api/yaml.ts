@@ -38,7 +38,7 @@ export interface YamlDocument {
   readonly line: number;
   /** Its own text, for `lineOfField`. */
   readonly text: string;
-  /** What kubectl reads without a word although it is hardly meant: a key that occurs twice. */
+  /** A likely mistake that kubectl silently accepts: a key that occurs twice. */
   readonly remark?: string;
 }
 
@@ -242,7 +242,7 @@ function explained(text: string, line: number, error: YamlError): YamlError {
   return errorAt(line + odd.line, odd.column + 1, why);
 }
 
-/** A key that begins with a space that is none: kubectl would send it, and the server would not know it. */
+/** Finds a key that begins with a character that only looks like a space, which the server would not recognize. */
 function oddKey(value: unknown, text: string, line: number): YamlError | undefined {
   const odd = findOddCharacter(text);
   if (odd === undefined || !hasOddKey(value)) return undefined;

@@ -101,7 +101,7 @@ export class Connections {
     return dialler === undefined || dialler.startedAt > dialledAt;
   }
 
-  /** The dialler itself notices, so it is no matter what the wires are like. */
+  /** The client notices its own timeout, so the state of the network does not matter. */
   private giveUp({ id, from, to, body, periodic }: Message, dialledAt: number): void {
     const { traffic } = this;
     const at = Math.max(traffic.now, dialledAt + DIAL_TIMEOUT_MS);

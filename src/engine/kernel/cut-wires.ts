@@ -157,7 +157,7 @@ export class CutWires {
     return (this.traffic.processes.get(to)?.startedAt ?? since) <= (since as number);
   }
 
-  /** What was sent over a connection ends with it, also what repeats would have brought later. */
+  /** Drops the messages of a broken connection, including those that retransmissions would have delivered later. */
   private dropTraffic(a: Address, b: Address, broken: Broken): void {
     const { now } = this.traffic;
     broken.held = [];

@@ -17,7 +17,7 @@ export type Disturbance =
 
 /** TCP's first retransmission time-out (Linux: `TCP_RTO_MIN`); it doubles with each repeat. */
 export const RETRANSMIT_MS = 200;
-/** So often in a row a segment is lost at most: it waits 25.4 s then. */
+/** The most times in a row that a segment is lost, which delays it by 25.4 s. */
 const MAX_LOSSES = 7;
 
 /** All that disturbs one direction between two addresses. */
@@ -33,7 +33,7 @@ export interface Wire {
 /** Nothing disturbs it. */
 export const NOTHING: Wire = { cut: false, dead: false, ms: 0, jitterMs: 0, rate: 0 };
 
-/** What is wrong just now, and what that means for a wire, a clock or a process. */
+/** The active faults, and their effects on links, clocks and processes. */
 export class Disturbances {
   readonly active = new Map<string, Disturbance>();
   private readonly definitions: Definitions;

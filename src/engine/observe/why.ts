@@ -14,7 +14,7 @@ import { explain } from './narrate/links.ts';
 /** A chain longer than this is cut: a container that crashes for days makes one of some thousand links. */
 const MAX_LINKS = 5_000;
 const MAX_CONSEQUENCES = 300;
-/** So long after the end of a fault what is found is its end. */
+/** For this long after a fault has healed, its healing is reported as the cause. */
 const HEALING_MS = 300_000;
 /** Kinds whose changes are told by nobody. */
 const QUIET = /^(Event|Lease)\//;

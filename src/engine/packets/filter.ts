@@ -52,7 +52,7 @@ export class Passage {
     this.chains = chains;
   }
 
-  /** Goes through a built-in chain and those that it leads to; whoever comes to its end is let through. */
+  /** Traverses a built-in chain and those that it jumps to. A packet that reaches its end is accepted. */
   through(table: TableName, hook: Hook): Verdict {
     const chain = this.chains.fixed?.[table].get(hook);
     return (chain !== undefined && this.follow(chain)) || 'ACCEPT';

@@ -24,7 +24,7 @@ export function track(kernel: Kernel, machine: MachineNetwork, packet: Packet, i
 const machinesOn = (kernel: Kernel, { hops }: Way): MachineNetwork[] =>
   hops.flatMap(({ place }) => (kernel.machines.has(place) ? networkOf(kernel, place) : []));
 
-/** So many more connections have gone the way of this one. */
+/** Tracks `count` further connections along the same path. */
 export function trackAlong(kernel: Kernel, way: Way, packet: Packet, count: number): void {
   for (const machine of machinesOn(kernel, way)) track(kernel, machine, packet, true, count);
 }

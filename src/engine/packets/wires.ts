@@ -16,7 +16,7 @@ const JITTER = 0.25;
 /** A packet that is lost is sent again after this, and then after twice as long each time (Linux: TCP_TIMEOUT_INIT, TCP_RTO_MIN). */
 const FIRST_AGAIN_MS = 1_000;
 const LATER_AGAIN_MS = 200;
-/** So often in a row a packet is lost at most. */
+/** The most times in a row that a packet is lost. */
 const MAX_LOSSES = 6;
 
 export const isOn = (kernel: Kernel, machine: string): boolean => {

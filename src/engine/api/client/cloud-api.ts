@@ -63,7 +63,7 @@ export const errorOf = ({ body, error }: Answer): string =>
   (body as { message?: string } | undefined)?.message ??
   (error === 'timeout' ? 'context deadline exceeded' : `connection ${error}`);
 
-/** So many machines get a public address, of a range that is set aside for documentation (RFC 5737). */
+/** How many machines get a public address, from a range that is set aside for documentation (RFC 5737). */
 const PUBLIC_ADDRESSES = 250;
 
 export const publicAddressOf = (index: number): Pick<Instance, 'publicIP'> =>

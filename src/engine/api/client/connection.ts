@@ -28,7 +28,7 @@ export function requestOf(client: ClientState, requestId: number, user: string, 
   return body;
 }
 
-/** Nobody took a request: if it was one of the present connection, there is none. */
+/** A request was refused. If it was sent over the current connection, that connection is closed. */
 export function refusedRequest(client: ClientState, requestId: number): void {
   if (requestId >= client.dialled) client.dialled = 0;
 }

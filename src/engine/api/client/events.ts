@@ -62,7 +62,7 @@ const newHistories = defineTable<History | FirstEvents>('events/histories');
 /** The size of upstream's caches; the objects that were told of longest ago go first. */
 const MAX_OBJECTS = 4096;
 const MAX_SEEN_OF_OBJECT = 100;
-/** So many different messages of one reason are told one by one; then they share one Event. */
+/** After this many different messages with the same reason, further ones share one Event. */
 const MAX_SIMILAR = 10;
 const SIMILAR_MS = 600_000;
 const SPAM_BURST = 25;

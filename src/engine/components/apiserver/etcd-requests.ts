@@ -61,7 +61,7 @@ function txnOf(
   return { type: 'txn', compare: write.compare, success, failure: read, requestId };
 }
 
-/** What is asked of etcd for something that waits; undefined for what is not asked twice. */
+/** The etcd request of a waiting operation; undefined if it must not be sent again. */
 export function bodyOf(state: ApiServerState, waiting: Waiting): object | undefined {
   switch (waiting.wait) {
     case 'read':

@@ -80,7 +80,7 @@ export function writeToken({ revision, start }: Token): string {
     .replaceAll('=', '');
 }
 
-/** The same backwards; a text says why it is none. Source: storage/continue.go (DecodeContinue) */
+/** Decodes a continue token, or says why it is invalid. Source: storage/continue.go (DecodeContinue) */
 export function readToken(token: string): Token | string {
   const text = decodeBase64(token);
   if (typeof text === 'number') return `${NOT_VALID}: illegal base64 data at input byte ${text}`;

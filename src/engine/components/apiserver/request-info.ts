@@ -14,7 +14,7 @@ export interface RequestInfo extends Attributes {
   readonly resource: Kind;
 }
 
-/** What somebody may be allowed to do, also with what nobody serves. */
+/** The attributes by which a request is authorized, even if its resource is not served. */
 export interface Attributes {
   readonly verb: string;
   readonly resource: Pick<Kind, 'group' | 'plural'>;

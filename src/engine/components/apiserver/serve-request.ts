@@ -158,7 +158,7 @@ function prepareKind({ state, env, from, request, since, user }: Handling, kind:
     : undefined;
 }
 
-/** What a request needs of what is read only when somebody asks for it. */
+/** The lazily loaded resources that a request needs, and that have not been read yet. */
 function unreadOf({ caches }: ApiServerState, { storage, readsAlso = [] }: Kind): string[] {
   return [storage, ...readsAlso].filter((one) => !caches.has(one));
 }

@@ -5,7 +5,7 @@ import type { Check, CloudState } from './state.ts';
 
 export const CHECK_TIMER = 'backends';
 const CHECK_MS = 5_000;
-/** So many results in a row change a load balancer's mind. */
+/** A node's health changes after this many equal results in a row. */
 const THRESHOLD = 2;
 
 /** Load balancers have changed: what none of them needs is forgotten, and what is new is asked at once. */

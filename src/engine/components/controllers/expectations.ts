@@ -26,7 +26,7 @@ export function newExpectations(): Expectations {
   return { byOwner: newExpectedTable(), deletions: newDeletionsTable() };
 }
 
-/** So many new pods, and the end of these, and nothing else any more. */
+/** Expects this many creations and the deletion of these pods, in place of any earlier expectation. */
 export function expectPods(
   expectations: Expectations,
   owner: string,

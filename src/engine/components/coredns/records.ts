@@ -5,7 +5,7 @@ import { outsideAddresses } from '../../os/network/outside-names.ts';
 
 const ZONE = 'cluster.local';
 const REVERSE = '.in-addr.arpa';
-/** So many aliases in a row are followed. */
+/** The longest chain of CNAME records that is followed. */
 const MAX_ALIASES = 8;
 /** Weights of SRV records add up to this. */
 const WHOLE_WEIGHT = 100;

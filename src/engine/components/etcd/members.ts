@@ -22,7 +22,7 @@ const NOT_STARTED = 'etcdserver: re-configuration failed due to not enough start
 const UNHEALTHY = 'etcdserver: unhealthy cluster';
 const NOT_FOUND = 'etcdserver: member not found';
 const HELLO_RETRY_MS = 500;
-/** So often in a row it asks when those who answer do not know it. */
+/** How many times in a row a member asks again when the peers that answer do not know it. */
 const MAX_STRANGERS = 4;
 export const HELLO = 'hello';
 

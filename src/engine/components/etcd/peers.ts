@@ -38,7 +38,7 @@ function sendPeer(state: EtcdState, to: Address, message: RaftMessage, env: Env)
   return send(to, message);
 }
 
-/** What changes what a client sees, and what decides who leads; not the beat of a group at rest, nor its every try. */
+/** Whether a message changes data or decides an election. Heartbeats and repeated attempts do not. */
 function isNews({ kind, entries, first, index }: RaftMessage): boolean {
   if (kind === 'heartbeat' || kind === 'heartbeatResponse') return false;
   if (kind === 'append') return entries?.some((entry) => !entry.periodic) === true;

@@ -20,7 +20,7 @@ import { dropForbiddenConfigMap, watchConfigMap } from './config-map.ts';
 import { ingressesOf, translate, whyIgnored } from './routes.ts';
 import { type IngressNginxState, leavesStatus } from './state.ts';
 
-/** So often it writes down at which address its Ingresses are reached. */
+/** How often the controller publishes the address of its Ingresses. */
 const PUBLISH_MS = 60_000;
 const PUBLISH = 'publish';
 

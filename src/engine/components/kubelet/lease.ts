@@ -6,7 +6,7 @@ import { after, type Kubelet, type Tag } from './kubelet.ts';
 import { DEFAULT_SETTINGS, settingsOf } from './settings.ts';
 import { skipsRenewal } from './shortcuts/lease.ts';
 
-/** So often a failed renewal is tried again at once; from the second failure on over a new connection. */
+/** How many times a failed renewal is retried at once. From the second failure on, it uses a new connection. */
 const MAX_RETRIES = 5;
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 

@@ -17,7 +17,7 @@ import { syncSoon } from './work.ts';
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
 /** An error of the probe itself (not a failure) is tried again. Source: pkg/kubelet/prober/prober.go (maxProbeRetries) */
 const MAX_ERRORS = 3;
-/** So much of a body or of a command's output is read. */
+/** How much of a response's body or a command's output is read. */
 const OUTPUT_MAX = 10_240;
 
 function specOf(container: Container | undefined, type: ProbeType): Probe | undefined {

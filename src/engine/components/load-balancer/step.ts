@@ -94,7 +94,7 @@ function judge(state: LoadBalancerState, backend: Backend, isWell: boolean, env:
 
 // --- connections -------------------------------------------------------------------------------------------------
 
-/** What a client has sent over a connection that was lost meanwhile goes nowhere, as what finds no server that is up. */
+/** Forwards a request. It is dropped if its connection has been lost, or if no server is up. */
 function forward(state: LoadBalancerState, client: Address, request: ApiRequest, env: Env): Effect[] {
   const number = request.close ? undefined : state.current.get(client);
   const open = number ?? (request.close || request.dial ? connect(state, client, request) : undefined);

@@ -7,7 +7,7 @@ import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import type { HttpQuestion, HttpReply } from '../../os/shell/network.ts';
 import type { Ask, ContainerdState } from './state.ts';
 
-/** So long a request waits; a watch is then opened anew. The server gives up on other requests before that. */
+/** How long a request waits. A watch is then reopened, and the server times out other requests earlier. */
 const PATIENCE_MS = 65_000;
 
 const NO_STREAMS = `${OWN_PREFIX}this model has no exec, attach, port forwarding or followed logs from inside a pod\n`;

@@ -30,7 +30,7 @@ const TAG_WORDS =
   /^(latest|stable|mainline|edge|alpine|slim|bookworm|trixie|forky|bullseye|buster|jessie|stretch|jammy|noble|focal|bionic|glibc|musl|uclibc|apache|fpm|cli|php|perl|otel|lts|oracle|oraclelinux|debian|innovation|management|ubi|linux|threaded|devel|rc|beta|unstable)[\d.]*(-|$)/;
 /** Their releases have names, which nobody can foresee. */
 const WITH_CODE_NAMES = /^(debian|ubuntu|node|fedora|centos)$/;
-/** So many minor versions after the newest known one are believed to be new releases. */
+/** How many minor versions beyond the newest known one are assumed to exist. */
 const NEWER_MINORS = 12;
 
 /** Whether a registry can have a repository of this short name. */

@@ -4,7 +4,7 @@ import { countTime } from './latency.ts';
 import { isRetried } from './retries.ts';
 import { type Count, newCount, type Request, type Second, type Users } from './state.ts';
 
-/** So many seconds are told one by one. */
+/** How many seconds keep counts of their own. */
 const SECONDS_KEPT = 60;
 const SECOND_MS = 1_000;
 

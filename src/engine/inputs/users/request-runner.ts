@@ -23,7 +23,7 @@ import { countInSeries, secondOfSeries } from './series.ts';
 import { relayed, serve, unlessCutOff } from './serving.ts';
 import type { Attempt, Due, Request, Users, UsersState } from './state.ts';
 
-/** So many requests that are over can be looked at. */
+/** How many finished requests are kept for inspection. */
 const OVER_KEPT = 1_000;
 
 declare module '../../os/shell/builtins.ts' {

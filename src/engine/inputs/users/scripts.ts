@@ -11,7 +11,7 @@ import { DNS_PORT, type Target } from '../../packets/target.ts';
 import { isLookUp } from './request.ts';
 import { newUsers, type Request, type Users, type UsersState } from './state.ts';
 
-/** So many pods are counted at a time; requests of further ones go their way uncounted. */
+/** How many pods' requests are counted at a time. Those of further pods are sent, but not counted. */
 const MAX_PODS = 20;
 /** A script that has asked so often in a minute, and last within this time, is taken to go on. */
 const OFTEN = 3;

@@ -8,7 +8,7 @@ const SIBLINGS = 8;
 
 const told = (caption: Fact | undefined): Observation[] => (caption === undefined ? [] : [{ by: 'etcd', caption }]);
 
-/** What etcd's members say to each other and to clients when it is more than the beat of a group at rest. */
+/** Describes the messages of etcd's members to each other and to clients, except for routine heartbeats. */
 export function tellEtcd(message: Message, past: Past): Observation[] {
   const fact = factOf(message);
   const caption = fact === undefined || isToldAlready(message, fact, past) ? undefined : fact;

@@ -82,7 +82,7 @@ function requestBehind(id: number, past: Past): Message<ApiRequest> | undefined 
   return undefined;
 }
 
-/** What a person asks for is told when it arrives; components are told by what they write. */
+/** A person's request is described when it arrives, and a component's request when its write is stored. */
 function asked(message: Message, { method }: ApiRequest, past: Past): Observation[] {
   if (componentOf(message.to) === BALANCER) return [];
   const request = requestBehind(message.id, past);

@@ -67,7 +67,7 @@ function ofLease({ who, before, after }: Write<Lease>): Meaning {
 /** An identity in an election is the host's name and a uuid. */
 const hostOfHolder = (identity: string): string => identity.slice(0, identity.lastIndexOf('_'));
 
-/** What is only said, and not done, may explain what follows. */
+/** An Event changes nothing, but may explain what follows. */
 function ofEvent({ before, after }: Write<Event>): Meaning {
   if (before !== undefined) return QUIET;
   const isOfProbe = after?.reason === 'Unhealthy';

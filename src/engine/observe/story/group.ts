@@ -1,6 +1,6 @@
 import type { Happening } from './happening.ts';
 
-/** So long (virtual) what follows from a group still belongs to it: kube-proxy writes rules once a second. */
+/** How long the consequences of a group still belong to it. kube-proxy writes rules once a second. */
 export const FOLLOWS_MS = 1_100;
 
 /** What belongs together: three kubelets that do the same, a list that changes and the rules that follow. */

@@ -8,7 +8,7 @@ export interface Happening extends Observation {
   readonly what: What;
   /** Virtual time at which it was so. */
   readonly at: number;
-  /** What brought it; its causes are what led to it. */
+  /** The message that delivered it, whose causes say why it happened. */
   readonly message: Message;
   /** How many other nodes share the rules that were written. */
   readonly sharers?: number;

@@ -25,7 +25,7 @@ const ROUND_MS = 10_000;
 
 /** What is left to happen after the last beat belongs to it unless it takes longer. */
 const TAIL_MS = 5_000;
-/** So long it is waited for what the users make of it. */
+/** How long the story waits for the effect on users' requests. */
 const REQUESTS_MS = 20_000;
 /** A message that takes so long is one that is sent again and again to a machine that says nothing. */
 const DIAL_AGAIN_MS = 1_000;

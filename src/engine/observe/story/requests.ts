@@ -26,7 +26,7 @@ interface Sample extends Counted {
   readonly at: number;
 }
 
-/** So long and for so many requests a change is watched before it is told, and so long at most. */
+/** A change is watched for a minimum time and number of requests before it is described, up to a time limit. */
 const WATCH = { leastMs: 2_500, requests: 12, mostMs: 10_000 } as const;
 /** Failures are over when so many of them would have come meanwhile at their rate: chance does that once in 100,000 times. */
 const MISSED_FAILURES = 11.5;

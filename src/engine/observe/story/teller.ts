@@ -319,7 +319,7 @@ export class Teller {
   }
 }
 
-/** Whoever only gives an address to a pod helps those who run it. */
+/** The components that act. One that only assigns a pod's address counts as a helper of those that run the pod. */
 function actorsOf(happenings: readonly Happening[]): readonly Address[] {
   const main = happenings.filter(({ what }) => what !== 'address-given');
   return distinct(main.length > 0 ? main : happenings, ({ by }) => by);

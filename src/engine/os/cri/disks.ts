@@ -4,7 +4,7 @@ import type { FileRow } from '../shell/disk.ts';
 /** What is on a disk, by path below its root; a folder has no text. */
 export type DiskContent = Readonly<Record<string, FileRow>>;
 
-/** Where a node has a volume that is none of its own folders. */
+/** Where a node mounts a volume that is not one of its own directories. */
 export const mountPointOf = (volume: string): string => `/var/lib/kubelet/plugins/${volume}`;
 
 /** The kubelet has an attached disk mounted or unmounted on its machine. */

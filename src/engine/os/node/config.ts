@@ -27,7 +27,7 @@ export interface MachineConfig {
   readonly version?: string;
   /** Empty on a machine without a kubelet. */
   readonly kubeletVersion: string;
-  /** So many nodes that kindnet does not watch all of them. */
+  /** The cluster is so large that kindnet does not watch all nodes. */
   readonly manyNodes?: boolean;
   /** A virtual machine: its kubelet has `--cloud-provider=external`, and the cloud routes between the pods of nodes. */
   readonly isInCloud?: true;
@@ -37,7 +37,7 @@ export interface MachineConfig {
   readonly proxyConfig?: object;
   readonly featureGates?: Readonly<Record<string, boolean>>;
   readonly schedulerConfig?: object;
-  /** What runs as services of the machine instead of as pods: node agents of clusters without addons, and what is no node. */
+  /** Components that run as services instead of pods: in clusters without addons, and on machines that are not nodes. */
   readonly agents?: readonly { readonly component: string; readonly config: object }[];
   /** It has the packages, and nobody had run kubeadm on it when it was first switched on. */
   readonly isBare?: true;

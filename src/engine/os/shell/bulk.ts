@@ -16,7 +16,7 @@ const BYTES_OF = new Map(BLOCKS);
 /** More than any machine here has: what an endless device gives. */
 export const ENDLESS_BYTES = 1024 ** 4;
 
-/** So many zero bytes. */
+/** Content that stands for this many zero bytes. */
 export function bulk(bytes: number): string {
   let left = Math.max(0, Math.min(bytes, ENDLESS_BYTES));
   return BLOCKS.map(([mark, size]) => {

@@ -131,7 +131,7 @@ function orElse({ v, op = '', arg = [] }: Variable, value: string | undefined, s
   return other;
 }
 
-/** So far from its end a pattern is looked for in a text. */
+/** How far from the end of a text a pattern is searched for. */
 const CUT_MAX = 2_000;
 
 function changed({ op = '', arg = [], by = [] }: Variable, text: string, scope: Scope): string {

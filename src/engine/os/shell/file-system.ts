@@ -11,11 +11,11 @@ export interface FileSystem {
   writeFile(path: string, text: string, append: boolean): boolean;
   /** Removes a file or a directory with all in it; false if there was none, or it has to stay. */
   remove(path: string): boolean;
-  /** Names in a directory; undefined if it is none. */
+  /** The names in a directory; undefined if the path is not a directory. */
   list(path: string): readonly string[] | undefined;
   /** With those above it. */
   makeDirectory(path: string): void;
-  /** Where a symbolic link points; undefined if it is none. */
+  /** Where a symbolic link points; undefined if the path is not a link. */
   readLink(path: string): string | undefined;
   /** False if the path is taken, or cannot be written. */
   makeLink(path: string, target: string): boolean;

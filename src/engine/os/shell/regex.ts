@@ -4,7 +4,7 @@ import { type Dialect, literal, readRegex } from './regex-syntax.ts';
 
 export type { Match, Regex };
 
-/** The matcher of an expression; fails as a command does when it is none. */
+/** Compiles a regular expression, and fails the command if it is invalid. */
 export function regex(source: string, dialect: Dialect = 'extended', ignoresCase = false): Regex {
   const read = (): Regex =>
     new Regex(readRegex(source, dialect, ignoresCase ? 'i' : ''), dialect === 'perl' ? 'first' : 'longest');

@@ -95,7 +95,7 @@ export interface Device {
   readonly peer?: string;
 }
 
-/** What a wait was for, and what has come of it. For a line that is its text, or nothing when nobody will type any more. */
+/** The result of a wait. For a line of input that is its text, or nothing at the end of the input. */
 export interface Answer {
   readonly for: ShellWait['for'];
   readonly reply?: unknown;

@@ -10,7 +10,7 @@ import { isConnected } from './describe.ts';
 
 type Change = (io: Io, one: NodeContainer, options: Options) => Run<unknown>;
 
-/** So long a container that restarts is stopped. */
+/** How long a container stays stopped during a restart. */
 const RESTART_MS = 3_000;
 
 const idsOf = (faults: readonly ({ readonly id: string } | undefined)[]): string[] =>

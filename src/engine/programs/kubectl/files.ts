@@ -69,7 +69,7 @@ interface Sourced {
   readonly source: string;
 }
 
-/** The same without a word with the server. With `unread`, a faulty document ends only its own file. */
+/** The same without contacting the server. With `unread`, a faulty document ends only its own file. */
 export function* objectsOf(kubectl: Kubectl, unread?: Failure[]): Run<readonly Sourced[]> {
   const { flags, invocation } = kubectl;
   const folder = flags.text('kustomize');

@@ -182,7 +182,7 @@ export function readFlag(text: string, bare: ByFlag, deprecated: ByFlag): Flag {
 const TRUE = new Set(['1', 't', 'T', 'TRUE', 'true', 'True']);
 const BOOLEANS = new Set([...TRUE, '0', 'f', 'F', 'FALSE', 'false', 'False']);
 
-/** Go's sentence for a value that is none of its type. */
+/** Go's error for a value that does not fit its flag's type. */
 function problemOf(type: Type, value: string): string | undefined {
   const quoted = JSON.stringify(value);
   if (type === 'b' && !BOOLEANS.has(value)) return `strconv.ParseBool: parsing ${quoted}: invalid syntax`;

@@ -181,7 +181,7 @@ export function* editText(path: string, text: string): Run<string | undefined> {
   return (yield { ask: 'edit', path, text }) as string | undefined;
 }
 
-/** Names in a directory; undefined if it is none. */
+/** The names in a directory; undefined if the path is not a directory. */
 export function* listDirectory(path: string): Run<readonly string[] | undefined> {
   return (yield { ask: 'list', path }) as readonly string[] | undefined;
 }

@@ -24,7 +24,7 @@ import {
   selectIfThere,
 } from './values.ts';
 
-/** What an expression comes to. `unsupported` says what the model cannot evaluate, so that there is no result. */
+/** The result of an expression. There is none if `unsupported` names something that the model cannot evaluate. */
 export interface Outcome {
   readonly result?: unknown;
   readonly error?: string;

@@ -8,7 +8,7 @@ import { EMBEDDED, itemsOf, RULES, type Schema, valuesOf } from './schema.ts';
 
 const RULE_LIMIT = 10_000_000;
 const SCHEMA_LIMIT = 100_000_000;
-/** So many of the most expensive rules are named, if each takes a hundredth of the schema's limit. */
+/** How many of the most expensive rules are named, if each takes a hundredth of the schema's limit. */
 const MOST_BLAMED = 4;
 
 const EXPRESSIONS = [

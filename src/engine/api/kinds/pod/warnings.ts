@@ -55,7 +55,7 @@ export function nameWarnings(name = '', use = 'Pod names and hostnames'): string
 export const templateWarnings = (at: string, { metadata, spec }: PodTemplateSpec = {}): string[] =>
   spec === undefined ? [] : specWarnings(`${at}.`, metadata, spec);
 
-/** What is allowed in a pod or a template and hardly meant. Source: pkg/api/pod/warnings.go */
+/** The warnings about a pod or a template. Source: pkg/api/pod/warnings.go */
 function specWarnings(at: string, { annotations = {} }: Partial<ObjectMeta> = {}, spec: PodSpec): string[] {
   const path = `${at}spec`;
   const containers = containersWithPaths(path, spec);

@@ -74,7 +74,7 @@ export function authorizeAction(
   return { ...UNAUTHORIZED, message, reason: 'Forbidden', details: {}, code: 403 };
 }
 
-/** Whether somebody may ask for a path that is none of a resource. */
+/** Whether the user may request a non-resource URL. */
 export function isPathAllowed(state: ApiServerState, user: User, verb: string, path: string): boolean {
   if (user.groups.includes(MASTERS)) return true;
   const rules = rulesFor(state.objects, state.policyVersion, user, '');

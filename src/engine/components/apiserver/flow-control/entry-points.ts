@@ -30,7 +30,7 @@ declare module '../../../kernel/parts.ts' {
 
 /** No priority level that requests usually get has fewer seats. */
 const FEWEST_SEATS = 40;
-/** So much work may be left over for one core before requests are queued for it. */
+/** Requests are queued once a core has this much work left. */
 const BACKLOG_MS = 50;
 
 /** Handles a message, under flow control if that is needed. */

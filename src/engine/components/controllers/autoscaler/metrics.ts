@@ -5,7 +5,7 @@ import type { PodMetrics } from '../../../api/metrics.ts';
 import { errorOf } from '../pod-control.ts';
 import { propose, type Seen, type Source } from './formula.ts';
 
-/** What came of one metric; `name` is what upstream's sentences call it. */
+/** The reading of one metric. `name` is how upstream's messages refer to it. */
 export type Reading =
   | { readonly name: string; readonly proposal: Proposal; readonly status: MetricStatus }
   | { readonly name: string; readonly reason: string; readonly error: string };

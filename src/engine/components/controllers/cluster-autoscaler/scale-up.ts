@@ -19,7 +19,7 @@ const GROUP_IS_FULL = 'max node group size reached';
 const CLUSTER_IS_FULL = 'max total nodes in cluster reached';
 const BACKED_OFF = 'in backoff after failed scale-up';
 
-/** So many new nodes of the group would take these pods. */
+/** A way to scale up: a number of new nodes in one group, and the pods that they would take. */
 interface Option {
   readonly group: Group;
   readonly nodes: number;

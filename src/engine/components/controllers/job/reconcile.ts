@@ -27,7 +27,7 @@ import type { Failures, JobState } from './state.ts';
 import { asStored, countReleased, MAX_UNCOUNTED, record, withCondition } from './status.ts';
 import { deadlineOf, tallyOf, type Verdict, verdictOn } from './tally.ts';
 
-/** What a round under way knows: the Job as it was last read or written, and what is to become of it. */
+/** The state of a running sync: the Job as it was last read or written, and the planned changes. */
 interface Work {
   readonly job: Job;
   readonly status: JobStatus;

@@ -7,7 +7,7 @@ import { isReady } from '../pod-control.ts';
 import { hasFailed, hasSucceeded, indexOf, isIgnored, uidOf } from './pods.ts';
 import { isIndexed, type Tally, type Verdict } from './tally.ts';
 
-/** So many uids a status lists at a time (MaxUncountedPods). */
+/** The most UIDs that a status lists at a time (MaxUncountedPods). */
 export const MAX_UNCOUNTED = 500;
 
 /**

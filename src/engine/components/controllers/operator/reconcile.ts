@@ -31,7 +31,7 @@ import {
   type Write,
 } from './writes.ts';
 
-/** So long the controller waits for its own write to show in its cache. */
+/** How long the controller waits for its own write to appear in its cache. */
 const CACHE_MS = 1_000;
 const LONGEST_RESYNC_MS = 365 * 86_400_000;
 

@@ -140,7 +140,7 @@ interface Writing {
   last: number;
   readonly term: number;
   readonly vote: string;
-  /** So many of the waiting messages leave when it is done. */
+  /** How many of the waiting messages are sent when it is done. */
   readonly messages: number;
 }
 
@@ -194,7 +194,7 @@ export interface Raft {
   dirty: boolean;
   /** Messages that have not left yet. */
   outbox: RaftMessage[];
-  /** So many applied entries stay for members that lag behind. */
+  /** How many applied entries are kept for members that lag behind. */
   kept: number;
 }
 

@@ -19,7 +19,7 @@ import {
   type Store,
 } from '../state.ts';
 
-/** So many directories that are no longer in use keep their data. */
+/** How many unused directories keep their data. */
 const OTHERS_KEPT = 4;
 const CATCH_UP_ENTRIES = 5000;
 

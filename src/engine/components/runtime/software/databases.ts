@@ -8,7 +8,7 @@ import { redisCommand } from './redis.ts';
 import { sqlCommand } from './sql.ts';
 import type { HttpAnswer } from './web-servers.ts';
 
-/** What a database says to its client; undefined if it is none that understands it. */
+/** A database's answer to a command; undefined if the server does not speak that client's protocol. */
 export function answerCommand(
   state: ContainerdState,
   row: Container,

@@ -10,7 +10,7 @@ export interface Thread {
   fact(list: readonly [Happening, ...Happening[]], scene: StoryContext): BeatFact | undefined;
   /** When the cluster shows what the sentence says, if that is a moment after what it took. */
   shownAt?(first: Happening, scene: StoryContext): number | undefined;
-  /** So long after the last one something still belongs to the same beat; at most 1,100 ms. */
+  /** The longest gap between two happenings of the same beat; at most 1,100 ms. */
   readonly gapMs?: number;
   /** Told only when every part is. */
   readonly isDetail?: boolean;

@@ -22,7 +22,7 @@ import { ruleFor, serverFor } from './matching.ts';
 import { admit } from './rate-limits.ts';
 import { clientOf, type Exchange, type LocalReply, SOFTWARE } from './software.ts';
 
-/** So long a proxy waits for a connection to a pod, and by default for its answer. */
+/** How long a proxy waits for a connection to a pod, and by default for its answer. */
 const CONNECT_MS = 5_000;
 const NGINX_MS = 60_000;
 const ENVOY_MS = 15_000;
