@@ -1,5 +1,7 @@
 /** Records the opening of the first visit, which the page plays while the engine is on its way. */
+
 import { createCluster, perform, type SimulatedCluster } from '../engine/index.ts';
+import { loadAllParts } from '../engine/parts.ts';
 import type { PastRequest } from '../model/pictures/past.ts';
 import type { Frame } from '../model/protocol/frame.ts';
 import {
@@ -29,6 +31,7 @@ export function record(): RecordedVisit {
 
 /** A cluster at the end of the calm. `film` goes on with it. */
 function opened(): { cluster: SimulatedCluster; moments: RecordedMoment[]; film(ms: number): RecordedMoment[] } {
+  loadAllParts();
   const cluster = createCluster(VISIT_CLUSTER);
   for (const [act, until] of VISIT_SETUP) {
     perform(cluster, act);

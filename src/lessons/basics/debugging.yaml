@@ -12,7 +12,7 @@ learned:
   - Tell a pod that cannot start from one that crashes, and from one that is not ready.
   - Test a pod without its Service.
 commands:
-  - { run: kubectl describe pods -l app=shop, text: Show what Kubernetes did with an app's pods }
+  - { run: kubectl describe pods -l app=shop --show-events, text: Show what Kubernetes did with an app's pods }
   - { run: kubectl logs deployment/shop, text: Show what the program itself printed }
   - { run: 'kubectl port-forward deployment/shop 8080:8080', text: Open a tunnel from your computer to a pod }
   - { run: kubectl describe service shop, text: Show a Service's selector and the pods that it has found }
@@ -79,8 +79,8 @@ stops:
         mark: Failed
         until: { any: [{ output: FailedScheduling }, { ran: kubectl describe, strict: true, contains: Failed }] }
         hints:
-          - text: Run `kubectl describe pods -l app=shop`.
-        solution: [kubectl describe pods -l app=shop]
+          - text: Run `kubectl describe pods -l app=shop --show-events`.
+        solution: [kubectl describe pods -l app=shop --show-events]
       - text: Fix what the events complain about, and apply the file.
         until:
           - { endpoints: shop }

@@ -141,8 +141,8 @@ stops:
         mark: Insufficient cpu
         until: { ran: kubectl, strict: true, contains: Insufficient cpu }
         hints:
-          - text: Run `kubectl describe pods -l app=shop`.
-        solution: [kubectl describe pods -l app=shop]
+          - text: Run `kubectl describe pods -l app=shop --show-events`.
+        solution: [kubectl describe pods -l app=shop --show-events]
     say: A pod reserves CPU in advance, which is called its request. It only gets a node with that much left.
 
   - name: Write it down

@@ -59,7 +59,7 @@ stops:
             spec.template.spec.containers.0.volumeMounts: '*'
       unmet: Requests are answered, but they have to reach the Deployment `$app`, with its three replicas, its server and its page.
       hints:
-        - text: Run `kubectl describe pods`, and read the events at the end.
+        - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'Failed to pull'
         - text: 'A node can only start an image that the registry has. A Deployment remembers its earlier versions: `kubectl rollout history deployment $app`.'
         - text: Go back to the version that worked.

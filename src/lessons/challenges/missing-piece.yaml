@@ -46,7 +46,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
       hints:
-        - text: Run `kubectl describe pods`, and read the events at the end.
+        - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'not found'
         - text: A container cannot start until every ConfigMap and key that its environment names is there. The kubelet keeps trying.
         - text: Create what the pods wait for.

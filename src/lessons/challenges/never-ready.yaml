@@ -64,7 +64,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its three replicas and its page.
       hints:
-        - text: Run `kubectl describe pods`, and read the events at the end.
+        - text: Run `kubectl describe pods --show-events`, and read the events at the end.
           mark: 'Readiness probe failed'
         - text: A pod gets requests only while its readiness probe passes. This server has a page at `/`, and no other.
         - text: Point the probe at a page that exists, with `kubectl edit deployment $app` or in one line.

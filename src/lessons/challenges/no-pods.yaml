@@ -65,7 +65,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its three replicas and its page.
       hints:
-        - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets`.
+        - text: Pods are made by a ReplicaSet. Run `kubectl describe replicasets --show-events`.
           mark: 'failed quota'
         - text: When a quota limits the requests of a resource, the API server rejects every pod that does not request it.
         - text: Give the pods a request of which three fit into the quota.

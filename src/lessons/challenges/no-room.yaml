@@ -67,7 +67,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its three replicas and its page.
       hints:
-        - text: Run `kubectl describe pods`. What does the scheduler say?
+        - text: Run `kubectl describe pods --show-events`. What does the scheduler say?
           mark: 'Insufficient'
         - text: A pod has to fit on one node with all that it requests. Look closely at the unit. `100m` is a tenth of a CPU and `100` is a hundred CPUs; `Gi` is 1,024 times `Mi`.
         - text: Request the amount that was intended.

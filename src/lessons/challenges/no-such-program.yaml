@@ -52,7 +52,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
       hints:
-        - text: Run `kubectl describe pods`. What did the runtime try to start?
+        - text: Run `kubectl describe pods --show-events`. What did the runtime try to start?
           mark: executable file not found
         - text: '`command` replaces the image’s ENTRYPOINT. What follows the image in `docker run` belongs in `args`.'
         - text: Rename `command` to `args`, with `kubectl edit deployment $app` or in one line.

@@ -60,7 +60,7 @@ stops:
         - when: { not: *kept }
           text: The Deployment has to keep its app and all its replicas.
       hints:
-        - text: Run `kubectl describe pods -l app=$app`, and then `kubectl describe nodes | grep -E "^(Name|Taints)"`.
+        - text: Run `kubectl describe pods -l app=$app --show-events`, and then `kubectl describe nodes | grep -E "^(Name|Taints)"`.
           mark: taint
         - text: A node selector draws a pod to a node, and a taint keeps away every pod that does not tolerate it. A reserved node needs both, and its pods need a toleration.
         - text: Let the pods tolerate the taint.

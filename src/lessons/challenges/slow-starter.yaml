@@ -63,7 +63,7 @@ stops:
         - { objects: Deployment/$app, namespace: $ns, where: { spec.template.spec.containers.0.livenessProbe.initialDelaySeconds: { above: 60 } }, count: 0 }
       unmet: The pods are ready, but the app has to load its index, and its liveness probe has to notice a hang within 15 seconds. The Deployment has to keep both replicas and its readiness probe.
       hints:
-        - text: Run `kubectl describe pods`, and compare the events with `kubectl logs deployment/$app --previous`.
+        - text: Run `kubectl describe pods --show-events`, and compare the events with `kubectl logs deployment/$app --previous`.
           mark: failed liveness probe
         - text: A liveness probe counts from the start of the container. A startup probe holds it back until the app has answered once.
         - text: Add a startup probe that allows a minute.

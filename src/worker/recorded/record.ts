@@ -7,6 +7,7 @@
  * that. A recorded snapshot saves the worker a quarter of a second, but its 81 kB take longer than that to load.
  * Brotli saves a sixth, but only on hosts that offer it, and browsers ask for it only over HTTPS.
  */
+import { loadAllParts } from '../../engine/parts.ts';
 import { Host } from '../host.ts';
 import type { FrameMessage, FromWorker } from '../protocol.ts';
 import { RECORDED } from './recording.ts';
@@ -16,6 +17,7 @@ const NOT_DRAWN = /^(Event|(Cluster)?Role(Binding)?)\//;
 
 /** The first frame of the default cluster, without the objects that no diagram shows. */
 export function record(): FrameMessage {
+  loadAllParts();
   const said: FromWorker[] = [];
   const host = new Host((message) => said.push(message), { now: () => 0, after: () => {} });
   host.receive({ type: 'create', options: RECORDED, speed: 'story', playing: true });

@@ -17,7 +17,7 @@ import { fromTerminal, withinModel } from './transfer.ts';
 const HELP = `A shell on a laptop beside the cluster. Try:
   kubectl get pods -A -o wide
   kubectl create deployment web --image=nginx
-  kubectl describe pods    details and events
+  kubectl describe pods    all the details
   kubectl logs deploy/web  what the app says
   kubectl edit deploy/web  change its YAML
   kubectl exec -it deploy/web -- sh

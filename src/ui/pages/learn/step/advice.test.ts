@@ -162,3 +162,16 @@ it('answers a loss with the hint that names the lost object, and with no other',
   expect(answerToLoss({ kind: 'Service', name: 'shop', isGone: true }, TASK, MARK)).toBe('The port is wrong.');
   expect(answerToLoss({ kind: 'Pod', name: 'shop', isGone: true }, TASK, MARK)).toBeUndefined();
 });
+
+it('says why a description has no events, if the task needs them', () => {
+  const about = (solution: string, output: string) =>
+    adviceOn(
+      { text: '', until: [], solution: [solution] },
+      undefined,
+      { line: 'kubectl describe pod shop', output },
+      {},
+    ).text;
+  expect(about('kubectl describe pods --show-events', 'Tolerations: <none>')).toBe(TEXT.noEvents);
+  expect(about('kubectl describe pods --show-events', 'Tolerations: <none>\nEvents: <none>')).toBeUndefined();
+  expect(about('kubectl describe pods', 'Tolerations: <none>')).toBeUndefined();
+});

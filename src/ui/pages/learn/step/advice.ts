@@ -29,6 +29,13 @@ export function answerToLoss({ kind, name, isGone }: Damage, task?: Task, mark?:
   return isGone && isNamed ? text : undefined;
 }
 
+/** From 1.36 on, `kubectl describe` prints Events only for a single object that was not found by a prefix. */
+function missingEventsOf({ solution = [] }: Task, line: string, output: string): string | undefined {
+  const needsEvents = solution.some((step) => typeof step === 'string' && step.includes('--show-events'));
+  const hasDescribedPods = /\bdescribe\s+po[^|]*$/.test(line) && output.includes('Tolerations:');
+  return needsEvents && hasDescribedPods && !output.includes('Events:') ? TEXT.noEvents : undefined;
+}
+
 /** Chooses what to say about an open task. What is about the reader's latest act comes before a hint about the cluster. */
 export function adviceOn(
   task: Task,
@@ -48,7 +55,10 @@ export function adviceOn(
   const applied = Object.keys(drafts).find((name) => appliesFile(line, name));
   const edited = Object.keys(drafts).find((name) => drafts[name]?.isUnapplied && needsApply(task, name));
   if (applied === undefined && (edited === undefined || drafts[edited]?.editedAfter !== line)) {
-    const own = habitOf(line, output) ?? (error && (slipOf(line, output, pods) ?? mistake));
+    const own =
+      habitOf(line, output) ??
+      missingEventsOf(task, line, output) ??
+      (error && (slipOf(line, output, pods) ?? mistake));
     if (own) return { text: answer ?? own, error, isReply: true };
   }
   if (edited !== undefined) return { text: drafts[edited]?.mistake ? TEXT.marked(edited) : TEXT.unapplied(edited) };
