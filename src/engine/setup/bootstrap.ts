@@ -44,7 +44,7 @@ declare module '../kernel/parts.ts' {
   interface Parts {
     'cluster-copy': {
       stagesOfCopy(kernel: Kernel, copy: string, version?: string): BootStage[];
-      storable(object: KubernetesObject): KubernetesObject | string;
+      storable(object: KubernetesObject, version?: string): KubernetesObject | string;
       toRFC3339(ms: number): string;
       readonly revisionOf: typeof revisionOf;
       readonly addons: typeof addons;

@@ -37,7 +37,7 @@ export function planImport(cluster: SimulatedCluster, repository: Repository, ch
   const offer = dumpsOffered(repository, choice);
   if (offer === undefined) return planApp(cluster, repository, choice);
   const { dump, rest, sources } = offer;
-  return { ...(dump ? planCopy(repository, dump) : planApp(cluster, rest, choice)), sources };
+  return { ...(dump ? planCopy(repository, dump, cluster.options.version) : planApp(cluster, rest, choice)), sources };
 }
 
 export const isDumpChosen = (repository: Repository, choice: ImportChoice): boolean =>

@@ -4,6 +4,7 @@ import { isQuestion } from '../../os/shell/network.ts';
 import { endForeground, isLastCommand, type ShellState, signalForeground, signalShell } from '../../os/shell/state.ts';
 import { afterEntrypoint, launchOf } from './programs.ts';
 import { setProcesses } from './scripts.ts';
+import { lameDuckMs } from './software/coredns.ts';
 import { nginx } from './software/nginx.ts';
 import type { Container, ContainerdState } from './state.ts';
 import type { Signal } from './world.ts';
@@ -19,7 +20,9 @@ export function deliver(state: ContainerdState, sent: Signal, now: number): Effe
   if (row?.state !== 'RUNNING' || signal === 'EXIT') return [];
   const isFirst = row.config.seesProcessesOf === undefined;
   if (pid === 1 && signal === 'KILL') return isFirst ? [] : [timer(`kill/${id}`, 0, { periodic: false })];
-  const stops = ENDING.test(signal) ? [timer(`stop/${id}`, STOP_MS, { periodic: false })] : [];
+  const stops = ENDING.test(signal)
+    ? [timer(`stop/${id}`, STOP_MS + lameDuckMs(row.program), { periodic: false })]
+    : [];
   const { shell, program, processes = [] } = row;
   const target = processes.find((one) => one.pid === pid);
   const running = target?.running?.program;

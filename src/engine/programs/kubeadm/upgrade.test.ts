@@ -15,9 +15,7 @@ const versionsOf = ({ kernel }: SimulatedCluster): (string | undefined)[] =>
 describe('a cluster of 1.35', () => {
   const { cluster, run } = typist();
   run('kubectl create deployment web --image=nginx; kubectl expose deployment web --port 80; sleep 20');
-  run(
-    "kubectl run client --image=busybox -- sh -c 'while sleep 1; do wget -qO /dev/null -T 1 $WEB_SERVICE_HOST; echo $?; done'",
-  );
+  run("kubectl run client --image=busybox -- sh -c 'while sleep 1; do wget -qO /dev/null -T 1 web; echo $?; done'");
   run('kubectl scale -n kube-system deployment coredns --replicas 3; sleep 10');
   run('ssh kind-control-plane');
 

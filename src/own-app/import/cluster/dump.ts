@@ -11,10 +11,16 @@ export class Dump {
   readonly omissions: Omission[] = [];
   readonly #byKind = new Map<string, Map<string, KubernetesObject>>();
   readonly #notes = new Map<CopyNote['about'], Set<string>>();
+  readonly #version: string | undefined;
+
+  /** Objects are checked as an API server of this version would. */
+  constructor(version: string | undefined) {
+    this.#version = version;
+  }
 
   /** Returns the object with its defaults, or undefined if the API server would refuse it. */
   add<T extends KubernetesObject>(given: T, path = ''): T | undefined {
-    const object = part('cluster-copy').storable(given);
+    const object = part('cluster-copy').storable(given, this.#version);
     if (typeof object === 'string') return void this.omissions.push({ why: 'refused', path, detail: object });
     this.replace(object);
     return object as T;

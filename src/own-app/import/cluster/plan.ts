@@ -32,10 +32,14 @@ const RESERVED_NAME = /^(cloud|laptop|outside|managed-control-plane|kind-externa
 /** A file without this has only custom resources, so it does no harm if it cannot be read. */
 const BUILT_IN_VERSION = /\bapiVersion"?\s*:\s*"?(\w+\/|[\w.]+\.k8s\.io\/)?v\d/;
 
-export function planCopy(repository: Repository, found: FoundDump): Omit<ImportPlan, 'sources'> {
+export function planCopy(
+  repository: Repository,
+  found: FoundDump,
+  version: string | undefined,
+): Omit<ImportPlan, 'sources'> {
   // Work that misses a part starts again, so this is asked for before the dump is parsed.
   part('cluster-copy');
-  const dump = new Dump();
+  const dump = new Dump(version);
   dump.omissions.push(
     ...(repository.unread ?? []).filter(({ path }) => found.path === NAMED || isWithin(path, found.path)),
   );

@@ -73,10 +73,11 @@ function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among
   const hasPlug = addPlug(map, name, area);
   // A machine without power is red, and has its plug pulled.
   const saysStatus = colour !== FAINT && !isOff(state, name);
-  const [version] = contents.upgradeTarget || showsSharedVersion(map) ? versionNotes(state, [name], undefined) : [];
+  const isNeeded = contents.upgradeTarget !== undefined;
+  const [version] = isNeeded || showsSharedVersion(map) ? versionNotes(state, [name], undefined) : [];
   const bar = saysStatus
     ? machineBar(area, shown, word, fill, hasPlug)
-    : machineBar(area, '', shown, fill, hasPlug, version?.short);
+    : machineBar(area, '', shown, fill, hasPlug, version && { words: version.short ?? version.words, isNeeded });
   sheet.add(`node/${name}`, bar, {
     area,
     layer: 'card',

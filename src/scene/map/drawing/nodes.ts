@@ -121,14 +121,14 @@ const fitsIn = ({ words, short = words, colour }: Note, width: number): boolean 
 export const barColour = (state: ClusterState, machine: string | undefined): Colour =>
   isOff(state, machine) ? DEAD_BAR : NODE_BAR;
 
-/** The version stands beside the name if there is room, and otherwise below it. */
+/** The version stands beside the name if there is room. Otherwise it takes a second line, if it is needed. */
 export function machineBar(
   area: Rect,
   kind: string,
   name: string,
   fill: Colour,
   hasPlug: boolean,
-  version?: string,
+  version?: { readonly words: string; readonly isNeeded: boolean },
 ): Drawing {
   const start = point(area.x + 12, centre(area).y);
   const width = area.width - 16 - (hasPlug ? PLUG_WIDTH : 0);
@@ -136,12 +136,13 @@ export function machineBar(
   const bar = box(area, { radius: 12, fill });
   const title = named(start, kind, name, { ...style, size: 20 });
   if (version === undefined) return [bar, title];
-  const beside = text(shifted(start, width - 6, 0), version, { ...style, size: SMALL, align: 'end' });
+  const beside = text(shifted(start, width - 6, 0), version.words, { ...style, size: SMALL, align: 'end' });
   if (boundsOf(beside).x > right(boundsOf(title)) + 8) return [bar, title, beside];
+  if (!version.isNeeded) return [bar, title];
   return [
     bar,
     named(shifted(start, 0, -10), kind, name, { ...style, size: SMALL }),
-    text(shifted(start, 0, 10), version, { ...style, size: SMALL }),
+    text(shifted(start, 0, 10), version.words, { ...style, size: SMALL }),
   ];
 }
 
@@ -183,9 +184,12 @@ export function headNotes(
   return notes;
 }
 
-/** Figures and slides leave out a version that all nodes share. */
-export const showsSharedVersion = ({ sheet, contents }: Omit<MapDrawing, 'layout'>): boolean =>
-  !contents.upgradeTarget && !contents.isCompact && !contents.isPlain && !sheet.focus.guided?.isPresented;
+/** A version that all nodes share is shown in free play, and in lessons about the whole architecture. */
+export function showsSharedVersion({ sheet, contents }: Omit<MapDrawing, 'layout'>): boolean {
+  const { guided, only } = sheet.focus;
+  if (contents.upgradeTarget || contents.isCompact || contents.isPlain || only) return false;
+  return !guided || (contents.layers.has('components') && !guided.isPresented);
+}
 
 function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
   if (node === undefined) {

@@ -33,8 +33,8 @@ describe('the address of an embed', () => {
       '“seed=-1” is not used: seed has to be a whole number from 0 to 4294967295. Instead it is 3.',
       '“theme=pink” is not used: theme has to be light, dark or auto. Instead it is auto.',
       '“speed” is not used: speed has to be story, or a number from 0.001 to 1000. Instead it is story.',
-      '“colour=red” is not a known option. The options are v, scenario, lesson, yaml, run, from, to, picture, seed, view, layers, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
-      '“__proto__=1” is not a known option. The options are v, scenario, lesson, yaml, run, from, to, picture, seed, view, layers, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
+      '“colour=red” is not a known option. The options are v, scenario, lesson, yaml, run, from, to, picture, seed, version, view, layers, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
+      '“__proto__=1” is not a known option. The options are v, scenario, lesson, yaml, run, from, to, picture, seed, version, view, layers, level, lang, theme, autoplay, speed, caption, accent, background, allow.',
     ]);
     expect(options).toMatchObject({ scenario: 'deploy', seed: 3, theme: 'system', speed: 'story' });
   });

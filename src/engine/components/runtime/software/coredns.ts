@@ -1,3 +1,4 @@
+import { durationMs } from '../../../api/go-duration.ts';
 import { part } from '../../../kernel/parts.ts';
 import { KUBEADM_COREFILE } from '../../../os/network/corefile.ts';
 import { type Behaviour, exits, type Launch, main, option } from './behaviour.ts';
@@ -16,4 +17,10 @@ export function coredns(launch: Launch): Behaviour {
   if ('error' in started) return exits(launch, 1, [started.error]);
   const logs = program.logs.flatMap((line) => (line === '.:53' ? started.logs : line));
   return { ...program, corefile, ports: started.ports, logs };
+}
+
+/** How long CoreDNS keeps answering after SIGTERM, so that kube-proxy can stop sending it queries first. */
+export function lameDuckMs({ component, corefile = KUBEADM_COREFILE }: Behaviour): number {
+  if (component !== 'coredns') return 0;
+  return durationMs(/^\s*lameduck\s+(\S+)/m.exec(corefile)?.[1] ?? '') ?? 0;
 }

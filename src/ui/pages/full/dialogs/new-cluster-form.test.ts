@@ -10,7 +10,14 @@ const errorsOf = (form: Partial<NewClusterForm>) => {
 it('asks for what it says', () => {
   const form = { ...DEFAULT_FORM, workers: '5', zones: 'a, b,', seed: '42', cpu: '500m', memory: '1Gi', addons: false };
   expect(readForm({ ...form, cpu: '2' })).toEqual({
-    options: { seed: 42, workers: 5, zones: ['a', 'b'], nodeResources: { cpu: '2', memory: '1Gi' }, addons: false },
+    options: {
+      seed: 42,
+      version: '1.36',
+      workers: 5,
+      zones: ['a', 'b'],
+      nodeResources: { cpu: '2', memory: '1Gi' },
+      addons: false,
+    },
   });
 });
 
