@@ -13,6 +13,7 @@ import { download as fromScripts, PartLoader } from './parts.ts';
 import { Player, TICK_MS } from './player.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
+import { RECORDED } from './recorded/recording.ts';
 import { actsOf, runOf, wholeRunOf } from './run-of.ts';
 import { ShownRun } from './shown-run.ts';
 import type { SideBySide } from './side-by-side.ts';
@@ -281,8 +282,12 @@ export class Host {
   private cancel(): void {
     const { longTasks, opening, shown } = this;
     if (!longTasks.isBusy && !opening.isLoading) return;
+    // This may miss a part, so it comes before anything has changed.
+    const fallback = shown.history ? undefined : createCluster(RECORDED);
     this.post({ type: 'making' });
-    longTasks.end(() => (shown.history ? this.show() : opening.openDefault()));
+    longTasks.end(() =>
+      fallback ? this.begin(opening.historyOf(fallback), { playing: true, speed: 'story' }) : this.show(),
+    );
     opening.cancelLoading();
   }
 

@@ -2,7 +2,6 @@ import { type Crash, createCluster, type SimulatedCluster } from '../engine/clus
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/protocol/playback.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
-import { CURRENT_VERSION } from '../model/versions/releases.ts';
 import { History } from './history.ts';
 import { type LongTasks, PROGRESS_MS } from './long-tasks.ts';
 import { type ClusterOrder, Making } from './making.ts';
@@ -98,14 +97,6 @@ export class Opening {
   /** Whoever waits for the run is told that it will not come. */
   cancelLoading(): void {
     if (this.run !== undefined) this.endLoading(this.run, { isCancelled: true });
-  }
-
-  /** What is shown when the first cluster was cancelled. */
-  openDefault(): void {
-    this.host.begin(this.historyOf(createCluster({ seed: 1, version: CURRENT_VERSION })), {
-      playing: true,
-      speed: 'story',
-    });
   }
 
   historyOf(cluster: SimulatedCluster): History {

@@ -306,6 +306,8 @@ describe('parts that are loaded when they are missed', () => {
     [{}, WEB, []],
     [{ controlPlanes: 3 }, WEB, []],
     [{ workers: 60 }, WEB, []],
+    [{ version: '1.36' }, WEB, ['version-1-36']],
+    [{ version: '1.37', workers: 60 }, WEB, ['version-1-37']],
     [{}, typed('kubectl get pods'), ['terminal']],
     [{ bare: true }, typed('true'), ['administration', 'node-files', 'terminal']],
   ])('are only those that are used: %j, case %#', async (options, input, parts) => {
@@ -315,6 +317,13 @@ describe('parts that are loaded when they are missed', () => {
     expect(page.heard('inputDone')).toHaveLength(1);
     expect(page.downloads.toSorted()).toEqual(parts);
   });
+});
+
+it('the default cluster replaces a first one of another version that is cancelled', async () => {
+  const page = new Page('lazily', { workers: 200 });
+  page.send({ type: 'cancel' });
+  await page.wait(100);
+  expect((await page.answer({ ask: 'run' }))?.options).toEqual({ seed: 1, version: '1.36' });
 });
 
 describe('a script that does not arrive', () => {

@@ -14,6 +14,7 @@ import type { Container, ContainerdState } from '../components/runtime/state.ts'
 import { scheduler } from '../components/scheduler/launch.ts';
 import { type Effect, type Env, send } from '../kernel/types.ts';
 import { userIn } from '../os/node/credentials.ts';
+import { checkFeatureGates } from '../os/node/feature-gates.ts';
 import { Flags, ignoredLine, StartError } from '../os/node/flags.ts';
 import { API_SERVER_FLAGS, CONTROLLER_MANAGER_FLAGS, ETCD_FLAGS, SCHEDULER_FLAGS } from '../os/node/known-flags.ts';
 import { modelledMinorOf, tagOf } from '../os/node/patch-releases.ts';
@@ -91,6 +92,7 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
       const line = isHelp ? `${OWN_PREFIX}the help text of ${component} is not modelled` : 'Kubernetes v{version}';
       return { program: exits(launchOf(runtime, container), 0, [line]) };
     }
+    if (component !== 'etcd') checkGates(start);
     const { ports, config } = part.read(start);
     const taken = ports.find((port) => rival?.program.ports.includes(port));
     if (taken)
@@ -119,6 +121,16 @@ export function launch(runtime: ContainerdState, container: Container, env: Env)
     if (!(error instanceof StartError)) throw error;
     return failure(runtime, container, error, log, env);
   }
+}
+
+function checkGates({ flags, version }: Start): void {
+  const pairs = flags.peekList('feature-gates').map((pair) =>
+    pair
+      .trim()
+      .replace(/^kube:/, '')
+      .split('='),
+  );
+  checkFeatureGates(Object.fromEntries(pairs), version);
 }
 
 function proxy(runtime: ContainerdState, container: Container, env: Env): Launched {

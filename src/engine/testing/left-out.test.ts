@@ -7,9 +7,7 @@ import { fullCluster, perform, writesTo } from './left-out.ts';
 const cluster = fullCluster();
 
 test('there is something of every kind', () => {
-  expect(
-    KINDS.filter(({ kind, feature }) => !feature && cluster.list(kind).length === 0).map(({ kind }) => kind),
-  ).toEqual([]);
+  expect(KINDS.filter(({ kind }) => cluster.list(kind).length === 0).map(({ kind }) => kind)).toEqual([]);
 });
 
 test('a cluster lives on and can be looked at, whatever clients leave out', { timeout: 120_000 }, () => {

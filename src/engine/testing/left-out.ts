@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { VERSIONS } from '../../model/versions/releases.ts';
 import { encodeBase64 } from '../api/base64.ts';
 import { KINDS, kindOf } from '../api/kinds/index.ts';
 import { hasStatus } from '../api/kinds/kind.ts';
@@ -60,6 +61,29 @@ const REQUIRED: Readonly<Record<string, object>> = {
     spec: { matchConstraints: { resourceRules: [RULE] }, validations: [{ expression: 'true' }] },
   },
   ValidatingAdmissionPolicyBinding: { spec: { policyName: 'plain', validationActions: ['Deny'] } },
+  MutatingAdmissionPolicy: {
+    spec: {
+      matchConstraints: { resourceRules: [RULE] },
+      reinvocationPolicy: 'Never',
+      mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{}' } }],
+    },
+  },
+  MutatingAdmissionPolicyBinding: { spec: { policyName: 'plain' } },
+  ClusterTrustBundle: { spec: { trustBundle: '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n' } },
+  PodCertificateRequest: {
+    spec: {
+      signerName: 'example.org/a',
+      podName: 'plain',
+      podUID: '1',
+      serviceAccountName: 'default',
+      serviceAccountUID: '2',
+      nodeName: 'kind-worker',
+      nodeUID: '3',
+      stubPKCS10Request: 'AAAA',
+    },
+  },
+  DeviceTaintRule: { spec: { taint: { key: 'broken', effect: 'NoSchedule' } } },
+  StorageVersionMigration: { spec: { resource: { group: 'apps', resource: 'deployments' } } },
   IPAddress: { metadata: { name: '192.0.2.1' }, spec: { parentRef: { resource: 'services', name: 'plain' } } },
   ServiceCIDR: { spec: { cidrs: ['192.0.2.0/24'] } },
   CSINode: { spec: { drivers: [{ name: 'example.org', nodeID: 'a' }] } },
@@ -74,9 +98,9 @@ const REQUIRED: Readonly<Record<string, object>> = {
 
 /** A cluster with something of every kind. */
 export function fullCluster(): SimulatedCluster {
-  const cluster = createCluster({ workers: 2 });
+  const cluster = createCluster({ version: VERSIONS.at(-1), workers: 2 });
   const recorded = record.objects.map(({ sent }) => sent as unknown as KubernetesObject).filter(kindOf);
-  const others = KINDS.filter(({ kind, feature }) => !feature && !recorded.some((object) => object.kind === kind)).map(
+  const others = KINDS.filter(({ kind }) => !recorded.some((object) => object.kind === kind)).map(
     ({ apiVersion, kind }) => ({ apiVersion, kind, metadata: { name: 'plain' }, ...REQUIRED[kind] }),
   );
   for (const body of [...recorded, ...others]) cluster.request({ method: 'POST', path: pathTo(body), body });

@@ -128,7 +128,7 @@ stops:
       - 'Remembering: the API server and etcd'
       - 'Deciding: two controller managers and the scheduler'
       - 'Doing: the kubelet, the container runtime and kube-proxy'
-    notes: 'Ask who has run a container, and who has had one die at night. Announce the routine: you ask, they commit to an answer by raising a hand, and then the cluster shows what happens. Say that the cluster is a simulation of Kubernetes 1.35, not a recording.'
+    notes: 'Ask who has run a container, and who has had one die at night. Announce the routine: you ask, they commit to an answer by raising a hand, and then the cluster shows what happens. Say that the cluster is a simulation of Kubernetes, not a recording.'
 
   - name: A shop on three machines
     minutes: 2

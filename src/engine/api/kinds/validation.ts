@@ -49,7 +49,9 @@ export function validateUpdate(
   else checks.create?.(errors, object);
   if (errors.some(isOfNewerRule)) {
     const before = validateCreate(old, kind, version).filter(isOfNewerRule);
-    return errors.filter((error) => !isOfNewerRule(error) || !before.some(({ value }) => value === error.value));
+    const wasThere = (error: FieldError): boolean =>
+      before.some(({ field, value }) => value === error.value && (value !== undefined || field === error.field));
+    return errors.filter((error) => !isOfNewerRule(error) || !wasThere(error));
   }
   return kind?.custom ? errors.filter(isNotAboutDomain) : errors;
 }

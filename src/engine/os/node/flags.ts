@@ -92,6 +92,10 @@ export class Flags {
   /** A list may be given with commas, and in several flags. */
   list = (name: string): string[] => this.all(name).flatMap((value) => value.split(',').filter(Boolean));
 
+  /** The same for a flag that is checked but has no effect, so that it does not count as asked for. */
+  peekList = (name: string): string[] =>
+    this.given.flatMap(([one, value]) => (one === name ? value.split(',').filter(Boolean) : []));
+
   isOn = (name: string, usual = false): boolean => TRUE.test(this.text(name) ?? String(usual));
 
   number(name: string): number | undefined {

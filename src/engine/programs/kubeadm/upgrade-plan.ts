@@ -33,7 +33,7 @@ export function* plan(session: Session): Work {
 [upgrade/versions] kubeadm version: ${kubeadm}
 [upgrade/versions] Target version: ${stable}`);
   if (!isNewer(current, stable)) session.say(`[upgrade/versions] Latest ${series}: ${patch}`);
-  if (!isNewer(stable, current)) return session.say("\nAwesome, you're up-to-date! Enjoy!");
+  if (!isNewer(stable, current)) return;
   const offers: Offer[] = [];
   if (isNewer(patch, current)) offers.push({ title: series, target: patch, needsKubeadm: isNewer(patch, kubeadm) });
   if (isNewer(stable, patch))

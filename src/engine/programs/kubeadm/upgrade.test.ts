@@ -121,3 +121,16 @@ it("kind and minikube take the version that is asked for, or else the laptop's",
     expect(run(NODES)).toContain(version);
   }
 });
+
+it('an upgrade is rolled back if the new version has locked a feature gate that is set', () => {
+  const { run } = typist({ workers: 0 });
+  const gate = 'scheduler: { extraArgs: [{ name: feature-gates, value: UserNamespacesSupport=false }] }';
+  run(
+    `kubectl get cm -n kube-system kubeadm-config -o yaml | sed 's/^    kind: Clu.*/&\\n    ${gate}/' | kubectl replace -f -`,
+  );
+  run('ssh kind-control-plane');
+  expect(run('kubeadm upgrade apply v1.35.6 -y')).toContain('SUCCESS');
+  run(installing('1.36', 'kubeadm'));
+  expect(run('kubeadm upgrade apply v1.36.3 -y')).not.toContain('SUCCESS');
+  expect(run(`sleep 400; ${IMAGES}`)).toMatch(/apiserver:v1.36.3.*scheduler:v1.35.6/);
+});

@@ -8,7 +8,7 @@ import { readOrFail, StartError } from '../../os/node/flags.ts';
 import type { EtcdClient } from '../../os/node/start.ts';
 import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
-import { etcdVersionAt } from './etcd-output.ts';
+import { etcdVersionAt } from './etcd-version.ts';
 import type { NodeIo } from './tool.ts';
 
 export const NO_ANSWER = 'Error: context deadline exceeded';

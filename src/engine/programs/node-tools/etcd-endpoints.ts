@@ -1,11 +1,13 @@
 /** The commands of etcdctl that go to each endpoint. Source: etcd-io/etcd etcdctl/ctlv3/command at v3.6 */
+
 import { hasAlarm, quotaOf } from '../../components/etcd/quota.ts';
 import { bytesInUse, defragment, fileBytes } from '../../components/etcd/size.ts';
 import type { EtcdClient } from '../../os/node/start.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { CommandLine } from '../../os/shell/tools/usage.ts';
 import { connect, connectToAny, NO_ANSWER, type Reached } from './etcd-connection.ts';
-import { alarmLine, headerOf, hexOf, numberOf, rows, sizeText, storageVersionOf, urlOf } from './etcd-output.ts';
+import { alarmLine, headerOf, hexOf, numberOf, rows, sizeText, urlOf } from './etcd-output.ts';
+import { storageVersionOf } from './etcd-version.ts';
 import { fail, type NodeIo } from './tool.ts';
 
 const TIMED_OUT = 'context deadline exceeded';

@@ -1,27 +1,10 @@
-import { releaseOf } from '../../../model/versions/releases.ts';
 import { hexOf } from '../../components/etcd/log-lines.ts';
 import type { Member } from '../../components/etcd/raft/state.ts';
-import { Host } from '../../nodes/host.ts';
-import type { MachineConfig } from '../../os/node/config.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import type { Reached } from './etcd-connection.ts';
 import { machineNamed } from './network.ts';
 import { type NodeIo, type NodeWorld, only } from './tool.ts';
-
-/** The version of etcd and its tools on a machine: that of its member's image, or else the one that it was set up with. */
-export function etcdVersionAt({ kernel, hostname }: NodeWorld, host = hostname): string {
-  const [container] = Host.named(kernel, host)?.runtime.containers.by('component', 'etcd') ?? [];
-  const tagged = /:v?(\d+\.\d+\.\d+)/.exec(container?.image ?? '')?.[1];
-  return tagged ?? releaseOf((kernel.machine(host).config as MachineConfig).version).etcd;
-}
-
-export const storageVersionOf = (version: string): string => version.replace(/\d+$/, '0');
-
-export function printVersion(io: NodeIo, tool: string): number {
-  const version = etcdVersionAt(io.world);
-  return print(io, [`${tool} version: ${version}`, `API version: ${version.replace(/\.\d+$/, '')}`]);
-}
 
 /** The model's ids are names; etcd's are numbers. */
 export { hexOf };

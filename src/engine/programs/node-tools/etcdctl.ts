@@ -18,11 +18,11 @@ import {
   headerOf,
   jsonText,
   numberOf,
-  printVersion,
   sizeText,
   storageVersionOf,
 } from './etcd-output.ts';
 import { askMember } from './etcd-requests.ts';
+import { printVersion } from './etcd-version.ts';
 import { onSnapshot, SNAPSHOT_COMMANDS } from './etcdutl.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 

@@ -8,7 +8,8 @@ import { addressIn } from '../../os/node/kubeconfig.ts';
 import { install } from '../../os/shell/file-system.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import { type CommandLine, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
-import { etcdVersionAt, printVersion, rows, sizeText, storageVersionOf } from './etcd-output.ts';
+import { rows, sizeText } from './etcd-output.ts';
+import { etcdVersionAt, printVersion, storageVersionOf } from './etcd-version.ts';
 import { machineNamed } from './network.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 

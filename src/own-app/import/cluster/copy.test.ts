@@ -4,6 +4,7 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { CopyPlan } from '../../../model/dump/copy.ts';
+import { planImport } from '../plan.ts';
 import { deployment as manifest, omitted, planOf } from '../test-repositories.ts';
 import { differencesOf, placesOf } from './compare.ts';
 import { CRASHING, daemonSet, deployment, dumped, largeCluster, listOf, node, statefulSet } from './test-dumps.ts';
@@ -192,4 +193,11 @@ it('refuses the options of a saved run whose copy is damaged', () => {
   expect(() => createCluster({ addons: false, copy: '[{"apiVersion":"v1","kind":"Pod","spec":3}]' })).toThrow(
     /^copy\[0\]: /,
   );
+});
+
+it('a dump is read by the rules of the version that its copy will run', () => {
+  const files = { 'dump.json': asJson([node(0), ...deployment({ name: '2048', on: [0] })]) };
+  expect(planOf(files).omissions).toMatchObject([{ why: 'refused' }]);
+  const newer = createCluster({ version: '1.36', ready: false });
+  expect(planImport(newer, { name: 'shop', files }, {}).omissions).toEqual([]);
 });

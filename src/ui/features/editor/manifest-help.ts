@@ -1,4 +1,5 @@
 /** Completes and explains the fields of a manifest, from the schemas that the cluster serves. */
+
 import {
   type Completion,
   type CompletionSource,
@@ -12,6 +13,7 @@ import { type Command, type EditorView, showPanel } from '@codemirror/view';
 import { indentOf } from '../../../lessons/yaml-keys.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
+import { apiServerVersions } from '../../session/versions.ts';
 import { editorStore } from './editor-store.ts';
 import { type Definitions, type FieldExplanation, type FieldOffer, fieldAt, fieldOffersAt } from './fields.ts';
 import { TEXT } from './text.ts';
@@ -21,7 +23,7 @@ const MOST_CHARACTERS = 300_000;
 
 const knownOf = perSession((): { of?: string; definitions?: Promise<Definitions | undefined> } => ({}));
 
-/** The cluster is asked again when it is another one, or its custom resources have changed. */
+/** The cluster is asked again when it is another one, has been upgraded, or its custom resources have changed. */
 export async function definitionsOf(session: Session): Promise<Definitions | undefined> {
   const { mirror, source } = session;
   if (mirror.run <= 0 || !source.isConnected() || editorStore(session).getState().isLesson) return undefined;
@@ -29,7 +31,7 @@ export async function definitionsOf(session: Session): Promise<Definitions | und
   const versions = mirror
     .keysOfKind('CustomResourceDefinition')
     .map((key) => mirror.object(key)?.metadata.resourceVersion);
-  const of = [mirror.run, ...versions].join();
+  const of = [mirror.run, ...apiServerVersions(mirror), ...versions].join();
   if (known.of !== of) {
     const before = known.definitions;
     known.of = of;

@@ -2,9 +2,9 @@
 
 import { hasFeature } from '../../../../model/versions/features.ts';
 import { durationMs } from '../../../api/go-duration.ts';
+import { isOn } from '../../../os/node/feature-gates.ts';
 import { StartError } from '../../../os/node/flags.ts';
 import { goDuration } from '../backoff.ts';
-import { isOn } from './feature-gates.ts';
 import { type Configuration, type FieldName, FLAG_OF } from './fields.ts';
 import { isValidTaint } from './registration.ts';
 

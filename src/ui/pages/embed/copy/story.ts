@@ -42,9 +42,10 @@ async function ofLesson(session: Session): Promise<Offer | undefined> {
   const { lesson, text } = lessonStore(session).getState();
   const id = linkedNameOf(lessonStore(session).getState());
   if (lesson === undefined) return undefined;
+  const version = lesson.cluster?.version;
   return {
     name: TEXT.theLesson(lesson.title),
-    story: { lesson: id ?? (await toPayload(text ?? JSON.stringify(lesson), 'lesson')) },
+    story: { lesson: id ?? (await toPayload(text ?? JSON.stringify(lesson), 'lesson')), ...(version && { version }) },
     parts: lesson.stops.map(({ name }, i) => ({ name, from: `${i + 1}`, to: `${i + 1}` })),
   };
 }

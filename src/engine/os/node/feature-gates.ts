@@ -1,6 +1,6 @@
-/** The feature gates that a kubelet knows. Source: test/compatibility_lifecycle/reference/versioned_feature_list.yaml */
-import { hasFeature } from '../../../../model/versions/features.ts';
-import { StartError } from '../../../os/node/flags.ts';
+/** The feature gates of the kubelet and the control plane. Source: test/compatibility_lifecycle/reference/versioned_feature_list.yaml */
+import { hasFeature } from '../../../model/versions/features.ts';
+import { StartError } from './flags.ts';
 
 /** Throws a `StartError` for a gate that does not exist, or that is locked to another value. */
 export function checkFeatureGates(wanted: Readonly<Record<string, unknown>>, version: string | undefined): void {
