@@ -11,18 +11,9 @@ import { clientOf, connectToAny, NO_ANSWER, type Reached } from './etcd-connecti
 import { atEachEndpoint } from './etcd-endpoints.ts';
 import { del, get, put } from './etcd-keys.ts';
 import { changeMembers, listMembers } from './etcd-members.ts';
-import {
-  alarmLine,
-  etcdVersionAt,
-  formatOf,
-  headerOf,
-  jsonText,
-  numberOf,
-  sizeText,
-  storageVersionOf,
-} from './etcd-output.ts';
+import { alarmLine, formatOf, headerOf, jsonText, numberOf, sizeText } from './etcd-output.ts';
 import { askMember } from './etcd-requests.ts';
-import { printVersion } from './etcd-version.ts';
+import { etcdVersionAt, printVersion, storageVersionOf } from './etcd-version.ts';
 import { onSnapshot, SNAPSHOT_COMMANDS } from './etcdutl.ts';
 import { fail, type NodeIo, only } from './tool.ts';
 
