@@ -52,6 +52,7 @@ stops:
     do:
       - ssh kind-control-plane 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update'
       - ssh kind-control-plane 'apt-mark unhold kubeadm; apt-get install -y kubeadm=1.36.3-1.1; kubeadm upgrade apply v1.36.3 -y'
+      - kubectl -n kube-system rollout status daemonset/kube-proxy
       - kubectl version; kubectl get nodes
     until: { output: 'Server Version: v1.36.3' }
     say: kubeadm has upgraded the control plane, CoreDNS and kube-proxy. The kubelet is a package on each node, and kubeadm does not touch it.
