@@ -102,7 +102,7 @@ test('the line that a button shows runs with one click', { tag: '@long' }, async
 
 test("a node's tools are loaded on first use, and its files decide what runs", { tag: '@long' }, async ({ page }) => {
   const { run, complaints } = await openTerminal(page);
-  await run('ssh kind-control-plane kubeadm version -o short', 'v1.35');
+  await run('ssh kind-control-plane kubeadm version -o short', 'v1.36');
   await run('ssh kind-control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; echo moved $?', 'moved 0');
   await typeAndAdvance(page, 'sleep 5; kubectl get nodes', 10);
   await expect(terminalOutput(page)).toContainText('was refused');
