@@ -1,6 +1,7 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
 import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
 import type { Start } from '../model/protocol/playback.ts';
+import { CURRENT_VERSION } from '../model/versions/releases.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Detours } from './detours.ts';
@@ -13,7 +14,6 @@ import { download as fromScripts, PartLoader } from './parts.ts';
 import { Player, TICK_MS } from './player.ts';
 import type { CompareWith, FromWorker, Query, QueryAnswers, RunRecord, ToWorker } from './protocol.ts';
 import type { Clock } from './real-time.ts';
-import { RECORDED } from './recorded/recording.ts';
 import { actsOf, runOf, wholeRunOf } from './run-of.ts';
 import { ShownRun } from './shown-run.ts';
 import type { SideBySide } from './side-by-side.ts';
@@ -283,7 +283,7 @@ export class Host {
     const { longTasks, opening, shown } = this;
     if (!longTasks.isBusy && !opening.isLoading) return;
     // This may miss a part, so it comes before anything has changed.
-    const fallback = shown.history ? undefined : createCluster(RECORDED);
+    const fallback = shown.history ? undefined : createCluster({ seed: 1, version: CURRENT_VERSION });
     this.post({ type: 'making' });
     longTasks.end(() =>
       fallback ? this.begin(opening.historyOf(fallback), { playing: true, speed: 'story' }) : this.show(),

@@ -72,6 +72,9 @@ function changesIn(version: string | undefined): SchemaChanges | undefined {
   return name && part(name);
 }
 
+/** Asks for the part with a version's schemas, whether or not some of them have been parsed before. */
+export const requireSchemas = (version: string | undefined): void => void changesIn(version);
+
 function lineOf(struct: string, version: string | undefined): string | undefined {
   const changes = changesIn(version);
   // A client may handle a kind that is newer than itself.
