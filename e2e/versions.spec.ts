@@ -32,3 +32,12 @@ test("the version in an address replaces a lesson's own", { tag: '@long' }, asyn
   await page.goto('index.html?lesson=idle&version=1.35');
   await expect(map(page)).toContainText('v1.35.6');
 });
+
+test('Learn and its handouts take a version, and name the valid ones', { tag: '@long' }, async ({ page }) => {
+  await page.goto('learn/index.html?lesson=idle&version=1.37');
+  await expect(page.locator('.react-flow')).toContainText('v1.37.0');
+  for (const ending of ['version=1.40', 'version=1.41#handout']) {
+    await page.goto(`learn/index.html?lesson=idle&${ending}`);
+    await expect(page.getByRole('alert')).toContainText('1.35, 1.36, 1.37');
+  }
+});

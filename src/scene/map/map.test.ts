@@ -418,6 +418,7 @@ it('each node shows the version of its kubelet, and the newest stands out while 
   );
   watched.cluster.advance(15_000);
   expect(versions()).toEqual(['v1.35.6', 'v1.35.7', 'v1.35.6']);
+  expect(look(watched).boxes.find(({ id }) => id === 'node/kind-worker')?.label).toContain('v1.35.7');
   expect(versionNotes(watched.state, watched.state.machineNames(), upgradeTargetOf(watched.state))).toMatchObject([
     { words: 'v1.35.7: 1', colour: BRAND },
     { words: 'v1.35.6: 2', colour: SOFT },

@@ -16,6 +16,10 @@ export function upgradeTargetOf(state: ClusterState): string | undefined {
   return versions.length > 1 ? versions.sort(newestFirst)[0] : undefined;
 }
 
+/** What a screen reader says of some nodes' versions, which is nothing while all nodes have the same. */
+export const spokenVersions = (state: ClusterState, nodes: readonly string[], target: string | undefined): string[] =>
+  target === undefined ? [] : versionNotes(state, nodes, target).map(({ words }) => words);
+
 /** The versions of some nodes, counted if they differ. The target of an upgrade stands out. */
 export function versionNotes(state: ClusterState, nodes: readonly string[], target: string | undefined): Note[] {
   const groups = [...groupBy(versionsOf(state, nodes), (version) => version)];

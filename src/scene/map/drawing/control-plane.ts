@@ -15,7 +15,7 @@ import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
 import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
-import { versionNotes } from '../contents/versions.ts';
+import { spokenVersions, versionNotes } from '../contents/versions.ts';
 import { GAP } from '../measures.ts';
 import { PLAIN } from '../plain/text.ts';
 import { heightOf, PART_HEIGHT, type PlacedPart, type PlaneLayout } from '../plane-layout.ts';
@@ -81,7 +81,7 @@ function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among
   sheet.add(`node/${name}`, bar, {
     area,
     layer: 'card',
-    label: nodeLabel(state, name),
+    label: [nodeLabel(state, name), ...spokenVersions(state, [name], contents.upgradeTarget)].join(', '),
     selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
     opens: role === 'control-plane' ? `node/${name}` : undefined,
   });

@@ -20,7 +20,7 @@ import { type Column, isOff } from '../contents/columns.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, type Verdict, verdictOn } from '../contents/verdicts.ts';
-import { versionNotes } from '../contents/versions.ts';
+import { spokenVersions, versionNotes } from '../contents/versions.ts';
 import { LINE, NODE_HEAD } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, noteText, selecting } from './shared.ts';
@@ -221,13 +221,17 @@ function troublesOf(state: ClusterState, { node, nodes }: Column): Note[] {
 
 const AGENTS = ['kubelet', 'containerd', 'kube-proxy'] as const;
 
-export function columnLabel(state: ClusterState, { isCompact, isPlain, rows }: Contents, column: Column): string {
+export function columnLabel(state: ClusterState, contents: Contents, column: Column): string {
+  const { isCompact, isPlain, rows, upgradeTarget } = contents;
+  const versions = spokenVersions(state, column.nodes, upgradeTarget);
   const drawnOn = (node: string): number =>
     rows.flatMap(({ shown }) => shown).filter(({ key }) => state.podsOnNode(node).includes(key)).length;
-  if (column.node !== undefined)
-    return nodeLabel(state, column.node, isCompact || isPlain ? drawnOn(column.node) : undefined);
+  if (column.node !== undefined) {
+    const pods = isCompact || isPlain ? drawnOn(column.node) : undefined;
+    return [nodeLabel(state, column.node, pods), ...versions].join(', ');
+  }
   const troubles = troublesOf(state, column).map(({ words }) => words);
-  return [TEXT.node.folded(column.nodes.length), column.zone, ...troubles].filter(Boolean).join(', ');
+  return [TEXT.node.folded(column.nodes.length), column.zone, ...troubles, ...versions].filter(Boolean).join(', ');
 }
 
 /** A projector leaves out a zone that all nodes share. */

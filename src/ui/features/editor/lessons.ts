@@ -10,6 +10,7 @@ import { preferences } from '../../session/preferences.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
+import { askedVersion } from '../lesson/asked-version.ts';
 import { draftingStore, openLessonEditor } from '../lesson/draft.ts';
 import { yamlOf } from '../lesson/of-run.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
@@ -41,7 +42,7 @@ export async function playLessonOfAddress(session: Session): Promise<void> {
   const named = new URLSearchParams(location.search);
   const { options } = startOptions(location.search);
   const seed = named.has('seed') ? options.seed : undefined;
-  const version = named.has('version') ? options.version : undefined;
+  const { version } = askedVersion();
   const found = await lessonOfAddress(location.href);
   showColumn(session);
   if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });

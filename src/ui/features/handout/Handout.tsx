@@ -5,6 +5,7 @@ import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { useStyleSheet } from '../../kit/use-style-sheet.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
+import { askedVersion } from '../lesson/asked-version.ts';
 import { lessonOfAddress } from '../lesson/source.ts';
 import styles from './handout.module.css';
 import { Answer, hasAnswer, StepSheet } from './StepSheet.tsx';
@@ -114,11 +115,13 @@ function useSheets(given: Lesson | undefined): Drawn {
       document.title = TEXT.title(lesson.title);
       set({ lesson, sheets: lesson.stops.map((stop) => ({ stop })) });
       const { seed = lesson.cluster?.seed } = SEED.read(new URLSearchParams(location.search).get('seed') ?? '') ?? {};
+      const { version = lesson.cluster?.version, problems } = askedVersion();
       await drawSheets(
-        { ...lesson, cluster: { ...lesson.cluster, seed } },
+        { ...lesson, cluster: { ...lesson.cluster, seed, version } },
         (sheets, done) => set({ sheets, done }),
         leaving.signal,
       );
+      return problems[0];
     };
     void draw()
       .catch((error: Error) => TEXT.noPictures(error.message))

@@ -17,7 +17,7 @@ const MARKED = '\x1b[97;48;5;16m';
 // biome-ignore lint/suspicious/noControlCharactersInRegex: escape codes are what is looked for
 const CODES = /\x1b\[[\d;?]*[A-Za-z]/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: a prompt may follow the codes that clear the screen
-const PROMPT = /^((?:\x1b\[\d*[HJ])*)(\$|root@[\w.-]+:\S*#|\/\S* #) (.*)$/s;
+const PROMPT = /^((?:\x1b\[\d*[HJ])*)(\$|(?:[\w-]+|I have no name!)@[\w.-]+:\S*[#$]|\/\S* [#$]) (.*)$/s;
 
 /** A text as it is read aloud. */
 export const plain = (text: string): string => text.replace(CODES, '');

@@ -2,6 +2,7 @@ import { lazy, useCallback, useEffect, useState } from 'react';
 import { type Lesson, viewAt } from '../../../model/lessons/lesson.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
+import { askedVersion } from '../../features/lesson/asked-version.ts';
 import { prepareLesson } from '../../features/lesson/first-stop.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
 import { closeLesson, goTo, type Opening, openLesson, restartStop } from '../../features/lesson/runner.ts';
@@ -46,7 +47,7 @@ const pageSession = createSession(createWorkerSource());
 export function getReadyFor(lesson: Lesson): void {
   void loadPicture(viewAt(lesson, 0));
   if (isHandsOn(lesson) || lesson.stops[0]?.goal) void import('../../features/terminal/Terminal.tsx');
-  prepareLesson(pageSession, lesson, seedOfAddress());
+  if (askedVersion().version === undefined) prepareLesson(pageSession, lesson, seedOfAddress());
 }
 
 /** Plays a lesson as a page of its own; without a source, the one that the address names. */
@@ -173,12 +174,12 @@ async function start(
   index = stopOfAddress(),
 ): Promise<void> {
   const found = source === undefined ? await lessonOfAddress(location.href) : { source };
-  if ('problem' in found) lessonStore(session).setState({ problems: [found.problem] });
-  else if (
-    (await openLesson(session, found.source, { ...name, seed: seedOfAddress(), saysOnStage: false })) &&
-    index > 0
-  )
-    await goTo(session, index);
+  if ('problem' in found) return lessonStore(session).setState({ problems: [found.problem] });
+  const { version, problems } = askedVersion();
+  const opening = { ...name, seed: seedOfAddress(), version, saysOnStage: false };
+  if (!(await openLesson(session, found.source, opening))) return;
+  if (index > 0) await goTo(session, index);
+  if (problems.length > 0) lessonStore(session).setState((now) => ({ problems: [...problems, ...now.problems] }));
 }
 
 /** The reader's progress follows any lesson, and the address a lesson of the course. */
