@@ -1,10 +1,13 @@
 // Compares the working tree's engine with that of a commit: `npm run bench -- --against COMMIT [ROW ...]`.
 // `ROWS` says what a row can be. Each is measured in a process of its own.
 // `--rows [ROW ...]` measures only the working tree, and `--profile FOLDER` keeps its CPU profiles and its bundle there.
-import { execFileSync, spawnSync } from 'node:child_process';
+// `--together` runs both engines at once, so that a busy machine slows them alike.
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
@@ -13,7 +16,8 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const ROW_SCRIPT = 'scripts/bench-row.ts';
 const ROWS =
   'A row is create, idle, idle-ha, boutique-NAMESPACES, or NODESxPODSxSERVICES, with app- or stateful- before it for pods ' +
-  'that are not bare. -idle after a row with pods measures ten idle minutes instead of their start.';
+  'that are not bare. -idle after a row with pods measures ten idle minutes instead of their start, and @1.36 ' +
+  "after that chooses the working tree's version of Kubernetes.";
 const DEFAULT_ROWS = [
   ...['app-10x1000x1', 'app-200x4000x10', 'app-200x4000x10-idle', 'app-1000x20000x20', 'boutique-100'],
   ...['create', 'idle-ha', '200x4000x10'],
@@ -23,17 +27,19 @@ const CURRENT_HEAP_MB = 3_500;
 const OLD_HEAP_MB = 8_192;
 const heapOf = (megabytes) => `--max-old-space-size=${megabytes}`;
 const isRow = (row) =>
-  /^(create|idle|idle-ha|(boutique-[1-9]\d*|(app-|stateful-)?[1-9]\d*(x[1-9]\d*){2})(-idle)?)$/.test(row);
+  /^(create|idle|idle-ha|(boutique-[1-9]\d*|(app-|stateful-)?[1-9]\d*(x[1-9]\d*){2})(-idle)?(@1\.\d+)?)$/.test(row);
 
-const { against, profile, rows } = readArguments();
+const { against, together, profile, rows } = readArguments();
 const folder = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
 try {
   const old = against && (await bundle(checkOut(against), join(folder, 'old')));
   const current = await bundle(root, profile ?? join(folder, 'current'));
   for (const row of rows) {
     const flags = profile ? ['--cpu-prof', `--cpu-prof-dir=${profile}`, `--cpu-prof-name=${row}.cpuprofile`] : [];
-    const now = measure(current, row, [heapOf(CURRENT_HEAP_MB), ...flags]);
-    const before = old && measure(old, row, [heapOf(OLD_HEAP_MB)]);
+    const measuring = measure(current, row, [heapOf(CURRENT_HEAP_MB), ...flags]);
+    if (!together) await measuring;
+    const before = old && (await measure(old, row.split('@')[0], [heapOf(OLD_HEAP_MB)]));
+    const now = await measuring;
     const timesFaster = before && now && rounded(before.seconds / now.seconds);
     console.log(JSON.stringify({ row, timesFaster, ...now, ...(before && { [against]: before }) }));
   }
@@ -42,15 +48,25 @@ try {
 }
 
 function readArguments() {
-  const options = { against: { type: 'string' }, rows: { type: 'boolean' }, profile: { type: 'string' } };
+  const options = {
+    against: { type: 'string' },
+    together: { type: 'boolean' },
+    rows: { type: 'boolean' },
+    profile: { type: 'string' },
+  };
   try {
     const { values, positionals } = parseArgs({ options, allowPositionals: true });
     const wrong = positionals.find((row) => !isRow(row));
     if (wrong) throw new Error(`No such row: ${wrong}. ${ROWS}`);
-    const { against, profile } = values;
+    const { against, together, profile } = values;
     if (against && spawnSync('git', ['cat-file', '-e', `${against}^{commit}`], { cwd: root }).status !== 0)
       throw new Error(`This repository has no commit ${against}.`);
-    return { against, profile: profile && resolve(profile), rows: positionals.length > 0 ? positionals : DEFAULT_ROWS };
+    return {
+      against,
+      together,
+      profile: profile && resolve(profile),
+      rows: positionals.length > 0 ? positionals : DEFAULT_ROWS,
+    };
   } catch (error) {
     console.error(error.message);
     process.exit(2);
@@ -90,11 +106,11 @@ async function bundle(tree, outDir) {
 }
 
 /** CPU seconds with the collector's and the compiler's threads, delivered messages, and the peak of resident memory. */
-function measure(program, row, flags) {
-  const { status, stdout } = spawnSync(process.execPath, [...flags, program, row], {
-    encoding: 'utf8',
+async function measure(program, row, flags) {
+  const child = spawn(process.execPath, [...flags, program, row], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
+  const [stdout, [status]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   if (status !== 0) {
     console.error(`${row} could not be measured.`);
     process.exitCode = 1;

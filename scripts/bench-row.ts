@@ -1,8 +1,10 @@
 // Measures one row of bench-against.mjs, and prints it as JSON. It is bundled with the engine of each commit that is
 // compared, so it may only use what the package has always exported.
 
-import { type Cluster, createCluster } from '../src/engine/index.ts';
+import { type Cluster, type ClusterOptions, createCluster } from '../src/engine/index.ts';
 import { APPS, type App, boutique, type Manifest } from './bench-apps.ts';
+
+const [askedRow, version] = String(process.argv[2]).split('@') as [string, ClusterOptions['version']];
 
 const IDLE_MS = 1_800_000;
 const SETTLE_MS = 120_000;
@@ -28,7 +30,7 @@ function cpuSeconds(): () => number {
 /** From `createCluster` until all pods are ready. With `thenIdle`, the ten minutes after the next two count instead. */
 function startPods(workers: number, manifests: readonly Manifest[], thenIdle: boolean) {
   let stop = cpuSeconds();
-  const cluster = createCluster({ seed: 1, workers });
+  const cluster = createCluster({ seed: 1, workers, ...(version && { version }) });
   const createSeconds = stop();
   const failed = cluster.apply(manifests).find(({ verb }) => verb === 'failed');
   if (failed) throw new Error(failed.status?.message);
@@ -95,6 +97,6 @@ function measure(row: string) {
   return startPods(workers, manifests, thenIdle !== undefined);
 }
 
-const measured = measure(process.argv[2] as string);
+const measured = measure(askedRow);
 sampleMemory();
 console.log(JSON.stringify({ ...measured, megabytes: peakBytes / 2 ** 20 }));

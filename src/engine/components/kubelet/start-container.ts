@@ -1,5 +1,6 @@
 import type { Container, EphemeralContainer } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
+import { extended } from '../../api/share.ts';
 import type {
   ContainerConfig,
   CreateContainer,
@@ -166,7 +167,7 @@ export function containerCreated(
   };
   const before = old ? { ...worker.before, [name]: old } : worker.before;
   const task = { at: 'start' as const, container: name, containerId, image };
-  update(k, worker, { runs: { ...worker.runs, [name]: run }, before, task });
+  update(k, worker, { runs: extended(worker.runs, { [name]: run }), before, task });
   callRuntime<StartContainer>(k, { type: 'startContainer', containerId }, { uid: worker.uid, container: name });
 }
 

@@ -45,18 +45,21 @@ export function refreshVolumes(k: Kubelet, worker: PodWorker): void {
 export function mountProblem(k: Kubelet, worker: PodWorker): string | undefined {
   const { spec } = worker.pod;
   // A volume that no container uses is skipped. Source: pkg/kubelet/volumemanager/populator
-  const used = [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ volumeMounts, volumeDevices }) =>
-    [...(volumeMounts ?? []), ...(volumeDevices ?? [])].map(({ name }) => name),
-  );
+  const isUsed = (name: string): boolean => anyUses(spec.containers, name) || anyUses(spec.initContainers ?? [], name);
   for (const volume of spec?.volumes ?? []) {
     const { name } = volume;
-    if (isAccountVolume(volume) || !used.includes(name)) continue;
+    if (isAccountVolume(volume) || !isUsed(name)) continue;
     const unclaimed = claimProblem(k, worker, volume);
     if (unclaimed) return unclaimed;
     const content = volume.hostPath ? hostPathProblem(volume.hostPath, k.env) : filesOf(k, worker, volume);
     if (typeof content === 'string') return `MountVolume.SetUp failed for volume "${name}" : ${content}`;
   }
   return undefined;
+}
+
+function anyUses(containers: readonly Container[], volume: string): boolean {
+  const isIt = ({ name }: { readonly name: string }): boolean => name === volume;
+  return containers.some(({ volumeMounts, volumeDevices }) => volumeMounts?.some(isIt) || volumeDevices?.some(isIt));
 }
 
 /** Source: pkg/volume/git_repo/git_repo.go, which keeps this advice although 1.36 has locked the gate. */

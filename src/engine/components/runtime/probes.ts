@@ -72,9 +72,17 @@ export function endProbes(state: ContainerdState, peer: Address): Effect[] {
 
 /** What the kubelet sends. Source: pkg/probe/http/request.go */
 function requestOf(state: ContainerdState, { handler, probe, host, port }: NetworkProbe): Incoming {
-  const common = { host, port, client: state.podSubnet.replace(/\d+\/\d+$/, '1'), isFromKubelet: true } as const;
-  if (handler.kind === 'tcp') return { ...common, method: CONNECT_ONLY, path: '/', headers: {} };
-  if (handler.kind === 'grpc') return { ...common, method: GRPC_CHECK, path: handler.service, headers: {} };
+  const request = (method: string, path: string, headers: Record<string, string> = {}): Incoming => ({
+    host: headers.host?.split(':')[0] ?? host,
+    port,
+    client: state.podSubnet.replace(/\d+\/\d+$/, '1'),
+    isFromKubelet: true,
+    method,
+    path,
+    headers,
+  });
+  if (handler.kind === 'tcp') return request(CONNECT_ONLY, '/');
+  if (handler.kind === 'grpc') return request(GRPC_CHECK, handler.service);
   const version = (state.kubeletVersion ?? state.config.kubeletVersion).replace(/^v|\.\d+$/g, '');
   const headers: Record<string, string> = {
     host: `${host}:${port}`,
@@ -85,7 +93,7 @@ function requestOf(state: ContainerdState, { handler, probe, host, port }: Netwo
     if (value === '' && /^(accept|user-agent|host)$/i.test(name)) delete headers[name.toLowerCase()];
     else headers[name.toLowerCase()] = value;
   }
-  return { ...common, method: 'GET', host: headers.host?.split(':')[0] ?? host, path: handler.path, headers };
+  return request('GET', handler.path, headers);
 }
 
 /** Whether a fault makes this probe of the container fail. */

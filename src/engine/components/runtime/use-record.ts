@@ -1,4 +1,5 @@
 /** What containers have used lately, for the pictures. Nothing is kept for a container whose use has never changed. */
+import { extended } from '../../api/share.ts';
 import { onceForEach } from '../../kernel/once-for-each.ts';
 import { defineTable } from '../../kernel/table.ts';
 import { cpuOf, memoryOf } from './processes.ts';
@@ -37,7 +38,7 @@ function keep(state: ContainerdState, row: Container, record: UseRecord): void {
 /** A running container has grown, has got other limits, or has ended. */
 export function recordUse(state: ContainerdState, before: Container, after: Container, now: number): void {
   const record = recordOf(state, before);
-  const sample = { ...sampleOf(after, now), ...(after.state !== 'RUNNING' && { end: after.reason }) };
+  const sample = extended(sampleOf(after, now), after.state === 'RUNNING' ? {} : { end: after.reason });
   keep(state, before, { ...record, samples: [...record.samples, sample].slice(-MOST_SAMPLES) });
 }
 
