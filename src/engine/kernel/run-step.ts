@@ -136,6 +136,10 @@ class StepEnv implements Env {
     return this.kernel.wallNow(this.host);
   }
 
+  machineConfigs(): object[] {
+    return [...this.kernel.machines.values()].map(({ config }) => config);
+  }
+
   machineAt(host: string): ReturnType<Required<Env>['machineAt']> {
     const { kernel } = this;
     const machine = kernel.machines.get(host);

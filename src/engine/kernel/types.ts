@@ -177,7 +177,7 @@ export interface Deferring {
   subjects(): string[];
   /** The writes about one subject, oldest first. */
   of(subject: string): Deferred[];
-  markWritten(subject: string): void;
+  markWritten(subject: string, lastId?: number): void;
   /** Somebody watches, so the cluster never counts as busy again. */
   watch(): void;
 }
@@ -205,6 +205,8 @@ export interface Env {
    * messages for it: the kubelet, a shell on a node, and the containers there.
    */
   machineAt?(host: string): { readonly config: object; diskOf(component: string): unknown } | undefined;
+  /** The configuration of every computer, with or without power, for resolving names and addresses. */
+  machineConfigs?(): object[];
   /** For `choose` in choices.ts. A component that is tested by itself has none. */
   readonly choices?: Chooser;
   /** Absent in a cluster that takes no shortcuts. A component uses this and `backlog` only in its `shortcuts`. */

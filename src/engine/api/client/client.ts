@@ -60,6 +60,8 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** Ask in another name than the client's own: controllers have a service account each. */
   readonly user?: string;
+  /** Ask another API server than the client's own. */
+  readonly server?: Address;
   /** What is asked instead when the answer is 404. */
   readonly ifMissing?: Call;
 }
@@ -69,15 +71,16 @@ export function call(client: ClientState, env: Env, what: Call, tag: unknown, op
   const requestId = newRequestId(client, env);
   const delayMs = (options.delayMs ?? 0) + (options.limiter ? inBursts(reserve(options.limiter, env.now), env) : 0);
   const { isCloud } = what;
+  const { server } = options;
   const expiresAfterMs = delayMs + (options.timeoutMs ?? (isCloud ? CLOUD_TIMEOUT_MS : REQUEST_TIMEOUT_MS));
   const deadline = env.now + expiresAfterMs;
   const isNext = client.pending.size === 0 || deadline < client.expiresAt;
-  client.pending.set(String(requestId), { tag, deadline, ifMissing: options.ifMissing, isCloud });
+  client.pending.set(String(requestId), { tag, deadline, ifMissing: options.ifMissing, isCloud, server });
   const user = options.user ?? client.user;
   const body: Body = isCloud
     ? { type: 'cloudRequest', requestId, user, ...(what.body as CloudOperation) }
     : requestOf(client, requestId, user, what, delayMs);
-  const request = send(isCloud ? CLOUD : client.server, body, {
+  const request = send(isCloud ? CLOUD : (server ?? client.server), body, {
     delayMs,
     periodic: options.periodic,
     cause: options.cause,
@@ -129,11 +132,14 @@ export function receive(client: ClientState, message: Message, env: Env): Receiv
       return { answers: [failed(pending, 'refused', message)], deltas: [], effects: [] };
     }
     case 'connectionLost': {
-      if (body.peer !== client.server) return undefined;
-      const lost = [...client.pending.entries()].filter(([, { isCloud }]) => !isCloud);
+      const isOwnServer = body.peer === client.server;
+      const lost = [...client.pending.entries()].filter(
+        ([, { isCloud, server = client.server }]) => !isCloud && server === body.peer,
+      );
+      if (!isOwnServer && lost.length === 0) return undefined;
       const answers = lost.map(([, pending]) => failed(pending, 'lost', message));
       for (const [key] of lost) client.pending.delete(key);
-      return { answers, deltas: [], effects: loseWatches(client) };
+      return { answers, deltas: [], effects: isOwnServer ? loseWatches(client) : [] };
     }
     case 'timer': {
       const { key } = body;
@@ -158,9 +164,9 @@ function retryOf(
 ): Effect | undefined {
   const { retries = 0, isPlain } = request;
   const delayMs = ((body as Status).details?.retryAfterSeconds ?? 1) * 1000;
-  const deadline = client.pending.get(String(requestId))?.deadline ?? 0;
+  const { deadline = 0, server = client.server } = client.pending.get(String(requestId)) ?? {};
   if (isPlain || retries >= MAX_RETRIES || env.now + delayMs >= deadline) return undefined;
-  return send(client.server, { ...request, requestId, retries: retries + 1 }, { delayMs });
+  return send(server, { ...request, requestId, retries: retries + 1 }, { delayMs });
 }
 
 /** Gives up a connection on which nothing comes any more: whatever is asked next opens a new one. */

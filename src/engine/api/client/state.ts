@@ -31,6 +31,7 @@ export interface Pending {
   readonly deadline: number;
   readonly ifMissing?: Call | undefined;
   readonly isCloud?: true | undefined;
+  readonly server?: Address | undefined;
 }
 
 /** What an informer lists and watches, and the table that it keeps (rows by `namespace/name`, or by name). */

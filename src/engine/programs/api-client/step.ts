@@ -61,7 +61,9 @@ export const step: Step<KubectlState, Body> = (state, message, env) => {
   const heard = state.laptop && part('terminal').hear(contextOf(state, env), message);
   if (heard !== undefined) return heard;
   const received = receive(state.client, message, env);
-  return received ? received.effects.concat(received.answers.flatMap((answer) => take(state, answer, env))) : [];
+  const effects = received?.effects.concat(received.answers.flatMap((answer) => take(state, answer, env))) ?? [];
+  if (body.type !== 'connectionLost' || !state.laptop) return effects;
+  return [...effects, ...part('terminal').endStreams(contextOf(state, env), body.peer)];
 };
 
 /** kubectl has failed at a message: the command that it was for ends with that. */

@@ -148,7 +148,8 @@ function* followAll(kubectl: Kubectl, sources: readonly Source[], query: Query):
       if (isPatient && source !== undefined && answer !== undefined && answer.status >= 400) {
         kubectl.err(`${statusOf(answer).message}\n`);
         retries.push({ source, at: Math.min(invocation.now() + RETRY_MS, deadline) });
-      } else if (answer !== undefined && (answer.status >= 400 || answer.status === 0)) refuse(kubectl, answer);
+      } else if (answer?.status === 0) throw wrong('unexpected EOF');
+      else if (answer !== undefined && answer.status >= 400) refuse(kubectl, answer);
     }
   }
   return 0;

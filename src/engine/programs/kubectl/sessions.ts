@@ -138,8 +138,8 @@ function* session(
 
 /** How a session ended: with the exit code of its command, or with what went wrong. */
 export function ended(answer: Answer | undefined): number {
-  if (answer === undefined) throw wrong('error reading from error stream: unexpected EOF');
-  if (answer.status < 400 && answer.status !== 0) {
+  if (answer === undefined || answer.status === 0) throw wrong('error reading from error stream: unexpected EOF');
+  if (answer.status < 400) {
     const { exitCode = 0 } = answer.body as { exitCode?: number };
     if (exitCode === 0) return 0;
     throw new Failure(`command terminated with exit code ${exitCode}`, exitCode);

@@ -1,9 +1,11 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { close, next, nextOrInterrupt, open, type Run } from '../laptop/program.ts';
+import { close, next, nextOrInterrupt, open, type Run, request, sleep } from '../laptop/program.ts';
 import { collectionOf } from './discovery.ts';
 import { refusalOf } from './failure.ts';
 import type { Found } from './found.ts';
 import type { Kubectl } from './kubectl.ts';
+
+const RETRY_MS = 1_000;
 
 type WatchedObject = Pick<Found, 'resource' | 'namespace' | 'name'>;
 
@@ -41,7 +43,10 @@ export function* follow<Result>(
         yield* close(stream);
         return undefined;
       }
-      if (happening.type === 'end') isOpen = false;
+      if (happening.type === 'end') {
+        isOpen = false;
+        if (happening.answer?.status === 0 && !(yield* awaitServer(kubectl, until))) return undefined;
+      }
       if (happening.type !== 'events') continue;
       for (const event of happening.events) {
         if (event.type === 'ERROR') throw refusalOf(event.object as never);
@@ -52,4 +57,15 @@ export function* follow<Result>(
       }
     }
   }
+}
+
+/** An informer outlasts a restart of the API server. Says whether the server has come back in time. */
+function* awaitServer(kubectl: Kubectl, until = Number.POSITIVE_INFINITY): Run<boolean> {
+  const { invocation } = kubectl;
+  while (invocation.now() < until) {
+    const { status } = yield* request({ method: 'GET', path: '/readyz' }, yield* kubectl.reach(), RETRY_MS);
+    if (status !== 0 && status < 500) return true;
+    yield* sleep(invocation, RETRY_MS);
+  }
+  return false;
 }

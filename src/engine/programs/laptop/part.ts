@@ -1,7 +1,7 @@
 import type { ActiveFault, Fault, TerminalSize } from '../../../model/cluster.ts';
 import type { Answer } from '../../api/client/messages.ts';
 import type { ClientState } from '../../api/client/state.ts';
-import type { Effect, Env, Message } from '../../kernel/types.ts';
+import type { Address, Effect, Env, Message } from '../../kernel/types.ts';
 import type { Programs } from '../../os/shell/world.ts';
 import type { Site } from '../../packets/site.ts';
 import type { TypedRequest } from '../../packets/target.ts';
@@ -37,6 +37,8 @@ export interface LaptopPart {
   nodeFile(site: Site, laptop: Laptop | undefined, path: string, place: FilePlace): string | undefined;
   /** An answer to one of its requests. */
   take(step: LaptopContext, tag: unknown, answer: Answer): Effect[];
+  /** Ends the streams to an API server or load balancer that is gone. */
+  endStreams(step: LaptopContext, server: Address): Effect[];
   /** A message that may be for one of its streams or timers; undefined when it is for somebody else. */
   hear(step: LaptopContext, message: Message): Effect[] | undefined;
 }

@@ -104,6 +104,8 @@ export type PortReply =
 /** Who a request comes from. */
 export interface Identity extends Pick<Call, 'impersonate' | 'credentials'> {
   readonly user?: string;
+  /** The name or address of the API server, unless the credentials have it. */
+  readonly serverName?: string;
 }
 
 /** Something that happened while a program waited. */

@@ -1,6 +1,7 @@
 import type { TerminalSize } from '../../../model/cluster.ts';
 import type { Applied } from '../../../model/protocol/applied.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
+import type { Address } from '../../kernel/types.ts';
 import { type Disk, defineDisk } from '../../os/shell/disk.ts';
 import type { ShellState } from '../../os/shell/state.ts';
 import type { LaptopCall, ProcessEvent } from './program.ts';
@@ -18,13 +19,19 @@ export interface Laptop {
   /** What programs keep for the next time. */
   readonly notes: Table<{ readonly value: unknown }>;
   /** Streams that are open, by the id of their request. */
-  readonly streams: Table<{ readonly process: string }>;
+  readonly streams: Table<Stream>;
   nextProcess: number;
   forDisplay?: {
     /** The last manifests that programs here have applied or deleted. */
     readonly applies?: readonly Applied[];
     readonly failures?: readonly FailedCommand[];
   };
+}
+
+interface Stream {
+  readonly process: string;
+  /** The API server or load balancer at its other end. A request to a machine has none. */
+  readonly server?: Address;
 }
 
 export interface FailedCommand {
@@ -113,7 +120,7 @@ const newProcesses = defineTable<Process>('laptop/processes');
 
 const newShown = defineTable<Piece>('laptop/shown');
 const newNotes = defineTable<{ readonly value: unknown }>('laptop/notes');
-const newStreams = defineTable<{ readonly process: string }>('laptop/streams');
+const newStreams = defineTable<Stream>('laptop/streams');
 
 export function newLaptop(): Laptop {
   return {

@@ -10,6 +10,7 @@ import { foregroundOf } from './foreground.ts';
 import { logIn, runFor } from './logins.ts';
 import { hangUp, listenerAt, respond } from './ports.ts';
 import { bypassesNetwork, type LaptopCall, type ProcessEvent } from './program.ts';
+import { namedServer } from './server-choice.ts';
 import type { Process } from './state.ts';
 import { type LaptopStep, PROCESS_TIMER } from './step.ts';
 import { takeLine } from './typing.ts';
@@ -45,19 +46,21 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
   const { ask } = process;
   switch (ask.ask) {
     case 'request': {
-      const { timeoutMs = TIMEOUT_MS, as: { user, ...proof } = {} } = ask;
+      const { timeoutMs = TIMEOUT_MS, as: { user, serverName, ...proof } = {} } = ask;
+      const server = namedServer(step, process.host, serverName ?? proof.credentials?.host);
       const tag: ProcessTag = { process: id };
       const what = { ...ask.call, ...proof };
-      effects.push(...call(client, env, what, tag, { timeoutMs, ...(user !== undefined && { user }) }));
+      effects.push(...call(client, env, what, tag, { timeoutMs, user, server }));
       return undefined;
     }
     case 'open': {
       const requestId = newRequestId(client, env);
-      laptop.streams.set(String(requestId), { process: id });
-      const { user = client.user, ...proof } = ask.as ?? {};
+      const { user = client.user, serverName, ...proof } = ask.as ?? {};
+      const server = namedServer(step, process.host, serverName ?? proof.credentials?.host) ?? client.server;
+      laptop.streams.set(String(requestId), { process: id, server });
       const what = { ...ask.call, ...proof };
       const request = requestOf(client, requestId, user, what);
-      effects.push(send(client.server, request));
+      effects.push(send(server, request));
       return { reply: requestId };
     }
     case 'machine': {
@@ -74,7 +77,8 @@ function answer(step: LaptopStep, id: string): Reply | undefined {
     }
     case 'send': {
       const size = laptop.terminals.get(process.shell)?.size;
-      effects.push(sendInput(client.server, ask.stream, { ...ask.data, size }));
+      const server = laptop.streams.get(String(ask.stream))?.server ?? client.server;
+      effects.push(sendInput(server, ask.stream, { ...ask.data, size }));
       return { reply: undefined };
     }
     case 'close':
@@ -170,8 +174,9 @@ function happened(step: LaptopStep, id: string, ask: LaptopCall & { ask: 'next' 
 
 /** Tells the server that nobody listens any more. */
 export function closeStream({ laptop, client, effects }: LaptopStep, stream: string): void {
-  if (laptop.streams.delete(stream) === undefined) return;
-  effects.push(send(client.server, { type: 'stopWatch', watchId: Number(stream) } as never));
+  const closed = laptop.streams.delete(stream);
+  if (closed === undefined) return;
+  effects.push(send(closed.server ?? client.server, { type: 'stopWatch', watchId: Number(stream) } as never));
 }
 
 /** A process is over: nothing that it waited for means anything now. */

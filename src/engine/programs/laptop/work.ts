@@ -2,7 +2,7 @@ import type { TerminalSize } from '../../../model/cluster.ts';
 import { addWork } from '../../../model/work.ts';
 import type { StreamData } from '../../api/client/kubelet-api.ts';
 import type { Answer, ApiResponse, WatchEvents } from '../../api/client/messages.ts';
-import { type Body, cancel, type Message } from '../../kernel/types.ts';
+import { type Address, type Body, cancel, type Message } from '../../kernel/types.ts';
 import type { MachineResponse } from '../../os/node/machine-requests.ts';
 import { interruptShell } from '../../os/shell/interactive.ts';
 import { foregroundOf, type Outside, waitingAt } from './foreground.ts';
@@ -116,6 +116,26 @@ export function hear(step: LaptopStep, { id, body, periodic }: Message): boolean
   notify(step, owner, event);
   work(step);
   return true;
+}
+
+/** The connection to a server is lost, and with it every watch, log and session that went over it. */
+export function endStreams(step: LaptopStep, server: Address): void {
+  const { laptop, env } = step;
+  for (const [id, open] of [...laptop.streams.entries()]) {
+    if (open.server !== server) continue;
+    const stream = Number(id);
+    const answer: Answer = {
+      tag: stream,
+      status: 0,
+      body: '',
+      error: 'lost',
+      cause: env.messageId,
+      periodic: env.periodic,
+    };
+    laptop.streams.delete(id);
+    notify(step, open.process, { type: 'end', stream, answer });
+  }
+  work(step);
 }
 
 function eventOf(body: Body, stream: number, cause: number, periodic: boolean): ProcessEvent {

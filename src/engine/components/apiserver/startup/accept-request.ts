@@ -35,7 +35,7 @@ export function acceptRequest(
   doubtHeartbeats(env, () =>
     expiresSoon([serving.certificate, serving.clientAuthorities, credentials?.certificate], env),
   );
-  const problem = handshakeProblem(state, serving, request, machine, env.wallNow);
+  const problem = handshakeProblem(serving, request, env.wallNow);
   if (problem) return answer(TLS_FAILED, serviceUnavailable(`tls: failed to verify certificate: ${problem}`));
   const user = userOf(serving, request, env.wallNow);
   if (user === undefined || (user === '' && serving.refusesAnonymous)) return answer(401, UNAUTHORIZED);
@@ -63,10 +63,8 @@ function firstServing(machine: MachineConfig): Serving {
 }
 
 function handshakeProblem(
-  state: ApiServerState,
   { certificate }: Serving,
   { credentials, user }: ApiRequest,
-  machine: MachineConfig,
   now: number,
 ): string | undefined {
   const [served] = certificatesIn(certificate);
@@ -76,10 +74,7 @@ function handshakeProblem(
   // Pods and the page trust whichever authority the cluster has.
   if (trusted === undefined) return expiryProblem(served, now);
   const host = credentials?.host;
-  // What a terminal sends to one of several servers may reach another.
-  const isOfPeer =
-    state.config.isOneOfMany && Object.entries(machine.hosts ?? {}).some((entry) => entry.includes(host ?? ''));
-  const isNamed = host !== undefined && !isOfPeer && certificate !== FIRST_CA;
+  const isNamed = host !== undefined && certificate !== FIRST_CA;
   return verificationProblem(certificate, { now, usage: 'server', trusted, ...(isNamed && { host }) });
 }
 

@@ -67,7 +67,8 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
   const { host: address, port } = url;
   if ([CONNECT_ONLY, RAW].includes(asked.method) && isApiServer(originOf({ ...url, scheme: 'https' })))
     return { status: 200, text: '', headers: STAND_IN };
-  const identity = { user: userIn(asked.headers.authorization?.replace(/^Bearer\s*/, ''), certificate) };
+  const user = userIn(asked.headers.authorization?.replace(/^Bearer\s*/, ''), certificate);
+  const identity = { user, serverName: address };
   if (isApiServer(originOf(url))) return yield* askApi(invocation, asked, identity);
   if (host !== undefined && url.scheme === 'https' && port === 6443 && question.isTrusting) {
     const found = yield* askMachine(invocation.now(), { kind: 'apiServer', name: address }, host);
@@ -96,8 +97,9 @@ export function* transfer(invocation: Output, question: HttpQuestion, host?: str
   const reply = (yield* askMachine(invocation.now(), query, target ? route.node : host, timeoutMs)) as
     | HttpReply
     | undefined;
-  if (reply && 'status' in reply && reply.headers?.[API_SERVER_AT] && asked.method !== CONNECT_ONLY)
-    return question.isTrusting ? yield* askApi(invocation, asked, identity) : UNTRUSTED;
+  const serverName = reply && 'status' in reply && reply.headers?.[API_SERVER_AT];
+  if (serverName && asked.method !== CONNECT_ONLY)
+    return question.isTrusting ? yield* askApi(invocation, asked, { user, serverName }) : UNTRUSTED;
   return reply ?? { failure: 'silence' };
 }
 
