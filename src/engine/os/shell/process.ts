@@ -53,19 +53,25 @@ function takeTurn({ run, recorder }: Live, before: Progress, reply?: unknown): O
   recorder.recorded = [reply === undefined ? {} : { value: reply }];
   const { done, value } = run.next(reply);
   if (done) return value;
-  const { kubectlVersion } = recorder;
+  const { kubectlVersion, hasKuberc } = recorder;
   // Frozen, so that storing it does not search all earlier turns for drafts again.
   const progress = Object.freeze({
     ...before,
     ...(kubectlVersion && { kubectlVersion }),
+    ...(hasKuberc && { hasKuberc }),
     turns: [...before.turns, withoutDrafts(recorder.recorded)],
   });
   live.set(progress, { run, recorder });
   return { wait: 'ask' in value ? { for: 'call', call: value } : value, progress };
 }
 
-function replayed(program: Program, argv: readonly string[], io: Io, { turns, kubectlVersion }: Progress): Live {
-  const recorder = new Recorder(io, kubectlVersion);
+function replayed(
+  program: Program,
+  argv: readonly string[],
+  io: Io,
+  { turns, kubectlVersion, hasKuberc }: Progress,
+): Live {
+  const recorder = new Recorder(io, kubectlVersion, hasKuberc);
   const run = program(argv, recorder.io) as Run;
   for (const turn of turns) {
     recorder.replay = turn.values();
@@ -84,8 +90,12 @@ class Recorder {
   constructor(
     public real: Io,
     public kubectlVersion?: string,
+    public hasKuberc = false,
   ) {
-    const world = this.watched(() => this.real.world, { kubectlVersion: () => this.recordVersion() });
+    const world = this.watched(() => this.real.world, {
+      kubectlVersion: () => this.recordVersion(),
+      hasKuberc: (path: string) => this.recordKuberc(path),
+    });
     this.io = this.watched(() => this.real, { world });
   }
 
@@ -104,6 +114,11 @@ class Recorder {
   private recordVersion(): string | undefined {
     if (!this.replay) this.kubectlVersion ??= this.real.world.kubectlVersion?.();
     return this.kubectlVersion;
+  }
+
+  private recordKuberc(path: string): boolean {
+    if (!this.replay) this.hasKuberc = this.real.world.readFile(path) !== undefined;
+    return this.hasKuberc;
   }
 
   private record(get: () => unknown): unknown {

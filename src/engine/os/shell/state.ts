@@ -127,6 +127,8 @@ export interface Progress {
   readonly turns: readonly (readonly Recorded[])[];
   /** The answer to `kubectlVersion`. It is kept outside the turns, so that snapshots without it still replay. */
   readonly kubectlVersion?: string;
+  /** The answer to `hasKuberc`, which is kept here for the same reason. */
+  readonly hasKuberc?: boolean;
   /** What it has left for itself when it began again. */
   readonly carried?: unknown;
 }

@@ -21,7 +21,7 @@ export function* kubectl(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const invocation = invocationOf(argv, io);
   const { version } = invocation;
   try {
-    const { command, rest, preference } = commandLineOf(invocation, yield* readPreferences(invocation));
+    const { command, rest, preference } = commandLineOf(invocation, yield* readPreferences(invocation, io.world));
     if (command === '' && /^(?!-|help$|options$)./.test(rest[0] ?? ''))
       throw unknownCommand(rest[0] as string, version);
     const flags = parseFlags(command, rest, version);

@@ -1,7 +1,6 @@
 /** The aliases and default flags of a kuberc file. Source: staging/src/k8s.io/kubectl/pkg/kuberc/kuberc.go */
-import { hasFeature } from '../../../model/versions/features.ts';
 import { parseYaml } from '../../api/yaml.ts';
-import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
+import type { ShellWorld } from '../../os/shell/world.ts';
 import { absolute } from '../laptop/paths.ts';
 import { type Invocation, type Run, readFile } from '../laptop/program.ts';
 import { commandOf } from './commands.ts';
@@ -35,17 +34,16 @@ function namedKuberc({ argv, env }: Invocation): string | undefined {
 export const kubercPath = (invocation: Invocation): string =>
   absolute(invocation, namedKuberc(invocation) ?? `${invocation.env.HOME ?? ''}/.kube/kuberc`);
 
-/** Undefined if there is no file, or if it is not to be used. */
-export function* readPreferences(invocation: Invocation): Run<Preferences | undefined> {
-  const { env, version } = invocation;
+/**
+ * Undefined if there is no file, or if it is not to be used. With `world`, a missing file costs no system call, so
+ * snapshots of a waiting kubectl that never made that call still replay.
+ */
+export function* readPreferences(invocation: Invocation, world?: ShellWorld): Run<Preferences | undefined> {
+  const { env } = invocation;
   const named = namedKuberc(invocation);
   if (env.KUBERC === 'off' || env.KUBECTL_KUBERC === 'false') return undefined;
-  if (!hasFeature(version, 'KubectlKuberc')) {
-    if (named) invocation.err(`${OWN_PREFIX}kuberc is not modelled for this version of kubectl; it has no effect\n`);
-    return undefined;
-  }
   const path = kubercPath(invocation);
-  const text = yield* readFile(path);
+  const text = world?.hasKuberc?.(path) === false ? undefined : yield* readFile(path);
   if (text === undefined && named) throw unusable(`kuberc error kuberc: open ${named}: no such file or directory`);
   if (!text) return undefined;
   const value = parseYaml(text).documents[0]?.value as (Preferences & { kind?: string }) | undefined;
