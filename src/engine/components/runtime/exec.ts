@@ -155,7 +155,7 @@ function runExec(
     if (isQuestion(wait)) effects.push(...askNetwork(state, row, wait, { for: 'exec', key }, env));
     if (wait.for === 'call') effects.push(callMachine(wait.call, row.id, { for: 'exec', key }, env));
     if (wait.for === 'line') {
-      if (next.session?.tty) effects.push(sendData(exec.from, exec.requestId, promptOf(row.config.image, next.shell)));
+      if (next.session?.tty) effects.push(sendData(exec.from, exec.requestId, promptOf(state, row, next.shell)));
       effects.push(...listen(state, key, env));
     }
   }

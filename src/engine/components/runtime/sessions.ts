@@ -41,7 +41,7 @@ export function tellFollowers(state: ContainerdState): Effect[] {
     const row = state.containers.get(containerId);
     const length = state.logLengths.get(containerId) ?? 0;
     const isAsked = attach === true && row?.wait?.for === 'line';
-    const prompt = isAsked && !isPrompted ? promptIn(row) : '';
+    const prompt = isAsked && !isPrompted ? promptIn(state, row) : '';
     // A log has whole lines, but a terminal shows what is written at once.
     const begun = (attach && row?.shell?.partial) || '';
     const text = (linesAfter(state, containerId, seen, timestamps) + begun).slice(seenOfLine) + prompt;
@@ -57,9 +57,10 @@ export function tellFollowers(state: ContainerdState): Effect[] {
 }
 
 /** A program prompts only in a terminal. */
-function promptIn({ config, shell, input }: Container): string {
+function promptIn(state: ContainerdState, container: Container): string {
+  const { config, shell, input } = container;
   if (config.isPipe || shell === undefined) return '';
-  return input?.text ? MORE : promptOf(config.image, shell);
+  return input?.text ? MORE : promptOf(state, container, shell);
 }
 
 /** Somebody types in a session, or hangs up. */

@@ -2,18 +2,33 @@ import type { StreamInput } from '../../api/client/kubelet-api.ts';
 import { isUnfinished } from '../../os/shell/interactive.ts';
 import type { ShellState } from '../../os/shell/state.ts';
 import type { Answer } from '../../os/shell/world.ts';
+import { filesOf, userOf } from './files.ts';
 import { imageNamed } from './images.ts';
-import type { Line, Session } from './state.ts';
+import type { Container, ContainerdState, Line, Session } from './state.ts';
 
 /** Ctrl-C, as a terminal sends it. */
 export const INTERRUPT = '\x03';
 
-/** `/ # ` in busybox and alpine, `# ` where sh is dash, `root@web-0:/# ` in bash. */
-export function promptOf(image: string, { vars, cwd, frames, pending }: ShellState): string {
+/** `/ # ` in busybox and alpine, `# ` where sh is dash, `root@web-0:/# ` in bash. Other users than root get a `$`. */
+export function promptOf(
+  state: ContainerdState,
+  container: Container,
+  { vars, cwd, frames, pending }: ShellState,
+): string {
   if (pending?.wait.for === 'line' && pending.wait.prompt) return pending.wait.prompt;
   const name = (frames[0]?.name ?? 'sh').replace(/.*\//, '');
-  if (name === 'bash') return `root@${vars.HOSTNAME ?? ''}:${cwd}# `;
-  return /busybox|alpine/.test(`${image} ${imageNamed(image).name}`) ? `${cwd} # ` : '# ';
+  const { image } = container.config;
+  const { uid } = userOf(container);
+  const sign = uid === 0 ? '# ' : '$ ';
+  if (name === 'bash') return `${userName(state, container, uid)}@${vars.HOSTNAME ?? ''}:${cwd}${sign}`;
+  return /busybox|alpine/.test(`${image} ${imageNamed(image).name}`) ? `${cwd} ${sign}` : sign;
+}
+
+/** As bash shows it. */
+function userName(state: ContainerdState, container: Container, uid: number): string {
+  if (uid === 0) return 'root';
+  const accounts = (filesOf(state, container).readFile('/etc/passwd') ?? '').split('\n').map((line) => line.split(':'));
+  return accounts.find(([, , id]) => id === String(uid))?.[0] ?? 'I have no name!';
 }
 
 export const MORE = '> ';
