@@ -5,6 +5,8 @@ import { MANY, type Usage } from '../os/shell/tools/usage.ts';
 import { programs } from '../parts/terminal.ts';
 import { typist } from '../testing/typist.ts';
 import { DOCKER } from './docker/index.ts';
+import { COMMANDS } from './helm/commands/table.ts';
+import { GLOBAL_FLAGS, IGNORED_FLAGS, ownFlags } from './helm/flags.ts';
 import { GIT } from './laptop/programs/git.ts';
 import { KIND } from './local-clusters/kind.ts';
 import { MINIKUBE } from './local-clusters/minikube.ts';
@@ -36,17 +38,25 @@ const commandsOf = (line: string, usage: Usage): [line: string, usage: Usage][] 
   ),
 ];
 
+/** The code in a folder and below it, without its tests. */
+function sourceIn(folder: string): string {
+  const directory = new URL(`${folder}/`, import.meta.url);
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .map((file) => readFileSync(new URL(file, directory), 'utf8'))
+    .join('');
+}
+
 const { run } = typist();
 
 describe.each(TOOLS)('%s', (name, usage, folder) => {
   const all = commandsOf(name, usage);
 
   it('reads each option that it claims to follow', () => {
-    const directory = new URL(`${folder}/`, import.meta.url);
-    const source = readdirSync(directory)
-      .map((file) => readFileSync(new URL(file, directory), 'utf8'))
-      .join('');
-    const read = source.match(/(?<=\b(has|values?)\()[^)]*/g)?.join() ?? '';
+    const read =
+      sourceIn(folder)
+        .match(/(?<=\b(has|values?)\()[^)]*/g)
+        ?.join() ?? '';
     const options = all.flatMap(([, { options = '' }]) => wordsOf(options.replaceAll('=', '')));
     expect(options.filter((option) => !option.split('|').some((one) => read.includes(`'${one}'`)))).toEqual([]);
   });
@@ -74,6 +84,26 @@ it.each([
     .map((name) => `${name} --no-such < /dev/null 2>&1 | grep -qE 'no-such|has only' || echo ${name}`)
     .join('; ');
   expect(run(place === 'node' ? `ssh kind-worker "${script}"` : script)).toBe('');
+});
+
+it.each(['laptop', 'node'] as const)('no program of the %s succeeds without a word on surplus operands', (place) => {
+  const script = Object.keys(programs[place])
+    .filter((name) => name !== 'complete' && name !== '%connect')
+    .map(
+      (name) =>
+        `timeout 1 ${name} a b c surplus < /dev/null > /tmp/said 2>&1 && ! grep -qE 'surplus|no effect' /tmp/said && echo ${name}`,
+    )
+    .concat('echo done')
+    .join('; ');
+  expect(run(place === 'node' ? `ssh kind-worker "${script}"` : script)).toBe('done');
+});
+
+it('Helm reads, refuses or announces each of its flags', () => {
+  const source = sourceIn('helm');
+  const flags = [...GLOBAL_FLAGS, ...Object.values(COMMANDS).flatMap(([, , table = '']) => ownFlags(table))];
+  const unread = flags.filter(({ name }) => !IGNORED_FLAGS.includes(name) && !source.includes(`'${name}'`));
+  // `set` is read by an unquoted key, and the model refuses no repository as deprecated.
+  expect([...new Set(unread.map(({ name }) => name))]).toEqual(['set', 'allow-deprecated-repos']);
 });
 
 it('an option without an effect is announced, and the command runs', () => {

@@ -27,6 +27,25 @@ const DEPRECATED = {
   validate: "use '--dry-run=server' instead",
 };
 
+/** A command fails with one of these, because its result would be wrong. */
+export const REFUSED_FLAGS = ['post-renderer', 'verify', 'sign', 'prov', 'username', 'password', 'password-stdin'];
+
+/** These have no effect, and Helm says so. */
+export const IGNORED_FLAGS = `burst-limit ca-file cert-file content-cache disable-openapi-validation enable-dns
+  insecure-skip-tls-verify key key-file keyring kube-tls-server-name pass-credentials passphrase-file plain-http
+  post-renderer-args qps registry-config`.split(/\s+/);
+
+/** The flags that were given and have no effect on this command. */
+export function ignoredFlags(command: string, flags: Flags): string[] {
+  const names = [
+    ...IGNORED_FLAGS,
+    ...['color', 'colour'].filter((name) => !/^(auto|never)$/.test(flags.text(name))),
+    ...(command.startsWith('repo ') ? ['timeout'] : []),
+    ...(flags.has('output-dir') ? ['show-only'] : []),
+  ];
+  return names.filter((name) => flags.has(name)).map((name) => `--${name}`);
+}
+
 const expanded = (text: string): string => text.replace(/@\w+/g, (group) => expanded(GROUPS[group] ?? ''));
 
 export const ownFlags = (table: string): Flag[] =>
@@ -50,6 +69,8 @@ const KUBECTL_FLAGS = {
   server: ['kube-apiserver', 'HELM_KUBEAPISERVER'],
   token: ['kube-token', 'HELM_KUBETOKEN'],
   as: ['kube-as-user', 'HELM_KUBEASUSER'],
+  'certificate-authority': ['kube-ca-file', 'HELM_KUBECAFILE'],
+  'insecure-skip-tls-verify': ['kube-insecure-skip-tls-verify', 'HELM_KUBEINSECURE_SKIP_TLS_VERIFY'],
 } as const;
 
 /** How kubectl would be told of the same cluster, user and namespace. */

@@ -1,11 +1,12 @@
 import { WorkLimitError, withinLimit, workDone } from '../../../model/work.ts';
 import { Failure as ShellFailure } from '../../os/shell/failure.ts';
+import { announceIgnored } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
 import type { Flag, Flags } from '../kubectl/flags.ts';
 import type { Run, TerminalWorld } from '../laptop/program.ts';
 import { ALIASES, COMMANDS, type Command } from './commands/table.ts';
 import { fail, reasonOf } from './failure.ts';
-import { GLOBAL_FLAGS, ownFlags, readFlags } from './flags.ts';
+import { GLOBAL_FLAGS, ignoredFlags, ownFlags, REFUSED_FLAGS, readFlags } from './flags.ts';
 import { Helm } from './helm.ts';
 import { OFFLINE_HINT } from './repositories.ts';
 
@@ -23,6 +24,7 @@ export function* helm(argv: readonly string[], io: Io<TerminalWorld>): Run {
     else {
       checkArguments(command, usage, flags);
       checkFlags(flags);
+      announceIgnored(io, `helm ${command}`, ignoredFlags(command, flags));
       yield* withinWorkLimit(function* () {
         const result = run?.(new Helm(argv, io, command, flags));
         if (result) yield* result;
@@ -97,10 +99,8 @@ function checkArguments(command: string, usage: string, { args }: Flags): void {
   fail(`"helm ${command}" ${rule}\n\nUsage:  helm ${command} ${usage && `${usage} `}[flags]`);
 }
 
-const NOT_MODELLED = ['post-renderer', 'verify', 'sign', 'prov', 'username', 'password', 'password-stdin'];
-
 function checkFlags(flags: Flags): void {
-  const unknown = NOT_MODELLED.find((name) => flags.has(name));
+  const unknown = REFUSED_FLAGS.find((name) => flags.has(name));
   if (unknown !== undefined) fail(`--${unknown} is not part of this model.`);
   const format = flags.text('output');
   const wait = flags.text('wait');

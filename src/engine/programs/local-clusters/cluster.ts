@@ -60,8 +60,13 @@ export function* wait(io: Io, ms: number): Run<void> {
 }
 
 /** Asks the API server until the path exists and has what is wanted. False if it never does. */
-export function* waitFor<Body>(io: Io, path: string, isThere: (body: Body) => boolean = () => true): Run<boolean> {
-  for (const end = io.world.wallNow + PATIENCE_MS; io.world.wallNow < end; yield* wait(io, POLL_MS)) {
+export function* waitFor<Body>(
+  io: Io,
+  path: string,
+  isThere: (body: Body) => boolean = () => true,
+  patienceMs = PATIENCE_MS,
+): Run<boolean> {
+  for (const end = io.world.wallNow + patienceMs; io.world.wallNow < end; yield* wait(io, POLL_MS)) {
     const { status, body } = yield* request({ method: 'GET', path }, undefined, POLL_MS);
     if (status === 200 && isThere(body as Body)) return true;
   }
@@ -71,11 +76,12 @@ export function* waitFor<Body>(io: Io, path: string, isThere: (body: Body) => bo
 const isReady = ({ status }: Node): boolean =>
   status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
 
-export const waitForNodes = (io: Io, count: number, areReady: boolean): Run<boolean> =>
+export const waitForNodes = (io: Io, count: number, areReady: boolean, patienceMs?: number): Run<boolean> =>
   waitFor<{ items: Node[] }>(
     io,
     '/api/v1/nodes',
     ({ items }) => items.filter((node) => !areReady || isReady(node)).length >= count,
+    patienceMs,
   );
 
 /** No pod can be created before this account is there. */

@@ -1,5 +1,6 @@
 /** Source: kubernetes-sigs/kind, pkg/cmd/kind and pkg/cluster/internal/create */
 
+import { durationMs } from '../../api/go-duration.ts';
 import { adminConfig, SERVER } from '../../os/node/credentials.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { tagOf } from '../../os/node/patch-releases.ts';
@@ -100,6 +101,9 @@ function* remove(io: Io, options: Options): Run {
 const FAILED = 'ERROR: failed to create cluster: ';
 
 function* create(io: Io, options: Options, givenName: string | undefined): Run {
+  const wait = options.value('wait') ?? '0s';
+  const waitMs = durationMs(wait);
+  if (waitMs === undefined) return fail(io, `ERROR: invalid argument "${wait}" for "--wait" flag`);
   const path = options.value('config');
   const text = path === '-' ? io.input() : path ? yield* readFile(io.path(path)) : undefined;
   if (path && text === undefined)
@@ -140,8 +144,11 @@ function* create(io: Io, options: Options, givenName: string | undefined): Run {
       );
   done(controlPlanes > 1 && 'Joining more control-plane nodes 🎮');
   done(nodes.length > controlPlanes && 'Joining worker nodes 🚜');
-  if (options.has('wait') && (yield* waitForNodes(io, nodes.length, true)))
-    done(`Waiting ≤ ${options.value('wait')} for control-plane = Ready ⏳`);
+  if (waitMs > 0) {
+    const step = `Waiting ≤ ${wait} for control-plane = Ready ⏳`;
+    if (yield* waitForNodes(io, nodes.length, true, waitMs)) done(step);
+    else io.err(` ✗ ${step}\n • WARNING: Timed out waiting for Ready ⚠️`);
+  }
   const context = contextOf(cluster);
   io.err(`Set kubectl context to "${context}"\nYou can now use your cluster with:\n`);
   return fail(io, `kubectl cluster-info --context ${context}\n\nHave a nice day! 👋`, 0);

@@ -51,6 +51,8 @@ function dashboardObjects(): object[] {
 
 /** Enables the addon and runs a proxy until Ctrl-C. Source: minikube's cmd/minikube/cmd/dashboard.go */
 export function* dashboard(io: Io, options: Options, node: string): ShellRun {
+  const wanted = options.value('port') ?? '0';
+  if (!/^\d+$/.test(wanted)) return fail(io, `Error: invalid argument "${wanted}" for "--port" flag`, 14);
   if (!(yield* currentCluster())?.addons?.includes('dashboard')) {
     io.err('🔌  Enabling dashboard ...');
     const code = yield* setAddon(io, 'dashboard', true, node);
@@ -63,7 +65,7 @@ export function* dashboard(io: Io, options: Options, node: string): ShellRun {
   if (code !== 0)
     return fail(io, `❌  Exiting due to SVC_CHECK_TIMEOUT: dashboard service is not running: ${out.trimEnd()}`, 114);
   io.err('🚀  Launching proxy ...');
-  const port = Number(options.value('port')) || 40_000 + Math.floor(io.world.random() * 20_000);
+  const port = Number(wanted) || 40_000 + Math.floor(io.world.random() * 20_000);
   const url = `http://127.0.0.1:${port}/api/v1/namespaces/${DASHBOARD}/services/http:${DASHBOARD}:/proxy/`;
   print(io, [options.has('url') ? url : `🎉  Opening ${url} in your default browser...`]);
   io.err(

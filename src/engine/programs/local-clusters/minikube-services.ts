@@ -1,5 +1,6 @@
 /** The two ways from the laptop to a Service of minikube. Source: minikube's pkg/minikube/{service,tunnel} */
 import type { Service } from '../../../model/api/generated/types.ts';
+import { NotModelled, OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import type { Options } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
@@ -27,9 +28,11 @@ function* services(): Run<readonly Service[]> {
 export function* service(io: Io, options: Options, address: string): Run {
   const names = options.operands;
   const isList = names[0] === 'list';
+  if (isList && names.length > 1) throw new NotModelled(`the argument "${names[1]}" of minikube service list`);
+  if (isList && options.has('url')) throw new NotModelled('the option --url of minikube service list');
   const namespace = options.value('n', 'namespace') ?? (isList ? undefined : 'default');
   const all = (yield* services()).filter(({ metadata }) => (namespace ?? metadata.namespace) === metadata.namespace);
-  if (names.length === 0 && !options.has('all'))
+  if (options.has('all') ? names.length > 0 : names.length === 0)
     return fail(io, '❌  Exiting due to MK_USAGE: You must specify service name(s) or --all', 14);
   const meant = all.filter(({ metadata }) => isList || options.has('all') || names.includes(metadata.name ?? ''));
   if (meant.length === 0 && !isList)
@@ -38,6 +41,9 @@ export function* service(io: Io, options: Options, address: string): Run {
       `❌  Exiting due to SVC_NOT_FOUND: Service '${names[0]}' was not found in '${namespace}' namespace.`,
       114,
     );
+  for (const name of isList ? [] : names)
+    if (!meant.some(({ metadata }) => metadata.name === name))
+      io.err(`${OWN_PREFIX}there is no Service ${name} in the namespace ${namespace}, so it is left out`);
   const scheme = options.has('https') ? 'https' : 'http';
   const found = meant.map(({ metadata: { namespace: space = '', name = '' }, spec }) => {
     const open = spec.ports?.filter(({ nodePort }) => nodePort) ?? [];

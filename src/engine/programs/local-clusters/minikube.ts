@@ -42,13 +42,13 @@ export const MINIKUBE: Usage = {
     'help|': {},
     version: { options: 'short' },
     start: {
-      options: 'n|nodes= addons= d|driver|vm-driver= kubernetes-version=',
-      implied: 'force interactive wait= install-addons',
+      options: 'n|nodes= addons= d|driver|vm-driver= kubernetes-version= wait=',
+      implied: 'force interactive',
       ignored: `cpus= memory|m= disk-size= c|container-runtime= cni= network-plugin= extra-config=
         feature-gates= insecure-registry= registry-mirror= image-repository= image-mirror-country= base-image= ports=
         listen-address= apiserver-ips= apiserver-names= apiserver-port= mount mount-string= embed-certs ha vm
         delete-on-failure no-vtx-check namespace= network= subnet= static-ip= service-cluster-ip-range= dns-domain=
-        docker-env= wait-timeout= gpus=`,
+        docker-env= wait-timeout= gpus= install-addons`,
     },
     status: {},
     stop: { options: 'all' },
@@ -75,7 +75,9 @@ export function* minikube(argv: readonly string[], io: Io): Run {
   const isOwn = found?.tool === 'minikube' && (found.name === profile || options.has('all'));
   if (verb === 'start') return yield* start(io, options, profile, isOwn ? found : undefined);
   const hint = `👉  To start a cluster, run: "minikube start"`;
-  if (!found || !(isOwn || found.tool === undefined)) {
+  // The cluster that was there from the beginning stands for the default profile, and for no other.
+  const isDefault = found?.tool === undefined && (profile === 'minikube' || options.has('all'));
+  if (!found || !(isOwn || isDefault)) {
     if (verb === 'delete') return print(io, [`🙄  "${profile}" profile does not exist, trying anyways.`]);
     return fail(
       io,
@@ -129,6 +131,8 @@ function* start(io: Io, options: Options, name: string, existing: LocalCluster |
     return fail(io, `❌  Exiting due to MK_USAGE: --nodes has to be a number from 1 to ${MOST_NODES}`, 14);
   const driver = options.value('driver') ?? 'docker';
   if (driver !== 'docker') warn(io, `the driver ${driver}`, 'docker is used');
+  if (/^(false|none)$/.test(options.value('wait') ?? ''))
+    warn(io, 'a start without waiting', 'minikube waits until the nodes are ready');
   if (existing && options.has('nodes'))
     io.err('❗  You cannot change the number of nodes for an existing minikube cluster.');
   const cluster = existing ?? { tool: 'minikube', name };

@@ -8,7 +8,11 @@ export type Copied = Readonly<Record<string, string>>;
 /** Reads a path, or with `put` writes to it. */
 export interface CopyRequest {
   readonly path: string;
-  readonly put?: { readonly name: string; readonly files: Copied };
+  readonly put?: {
+    readonly name: string;
+    readonly files: Copied;
+    readonly needsDirectory?: true;
+  };
 }
 
 declare module '../../os/node/machine-requests.ts' {
@@ -31,6 +35,7 @@ export function transfer(files: FileSystem, { path, put }: CopyRequest): Copied 
     return files.list(path) || files.readFile(path) !== undefined
       ? Object.fromEntries(filesBelow(files, path))
       : missing;
+  if (put.needsDirectory && !files.list(path)) return `${path}: Not a directory`;
   const target = files.list(path) ? absolute(path, put.name) : path;
   if (!files.list(above(target))) return missing;
   install(files, Object.fromEntries(Object.entries(put.files).map(([below, text]) => [target + below, text])));

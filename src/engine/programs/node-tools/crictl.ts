@@ -54,6 +54,9 @@ export function crictl(argv: readonly string[], io: NodeIo): number {
   const runtime = node.kernel.state<ContainerdState>(`containerd@${node.config.name}`);
   if (runtime === undefined)
     return fatal(io, `validate service connection: dial unix ${SOCKET}: connect: connection refused`);
+  const states = verb === 'ps' ? ['created', 'running', 'exited', 'unknown'] : ['ready', 'notready'];
+  if (options.values('state').some((state) => !states.includes(state.toLowerCase())))
+    return fatal(io, `--state should be one of ${states.join(', ')}`);
   if (verb === 'ps') return containers(io, runtime, options, node.kernel.now);
   if (verb === 'pods') return pods(io, runtime, options, node.kernel.now);
   if (verb === 'images') return images(io, runtime, options);

@@ -41,6 +41,7 @@ export function changeMembers(io: NodeIo, options: CommandLine, { host, raft }: 
   if (verb === 'add') {
     const url = options.value('peer-urls');
     if (url === undefined) return fail(io, 'Error: member peer urls not provided', 128);
+    if (url.includes(',')) throw only('one peer URL for each member');
     const machine = machineNamed(site, addressIn(url).host);
     if (machine === undefined) throw only(`members on its own machines, and none has the address of ${url}`);
     return ask({

@@ -61,6 +61,11 @@ export function readCommand(given: readonly string[]): Command {
     }
     const [written = '', attached] = word.replace(/^-t(?=\w)/, '-t=').split('=');
     const name = (written.startsWith('--') ? LONG_NAMES.get(written.slice(2)) : /^-(\w)$/.exec(written)?.[1]) ?? '';
+    if (name !== '' && name !== 't' && attached !== undefined) {
+      if (!/^[A-Zw]$/.test(name) || !written.startsWith('--')) throw usageError(`unknown option "${word}"`);
+      if (attached === '') throw usageError(`option "${written}" requires an argument`);
+      words.unshift(attached);
+    }
     if (name === 't') command.table = attached ?? words.shift() ?? '';
     else if (name === 'w') operand(/^\d+$/);
     else if (/^([nvx]|line-numbers)$/.test(name)) command.switches.add(name);
@@ -79,6 +84,9 @@ export function readCommand(given: readonly string[]): Command {
   }
   if (command.chain === undefined && !/[FLSXZ]/.test(command.verb))
     throw usageError(`option "-${command.verb}" requires an argument`);
+  const ofListing = [...command.switches].find((name) => name !== 'v');
+  if (ofListing && command.verb !== 'L')
+    throw usageError(`Illegal option \`-${ofListing.replace('line-numbers', '0')}' with this command`);
   if (command.rule.length > 0 && (!/[ACDIR]/.test(command.verb) || (command.verb === 'D' && command.number)))
     throw usageError(
       command.rule[0]?.startsWith('-')

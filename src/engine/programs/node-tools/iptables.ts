@@ -2,6 +2,8 @@
 import type { EditedRules, IptablesTable } from '../../os/network/edited-rules.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { linesOf, print, write } from '../../os/shell/tools/io.ts';
+import type { Options } from '../../os/shell/tools/options.ts';
+import { MANY, readCommandLine } from '../../os/shell/tools/usage.ts';
 import { RuleError } from '../../packets/edited/conditions.ts';
 import { usageError, wordsOfRule } from '../../packets/edited/iptables-rule.ts';
 import {
@@ -63,45 +65,24 @@ export function iptables(argv: readonly string[], io: NodeIo): number {
   });
 }
 
-interface ToolOptions {
-  readonly values: Map<string, string>;
-  readonly operands: string[];
-}
-
-/** `known` gives the long name of each letter. A name that ends in `=` takes a value. */
-function optionsOf([tool, ...words]: readonly string[], known: Readonly<Record<string, string>>): ToolOptions {
-  const options: ToolOptions = { values: new Map(), operands: [] };
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    const [written = '', attached] = word.split('=');
-    if (!/^-./.test(word)) {
-      options.operands.push(word);
-      continue;
-    }
-    const found = Object.entries(known).find(([letter, name]) =>
-      [`-${letter}`, `--${name.replace('=', '')}`].includes(written),
-    );
-    if (found === undefined) throw new NotModelled(`the option ${written} of ${tool}`);
-    if (found[0] === 'w' && /^\d+$/.test(words[0] ?? '')) words.shift();
-    options.values.set(found[0], attached ?? (found[1].endsWith('=') ? (words.shift() ?? '') : ''));
-  }
-  return options;
-}
-
 /** The node's packet filter, whole or one table of it. */
 export function iptablesSaved(argv: readonly string[], io: NodeIo): number {
-  const { values, operands } = optionsOf(argv, { t: 'table=', c: 'counters', f: 'file=' });
+  const { has, value, operands } = readCommandLine(argv, io, {
+    options: 't|table= c|counters f|file=',
+    operands: MANY,
+  });
   if (operands.length > 0) return fail(io, 'Unknown arguments found on commandline');
   const counterOf = (line: string): string => {
     const count = countersOf(io)?.get(line) ?? 0;
-    return values.has('c') ? `[${count}:${count * FIRST_PACKET_BYTES}] ` : '';
+    return has('c') ? `[${count}:${count * FIRST_PACKET_BYTES}] ` : '';
   };
   return reporting(io, 'iptables-save', () => {
-    const name = values.get('t');
+    const name = value('t');
     const tables = withRules(io, (rules) =>
       name ? [tableNamed(rules, name)] : rules.iptables.filter((table) => table.name !== 'raw' || isInUse(table)),
     );
     const text = savedText(tables, io.world.now, counterOf);
-    const file = values.get('f');
+    const file = value('f');
     if (file === undefined) return print(io, linesOf(text));
     write(io, file, text);
     return 0;
@@ -109,26 +90,30 @@ export function iptablesSaved(argv: readonly string[], io: NodeIo): number {
 }
 
 export function iptablesRestore(argv: readonly string[], io: NodeIo): number {
-  const { values, operands } = optionsOf(argv, { n: 'noflush', t: 'test', T: 'table=', w: 'wait' });
+  // The seconds after `--wait` are optional, and nobody else holds the lock here.
+  const words = argv
+    .filter((word, at) => !(/^\d+$/.test(word) && /^(-w|--wait)$/.test(argv[at - 1] ?? '')))
+    .map((word) => word.replace(/^(-w|--wait=)\d+$/, '-w'));
+  const options = readCommandLine(words, io, {
+    options: 'n|noflush t|test T|table=',
+    implied: 'w|wait',
+    operands: MANY,
+  });
+  const { operands } = options;
   if (operands.length > 1) return fail(io, 'Unknown arguments found on commandline');
   const lines = linesOf(textOf(io, operands[0]));
   return reporting(io, 'iptables-restore', () => {
     // Each table is a transaction of its own, so those before a mistake are restored.
     for (let at = 0; at < lines.length; ) {
       const from = at;
-      at = withRules(io, (rules) => restoreTable(rules, lines, from, values), values.has('t'));
+      at = withRules(io, (rules) => restoreTable(rules, lines, from, options), options.has('t'));
     }
     return 0;
   });
 }
 
 /** Applies the lines up to the next COMMIT, and returns the index of the line after it. */
-function restoreTable(
-  rules: EditedRules,
-  lines: readonly string[],
-  from: number,
-  options: Map<string, string>,
-): number {
+function restoreTable(rules: EditedRules, lines: readonly string[], from: number, options: Options): number {
   let table: IptablesTable | undefined;
   for (let at = from; at < lines.length; at++) {
     const line = (lines[at] as string).trim();
@@ -150,13 +135,13 @@ function restoreTable(
   return lines.length;
 }
 
-function beginTable(rules: EditedRules, line: string, options: Map<string, string>): IptablesTable {
+function beginTable(rules: EditedRules, line: string, options: Options): IptablesTable {
   if (!line.startsWith('*')) throw new RuleError('');
   const name = line.slice(1);
   const table = tableNamed(rules, name);
   const empty = tableNamed({ ...rules, iptables: emptyTables() }, name);
   // What is written to a table that `--table` leaves out is thrown away.
-  if ((options.get('T') ?? name) !== name) return empty;
+  if ((options.value('T') ?? name) !== name) return empty;
   if (!options.has('n')) table.chains = empty.chains;
   return table;
 }

@@ -5,7 +5,7 @@ import type { Service } from '../../components/machine/messages.ts';
 import { pidOf, readJournal } from '../../os/node/journal.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { regex } from '../../os/shell/regex.ts';
+import { matchesPattern, regex } from '../../os/shell/regex.ts';
 import { print } from '../../os/shell/tools/io.ts';
 import { readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import { networkOf } from '../../packets/machine-network.ts';
@@ -47,8 +47,11 @@ export function journalctl(argv: readonly string[], io: NodeIo): number {
   const { has, value, values } = readCommandLine(argv, io, JOURNALCTL);
   const format = value('output') ?? 'short';
   if (!Object.hasOwn(FORMATS, format)) throw only(`the formats ${Object.keys(FORMATS).join(', ')}`);
-  const named = values('unit').flatMap((name) => unitNamed(name) ?? []);
-  const units: readonly Unit[] = has('dmesg') ? ['kernel'] : has('unit') ? named : [...UNITS, 'kernel'];
+  const named = values('unit').flatMap(
+    (name) => unitNamed(name) ?? UNITS.filter((unit) => matchesPattern(`${unit}.service`, name)),
+  );
+  const chosen: readonly Unit[] = has('unit') ? [...new Set(named)] : [...UNITS, 'kernel'];
+  const units = chosen.filter((unit) => !has('dmesg') || unit === 'kernel');
   const bootedAt = has('boot') ? startOf(node, 'machine') : undefined;
   const since = Math.max(bootedAt ?? -Infinity, momentOf(value('since'), node.wallNow) ?? -Infinity);
   const until = momentOf(value('until'), node.wallNow) ?? Number.POSITIVE_INFINITY;

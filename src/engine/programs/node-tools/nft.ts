@@ -42,7 +42,8 @@ export function nft(argv: readonly string[], io: NodeIo): number {
     else throw new NotModelled(`the option ${option} of nft`);
   }
   if (file === undefined && words.length === 0) return fail(io, 'nft: no command specified');
-  const text = file === undefined ? words.join(' ') : textOf(io, file);
+  // As in the real nft, a command takes the place of the file.
+  const text = words.length > 0 ? words.join(' ') : textOf(io, file);
   const listing = { hasHandles: options.has('-a'), countOf: (line: string) => countersOf(io)?.get(line) ?? 0 };
   try {
     const run = (rules: EditedRules): string => {
@@ -89,6 +90,8 @@ function carryOut(rules: EditedRules, { words, block = [] }: Statement, listing:
   if (name === undefined) throw new RuleError('syntax error, unexpected newline, expecting string');
   const isAdding = verb === 'add' || verb === 'create';
   if (family !== 'ip' && family !== 'inet') throw new NotModelled(`the family ${family} of nftables`);
+  const extra = operands[what === 'table' ? 0 : what === 'element' ? 2 : 1];
+  if (what !== 'rule' && extra !== undefined) throw new RuleError(`syntax error, unexpected string "${extra}"`);
   if (family === 'ip' && rules.iptables.some((one) => one.name === name))
     return changeIptables(rules, `${verb} ${what}`, name);
   const found = findTable(rules.nftables, family, name);
@@ -96,8 +99,6 @@ function carryOut(rules: EditedRules, { words, block = [] }: Statement, listing:
   const table = isAdding && what === 'table' ? addTable(rules.nftables, family, name) : found;
   if (table === undefined) throw new RuleError(NO_SUCH);
   const command = { verb, what, table, operands, block };
-  const extra = operands[what === 'table' ? 0 : what === 'element' ? 2 : 1];
-  if (what !== 'rule' && extra !== undefined) throw new RuleError(`syntax error, unexpected string "${extra}"`);
   if (verb === 'list') return list(command, listing);
   if (what === 'rule') changeRule(command);
   else if (isAdding) add(command);

@@ -19,7 +19,7 @@ export function offeredReleases(io: Io): string[] {
 }
 
 /** `apt-get update` */
-export function updateLists(io: Io): number {
+export function updateLists(io: Io, isSilent: boolean): number {
   const named = namedIn(sourcesOf(io));
   const before = fetched(io);
   const after = named.length > 0 ? named : before;
@@ -27,6 +27,7 @@ export function updateLists(io: Io): number {
     io.err(`${OWN_PREFIX}${MODELLED}. No source names one of them, so the list of packages stays as it is.`);
   if (after.join() !== before.join())
     install(io.world, { [PACKAGE_LISTS]: after.map((minor) => `${repositoryOf(minor)}\n`).join('') });
+  if (isSilent) return 0;
   return print(io, [
     'Hit:1 http://deb.debian.org/debian bookworm InRelease',
     ...after.map(

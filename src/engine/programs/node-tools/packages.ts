@@ -38,6 +38,11 @@ function versionsOf(io: Io, name: string): string[] {
   return [...new Set([...offeredReleases(io), ...(has ? [has] : [])])].sort((a, b) => compareReleases(b, a));
 }
 
+function isUpgradable(io: Io, name: string): boolean {
+  const has = installed(io, name);
+  return has !== versionsOf(io, name)[0] && has !== undefined;
+}
+
 export const packageTools: Programs<TerminalWorld> = {
   apt,
   'apt-get': apt,
@@ -49,12 +54,13 @@ export const packageTools: Programs<TerminalWorld> = {
 const CHANGE = 'allow-downgrades allow-change-held-packages s|simulate|dry-run';
 
 export const APT: Usage = {
-  options: 'y|yes|assume-yes',
-  implied: 'q|quiet no-install-recommends allow-unauthenticated f|fix-broken',
+  options: 'y|yes|assume-yes q|quiet',
+  implied: 'no-install-recommends allow-unauthenticated f|fix-broken',
   ignored: 'o|option=',
   commands: {
     update: {},
-    'install|reinstall': { options: `${CHANGE} only-upgrade`, ignored: 'reinstall', operands: MANY },
+    install: { options: `${CHANGE} only-upgrade`, ignored: 'reinstall', operands: MANY },
+    reinstall: { options: CHANGE, operands: MANY },
     'upgrade|dist-upgrade|full-upgrade': { options: CHANGE, operands: MANY },
     madison: { operands: MANY },
     policy: { operands: MANY },
@@ -62,6 +68,13 @@ export const APT: Usage = {
     list: { options: 'a|all-versions installed upgradable|upgradeable', operands: MANY },
   },
 };
+
+/** The commands that only one of the other programs has. */
+const FOREIGN_COMMAND =
+  /\b(apt madison|apt-get (madison|policy|show|list)|apt-cache (update|(re)?install|upgrade|list))$/;
+
+/** `-qq` leaves out the reports of progress, and implies `-y`. */
+const isSilent = (options: Options): boolean => options.values('quiet').length > 1;
 
 /** The packages that these names or patterns stand for; all if there are none. */
 function packagesNamed(io: Io, patterns: readonly string[]): readonly string[] {
@@ -74,11 +87,14 @@ function packagesNamed(io: Io, patterns: readonly string[]): readonly string[] {
 function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const options = readCommandLine(argv, io, APT);
   const { command: verb, operands: names } = options;
-  const wanted = verb === 'install' || verb === 'upgrade' ? [] : packagesNamed(io, names);
+  if (FOREIGN_COMMAND.test(`${argv[0]} ${verb}`)) return fail(io, `E: Invalid operation ${verb}`, 100);
+  if (verb === 'reinstall') warn(io, 'reinstalling a package', 'this does the same as install');
+  const wanted = verb.endsWith('install') || verb === 'upgrade' ? [] : packagesNamed(io, names);
   switch (verb) {
     case 'update':
-      return updateLists(io);
+      return updateLists(io, isSilent(options));
     case 'install':
+    case 'reinstall':
       return yield* installPackages(io, names, options);
     case 'upgrade':
       return yield* installPackages(
@@ -87,9 +103,7 @@ function* apt(argv: readonly string[], io: Io<TerminalWorld>): Run {
           ...names,
           ...PACKAGES.filter(
             (name) =>
-              !names.some((word) => word.startsWith(name)) &&
-              !held(io).includes(name) &&
-              installed(io, name) !== versionsOf(io, name)[0],
+              !names.some((word) => word.startsWith(name)) && !held(io).includes(name) && isUpgradable(io, name),
           ),
         ],
         options,
@@ -142,18 +156,20 @@ function listed(io: Io, name: string, options: Options): string[] {
       version === has ? ' [installed]' : version === newest && has ? ` [upgradable from: ${debian(has)}]` : '';
     return `${name}/unknown ${debian(version)} amd64${remark}`;
   };
-  if (options.has('a', 'all-versions')) return versionsOf(io, name).map(line);
-  if (options.has('installed')) return has ? [line(has)] : [];
-  return options.has('upgradable', 'upgradeable') && has === newest ? [] : [line(newest)];
+  if ((options.has('installed') && !has) || (options.has('upgradable') && !isUpgradable(io, name))) return [];
+  if (options.has('all-versions')) return versionsOf(io, name).map(line);
+  return [line(has && options.has('installed') ? has : newest)];
 }
 
 function* installPackages(io: Io<TerminalWorld>, words: readonly string[], options: Options): Run {
-  print(io, READING);
+  const report = (lines: readonly string[]): number => print(io, isSilent(options) ? [] : lines);
+  report(READING);
   const changes: { name: string; from: string | undefined; to: string }[] = [];
   for (const word of words) {
     const [name = '', pattern = '*'] = word.split('=');
     if (PRESENT.includes(name)) {
-      print(io, [`${name} is already the newest version.`]);
+      if (pattern !== '*') warn(io, `the version ${pattern} of ${name}`, 'it has no effect');
+      report([`${name} is already the newest version.`]);
       continue;
     }
     if (!isOurs(name))
@@ -162,16 +178,13 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
         `E: Unable to locate package ${name}\n${OWN_PREFIX}the model's repository has only ${PACKAGES.join(', ')}.`,
         100,
       );
-    const [start = ''] = pattern.split('*');
-    const to = versionsOf(io, name).find((version) =>
-      pattern.includes('*') ? debian(version).startsWith(start) : debian(version) === pattern,
-    );
+    const to = versionsOf(io, name).find((version) => matchesPattern(debian(version), pattern));
     if (to === undefined)
       return fail(io, `E: Version '${pattern}' for '${name}' was not found\n${whyNotOffered(io, name, pattern)}`, 100);
     const from = installed(io, name);
-    if (from === to) print(io, [`${name} is already the newest version (${debian(to)}).`]);
+    if (from === to) report([`${name} is already the newest version (${debian(to)}).`]);
     else if (!from && options.has('only-upgrade'))
-      print(io, [`Skipping ${name}, it is not installed and only upgrades are requested.`]);
+      report([`Skipping ${name}, it is not installed and only upgrades are requested.`]);
     else changes.push({ name, from, to });
   }
   const namesOf = (which: (change: (typeof changes)[0]) => unknown): string[] =>
@@ -190,12 +203,12 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
     'packages will be DOWNGRADED': lowered,
   };
   for (const [title, names] of Object.entries(lists))
-    if (names.length > 0) print(io, [`The following ${title}:`, `  ${names.join(' ')}`]);
+    if (names.length > 0) report([`The following ${title}:`, `  ${names.join(' ')}`]);
   const behind = PACKAGES.filter(
     (name) => (changes.find((one) => one.name === name)?.to ?? installed(io, name)) !== versionsOf(io, name)[0],
   ).length;
   const down = lowered.length > 0 ? `${lowered.length} downgraded, ` : '';
-  print(io, [
+  report([
     `${raised.length} upgraded, ${added.length} newly installed, ${down}0 to remove and ${behind} not upgraded.`,
   ]);
   if (options.has('simulate'))
@@ -203,7 +216,7 @@ function* installPackages(io: Io<TerminalWorld>, words: readonly string[], optio
       io,
       changes.map(({ name, to }) => `Inst ${name} (${debian(to)})`),
     );
-  if (options.has('y', 'yes', 'assume-yes')) {
+  if (options.has('yes') || isSilent(options)) {
     if (lowered.length > 0 && !options.has('allow-downgrades'))
       return fail(io, 'E: Packages were downgraded and -y was used without --allow-downgrades.', 100);
     if (onHold.length > 0 && !options.has('allow-change-held-packages'))
@@ -245,6 +258,8 @@ function aptMark(argv: readonly string[], io: Io): number {
 
 function dpkg(argv: readonly string[], io: Io): number {
   const { has, operands } = readCommandLine(argv, io, { options: 'l|list print-architecture', operands: MANY });
+  if (has('print-architecture') && argv.length > 2)
+    return fail(io, 'dpkg: error: --print-architecture takes no arguments', 2);
   if (has('print-architecture')) return print(io, ['amd64']);
   if (!has('list')) throw only('dpkg -l');
   const names = packagesNamed(io, operands);

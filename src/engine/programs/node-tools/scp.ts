@@ -1,4 +1,5 @@
 import { hostOf } from '../../kernel/types.ts';
+import { warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { absolute } from '../../os/shell/streams.ts';
 import { baseName } from '../../os/shell/tools/io.ts';
@@ -23,10 +24,13 @@ export function* scp(argv: readonly string[], io: Io<TerminalWorld>): Run {
   const target = operands.pop();
   if (target === undefined || operands.length === 0)
     throw new Failure('usage: scp [-r] [NODE:]SOURCE ... [NODE:]TARGET');
+  const users = [...operands, target].flatMap((place) => /^([^/@]+)@[^/:]+:/.exec(place)?.[1] ?? []);
+  for (const user of new Set(users)) if (user !== 'root') warn(io, `the user ${user} on a node`, 'you are root there');
   for (const source of operands) {
     const files = yield* at(io, source);
     if (!('' in files) && !has('r')) throw new Failure(`${source}: not a regular file`);
-    yield* at(io, target, { name: baseName(source.replace(/^[^/]*:/, '').replace(/\/$/, '')), files });
+    const name = baseName(source.replace(/^[^/]*:/, '').replace(/\/$/, ''));
+    yield* at(io, target, { name, files, ...(operands.length > 1 && { needsDirectory: true }) });
   }
   return 0;
 }

@@ -31,16 +31,14 @@ export const systemTools: Programs = {
   swapon: swap,
   modprobe: (argv, io) => {
     const { operands, has } = readCommandLine(argv, io, {
-      options: 'r|remove',
-      implied: 'a|all q|quiet',
+      options: 'r|remove a|all',
+      implied: 'q|quiet',
       operands: MANY,
     });
-    for (const setting of operands.filter((word) => word.includes('=')))
-      warn(io, `the parameter ${setting}`, 'it has no effect');
-    const others = modulesOf(io).filter((name) => !operands.includes(name));
-    install(io.world, {
-      [MODULES]: [...others, ...(has('r') ? [] : operands.filter((word) => !word.includes('='))), ''].join('\n'),
-    });
+    const modules = has('all', 'remove') ? operands : operands.slice(0, 1);
+    for (const setting of operands.slice(modules.length)) warn(io, `the parameter ${setting}`, 'it has no effect');
+    const others = modulesOf(io).filter((name) => !modules.includes(name));
+    install(io.world, { [MODULES]: [...others, ...(has('r') ? [] : modules), ''].join('\n') });
     return 0;
   },
   lsmod: (argv, io) => {
@@ -69,7 +67,9 @@ export const systemTools: Programs = {
       operands: 1,
     });
     if (!has('dearmor')) throw only('gpg --dearmor');
-    const path = value('o', 'output') ?? '/dev/stdout';
+    const [file = '-'] = operands;
+    const output = value('output') ?? (file === '-' ? '-' : `${file}.gpg`);
+    const path = output === '-' ? '/dev/stdout' : output;
     if (path.startsWith('/usr/share/keyrings/')) io.world.makeDirectory('/usr/share/keyrings');
     write(io, path, read(io, operands[0]));
     return 0;
@@ -93,23 +93,27 @@ function swap(argv: readonly string[], io: Io): number {
   return 0;
 }
 
+/** The name of a setting may also be written with slashes. */
+const withDots = (word: string): string => word.replace(/^[^=]*/, (name) => name.replaceAll('/', '.'));
+
 function sysctl(argv: readonly string[], io: Io): number {
   const { world } = io;
   const { operands, has } = readCommandLine(argv, io, {
-    options: 'a|A|all n|values q|quiet p|f|load system',
-    implied: 'w|write',
+    options: 'a|A|all n|values q|quiet p|f|load system w|write',
     ignored: 'e|ignore',
     operands: MANY,
   });
+  for (const word of has('system', 'all') ? operands : [])
+    warn(io, `the argument "${word}" of sysctl`, 'it has no effect');
   const set = (text: string): void => {
     const lines = applySettings(world, text);
-    print(io, has('q') ? [] : lines);
+    print(io, has('q') ? [] : lines.map((line) => (has('n') ? line.replace(/^\S+ = /, '') : line)));
     if (lines.includes('net.ipv4.ip_forward = 0'))
       io.err(`${OWN_PREFIX}kubeadm checks this setting, but the model's nodes go on forwarding packets.`);
   };
   const apply = (paths: readonly string[]): number => {
     for (const path of paths) {
-      if (has('system')) print(io, [`* Applying ${path} ...`]);
+      if (has('system') && !has('q')) print(io, [`* Applying ${path} ...`]);
       set(read(io, path));
     }
     return 0;
@@ -121,13 +125,15 @@ function sysctl(argv: readonly string[], io: Io): number {
     tree(io, '/proc/sys')
       .filter((path) => !world.list(path))
       .map((path) => path.slice('/proc/sys/'.length).replaceAll('/', '.'));
-  for (const word of has('a', 'all') ? all() : operands) {
+  for (const word of has('a', 'all') ? all() : operands.map(withDots)) {
+    if (has('write') && !word.includes('=')) throw new Failure('command line(0): invalid syntax, continuing...');
     const value = world.readFile(settingPath(word))?.trim();
     const [, name, number] = /^(net\.netfilter\.\w+)=(.*)/.exec(word) ?? [];
     if (name?.endsWith('_count')) throw new Failure(`setting key "${name}": Operation not permitted`);
     if (name && !/^\d+$/.test(number ?? '')) throw new Failure(`setting key "${name}": Invalid argument`);
-    if (word.includes('=')) set(word);
-    else if (value === undefined) throw new Failure(`cannot stat ${settingPath(word)}: No such file or directory`);
+    if (/^[\w-]+(\.[\w-]+)+ *=/.test(word)) set(word);
+    else if (value === undefined)
+      throw new Failure(`cannot stat ${settingPath(word.replace(/=.*/s, ''))}: No such file or directory`);
     else print(io, [has('n') ? value : `${word} = ${value}`]);
   }
   return 0;

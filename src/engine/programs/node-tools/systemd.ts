@@ -113,7 +113,7 @@ function list(io: NodeIo, { command: verb, operands, has, values }: CommandLine)
       (states.length > 0
         ? wordsOf(cells).some((word) => states.includes(word))
         : has('all') || verb !== 'list-units' || state !== 'inactive') &&
-      values('type').every((list) => list.split(',').includes('service')) &&
+      (!has('type') || values('type').join().split(',').includes('service')) &&
       (operands.length === 0 || operands.some((pattern) => matchesPattern(`${unit}.service`, pattern)));
     return isShown ? `${`${unit}.service`.padEnd(19)}${cells}` : [];
   });
@@ -134,7 +134,7 @@ function act(io: NodeIo, { command: verb, has, value }: CommandLine, unit: Servi
   if (verb === 'is-enabled')
     return say(isEnabled(node, unit) ? 'enabled' : 'disabled') || Number(!isEnabled(node, unit));
   if (!isKubelet && (verb === 'cat' || verb === 'disable')) throw only('the unit file of the kubelet');
-  if (verb === 'enable' || verb === 'disable') setEnabled(io, unit, verb === 'enable');
+  if (verb === 'enable' || verb === 'disable') setEnabled(io, unit, verb === 'enable', has('quiet'));
   if (isKubelet && !deepEqual(readUnitFiles(node), loaded(node))) io.err(CHANGED);
   if (verb === 'status') return print(io, statusOf(node, unit, wholeNumber(value('lines') ?? '10', '--lines'))) || code;
   if (verb === 'cat')
@@ -157,8 +157,8 @@ function act(io: NodeIo, { command: verb, has, value }: CommandLine, unit: Servi
   return 0;
 }
 
-/** Either makes systemd read the unit files again. */
-function setEnabled(io: NodeIo, unit: Service, isOn: boolean): void {
+/** Both enabling and disabling make systemd read the unit files again. */
+function setEnabled(io: NodeIo, unit: Service, isOn: boolean, isQuiet: boolean): void {
   const node = io.world;
   const link = wantedLink(unit);
   reload(node);
@@ -166,7 +166,7 @@ function setEnabled(io: NodeIo, unit: Service, isOn: boolean): void {
   node.makeDirectory(link.replace(/\/[^/]*$/, ''));
   if (isOn) node.writeFile(link, node.readFile(UNIT_FILE) ?? '', false);
   else node.remove(link);
-  io.err(isOn ? `Created symlink ${link} → ${UNIT_FILE}.` : `Removed "${link}".`);
+  if (!isQuiet) io.err(isOn ? `Created symlink ${link} → ${UNIT_FILE}.` : `Removed "${link}".`);
 }
 
 function statusOf(node: NodeWorld, unit: Service, lines: number): string[] {

@@ -3,6 +3,7 @@
 import { sha256Hex } from '../../kernel/sha256.ts';
 import { type Certificate, keyPem } from '../../os/node/certificates.ts';
 import { formatDate } from '../../os/shell/date.ts';
+import type { Arguments } from './arguments.ts';
 
 export const spaced = (name: string): string => name.replaceAll('=', ' = ').replaceAll(',', ', ');
 
@@ -64,11 +65,11 @@ ${extensions.length > 0 ? `        ${isRequest ? 'Requested Extensions' : 'X509v
 }
 
 /** What the options ask for, in their order. */
-export function describe(certificate: Certificate, argv: readonly string[], isRequest: boolean): string {
+export function describe(certificate: Certificate, args: Arguments, isRequest: boolean): string {
   const { subject, issuer, from, until, key = '' } = certificate;
   const start = `notBefore=${dateOf(from)}\n`;
   const end = `notAfter=${dateOf(until)}\n`;
-  const bits = argv.includes('-sha256') ? 256 : 160;
+  const bits = args.has('-sha256') ? 256 : 160;
   const parts: Readonly<Record<string, (next: string) => string>> = {
     '-text': () => textOf(certificate, isRequest),
     '-subject': () => `subject=${spaced(subject)}\n`,
@@ -86,5 +87,6 @@ export function describe(certificate: Certificate, argv: readonly string[], isRe
         .flatMap(([name, title, value]) => (wanted.split(',').includes(name) ? `X509v3 ${title}\n    ${value}\n` : []))
         .join(''),
   };
-  return argv.map((word, at) => (word.startsWith('-') && parts[word]?.(argv[at + 1] ?? '')) || '').join('');
+  args.accept(...Object.keys(parts), '-sha1');
+  return args.options.map(([name, value]) => parts[name]?.(value) ?? '').join('');
 }

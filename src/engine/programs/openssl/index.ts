@@ -13,27 +13,25 @@ import {
   newKeyId,
   requestIn,
 } from '../../os/node/certificates.ts';
-import { NotModelled } from '../../os/shell/assumptions.ts';
+import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { Failure } from '../../os/shell/failure.ts';
-import { print, read, wordsOf, write } from '../../os/shell/tools/io.ts';
+import { print, read, write } from '../../os/shell/tools/io.ts';
 import { amountOf, announceIgnored } from '../../os/shell/tools/options.ts';
 import type { Io } from '../../os/shell/world.ts';
+import { Arguments } from './arguments.ts';
 import { describe, spaced } from './describe.ts';
 import { clockOf } from './faketime.ts';
 
 const RANDOM_MAX = 4096;
 
-/** The options that take effect, and after them those that only choose among what is the same without cryptography. */
-const OPTIONS =
-  wordsOf(`CA CAfile CAkey addext base64 check checkend config copy_extensions dates days enddate ext extfile
-  fingerprint hex in issuer key keyout modulus new newkey noout out pubin pubkey pubout req serial signkey startdate subj
-  subject text x509 x509toreq
-  CAcreateserial algorithm batch extensions genkey name nodes noenc pkeyopt reqexts sha256 sha384 sha512`);
+const DIGESTS = ['-sha256', '-sha384', '-sha512'];
+
+/** The other commands take none. */
+const MOST_OPERANDS: Readonly<Record<string, number>> = { genrsa: 1, rand: 1, dgst: Infinity, verify: Infinity };
 
 interface Command {
-  readonly argv: readonly string[];
+  readonly args: Arguments;
   readonly io: Io;
-  option(name: string): string | undefined;
   /** Writes to the file of `-out`, or prints. */
   put(text: string): number;
 }
@@ -41,51 +39,69 @@ interface Command {
 const VERBS: Readonly<Record<string, (command: Command) => number>> = {
   genrsa: newKey,
   genpkey: newKey,
-  ecparam: newKey,
+  ecparam: (command) => {
+    if (!command.args.has('-genkey')) throw new NotModelled('openssl ecparam without -genkey');
+    command.args.accept('-name', '-noout');
+    return newKey(command);
+  },
   req,
   x509,
   verify,
   rsa: publicKey,
   pkey: publicKey,
-  rand: ({ argv, io, put }) => put(`${randomText(io, amountOf(argv.at(-1) ?? ''), argv.includes('-hex'))}\n`),
-  dgst: ({ argv, io }) => {
-    if (!argv.includes('-sha256') || argv.includes('-sign'))
+  rand: ({ args, io, put }) => {
+    const text = randomText(io, amountOf(args.operands[0] ?? ''), args.has('-hex'));
+    if (!args.has('-hex') && !args.has('-base64')) warn(io, 'raw output of openssl rand', 'it prints base64');
+    return put(`${text}\n`);
+  },
+  dgst: ({ args, io, put }) => {
+    if (!args.has('-sha256') || args.has('-sign', '-verify', '-prverify'))
       throw new NotModelled('openssl dgst without -sha256, or with a signature,');
-    const file = argv.slice(2).find((word) => !word.startsWith('-'));
-    return print(io, [`SHA2-256(${file ?? 'stdin'})= ${sha256Hex(read(io, file))}`]);
+    args.accept('-hex');
+    return put(
+      inputsOf(args)
+        .map((file) => `SHA2-256(${file ?? 'stdin'})= ${sha256Hex(read(io, file))}\n`)
+        .join(''),
+    );
   },
   version: ({ io }) => print(io, ['OpenSSL 3.0.19 (a model of it, without cryptography)']),
 };
 
 /** Keys, requests and certificates with subjects, issuers, names and dates, and without cryptography. */
 export function openssl(argv: readonly string[], io: Io): number {
-  const [, verb = ''] = argv;
-  const option = (name: string): string | undefined => (argv.includes(name) ? argv[argv.indexOf(name) + 1] : undefined);
+  const [, verb = '', ...words] = argv;
+  if (!Object.hasOwn(VERBS, verb)) throw new NotModelled(`the cryptography of openssl ${verb}`);
+  const args = new Arguments(verb, words);
+  const surplus = args.operands[MOST_OPERANDS[verb] ?? 0];
+  if (surplus !== undefined) throw new Failure(`${verb}: Extra arguments given: "${surplus}"`);
   const put = (text: string): number => {
-    write(io, option('-out') ?? '/dev/stdout', text);
+    write(io, args.value('-out') ?? '/dev/stdout', text);
     return 0;
   };
-  if (!Object.hasOwn(VERBS, verb)) throw new NotModelled(`the cryptography of openssl ${verb}`);
-  announceIgnored(
-    io,
-    `openssl ${verb}`,
-    argv.filter((word) => /^-[a-z]/i.test(word) && !OPTIONS.includes(word.slice(1))),
-  );
-  return VERBS[verb]?.({ argv, io, option, put }) ?? 0;
+  const code = VERBS[verb]?.({ args, io, put }) ?? 0;
+  announceIgnored(io, `openssl ${verb}`, args.unused());
+  return code;
 }
+
+/** The files that the operands name, or else undefined for the standard input. */
+const inputsOf = ({ operands }: Arguments): (string | undefined)[] => (operands.length > 0 ? operands : [undefined]);
 
 const keyIdFor = (io: Io, file = ''): string => newKeyId(`${io.world.hostname} ${io.path(file)}`, io.world.now);
 
-function newKey({ io, option, put }: Command): number {
-  return put(keyPem(keyIdFor(io, option('-out')), 'PRIVATE KEY'));
+function newKey({ args, io, put }: Command): number {
+  const [bits = '2048'] = args.operands;
+  if (!/^\d+$/.test(bits)) throw new Failure(`Can't parse "${bits}" as a number`);
+  args.accept('-algorithm', '-pkeyopt');
+  return put(keyPem(keyIdFor(io, args.value('-out')), 'PRIVATE KEY'));
 }
 
-function publicKey({ argv, io, option, put }: Command): number {
-  const id = keyIn(read(io, option('-in')), 'KEY');
-  if (id === undefined) throw new Failure(`Could not read key from ${option('-in') ?? '<stdin>'}`);
-  if (argv.includes('-modulus')) return print(io, [`Modulus=${sha256Hex(id).toUpperCase()}`]);
-  if (argv.includes('-check')) return print(io, ['RSA key ok']);
-  return put(keyPem(id, argv.includes('-pubout') || argv.includes('-pubin') ? 'PUBLIC KEY' : 'PRIVATE KEY'));
+function publicKey({ args, io, put }: Command): number {
+  const id = keyIn(read(io, args.value('-in')), 'KEY');
+  if (id === undefined) throw new Failure(`Could not read key from ${args.value('-in') ?? '<stdin>'}`);
+  const modulus = args.has('-modulus') ? `Modulus=${sha256Hex(id).toUpperCase()}\n` : '';
+  const verdict = args.has('-check') ? 'RSA key ok\n' : '';
+  const kind = args.has('-pubout', '-pubin') ? 'PUBLIC KEY' : 'PRIVATE KEY';
+  return put(modulus + verdict + (args.has('-noout') ? '' : keyPem(id, kind)));
 }
 
 function keyAt(io: Io, file: string): string {
@@ -94,39 +110,57 @@ function keyAt(io: Io, file: string): string {
   return id;
 }
 
-/** The names that options and the file of `-config` or `-extfile` add. */
-function namesOf({ argv, io, option }: Command): { names: string[]; config: string } {
-  const file = option('-config') ?? option('-extfile');
+/** The file of `-config` or `-extfile`, the part of it that has the extensions, and the names from it and `-addext`. */
+function namesOf(
+  { args, io }: Command,
+  sectionOption: string,
+): { names: string[]; config: string; extensions: string } {
+  const file = args.value('-config') ?? args.value('-extfile');
   const config = file === undefined ? '' : read(io, file);
-  return { names: alternativeNames([...argv, ...config.split('\n')]).flatMap((name) => name.split(/\s*,\s*/)), config };
+  const section = file && args.value(sectionOption);
+  const extensions = section ? extensionsIn(config, section) : config;
+  const added = args.values('-addext');
+  for (const line of added)
+    if (alternativeNames([line]).length === 0) warn(io, `the extension ${line}`, 'it has no effect');
+  const names = alternativeNames([...added, ...extensions.split('\n')]).flatMap((name) => name.split(/\s*,\s*/));
+  return { names, config, extensions };
 }
 
-function validity({ io, option }: Command): Pick<Certificate, 'from' | 'until'> {
-  const days = Number(option('-days') ?? 30);
+/** One section of a configuration, with those that it refers to, as in `subjectAltName = @alt_names`. */
+function extensionsIn(config: string, section: string): string {
+  const sections = config.split(/^[ \t]*\[/m).slice(1);
+  const named = (name: string): string => sections.filter((text) => text.split(']')[0]?.trim() === name).join('\n');
+  const own = named(section);
+  if (own === '') throw new Failure(`Error checking extension section ${section}`);
+  return [own, ...(own.match(/(?<=@)[\w.-]+/g) ?? []).map(named)].join('\n');
+}
+
+function validity({ args, io }: Command): Pick<Certificate, 'from' | 'until'> {
+  const days = Number(args.value('-days') ?? 30);
   if (!Number.isInteger(days) || Math.abs(days) > 365_000)
-    throw new Failure(`Can't parse "${option('-days')}" as a number of days`);
+    throw new Failure(`Can't parse "${args.value('-days')}" as a number of days`);
   const from = Math.floor(clockOf(io) / 1000) * 1000;
   return { from, until: from + days * DAY_MS };
 }
 
 function req(command: Command): number {
-  const { argv, io, option, put } = command;
-  const keyFile = option('-key');
-  const newKeyFile = option('-keyout');
-  const isNew =
-    ['-new', '-newkey', '-subj', '-keyout'].some((name) => argv.includes(name)) ||
-    (argv.includes('-x509') && !option('-in'));
+  const { args, io, put } = command;
+  args.accept('-batch', '-nodes', '-noenc');
+  const newKeyFile = args.value('-keyout');
+  const isNew = args.has('-new', '-newkey', '-subj', '-keyout') || (args.has('-x509') && !args.value('-in'));
   const given = isNew ? undefined : requestAt(command);
-  if (given && !argv.includes('-x509')) return show(command, given, 'CERTIFICATE REQUEST');
-  const { names, config } = namesOf(command);
+  if (given && !args.has('-x509')) return show(command, given, 'CERTIFICATE REQUEST');
+  args.accept(...DIGESTS);
+  const keyFile = args.value('-key');
+  const { names, config } = namesOf(command, args.has('-x509') ? '-extensions' : '-reqexts');
   const configured = [...config.matchAll(/^\s*(C|ST|L|O|OU|CN)\s*=\s*(.*\S)/gm)].map(
     ([, name, value]) => `${name}=${value}`,
   );
-  const subject = given?.subject ?? (option('-subj')?.split('/').filter(Boolean) ?? configured).join();
+  const subject = given?.subject ?? (args.value('-subj')?.split('/').filter(Boolean) ?? configured).join();
   if (!/^\w+=/.test(subject)) throw new Failure('no subject was found; name one as in -subj "/CN=name/O=group".');
   const key = keyFile === undefined ? keyIdFor(io, newKeyFile) : keyAt(io, keyFile);
   if (newKeyFile !== undefined) write(io, newKeyFile, keyPem(key, 'PRIVATE KEY'));
-  if (!argv.includes('-x509')) return put(certificatePem({ subject, names, key }, 'CERTIFICATE REQUEST'));
+  if (!args.has('-x509')) return put(certificatePem({ subject, names, key }, 'CERTIFICATE REQUEST'));
   return put(
     certificatePem({
       subject,
@@ -134,16 +168,16 @@ function req(command: Command): number {
       key,
       ...validity(command),
       ...signature(command, subject, key),
-      isAuthority: !option('-CA'),
+      isAuthority: !args.value('-CA'),
     }),
   );
 }
 
-function requestAt({ io, option }: Command): Certificate {
-  const request = requestIn(read(io, option('-in')));
+function requestAt({ args, io }: Command): Certificate {
+  const request = requestIn(read(io, args.value('-in')));
   if (request === undefined)
     throw new Failure(
-      `Unable to load X509 request from ${option('-in') ?? '<stdin>'}; only this model's own can be read`,
+      `Unable to load X509 request from ${args.value('-in') ?? '<stdin>'}; only this model's own can be read`,
     );
   return request;
 }
@@ -156,32 +190,34 @@ function certificateAt(io: Io, file: string | undefined): Certificate {
 }
 
 /** By the authority of `-CA`, or else by the certificate's own key. */
-function signature({ io, option }: Command, subject: string, key: string): Pick<Certificate, 'issuer' | 'signedBy'> {
-  const file = option('-CA');
+function signature({ args, io }: Command, subject: string, key: string): Pick<Certificate, 'issuer' | 'signedBy'> {
+  const file = args.value('-CA');
   if (file === undefined) return { issuer: subject, signedBy: key || 'itself' };
+  args.accept('-CAcreateserial');
   const ca = certificateAt(io, file);
-  if (!fitsKey(ca, keyAt(io, option('-CAkey') ?? file)))
+  if (!fitsKey(ca, keyAt(io, args.value('-CAkey') ?? file)))
     throw new Failure('CA certificate and CA private key do not match');
   return { issuer: ca.subject, signedBy: ca.key ?? 'unknown' };
 }
 
 function x509(command: Command): number {
-  const { argv, io, option, put } = command;
-  const ownKey = option('-signkey') ?? option('-key');
-  const isRequest = argv.includes('-req');
-  const given = isRequest ? requestAt(command) : certificateAt(io, option('-in'));
-  if (argv.includes('-x509toreq'))
+  const { args, io, put } = command;
+  const ownKey = args.value('-signkey') ?? args.value('-key');
+  const isRequest = args.has('-req');
+  const given = isRequest ? requestAt(command) : certificateAt(io, args.value('-in'));
+  if (args.has('-x509toreq'))
     return put(certificatePem({ subject: given.subject, names: given.names, key: given.key }, 'CERTIFICATE REQUEST'));
-  if (!option('-CA') && !ownKey) {
+  if (!args.value('-CA') && !ownKey) {
     if (isRequest) throw new Failure('We need a private key to sign with, use -key or -CAkey or -CA with private key');
     return show(command, given, 'CERTIFICATE');
   }
   const { subject, usages } = given;
   const key = ownKey ? keyAt(io, ownKey) : (given.key ?? '');
   // The extensions of a request count only if they are asked for.
-  const kept = !isRequest || option('-copy_extensions')?.startsWith('copy') ? given.names : [];
-  const { names, config } = namesOf(command);
-  const isAuthority = /CA:\s*true/i.test(config) || (!isRequest && given.isAuthority);
+  const kept = !isRequest || args.value('-copy_extensions')?.startsWith('copy') ? given.names : [];
+  args.accept(...DIGESTS);
+  const { names, extensions } = namesOf(command, '-extensions');
+  const isAuthority = /CA:\s*true/i.test(extensions) || (!isRequest && given.isAuthority);
   const signed = {
     subject,
     usages,
@@ -195,27 +231,27 @@ function x509(command: Command): number {
   return put(certificatePem(signed));
 }
 
-function show({ argv, io, option, put }: Command, certificate: Certificate, kind: string): number {
+function show({ args, io, put }: Command, certificate: Certificate, kind: string): number {
   const isRequest = kind !== 'CERTIFICATE';
-  const text = describe(certificate, argv, isRequest);
-  const seconds = option('-checkend');
+  const text = describe(certificate, args, isRequest);
+  const omitsPem = args.has('-noout');
+  const seconds = args.value('-checkend');
   if (seconds !== undefined) {
+    if (!/^-?\d+$/.test(seconds)) throw new Failure(`Can't parse "${seconds}" as a number`);
     const expires = certificate.until < clockOf(io) + Number(seconds) * 1000;
     return put(`${text}Certificate will ${expires ? '' : 'not '}expire\n`) || Number(expires);
   }
   const { subject, names, key } = certificate;
-  return put(
-    text + (argv.includes('-noout') ? '' : certificatePem(isRequest ? { subject, names, key } : certificate, kind)),
-  );
+  return put(text + (omitsPem ? '' : certificatePem(isRequest ? { subject, names, key } : certificate, kind)));
 }
 
-function verify({ argv, io, option }: Command): number {
-  const authorities = option('-CAfile');
+function verify({ args, io }: Command): number {
+  const authorities = args.value('-CAfile');
   const trusted = authorities === undefined ? [] : certificatesIn(read(io, authorities));
-  const files = argv.slice(2).filter((word, at) => !word.startsWith('-') && argv[at + 1] !== '-CAfile');
   let status = 0;
-  for (const file of files) {
-    const certificate = certificateAt(io, file);
+  for (const input of inputsOf(args)) {
+    const certificate = certificateAt(io, input);
+    const file = input ?? 'stdin';
     const isOwn = certificate.signedBy === certificate.key;
     const unknown = isOwn
       ? '18 at 0 depth lookup: self-signed certificate'

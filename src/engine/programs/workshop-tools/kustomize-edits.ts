@@ -17,13 +17,16 @@ class EditFlags extends Flags {
   }
 }
 
-export function flagsIn(table: string, args: readonly string[]): Flags {
+export function flagsIn(table: string, args: readonly string[], mostOperands = 0): Flags {
   const known = (table.match(/\S+/g) ?? []).map((flag) => readFlag(flag, {}, {}));
-  return readWords(new EditFlags('kustomize', known), args);
+  const flags = readWords(new EditFlags('kustomize', known), args);
+  const surplus = flags.args[mostOperands];
+  if (surplus !== undefined) throw new NotModelled(`the argument "${surplus}" of kustomize`);
+  return flags;
 }
 
-function operands(args: readonly string[], what: string): string[] {
-  const words = flagsIn('', args).args;
+function operands(args: readonly string[], what: string, most = Infinity): string[] {
+  const words = flagsIn('', args, most).args;
   if (words.length === 0) throw new Failure(`must specify ${what}`);
   return words;
 }
@@ -89,7 +92,7 @@ const setReplicas: Edit = ({ replicas }, args) => {
 const addPairs =
   (field: 'commonLabels' | 'commonAnnotations', what: string): Edit =>
   (before, args) => {
-    const flags = flagsIn('force/f', args);
+    const flags = flagsIn('force/f', args, Infinity);
     const pairs = pairsIn(operands(flags.args, `a ${what}`));
     const taken = Object.keys(pairs).find((key) => Object.hasOwn(before[field] ?? {}, key));
     if (taken && !flags.isOn('force'))
@@ -128,7 +131,7 @@ export const EDITS: Readonly<Record<string, Edit>> = {
   'add annotation': addPairs('commonAnnotations', 'annotation'),
   'set image': setImage,
   'set replicas': setReplicas,
-  'set namespace': (_, args) => ({ namespace: operands(args, 'a namespace')[0] as string }),
-  'set nameprefix': (_, args) => ({ namePrefix: operands(args, 'a prefix')[0] as string }),
-  'set namesuffix': (_, args) => ({ nameSuffix: operands(args, 'a suffix')[0] as string }),
+  'set namespace': (_, args) => ({ namespace: operands(args, 'a namespace', 1)[0] as string }),
+  'set nameprefix': (_, args) => ({ namePrefix: operands(args, 'a prefix', 1)[0] as string }),
+  'set namesuffix': (_, args) => ({ nameSuffix: operands(args, 'a suffix', 1)[0] as string }),
 };

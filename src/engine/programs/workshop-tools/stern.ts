@@ -1,7 +1,7 @@
 /** stern prints the logs of all containers that match, also of those that start later. Source: its README, for version 1.34. */
 import type { ContainerStatus, Pod } from '../../../model/api/generated/types.ts';
 import type { Call } from '../../api/client/messages.ts';
-import { NotModelled } from '../../os/shell/assumptions.ts';
+import { NotModelled, warn } from '../../os/shell/assumptions.ts';
 import { regex } from '../../os/shell/regex.ts';
 import { linesOf } from '../../os/shell/tools/io.ts';
 import type { Io } from '../../os/shell/world.ts';
@@ -47,6 +47,8 @@ export function* stern(argv: readonly string[], io: Io<TerminalWorld>): Run {
   try {
     const known = FLAGS.map((flag) => readFlag(flag, {}, {}));
     const flags = readWords(new SternFlags('stern', known), argv.slice(1));
+    for (const word of flags.args.slice(1)) warn(io, `the argument "${word}" of stern`, 'it has no effect');
+    if (!/^(auto|never|)$/.test(flags.text('color'))) warn(io, 'the option --color of stern', 'it has no effect');
     if (flags.isOn('help')) io.out(USAGE);
     else yield* tail(new Kubectl(invocationOf(argv, io), 'logs', flags));
     return 0;

@@ -1,3 +1,4 @@
+import { warn } from '../assumptions.ts';
 import type { Io, Network, Run } from '../world.ts';
 import { print } from './io.ts';
 import { NO_SERVER, queryOf, recordsIn, serverOf } from './name-lookups.ts';
@@ -12,7 +13,8 @@ export function* dig([, ...words]: readonly string[], io: Io, network: Network):
     words.filter((word) => /^[-+](?!(short|search|nosearch|noall|answer|t|4)$)/.test(word)),
   );
   const server = words.find((word) => word.startsWith('@'))?.slice(1);
-  const given = words.find((word) => /^[^-+@]/.test(word) && !IS_TYPE.test(word));
+  const [given, ...more] = words.filter((word) => /^(?!IN$)[^-+@]/i.test(word) && !IS_TYPE.test(word));
+  for (const word of more) warn(io, `the argument "${word}" of dig`, 'it has no effect');
   const query = queryOf(
     given,
     words.find((word) => IS_TYPE.test(word)),

@@ -24,10 +24,11 @@ export function ip([, ...args]: readonly string[], io: Io): number {
   const [what = '?', ...rest] = args.filter((arg) => !arg.startsWith('-'));
   const [wanted = '', ...more] = rest.filter((word) => !['show', 'list', 'ls', 's', 'dev', 'type'].includes(word));
   const object = ['route', 'address', 'link', 'netns'].find((name) => name.startsWith(what));
-  const isOther = args.some((arg) => /^-(?!4$|br|c)/.test(arg));
+  const isOther = args.some((arg) => /^-(?!(4|br(ief)?|c(olor)?(=\w+)?)$)/.test(arg));
   if (/^(add|del|delete|set|change|replace|flush)$/.test(wanted) && io.world.can?.('NET_ADMIN') === false)
     throw new Failure('RTNETLINK answers: Operation not permitted', 2);
-  if (object === undefined || more.length > 0 || isOther) throw new NotModelled(`ip ${args.join(' ')}`);
+  const isListing = object === 'route' ? /^(default$|\d|lo$|eth|veth|$)/.test(wanted) : object !== 'netns' || !wanted;
+  if (object === undefined || more.length > 0 || isOther || !isListing) throw new NotModelled(`ip ${args.join(' ')}`);
   const devices = devicesOf(io);
   if (object === 'route')
     return print(
@@ -40,10 +41,10 @@ export function ip([, ...args]: readonly string[], io: Io): number {
       devices.flatMap(({ peer }) => peer ?? []).map((peer, i) => `${peer} (id: ${i + 1})`),
     );
   const shown = devices.flatMap((device, i) => {
-    const { name, address } = device;
+    const { name, address, mac } = device;
     if (!name.startsWith(wanted)) return [];
     if (args.some((arg) => arg.startsWith('-br')))
-      return [`${name.padEnd(17)}${(i === 0 ? 'UNKNOWN' : 'UP').padEnd(15)}${address}`];
+      return [`${name.padEnd(17)}${(i === 0 ? 'UNKNOWN' : 'UP').padEnd(15)}${object === 'link' ? mac : address}`];
     return described(device, i, object === 'address', io.world.isBusybox === true);
   });
   if (shown.length > 0 || rest.includes('type')) return print(io, shown);

@@ -48,7 +48,7 @@ export function readCommandLine(argv: readonly string[], io: Io, usage: Usage): 
   const known = usages.flatMap(optionsIn);
   const named = (name: string): Option | undefined => known.findLast(({ names }) => names.includes(name));
   const split = splitWords(words, (name) => named(name)?.takesValue === true, endsAtOperand);
-  const given: [name: string, value: string][] = [];
+  let given: [name: string, value: string][] = [];
   const ignored = new Set<string>();
   for (const [name, value] of split.given) {
     const option = named(name);
@@ -63,6 +63,7 @@ export function readCommandLine(argv: readonly string[], io: Io, usage: Usage): 
     // Programs in Go also take `-w=table`.
     if (option.takesValue) given.push([option.names[0] as string, name.length > 1 ? value : value.replace(/^=/, '')]);
     else if (value !== 'false') given.push([option.names[0] as string, value]);
+    else given = given.filter(([earlier]) => earlier !== option.names[0]);
   }
   if (commands) throw new Failure(commandsOf(path, commands));
   if (split.operands.length > most) throw new NotModelled(`the argument "${split.operands[most]}" of ${title}`);

@@ -36,14 +36,15 @@ const fails =
   };
 
 export const SUDO: Usage = {
-  options: 'u|user=',
-  implied: 'i|login s|shell E|preserve-env H|set-home n|non-interactive v|validate',
+  options: 'u|user= v|validate',
+  implied: 'i|login s|shell E|preserve-env H|set-home n|non-interactive',
   endsAtOperand: true,
 };
 
 /** Everybody here may do everything: what follows `sudo` just runs. */
 const sudo: Program = (argv, io) => {
-  const { operands, value } = readCommandLine(argv, io, SUDO);
+  const { operands, has, value } = readCommandLine(argv, io, SUDO);
+  if (has('validate') && operands.length > 0) throw new Failure('-v takes no command');
   if ((value('user') ?? 'root') !== 'root') throw new NotModelled('sudo as a user other than root');
   if (/^(su( -l?| --login)?( root)?)?$/.test(operands.join(' '))) return 0;
   return { script: quoted(/^\w+=/.test(operands[0] ?? '') ? ['env', ...operands] : operands) };

@@ -1,6 +1,7 @@
 import { encodeBase64 } from '../../../api/base64.ts';
 import { NO_KEY, pem } from '../../../os/node/credentials.ts';
 import { warn } from '../../../os/shell/assumptions.ts';
+import { Failure } from '../../../os/shell/failure.ts';
 import { print, write } from '../../../os/shell/tools/io.ts';
 import { readCommandLine, type Usage } from '../../../os/shell/tools/usage.ts';
 import type { Io } from '../../../os/shell/world.ts';
@@ -20,6 +21,7 @@ export function* sshKeygen(argv: readonly string[], io: Io): Run {
     return event.type === 'line' ? (event.text ?? '').trim() : '';
   }
   const type = value('t') ?? 'ed25519';
+  if (!/^(rsa|dsa|ecdsa|ed25519|ssh-)/i.test(type)) throw new Failure(`unknown key type ${type}`, 255);
   const usual = `${io.get('HOME')}/.ssh/id_${type}`;
   say(`Generating public/private ${type} key pair.`);
   const file = value('f') ?? ((yield* ask(`Enter file in which to save the key (${usual}): `)) || usual);
