@@ -21,6 +21,15 @@ function bench() {
   return { cluster, run, pod, configure, status };
 }
 
+it('a restart of containerd names the files that it does not read', () => {
+  const { run } = bench();
+  run('ssh kind-worker');
+  expect(run('systemctl restart containerd')).toBe('');
+  expect(run('echo "version = 3" > /etc/containerd/config.toml; systemctl restart containerd')).toBe(
+    'orrery: the file /etc/containerd/config.toml is not modelled; it has no effect',
+  );
+});
+
 describe('a restarted kubelet', () => {
   const { cluster, run, pod, configure, status } = bench();
   const cpu = { resources: { requests: { cpu: '1500m' } } };

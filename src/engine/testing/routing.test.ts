@@ -169,10 +169,15 @@ describe('Ingress behind MetalLB', () => {
     };
     const curl = `curl -s -H 'Host: a.test' ${ADDRESS}`;
     const logs = 'kubectl -n ingress-nginx logs deploy/ingress-nginx-controller';
+    type("kubectl create ingress a --class nginx --rule 'a.test/*=v1:80'");
+    type(
+      `kubectl -n ingress-nginx patch cm ingress-nginx-controller -p '{"data":{"force-ssl-redirect":"true","hsts":"false"}}'`,
+    );
+    expect(type(curl)).toContain('308');
+    expect(type(logs)).toMatch(/assuming --configmap.*the key hsts of the ConfigMap is not modelled/s);
     type(
       `kubectl -n ingress-nginx patch deploy ingress-nginx-controller --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--configmap=default/nginx"}]'`,
     );
-    type("kubectl create ingress a --class nginx --rule 'a.test/*=v1:80'");
     type('kubectl create cm nginx --from-literal=whitelist-source-range=192.0.2.0/24 --from-literal=use-gzip=true');
     expect(type(curl)).toContain('403');
     expect(type(logs)).toContain('the key use-gzip of the ConfigMap is not modelled');

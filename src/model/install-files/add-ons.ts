@@ -53,6 +53,7 @@ export function ingressNginx(flavour: 'kind' | 'minikube', nodeSelector: object)
       READ_SLICES,
       EVENTS,
     ]),
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...metadata, labels } },
     {
       apiVersion: 'v1',
       kind: 'Service',

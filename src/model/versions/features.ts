@@ -145,6 +145,8 @@ export const FEATURES = {
 
   /** `kubeadm config validate` checks an UpgradeConfiguration, and warns of `v1beta3` without `--allow-deprecated-api`. */
   KubeadmStricterValidation: '1.36',
+  /** Before an upgrade, kubeadm waits up to a minute for a test Job. Orrery's kubeadm 1.35 says that it skips this check. */
+  KubeadmHealthCheckJob: '1.36',
   /** The control plane accepts `--tls-curve-preferences`, which has no effect in Orrery. */
   TLSCurvePreferencesFlag: '1.36',
   /** The controller manager accepts `--concurrent-resourceclaim-syncs`, which has no effect in Orrery. */
@@ -196,7 +198,7 @@ export const FEATURES = {
   KubectlDrainMessage: '1.36',
   /** kubectl suggests a command for `ls`, `remove`, `inspect` and `stats`. */
   KubectlMoreSuggestions: '1.36',
-  /** `kubectl kuberc` shows and sets aliases and default flags, which the model applies only from this version on. */
+  /** `kubectl kuberc` shows and sets aliases and default flags, in a file that 1.35 already applies. */
   KubectlKuberc: '1.36',
   /** `kubectl explain --max-depth` limits the depth of `--recursive`. */
   KubectlExplainMaxDepth: '1.37',

@@ -27,7 +27,7 @@ export function endingOf(cluster: SimulatedCluster): Ending {
     states.set(of, counts);
   };
   for (const node of cluster.list('Node') as Node[]) count('Node', stateOfNode(node));
-  for (const kind of COUNTED.split(' ')) for (const _ of own(kind)) count(kind);
+  for (const kind of COUNTED.split(' ')) for (const object of own(kind)) if (!isBundledConfigMap(object)) count(kind);
   for (const pod of own('Pod') as Pod[]) count(`Pod ${appOf(pod)}`, stateOfPod(pod));
   const entries = [...states].map(([of, counts]) => {
     const parts = Object.keys(counts)
@@ -37,6 +37,13 @@ export function endingOf(cluster: SimulatedCluster): Ending {
   });
   return Object.fromEntries(entries.sort(([one], [other]) => (one < other ? -1 : 1)).slice(0, MOST_ENTRIES));
 }
+
+/** Older runs installed the bundled ingress-nginx without its ConfigMap. Upstream's has a label with its version. */
+const isBundledConfigMap = ({ kind, metadata: { name, labels = {} } }: KubernetesObject): boolean =>
+  kind === 'ConfigMap' &&
+  name === 'ingress-nginx-controller' &&
+  'app.kubernetes.io/component' in labels &&
+  !('app.kubernetes.io/version' in labels);
 
 function stateOfNode({ status }: Node): string {
   return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ? 'Ready' : 'NotReady';

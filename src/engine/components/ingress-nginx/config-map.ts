@@ -16,8 +16,15 @@ const DEFAULTS = [
   'whitelist-source-range',
 ];
 
+/**
+ * The bundled install file has no `--configmap`, because another argument would rename the pod that saved runs refer
+ * to. A controller without the flag therefore reads the ConfigMap that upstream's install files name.
+ */
+const configMapKey = (config: IngressNginxState['config']): string =>
+  flagOf(config, 'configmap') ?? `${config.namespace}/ingress-nginx-controller`;
+
 export function watchConfigMap({ client, config }: IngressNginxState): void {
-  const [namespace, name] = flagOf(config, 'configmap')?.split('/') ?? [];
+  const [namespace, name] = configMapKey(config).split('/');
   if (!name) return;
   const query = { fieldSelector: `metadata.name=${name}` };
   client.informers.configmaps = newInformer({ ...watching(`/api/v1/namespaces/${namespace}/configmaps`), query });
@@ -28,11 +35,11 @@ export function dropForbiddenConfigMap({ client }: IngressNginxState, body: Body
   if (body.type !== 'apiResponse' || body.status !== 403 || body.requestId !== client.informers.configmaps?.requestId)
     return [];
   delete client.informers.configmaps;
-  return [log(`${OWN_PREFIX}the flag --configmap has no effect, because the controller may not watch ConfigMaps`)];
+  return [log(`${OWN_PREFIX}the ConfigMap has no effect, because the controller may not watch ConfigMaps`)];
 }
 
 const entriesOf = ({ client, config }: IngressNginxState): [key: string, value: string][] =>
-  Object.entries(cached<ConfigMap>(client, 'configmaps', flagOf(config, 'configmap') ?? '')?.data ?? {});
+  Object.entries(cached<ConfigMap>(client, 'configmaps', configMapKey(config))?.data ?? {});
 
 /** The Ingress with the ConfigMap's values in place of the annotations that it lacks. */
 export function withDefaults(state: IngressNginxState, ingress: Ingress): Ingress {
@@ -41,6 +48,12 @@ export function withDefaults(state: IngressNginxState, ingress: Ingress): Ingres
     if (DEFAULTS.includes(key) && annotation(ingress, key) === undefined) annotations[PREFIX + key] = value;
   return { ...ingress, metadata: { ...ingress.metadata, annotations } };
 }
+
+/** A line for the log if the ConfigMap has keys that a real controller would not read. */
+export const assumedFlag = (state: IngressNginxState): string[] =>
+  flagOf(state.config, 'configmap') === undefined && entriesOf(state).length > 0
+    ? [`${OWN_PREFIX}assuming --configmap=${configMapKey(state.config)}, which a real controller needs`]
+    : [];
 
 /** A line for the log about each key that has no effect. */
 export const ignoredKeys = (state: IngressNginxState): string[] =>

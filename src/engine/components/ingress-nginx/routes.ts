@@ -17,7 +17,7 @@ import { upstreamName } from '../../os/network/http-proxy/software.ts';
 import type { ProxyBackend, ProxyConfig, ProxyRule, VirtualServer } from '../../os/network/proxy-config.ts';
 import { pem } from '../../os/node/credentials.ts';
 import { annotation, ignoredAnnotations, limitsOf } from './annotations.ts';
-import { ignoredKeys, withDefaults } from './config-map.ts';
+import { assumedFlag, ignoredKeys, withDefaults } from './config-map.ts';
 import type { IngressNginxState } from './state.ts';
 
 const FAKE_CERTIFICATE = pem(
@@ -72,7 +72,7 @@ export function translate(state: IngressNginxState): { config: ProxyConfig; warn
     state,
     ingresses,
     canaries: all.filter(isCanary).flatMap(locationsOf),
-    warnings: new Set([...ignoredKeys(state), ...all.flatMap(ignoredAnnotations)]),
+    warnings: new Set([...assumedFlag(state), ...ignoredKeys(state), ...all.flatMap(ignoredAnnotations)]),
   };
   const hosts = new Set(['', ...ingresses.flatMap(({ spec }) => (spec?.rules ?? []).map(({ host = '' }) => host))]);
   const servers = [...hosts].flatMap((host) => serversFor(translation, host)).sort(byHostname);

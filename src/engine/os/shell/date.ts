@@ -28,7 +28,7 @@ export function formatDate(now: number, format = '%a %b %e %H:%M:%S %Z %Y'): str
     b: MONTHS[month - 1] as string,
     u: String(weekday === 0 ? 7 : weekday),
     s: String(EPOCH_SECONDS + Math.floor(now / 1000)),
-    N: String(Math.floor(now % 1000))
+    N: String(Math.floor(((now % 1000) + 1000) % 1000))
       .padStart(3, '0')
       .padEnd(9, '0'),
     Z: 'UTC',

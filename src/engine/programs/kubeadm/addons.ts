@@ -59,6 +59,10 @@ function configured(session: Session, object: KubernetesObject): KubernetesObjec
   const given = session.documents.KubeProxyConfiguration;
   if (data?.['config.conf'] === undefined || given === undefined) return object;
   const [usual] = documentsIn(data['config.conf']);
-  const config = applyMergePatch(usual, { ...given, mode: proxyModeOf(session, given) });
+  const config = applyMergePatch(usual, {
+    ...given,
+    clusterCIDR: given.clusterCIDR || usual?.clusterCIDR,
+    mode: proxyModeOf(session, given),
+  });
   return { ...object, data: { ...data, 'config.conf': goYaml(config) } } as ConfigMap;
 }

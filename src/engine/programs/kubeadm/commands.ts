@@ -2,22 +2,20 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import { minorOf } from '../../../model/versions/releases.ts';
 import { ignoredLine, StartError, wrapped } from '../../os/node/flags.ts';
-import { CONTAINERD_SOCKET } from '../../os/node/given-files.ts';
 import { coreDNSImage, etcdImage, pauseImage } from '../../os/node/manifests.ts';
 import { Failure } from '../../os/shell/failure.ts';
 import { isDisabled, proxyModeOf } from './addons.ts';
 import { OUTPUT_FLAGS } from './arguments.ts';
 import { checkExpiration, renewCommand } from './certs.ts';
-import { API_VERSION } from './config-file.ts';
 import { CONFIG_KINDS } from './config-kinds.ts';
 import { INIT } from './init.ts';
 import { JOIN } from './join.ts';
 import { userKubeconfig } from './kubeconfig.ts';
-import { kubeletConfigText } from './kubelet-config.ts';
 import { COMPONENTS } from './node.ts';
+import { printInitDefaults, printJoinDefaults, printResetDefaults, printUpgradeDefaults } from './print-defaults.ts';
 import { RESET } from './reset.ts';
 import type { Session, Work } from './session.ts';
-import { givenSettings, SETTINGS_KINDS, settingsText, storedSettings } from './settings.ts';
+import { givenSettings, SETTINGS_KINDS, storedSettings } from './settings.ts';
 import { createToken, deleteTokens, listTokens, newToken, randomText } from './tokens.ts';
 import { PLAN_FLAGS, UPGRADE_APPLY, UPGRADE_NODE } from './upgrade.ts';
 import { wantedVersion } from './upgrade-checks.ts';
@@ -53,8 +51,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   'config migrate': notModelled('allow-experimental-api? kubeconfig new-config old-config'),
   'config print init-defaults': { flags: 'component-configs kubeconfig', run: printInitDefaults },
   'config print join-defaults': { flags: 'kubeconfig', run: printJoinDefaults },
-  'config print reset-defaults': notModelled('kubeconfig'),
-  'config print upgrade-defaults': notModelled('kubeconfig'),
+  'config print reset-defaults': { flags: 'kubeconfig', run: printResetDefaults },
+  'config print upgrade-defaults': { flags: 'kubeconfig', run: printUpgradeDefaults },
   'config validate': {
     flags: 'allow-deprecated-api? allow-experimental-api? config kubeconfig',
     reads: [...Object.keys(CONFIG_KINDS), ...SETTINGS_KINDS],
@@ -105,36 +103,6 @@ function pullImages(session: Session): void {
   if (givenSettings(session).kubernetesVersion !== session.node.preloaded)
     session.io.err(ignoredLine('pulling the images of another version in advance'));
   for (const image of imagesOf(session)) session.say(`[config/images] Pulled ${image}`);
-}
-
-function printInitDefaults(session: Session): void {
-  const { flags, node, io } = session;
-  const settings = givenSettings(session);
-  const init = {
-    apiVersion: API_VERSION,
-    kind: 'InitConfiguration',
-    localAPIEndpoint: { advertiseAddress: node.ip, bindPort: 6443 },
-    nodeRegistration: { criSocket: CONTAINERD_SOCKET, name: node.name },
-  };
-  const components = flags.list('component-configs').map((kind) => {
-    if (kind === 'KubeletConfiguration') return kubeletConfigText(session, settings, {});
-    if (kind === 'KubeProxyConfiguration')
-      return goYaml({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind, mode: proxyModeOf(session) });
-    throw new StartError(`--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]`);
-  });
-  io.out([goYaml(init), settingsText(settings), ...components].join('---\n'));
-}
-
-function printJoinDefaults({ io, node }: Session): void {
-  const bootstrapToken = {
-    apiServerEndpoint: 'kube-apiserver:6443',
-    token: 'abcdef.0123456789abcdef',
-    unsafeSkipCAVerification: true,
-  };
-  const nodeRegistration = { criSocket: CONTAINERD_SOCKET, name: node.name };
-  io.out(
-    goYaml({ apiVersion: API_VERSION, kind: 'JoinConfiguration', discovery: { bootstrapToken }, nodeRegistration }),
-  );
 }
 
 /** The file has been read by now, and strictly. */

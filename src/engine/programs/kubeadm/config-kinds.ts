@@ -16,8 +16,18 @@ const IMAGE = { imageRepository: 'string', imageTag: 'string' } as const;
 const PULLING = { imagePullPolicy: 'string', imagePullSerial: 'bool' } as const;
 const ENDPOINT = { advertiseAddress: 'string', bindPort: 'int32' } as const;
 const PATCHES = { directory: 'string' } as const;
-const TIMEOUTS = anyFields(`controlPlaneComponentHealthCheck discovery etcdAPICall kubeletHealthCheck kubernetesAPICall
-  tlsBootstrap upgradeManifests`);
+
+export const DEFAULT_TIMEOUTS = {
+  controlPlaneComponentHealthCheck: '4m0s',
+  discovery: '5m0s',
+  etcdAPICall: '2m0s',
+  kubeletHealthCheck: '4m0s',
+  kubernetesAPICall: '1m0s',
+  tlsBootstrap: '5m0s',
+  upgradeManifests: '5m0s',
+};
+
+const TIMEOUTS = anyFields(Object.keys(DEFAULT_TIMEOUTS).join(' '));
 
 const REGISTRATION = {
   ...PULLING,
@@ -190,6 +200,8 @@ export const CONFIG_KINDS: Readonly<Record<string, ConfigKind>> = {
       'apply.forceUpgrade': 'force',
       'apply.kubernetesVersion': 'kubernetes-version',
       'diff.kubernetesVersion': 'kubernetes-version',
+      'plan.etcdUpgrade': 'etcd-upgrade',
+      'plan.ignorePreflightErrors': 'ignore-preflight-errors',
       'plan.kubernetesVersion': 'kubernetes-version',
     },
     obeyed: [],
@@ -198,6 +210,7 @@ export const CONFIG_KINDS: Readonly<Record<string, ConfigKind>> = {
 
 /** By the last name of a path: the values that say what the model does anyway, as JSON. */
 export const USUAL_VALUES: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(Object.entries(DEFAULT_TIMEOUTS).map(([name, value]) => [name, [JSON.stringify(value)]])),
   bindPort: ['6443'],
   caCertPath: [`"${PKI}/ca.crt"`],
   certificatesDir: [`"${PKI}"`],

@@ -88,11 +88,9 @@ it('every phase of the other commands than init says what it does, unless it has
   expect(unseen).toMatchInlineSnapshot(`
     [
       "reset phase preflight",
-      "upgrade apply phase addon coredns",
       "upgrade apply phase bootstrap-token",
       "upgrade apply phase post-upgrade",
       "upgrade apply phase upload-config kubelet",
-      "upgrade node phase addon coredns",
       "upgrade node phase post-upgrade",
     ]
   `);

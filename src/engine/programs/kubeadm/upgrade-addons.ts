@@ -4,8 +4,7 @@ import { goYaml } from '../../../model/api/go-yaml.ts';
 import { hasFeature } from '../../../model/versions/features.ts';
 import { documentsIn } from '../../os/node/documents.ts';
 import { manifestPath } from '../../os/node/given-files.ts';
-import { coreDNSImage } from '../../os/node/manifests.ts';
-import { tagOf } from '../../os/node/patch-releases.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { type Addon, addonObjects, isDisabled, proxyModeOf } from './addons.ts';
 import { patched } from './patches.ts';
 import type { Session, Work } from './session.ts';
@@ -13,7 +12,8 @@ import type { Settings } from './settings.ts';
 import { instancesOf } from './upgrade-checks.ts';
 import { tagIn } from './upgrade-manifests.ts';
 
-const APPS = '/apis/apps/v1/namespaces/kube-system';
+const CONFIG_MAPS = '/api/v1/namespaces/kube-system/configmaps';
+const COREDNS = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
 
 /** The addons wait for the last control-plane node, because kube-proxy must not be newer than any API server. */
 export function* upgradeAddon(session: Session, settings: Settings, addon: Addon): Work {
@@ -28,37 +28,35 @@ export function* upgradeAddon(session: Session, settings: Settings, addon: Addon
     return session.say(
       `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
     );
-  yield* addon === 'coredns' ? upgradeCoreDns(session, settings) : upgradeProxy(session, settings);
+  // A cluster with the option `addons: false`, or whose `kubeadm init` skipped the addon, has no such ConfigMap.
+  const { status, body } = yield* session.attempt({ method: 'GET', path: `${CONFIG_MAPS}/${addon}` });
+  if (status === 404)
+    return session.io.err(
+      `${OWN_PREFIX}${addon} is skipped because its ConfigMap is missing; a real kubeadm installs it unless it is disabled`,
+    );
+  yield* addon === 'coredns' ? upgradeCoreDns(session, settings) : upgradeProxy(session, settings, body as ConfigMap);
 }
 
-/** Another version replaces the Deployment, of which only the number of replicas is kept. */
+/** Replaces the Deployment, and keeps only its number of replicas. */
 function* upgradeCoreDns(session: Session, settings: Settings): Work {
-  const wanted = tagOf(coreDNSImage(session.version));
-  const isCurrent = instancesOf(session, 'coredns').every(({ version }) => version === wanted);
-  if (isCurrent && !session.flags.text('patches')) return;
-  const path = `${APPS}/deployments/coredns`;
-  const answer = yield* session.attempt({ method: 'GET', path });
-  if (answer.status !== 200) return;
-  const old = answer.body as Deployment;
+  const { status, body } = yield* session.attempt({ method: 'GET', path: COREDNS });
   const usual = addonObjects(session, settings).find(({ kind }) => kind === 'Deployment') as Deployment;
-  const next = isCurrent ? old : { ...usual, spec: { ...usual.spec, replicas: old.spec.replicas } };
-  yield* session.call({ method: 'PUT', path, body: patched(session, 'corednsdeployment', next) });
+  const { replicas } = (status === 200 ? (body as Deployment) : usual).spec;
+  yield* session.create(patched(session, 'corednsdeployment', { ...usual, spec: { ...usual.spec, replicas } }), true);
   session.say('[addons] Applied essential addon: CoreDNS');
 }
 
-function* upgradeProxy(session: Session, settings: Settings): Work {
-  const path = `${APPS}/daemonsets/kube-proxy`;
-  if ((yield* session.attempt({ method: 'GET', path })).status !== 200) return;
-  if (hasFeature(session.version, 'KubeadmExplicitProxyMode')) yield* writeProxyMode(session);
-  const containers = [{ name: 'kube-proxy', image: `registry.k8s.io/kube-proxy:${settings.kubernetesVersion}` }];
-  yield* session.patch(path, { spec: { template: { spec: { containers } } } });
+/** Replaces the DaemonSet, so that only the settings in the ConfigMap survive. */
+function* upgradeProxy(session: Session, settings: Settings, configMap: ConfigMap | undefined): Work {
+  if (hasFeature(session.version, 'KubeadmExplicitProxyMode')) yield* writeProxyMode(session, configMap);
+  for (const object of addonObjects(session, settings))
+    if (object.kind === 'DaemonSet' && object.metadata.name === 'kube-proxy') yield* session.create(object, true);
   session.say('[addons] Applied essential addon: kube-proxy');
 }
 
-function* writeProxyMode(session: Session): Work {
-  const path = '/api/v1/namespaces/kube-system/configmaps/kube-proxy';
-  const { status, body } = yield* session.attempt({ method: 'GET', path });
-  const [config] = status === 200 ? documentsIn((body as ConfigMap).data?.['config.conf'] ?? '') : [];
+function* writeProxyMode(session: Session, configMap: ConfigMap | undefined): Work {
+  const path = `${CONFIG_MAPS}/kube-proxy`;
+  const [config] = documentsIn(configMap?.data?.['config.conf'] ?? '');
   if (config === undefined) return;
   const mode = proxyModeOf(session, config);
   if (mode !== config.mode) yield* session.patch(path, { data: { 'config.conf': goYaml({ ...config, mode }) } });

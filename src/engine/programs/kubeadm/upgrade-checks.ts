@@ -1,11 +1,10 @@
 /** What kubeadm checks before an upgrade. Source: cmd/kubeadm/app/cmd/phases/upgrade/apply/preflight.go */
-import type { Node } from '../../../model/api/generated/types.ts';
 import { StartError } from '../../os/node/flags.ts';
 import { confirm } from '../node-tools/confirm.ts';
-import { CONTROL_PLANE_ROLE, reportChecks } from './node.ts';
 import type { Instance } from './orders.ts';
 import type { Session, Work } from './session.ts';
 import type { Settings } from './settings.ts';
+import { checkHealth } from './upgrade-health.ts';
 import { checkModelled, checkNotTooOld, skewErrors } from './versions.ts';
 
 export const wantedVersion = ({ operands, flags }: Session): string | undefined =>
@@ -14,27 +13,9 @@ export const wantedVersion = ({ operands, flags }: Session): string | undefined 
 export const instancesOf = ({ node }: Session, name: string): Instance[] =>
   (node.instances ?? []).filter(({ component }) => component === name);
 
-/** Lists the kubelets, and fails if a control-plane node is not ready. */
-export function* checkNodes(session: Session): Work<Instance[]> {
-  const { items } = yield* session.call<{ items: Node[] }>({ method: 'GET', path: '/api/v1/nodes' });
-  const unready = items.filter((node) => isControlPlane(node) && !isReady(node)).map(({ metadata }) => metadata.name);
-  const problem = `there are NotReady control-planes in the cluster: [${unready.join(' ')}]`;
-  reportChecks(session, new Map(unready.length > 0 ? [['ControlPlaneNodesReady', problem]] : []));
-  return items.map(({ metadata, status }) => ({
-    component: 'kubelet',
-    node: metadata.name,
-    version: status?.nodeInfo?.kubeletVersion ?? '',
-  }));
-}
-
-const isControlPlane = ({ metadata }: Node): boolean => metadata.labels?.[CONTROL_PLANE_ROLE] !== undefined;
-
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true;
-
 export function* checkUpgrade(session: Session, settings: Settings, target: string): Work {
   const { flags, io, isDryRun, version: kubeadm } = session;
-  const kubelets = (yield* checkNodes(session)).map(({ version }) => version);
+  const kubelets = (yield* checkHealth(session)).map(({ version }) => version);
   checkNotTooOld(target, kubeadm);
   const server = instancesOf(session, 'kube-apiserver').find(({ node }) => node === session.node.name);
   const cluster = server?.version ?? settings.kubernetesVersion;

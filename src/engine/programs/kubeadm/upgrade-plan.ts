@@ -4,11 +4,13 @@ import { wrapped } from '../../os/node/flags.ts';
 import { coreDNSImage, etcdImage } from '../../os/node/manifests.ts';
 import { compareReleases, tagOf } from '../../os/node/patch-releases.ts';
 import { columns } from './certs.ts';
+import { storedKubeletFields } from './kubelet-config.ts';
 import { COMPONENTS } from './node.ts';
 import type { Instance } from './orders.ts';
 import type { Session, Work } from './session.ts';
 import { storedSettings } from './settings.ts';
-import { checkNodes, instancesOf, wantedVersion } from './upgrade-checks.ts';
+import { instancesOf, wantedVersion } from './upgrade-checks.ts';
+import { checkHealth } from './upgrade-health.ts';
 import { checkModelled, checkNotTooOld, resolveVersion } from './versions.ts';
 
 interface Offer {
@@ -25,6 +27,7 @@ export function* plan(session: Session): Work {
   wrapped('[upgrade/init config] FATAL', () => checkNotTooOld(kubernetesVersion, kubeadm));
   const stable = resolveVersion(wanted ?? 'stable', kubeadm);
   checkModelled(stable);
+  const kubelets = yield* checkHealth(session);
   const current = newestServer(session) ?? kubernetesVersion;
   // A version that is given takes the place of every one that kubeadm would look up.
   const patch = wanted === undefined ? releaseOf(current).newest : stable;
@@ -38,8 +41,31 @@ export function* plan(session: Session): Work {
   if (isNewer(patch, current)) offers.push({ title: series, target: patch, needsKubeadm: isNewer(patch, kubeadm) });
   if (isNewer(stable, patch))
     offers.push({ title: 'stable version', target: stable, needsKubeadm: stable !== kubeadm });
-  const kubelets = yield* checkNodes(session);
-  session.say(offers.map((offer) => offerText(session, offer, current, kubelets)).join(`\n\n${'_'.repeat(69)}\n`));
+  const sections = [
+    ...offers.map((offer) => offerText(session, offer, current, kubelets)),
+    yield* configsText(session),
+  ];
+  session.say('');
+  for (const section of sections) session.say(`${section}\n${'_'.repeat(69)}\n`);
+}
+
+/** kubeadm knows one version of each configuration, so none ever needs a manual upgrade. */
+function* configsText(session: Session): Work<string> {
+  const proxy = yield* session.attempt({ method: 'GET', path: '/api/v1/namespaces/kube-system/configmaps/kube-proxy' });
+  // Unlike that of kube-proxy, the kubelets' ConfigMap has to exist.
+  yield* storedKubeletFields(session);
+  const table = columns([
+    ['API GROUP', 'CURRENT VERSION', 'PREFERRED VERSION', 'MANUAL UPGRADE REQUIRED'],
+    ['kubeproxy.config.k8s.io', proxy.status === 200 ? 'v1alpha1' : '-', 'v1alpha1', 'no'],
+    ['kubelet.config.k8s.io', 'v1beta1', 'v1beta1', 'no'],
+  ]);
+  return `
+The table below shows the current state of component configs as understood by this version of kubeadm.
+Configs that have a "yes" mark in the "MANUAL UPGRADE REQUIRED" column require manual config upgrade or
+resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually
+upgrade to is denoted in the "PREFERRED VERSION" column.
+
+${table}`;
 }
 
 const isNewer = (one: string, other: string): boolean => compareReleases(one, other) > 0;
@@ -72,8 +98,7 @@ function offerText(session: Session, offer: Offer, current: string, kubelets: re
     ...rowsOf(members, tagOf(etcdImage(session.version))),
   ];
   const note = `\n\nNote: Before you can perform this upgrade, you have to update kubeadm to ${target}.`;
-  return `
-Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
+  return `Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
 ${columns([TITLES, ...manual])}
 
 Upgrade to the latest ${title}:
@@ -82,7 +107,8 @@ ${columns([TITLES, ...automatic])}
 
 You can now apply the upgrade by executing the following command:
 
-\tkubeadm upgrade apply ${target}${needsKubeadm ? note : ''}`;
+\tkubeadm upgrade apply ${target}${needsKubeadm ? note : ''}
+`;
 }
 
 const rowsOf = (instances: readonly Instance[], target: string): string[][] =>

@@ -70,6 +70,32 @@ describe('a cluster of 1.35', () => {
   });
 });
 
+describe('the checks and addons of an upgrade', () => {
+  const { run } = typist({ workers: 0 });
+  run('ssh kind-control-plane');
+
+  it('ends the plan with the component configs, and says that 1.35 runs no Job', () => {
+    expect(run('kubeadm upgrade plan')).toMatch(
+      /CreateJob is not modelled.*\nkubeproxy.config.k8s.io +v1alpha1 +v1alpha1 +no\nkubelet.config.k8s.io +v1beta1/s,
+    );
+  });
+
+  it('discards edits to the addons, and brings back one that was deleted', () => {
+    const upgrade = 'kubeadm upgrade node phase addon all';
+    run(`kubectl -n kube-system set env deploy/coredns ds/kube-proxy EDITED=yes; ${upgrade}`);
+    expect(run('kubectl -n kube-system get deploy,ds -o yaml | grep -c EDITED')).toBe('0');
+    run(`kubectl -n kube-system delete ds kube-proxy; ${upgrade}`);
+    expect(run('kubectl -n kube-system get ds -o name')).toContain('kube-proxy');
+  });
+
+  it('refuses a cluster that has lost its scheduler', () => {
+    run(`${installing('1.36', 'kubeadm')}; rm /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 10`);
+    expect(run('kubeadm upgrade apply v1.36.3 -y')).toMatch(
+      /ERROR CreateJob.*did not complete in 1m0s.*\n.*ERROR StaticPodManifest.*kube-scheduler.yaml/,
+    );
+  });
+});
+
 it('the addons wait for the last control-plane node', () => {
   const { run } = typist({ profile: 'ha', workers: 0 });
   const upgrade = (node: string, words: string): string =>

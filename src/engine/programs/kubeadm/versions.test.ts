@@ -26,6 +26,15 @@ it('lets a kubelet join that is up to three minor versions behind', () => {
 const { run } = typist({ bare: true, version: '1.36' });
 run('ssh kind-control-plane');
 
+it.each(['init', 'join', 'reset', 'upgrade'])('accepts its own %s-defaults without a warning', (name) => {
+  expect(run(`kubeadm config print ${name}-defaults | tee /root/defaults.yaml`)).toContain('tlsBootstrap: 5m0s');
+  expect(run('kubeadm config validate --config /root/defaults.yaml')).toBe('ok');
+});
+
+it('the journal of a bare machine has valid times from before the run began', () => {
+  expect(run('journalctl -u kubelet')).toMatch(/E1231 23:5\d:\d\d\.\d{6} /);
+});
+
 it('apt offers a minor version once its repository is named and fetched', () => {
   expect(run('apt-get install kubeadm=1.37.0-1.1')).toMatch(/was not found\n.*its own repository/);
   expect(run(`sed -i s/1.36/1.37/ ${PACKAGE_SOURCE}; apt-cache madison kubeadm`)).toBe('');

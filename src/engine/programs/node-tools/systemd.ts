@@ -10,11 +10,12 @@ import {
   type UnitFiles,
   unitProblem,
 } from '../../nodes/unit.ts';
+import { ignoredLine } from '../../os/node/flags.ts';
 import { UNIT_FILE, wantedLink } from '../../os/node/given-files.ts';
 import { pidOf, readJournal } from '../../os/node/journal.ts';
 import { formatDate } from '../../os/shell/date.ts';
 import { matchesPattern } from '../../os/shell/regex.ts';
-import { print, wordsOf } from '../../os/shell/tools/io.ts';
+import { print, tree, wordsOf } from '../../os/shell/tools/io.ts';
 import { type CommandLine, MANY, readCommandLine, type Usage } from '../../os/shell/tools/usage.ts';
 import { networkOf } from '../../packets/machine-network.ts';
 import { journalOf, startOf, TITLES, UNITS, unitNamed } from './journalctl.ts';
@@ -153,8 +154,21 @@ function act(io: NodeIo, { command: verb, has, value }: CommandLine, unit: Servi
     );
   if (verb === 'stop' || verb === 'restart' || (verb === 'disable' && isNow))
     node.tell('machine', { type: 'systemctl', action: 'stop', service: unit });
+  if (starts && !isKubelet) reportIgnoredFiles(io);
   if (starts) node.tell('machine', { type: 'systemctl', action: 'start', service: unit }, RESTART_MS);
   return 0;
+}
+
+/** Where a real containerd and its unit are configured. A new node has no files there. */
+const CONTAINERD_SETTINGS = [
+  '/etc/containerd',
+  '/etc/systemd/system/containerd.service',
+  '/etc/systemd/system/containerd.service.d',
+];
+
+function reportIgnoredFiles(io: NodeIo): void {
+  for (const path of CONTAINERD_SETTINGS.flatMap((top) => tree(io, top)))
+    if (io.world.readFile(path)) io.err(ignoredLine(`the file ${path}`));
 }
 
 /** Both enabling and disabling make systemd read the unit files again. */

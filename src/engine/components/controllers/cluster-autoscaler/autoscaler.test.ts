@@ -44,6 +44,15 @@ const verdicts = (cluster: SimulatedCluster) =>
     ?.verdicts ?? {};
 
 describe('scaling up', () => {
+  it('waits as long as the annotation of a pod says', () => {
+    const { cluster } = growing();
+    deploy(cluster, 'web', 2, '3', {}, { 'cluster-autoscaler.kubernetes.io/pod-scale-up-delay': '2m' });
+    cluster.advance(110_000);
+    expect(events(cluster, 'TriggeredScaleUp')).toEqual([]);
+    cluster.advance(30_000);
+    expect(events(cluster, 'TriggeredScaleUp')).toHaveLength(1);
+  });
+
   it('adds as many nodes as the waiting pods need, in one order, and removes them after ten idle minutes', () => {
     const { cluster, run } = growing();
     deploy(cluster, 'web', 7, '1200m');

@@ -4,6 +4,7 @@ import type { Pod } from '../../../../model/api/generated/types.ts';
 import { cloudCall, errorOf } from '../../../api/client/cloud-api.ts';
 import { objectKey } from '../../../api/client/informer.ts';
 import { type Answer, isSuccess } from '../../../api/client/messages.ts';
+import { durationMs } from '../../../api/go-duration.ts';
 import { fromRFC3339 } from '../../../api/time.ts';
 import { type Amounts, allocatableOf, requestedBy, type Simulation } from '../../scheduler/simulation.ts';
 import type { ControllerContext } from '../controller.ts';
@@ -44,8 +45,8 @@ export function scaleUp(scan: Scan, { simulation, nodes, unplaced }: Snapshot): 
   const { state, settings, context, groups } = scan;
   keepOnly(state.unhelped, unplaced.map(uidOf));
   const ageOf = ({ metadata }: Pod): number => context.wallNow - fromRFC3339(metadata.creationTimestamp ?? '');
-  const pods = unplaced.filter((pod) => ageOf(pod) >= settings.newPodDelayMs);
-  if (pods.every((pod) => ageOf(pod) < NEW_POD_MS)) return unplaced.length > 0;
+  const pods = unplaced.filter((pod) => ageOf(pod) >= Math.max(settings.newPodDelayMs, ownDelayMs(pod)));
+  if (pods.every((pod) => ageOf(pod) < NEW_POD_MS)) return pods.length > 0;
 
   const room = settings.maxNodesTotal > 0 ? settings.maxNodesTotal - nodes.length : Number.POSITIVE_INFINITY;
   if (room <= 0) {
@@ -71,6 +72,10 @@ export function scaleUp(scan: Scan, { simulation, nodes, unplaced }: Snapshot): 
   if (options.length > 0) order(scan, bestOf(options, scan));
   return options.length > 0;
 }
+
+/** An annotation that is not a duration is ignored. Source: cluster-autoscaler/core/static_autoscaler.go */
+const ownDelayMs = ({ metadata }: Pod): number =>
+  durationMs(metadata.annotations?.['cluster-autoscaler.kubernetes.io/pod-scale-up-delay'] ?? '') ?? 0;
 
 const uidOf = ({ metadata }: Pod): string => metadata.uid ?? '';
 

@@ -32,6 +32,7 @@ export const workers: Behaviours = {
     return translated(launch, option(launch.argv, 'e', 'eval'));
   },
   ruby: (launch) => translated(launch, option(launch.argv, 'e')),
+  pause: (launch) => (launch.argv.includes('-v') ? exits(launch, 0, ['pause.c']) : undefined),
   hello: (launch) => (launch.image.name === 'hello-world' ? exits(launch, 0, launch.image.logs) : undefined),
 };
 
