@@ -15,6 +15,7 @@ import {
 
 const NGINX = { app: 'nginx' };
 const SAMPLES = 'us-docker.pkg.dev/google-samples/containers/gke';
+const REDIS = 'registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee';
 const SMALL = needs({ cpu: '100m', memory: '100Mi' });
 const FRONTEND = { app: 'guestbook', tier: 'frontend' };
 const BALANCED = { 'app.kubernetes.io/name': 'load-balancer-example' };
@@ -40,7 +41,7 @@ const hostVolume = (name: string, storage: string): object =>
 const manualClaim = (name: string, storage: string): object =>
   object('v1', 'PersistentVolumeClaim', name, { spec: claim(storage, MANUAL) });
 
-function redis(role: string, replicas: number, image: string): Examples {
+function redis(role: string, replicas: number, image: string, port?: object): Examples {
   const name = `redis-${role}`;
   const labels = { app: 'redis', role, tier: 'backend' };
   const spec = runs(role, image, { ...SMALL, ...listens(6379) });
@@ -48,7 +49,7 @@ function redis(role: string, replicas: number, image: string): Examples {
     [`application/guestbook/${name}-deployment`]: [
       workload('Deployment', name, labels, spec, { replicas, selector: { matchLabels: { app: 'redis' } } }, { labels }),
     ],
-    [`application/guestbook/${name}-service`]: [service(name, labels, { port: 6379 })],
+    [`application/guestbook/${name}-service`]: [service(name, labels, { port: 6379, ...port })],
   };
 }
 
@@ -75,6 +76,7 @@ const fluentd = runs(
       { key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' },
       { key: 'node-role.kubernetes.io/master', operator: 'Exists', effect: 'NoSchedule' },
     ],
+    terminationGracePeriodSeconds: 30,
     ...volume('varlog', { hostPath: { path: '/var/log' } }),
   },
 );
@@ -87,7 +89,7 @@ const pi = runs(
 const hello = runs(
   'hello',
   'busybox:1.28',
-  { command: script('date; echo Hello from the Kubernetes cluster') },
+  { imagePullPolicy: 'IfNotPresent', command: script('date; echo Hello from the Kubernetes cluster') },
   { restartPolicy: 'OnFailure' },
 );
 const apache = runs('php-apache', 'registry.k8s.io/hpa-example', {
@@ -140,7 +142,7 @@ export const APPLICATIONS: Examples = {
     }),
     workload('Deployment', 'mysql', { app: 'mysql' }, mysql, { strategy: { type: 'Recreate' } }),
   ],
-  ...redis('leader', 1, 'redis:6.0.5'),
+  ...redis('leader', 1, REDIS, { targetPort: 6379 }),
   ...redis('follower', 2, `${SAMPLES}/gb-redis-follower:v2`),
   'application/guestbook/frontend-deployment': [deployment('frontend', FRONTEND, 3, guestbook)],
   'application/guestbook/frontend-service': [service('frontend', FRONTEND, { port: 80 })],
@@ -171,7 +173,7 @@ export const APPLICATIONS: Examples = {
       spec: {
         replicas: 3,
         selector: NGINX,
-        template: { metadata: { labels: NGINX }, spec: runs('nginx', 'nginx', listens(80)) },
+        template: { metadata: { name: 'nginx', labels: NGINX }, spec: runs('nginx', 'nginx', listens(80)) },
       },
     }),
   ],
@@ -189,13 +191,13 @@ export const APPLICATIONS: Examples = {
       'hello-world',
       { run: 'load-balancer-example' },
       2,
-      runs('hello-world', `${SAMPLES}/hello-app:2.0`, listens(8080)),
+      runs('hello-world', `${SAMPLES}/hello-app:2.0`, { ports: [{ containerPort: 8080, protocol: 'TCP' }] }),
     ),
   ],
   'service/networking/run-my-nginx': [
     deployment('my-nginx', { run: 'my-nginx' }, 2, runs('my-nginx', 'nginx', listens(80))),
   ],
-  'service/networking/nginx-svc': [service('my-nginx', { run: 'my-nginx' }, { port: 80 })],
+  'service/networking/nginx-svc': [service('my-nginx', { run: 'my-nginx' }, { port: 80, protocol: 'TCP' })],
   'service/networking/nginx-policy': [
     object('networking.k8s.io/v1', 'NetworkPolicy', 'access-nginx', {
       spec: {

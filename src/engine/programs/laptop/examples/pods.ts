@@ -181,7 +181,13 @@ export const PODS: Examples = {
     ),
   ],
   'configmap/configmap-multikeys': [
-    object('v1', 'ConfigMap', SPECIAL.name, { data: { SPECIAL_LEVEL: 'very', SPECIAL_TYPE: 'charm' } }),
+    object(
+      'v1',
+      'ConfigMap',
+      SPECIAL.name,
+      { data: { SPECIAL_LEVEL: 'very', SPECIAL_TYPE: 'charm' } },
+      { namespace: 'default' },
+    ),
   ],
   'pods/pod-configmap-envFrom': reader('env', { envFrom: [{ configMapRef: SPECIAL }] }),
   'pods/pod-configmap-volume': reader(
@@ -207,7 +213,11 @@ export const PODS: Examples = {
       }),
     ),
   ],
-  'admin/dns/dnsutils': [pod('dnsutils', runs('dnsutils', `${AGNHOST}:2.39`), { namespace: 'default' })],
+  'admin/dns/dnsutils': [
+    pod('dnsutils', runs('dnsutils', `${AGNHOST}:2.39`, IF_NOT_PRESENT, { restartPolicy: 'Always' }), {
+      namespace: 'default',
+    }),
+  ],
   'admin/resource/memory-defaults': [
     object('v1', 'LimitRange', 'mem-limit-range', {
       spec: { limits: [{ type: 'Container', default: { memory: '512Mi' }, defaultRequest: { memory: '256Mi' } }] },
