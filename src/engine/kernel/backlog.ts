@@ -5,7 +5,7 @@
  *   as usual. The backlog is part of snapshots, and forgets an Event after an hour.
  * - Before the API server serves a request for Events, it writes the deferred ones that the request could see
  *   (`components/apiserver/shortcuts/deferred-events.ts`). `cluster.list`, `cluster.get`, `why` and the inspector read
- *   the backlog together with etcd.
+ *   the backlog together with etcd, and so does `etcdctl` (`nodes/unwritten-keys.ts`).
  * - `why`, `effects` and `trace` show the messages that would have carried a deferred Event
  *   (`observe/deferred-messages.ts`).
  * - Calls that a client's rate limit would spread over two seconds leave together at their start. The rate stays the
@@ -21,7 +21,7 @@
  * pod's four would save 15 to 25 %, but would show in a watch from an earlier `resourceVersion`.
  *
  * The price: a deferred Event passes no authorization or quota, and its messages take no time. It is missing from
- * the page's frames, from `etcdctl` and from etcd's snapshots until a request has asked for it.
+ * the page's frames until a request has asked for it, and takes no space in etcd. None is deferred near etcd's quota.
  */
 import { LARGE } from '../../model/runs/sizes.ts';
 import type { Conditions } from './disturbances.ts';
@@ -30,10 +30,14 @@ import type { Address, Deferred, Deferring } from './types.ts';
 
 const PAUSE_MS = 10_000;
 /** How long a write is kept if nobody asks for it: as long as an Event lives. */
-export const KEPT_MS = 3_600_000;
+const KEPT_MS = 3_600_000;
+const SHARED_LEASE_MS = 60_000;
 const SWEEP_EVERY_MS = 300_000;
 /** To a load balancer, an API server and etcd, back again, and etcd's watch response. */
 const MESSAGES_OF_WRITE = 7;
+
+/** The Events of one minute expire together, as those that share a lease in etcd do. */
+export const expiryOf = ({ at }: Deferred): number => Math.ceil(at / SHARED_LEASE_MS) * SHARED_LEASE_MS + KEPT_MS;
 
 const newWrites = defineTable<readonly Deferred[]>('kernel/backlog');
 
@@ -91,7 +95,7 @@ export class Backlog implements Deferring {
   }
 
   of(subject: string): Deferred[] {
-    return this.writes.get(subject)?.filter(({ at, isWritten }) => !isWritten && this.kernel.now - at < KEPT_MS) ?? [];
+    return this.writes.get(subject)?.filter((one) => !one.isWritten && this.kernel.now < expiryOf(one)) ?? [];
   }
 
   /** Also those that have been written. */
@@ -107,10 +111,10 @@ export class Backlog implements Deferring {
     return this.sorted.all;
   }
 
-  markWritten(subject: string): void {
+  markWritten(subject: string, lastId = Number.POSITIVE_INFINITY): void {
     this.writes.set(
       subject,
-      this.allOf(subject).map((one) => ({ ...one, isWritten: true })),
+      this.allOf(subject).map((one) => ((one.id ?? 0) <= lastId ? { ...one, isWritten: true } : one)),
     );
   }
 
@@ -125,6 +129,6 @@ export class Backlog implements Deferring {
   private sweep(): void {
     this.sweptAt = this.kernel.now;
     for (const [subject, writes] of this.writes.entries())
-      if (this.sweptAt - (writes.at(-1) as Deferred).at >= KEPT_MS) this.writes.delete(subject);
+      if (this.sweptAt >= expiryOf(writes.at(-1) as Deferred)) this.writes.delete(subject);
   }
 }

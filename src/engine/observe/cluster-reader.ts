@@ -95,7 +95,10 @@ export class ClusterReader {
           this.list('EndpointSlice', namespace) as EndpointSlice[],
         )
       : [];
-    return all.filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace);
+    const keyOf = ({ metadata }: KubernetesObject): string => `${metadata.namespace}/${metadata.name}`;
+    return all
+      .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
+      .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   }
 
   /** etcd's data: of the member that has applied most, on its disk if it does not run. */

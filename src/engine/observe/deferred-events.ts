@@ -10,7 +10,7 @@ import {
 } from '../components/apiserver/shortcuts/deferred-events.ts';
 import { stamped } from '../components/apiserver/watch-cache.ts';
 import type { Store } from '../components/etcd/state.ts';
-import { KEPT_MS } from '../kernel/backlog.ts';
+import { expiryOf } from '../kernel/backlog.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Deferred, Deferring } from '../kernel/types.ts';
 import { messagesOfDeferred } from './deferred-messages.ts';
@@ -59,7 +59,7 @@ export function deferredEventsFor({ backlog }: Kernel, store: () => Store | unde
       shown.sort((a, b) => b.at - a.at);
       for (const event of shown.map(unstored)) objects.push([keyOf(event), event]);
     }
-    while (frame.now - (shown.at(-1)?.at ?? frame.now) >= KEPT_MS) {
+    while (shown.length > 0 && frame.now >= expiryOf(shown.at(-1) as Deferred)) {
       const event = storedEvent(shown.pop() as Deferred);
       if (!store()?.keys.has(keyOfEvent(event))) objects.push([keyOf(event), null]);
     }

@@ -2,6 +2,7 @@ import { violations } from '../components/apiserver/admission/pod-security-stand
 import { RESIZE_PLUGINS } from '../components/apiserver/admission/resize.ts';
 import { impersonateFor } from '../components/apiserver/authorization/constrained-impersonation.ts';
 import { answerAsProxy, askAsProxy } from '../components/apiserver/http-proxy.ts';
+import { followService, impliedObjects, impliedWrites } from '../components/apiserver/implied-objects.ts';
 import { askNode } from '../components/apiserver/node-proxy.ts';
 import { applyConfiguration } from '../components/apiserver/patch/server-side-apply.ts';
 import { forwardPort } from '../components/apiserver/port-forward.ts';
@@ -19,6 +20,9 @@ export default {
   impersonateFor,
   statusPage,
   review,
+  followService,
+  impliedObjects,
+  impliedWrites,
   createToken,
   forwardPort,
   askAsProxy,

@@ -1,6 +1,6 @@
 import { extended, mapped } from '../../api/share.ts';
 import { type Address, type Effect, send } from '../../kernel/types.ts';
-import type { Compare, TxnRequest } from '../etcd/messages.ts';
+import type { Compare, Operation, TxnRequest } from '../etcd/messages.ts';
 import type { ApiServerState, Waiting } from './state.ts';
 import type { Write } from './write.ts';
 
@@ -46,6 +46,11 @@ export function writeToEtcd(
   return state.etcdLost ? [] : [send(etcdOf(state), txnOf(state, row, requestId))];
 }
 
+/** A transaction that stores what a real cluster would have stored earlier. */
+export function overdueTxn(compare: readonly Compare[], success: readonly Operation[]): object {
+  return { type: 'txn', compare, success, failure: [], isOverdue: true };
+}
+
 type Asker = Pick<Waiting & { wait: 'txn' }, 'from' | 'request' | 'attempt' | 'since'>;
 
 const keyOf = ({ key }: Compare): string => key;
@@ -67,6 +72,7 @@ export function bodyOf(state: ApiServerState, waiting: Waiting): object | undefi
     case 'read':
       return { type: 'range', key: waiting.keys[0] };
     case 'list':
+      if (waiting.deferred) return { ...overdueTxn([], []), deferred: waiting.deferred };
       if (waiting.past)
         return { type: 'range', key: waiting.past.prefix, prefix: true, revision: waiting.past.revision };
       // Only the revision counts.

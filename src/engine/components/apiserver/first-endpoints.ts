@@ -1,8 +1,9 @@
-import type { EndpointSlice, Endpoints, Service } from '../../../model/api/generated/types.ts';
+import type { EndpointSlice, Endpoints, ResourceQuota, Service } from '../../../model/api/generated/types.ts';
 import { endpointsSoFar, selectsPods, serverSubsets } from '../../api/endpoints.ts';
 import { kinds, storageKeyOf } from '../../api/kinds/index.ts';
 import type { Operation } from '../etcd/messages.ts';
 import type { User } from './authentication.ts';
+import { overdueTxn } from './etcd-requests.ts';
 import { asStored, type Handling, type Result } from './server.ts';
 import type { ApiServerState } from './state.ts';
 
@@ -21,17 +22,42 @@ export function firstEndpoints({ objects }: ApiServerState, user: User): object 
   const services = objects.by('resource', kinds.services.storage) as Service[];
   const slices = objects.by('resource', kinds.endpointslices.storage) as EndpointSlice[];
   const success = endpointsSoFar(servers, services, slices)
-    .map((value) => ({ op: 'put', key: storageKeyOf(value) as string, value }))
+    .map((value): Operation => ({ op: 'put', key: storageKeyOf(value) as string, value }))
     .filter(({ key }) => !objects.has(key));
-  return { type: 'txn', compare: success.map(({ key }) => ({ key, modRevision: 0 })), success, failure: [] };
+  return overdueTxn(
+    success.map(({ key }) => ({ key, modRevision: 0 })),
+    success,
+  );
 }
 
-/** Whether a write takes the selector from a Service. Its Endpoints then stay as they are, and are mirrored into a slice. */
-export function leavesEndpoints({ state, info }: Handling, result: Result): boolean {
-  if (info.resource !== kinds.services || result.type !== 'write' || !result.object) return false;
-  const before = state.objects.get(storageKeyOf(result.object) as string) as Service | undefined;
-  return before !== undefined && selectsPods(before) && !selectsPods(result.object as Service);
+/** Whether Endpoints have to be stored before a write, because they may no longer follow from the slices after it. */
+export function needsEndpoints({ state, info, user }: Handling, result: Result): boolean {
+  if (result.type !== 'write') return false;
+  const { resource, verb, name } = info;
+  const { object } = result;
+  switch (resource.kind) {
+    case 'Service': {
+      // Without a selector its Endpoints stay as they are. Orphaned slices outlive their Endpoints.
+      const before = object && (state.objects.get(storageKeyOf(object) as string) as Service | undefined);
+      if (resource.custom || !before || !selectsPods(before)) return false;
+      return !selectsPods(object as Service) || object.metadata.finalizers?.includes('orphan') === true;
+    }
+    case 'EndpointSlice':
+      return verb !== 'create' && !user.name.startsWith('system:serviceaccount:kube-system:');
+    case 'ResourceQuota':
+      return Object.keys((object as ResourceQuota | undefined)?.spec?.hard ?? {}).some((one) =>
+        one.startsWith('count/endpoint'),
+      );
+    case 'ClusterRole':
+    case 'ClusterRoleBinding':
+      return verb === 'deletecollection' || name.startsWith('system:controller:endpoint');
+    default:
+      return resource.group === 'admissionregistration.k8s.io' && RULE_FOR_ENDPOINTS.test(JSON.stringify(object));
+  }
 }
+
+/** A rule of a webhook or a policy that names Endpoints, their slices or all resources. */
+const RULE_FOR_ENDPOINTS = /"resources":\[[^\]]*"(endpoints|\*)/;
 
 /** Keeps the Endpoints of Service `kubernetes` like its slice, where there are any. */
 export function followSlice({ objects }: ApiServerState, slice: EndpointSlice): Operation[] {

@@ -2,6 +2,7 @@ import type { violations } from './admission/pod-security-standards.ts';
 import type { RESIZE_PLUGINS } from './admission/resize.ts';
 import type { impersonateFor } from './authorization/constrained-impersonation.ts';
 import type { answerAsProxy, askAsProxy } from './http-proxy.ts';
+import type { followService, impliedObjects, impliedWrites } from './implied-objects.ts';
 import type { applyConfiguration } from './patch/server-side-apply.ts';
 import type { forwardPort } from './port-forward.ts';
 import type { review } from './reviews.ts';
@@ -18,6 +19,9 @@ declare module '../../kernel/parts.ts' {
       impersonateFor: typeof impersonateFor;
       statusPage: typeof statusPage;
       review: typeof review;
+      followService: typeof followService;
+      impliedObjects: typeof impliedObjects;
+      impliedWrites: typeof impliedWrites;
       createToken: typeof createToken;
       forwardPort: typeof forwardPort;
       askAsProxy: typeof askAsProxy;

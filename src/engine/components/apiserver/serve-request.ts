@@ -26,7 +26,7 @@ import { notReady, watchDeadline } from './etcd-trouble.ts';
 import { takeLease, waitForLease } from './event-leases.ts';
 import { servedKinds } from './extensions/served.ts';
 import { withProvisioner } from './first-claim.ts';
-import { firstEndpoints, leavesEndpoints } from './first-endpoints.ts';
+import { firstEndpoints, needsEndpoints } from './first-endpoints.ts';
 import { mayCallOut } from './full-api/entry-points.ts';
 import { checkHealth, isHealthPath, isStatusPage } from './health.ts';
 import { isAcceptable, isReadable, MEDIA_TYPES } from './negotiation.ts';
@@ -44,7 +44,13 @@ import { update } from './update.ts';
 import { openWatch } from './watch.ts';
 import { loadSeldom } from './watch-cache.ts';
 
-const IMPLIED = new Set(['ipaddresses', 'servicecidrs', 'flowschemas', 'prioritylevelconfigurations']);
+/** The kinds of implied-objects.ts. */
+export const IMPLIED = [
+  kinds.ipaddresses,
+  kinds.servicecidrs,
+  kinds.flowschemas,
+  kinds.prioritylevelconfigurations,
+] as readonly Kind[];
 const DURATION = /^[-+]?(0|([\d.]+([nuµm]?s|m|h))+)$/;
 
 /** Handles a request from the beginning; `fresh` is what etcd has said of some keys since it came in. */
@@ -135,13 +141,13 @@ export function serve(
     handling,
     mayCallOut(handling) ? part('full-api').handle(handling, handle, progress) : handle(handling),
   );
-  const keeping = leavesEndpoints(handling, result) && prepareKind(handling, kinds.endpoints as Kind);
+  const keeping = needsEndpoints(handling, result) && prepareKind(handling, kinds.endpoints as Kind);
   if (keeping) return keeping;
   return carryOut(handling, isPerhapsOld(handling, result) ? { type: 'read', keys: [keyOfRequest(handling)] } : result);
 }
 
 /** Reads or writes the objects of a kind that is kept only on demand. The request is handled again when they are there. */
-function prepareKind({ state, env, from, request, since, user }: Handling, kind: Kind): Effect[] | undefined {
+function prepareKind({ state, from, request, since, user }: Handling, kind: Kind): Effect[] | undefined {
   const unread = kind.isSeldom ? unreadOf(state, kind) : undefined;
   if (unread?.length) {
     // etcd answers in order: when it has told its revision, the objects are there.
@@ -152,7 +158,7 @@ function prepareKind({ state, env, from, request, since, user }: Handling, kind:
   const first =
     kind.kind === 'Endpoints'
       ? firstEndpoints(state, user)
-      : IMPLIED.has(kind.plural) && !kind.custom && part('full-api').impliedObjects(state, env, kind);
+      : IMPLIED.includes(kind) && part('rare-requests').impliedObjects(state, kind);
   return first
     ? [...askEtcd(state, { wait: 'list', from, request, since }, first), ...watchDeadline(state)]
     : undefined;

@@ -5,6 +5,7 @@ import { folderAbove, folderOf } from '../../api/storage-keys.ts';
 import { defineSnapshotClass } from '../../kernel/snapshot-class.ts';
 import { defineTable } from '../../kernel/table.ts';
 import type { Address } from '../../kernel/types.ts';
+import type { DeferredWrites } from '../etcd/messages.ts';
 import type { Flow } from './flow-control/state.ts';
 import type { Queued } from './queued.ts';
 import type { WatchFilter } from './watch-filter.ts';
@@ -20,6 +21,8 @@ export interface ApiServerConfig {
   /** Address that it puts into the endpoints of Service `kubernetes`. */
   readonly internalIP?: string;
   readonly serviceSubnet?: string;
+  /** The range that the cluster was founded with, if that was another. */
+  readonly firstServiceSubnet?: string;
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** The same as `env.version`, for code that has only the state. */
   readonly version?: string;
@@ -79,6 +82,8 @@ export type Waiting =
       readonly request: ApiRequest;
       readonly since: number;
       readonly past?: { readonly prefix: string; readonly revision: number };
+      /** Events that have to be stored first. */
+      readonly deferred?: DeferredWrites;
     }
   /** The answer of a server that an APIService names. */
   | { readonly wait: 'aggregated'; readonly from: Address; readonly request: ApiRequest; readonly since: number }
@@ -114,6 +119,7 @@ export type Waiting =
         | 'masterLease'
         | 'masterKey'
         | 'masters'
+        | 'addresses'
         | 'endpoints';
     };
 

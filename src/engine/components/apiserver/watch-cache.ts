@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isServedBy, KINDS, kinds } from '../../api/kinds/index.ts';
 import { extended } from '../../api/share.ts';
+import { part } from '../../kernel/parts.ts';
 import { type Effect, type Env, send } from '../../kernel/types.ts';
 import type { EtcdEvent, EtcdWatchResponse, KeyValue, RangeResponse } from '../etcd/messages.ts';
 import { isPolicy } from './authorization/rbac.ts';
@@ -118,6 +119,8 @@ export function applyEvents(state: ApiServerState, env: Env, prefix: string, res
     if (row === undefined) continue;
     fanOut(state, prefix, row, env.wallNow, effects);
     if (prefix !== PODS) effects.push(...wakeExtensions(state, prefix, row));
+    if (prefix === SERVICES && state.caches.has(kinds.ipaddresses.storage))
+      effects.push(...part('rare-requests').followService(state, row));
     if (row.old === undefined) effects.push(...wakeDormant(state, prefix));
   }
   if (response.revision > state.seen) state.seen = response.revision;
@@ -154,6 +157,7 @@ function applyEvent(state: ApiServerState, env: Env, prefix: string, event: Etcd
 }
 
 const PODS = kinds.pods.storage;
+const SERVICES = kinds.services.storage;
 
 /** Kinds that change all the time, and that neither authorization by roles nor a pod's admission looks at. */
 const BUSY: ReadonlySet<string> = new Set(

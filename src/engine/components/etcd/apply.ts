@@ -40,15 +40,12 @@ export function applyCommand(
     case 'alarm':
       return applyAlarm(state, command, effects);
     case 'txn':
-      return txn(state, command as TxnRequest, origin, effects);
+      return txn(state, withDeferredPuts(state, command as TxnRequest, effects), origin, effects);
     case 'compact':
       return compact(store, command as CompactRequest);
     case 'leaseGrant': {
       const { requestId, ttlSeconds } = command as LeaseGrantRequest;
-      const lease = store.nextLease++;
-      const ttlMs = ttlSeconds * 1000;
-      store.leases.set(String(lease), { ttlMs });
-      if (state.raft?.role === 'leader') effects.push(timer(`lease/${lease}`, ttlMs, QUIET));
+      const lease = grantLease(state, ttlSeconds * 1000, effects);
       return { type: 'leaseGrantResponse', reply: true, requestId, lease };
     }
     case 'leaseRevoke':
@@ -57,4 +54,25 @@ export function applyCommand(
     default:
       return undefined;
   }
+}
+
+function grantLease({ store, raft }: EtcdState, ttlMs: number, effects: Effect[]): number {
+  const lease = store.nextLease++;
+  store.leases.set(String(lease), { ttlMs });
+  if (raft?.role === 'leader') effects.push(timer(`lease/${lease}`, ttlMs, QUIET));
+  return lease;
+}
+
+/** Deferred Events get leases for the time that they have left, so that a read does not make them live longer. */
+function withDeferredPuts(state: EtcdState, request: TxnRequest, effects: Effect[]): TxnRequest {
+  if (request.deferred === undefined) return request;
+  const leases = new Map<number, number>();
+  const success = [...request.success];
+  for (const { key, value, ttlMs } of request.deferred.events) {
+    if (state.store.keys.has(key)) continue;
+    const lease = leases.get(ttlMs) ?? grantLease(state, ttlMs, effects);
+    leases.set(ttlMs, lease);
+    success.push({ op: 'put', key, value, lease });
+  }
+  return { ...request, success };
 }

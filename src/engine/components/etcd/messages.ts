@@ -12,6 +12,8 @@ export interface KeyValue {
   /** 1 for the first write since the key was created. */
   readonly version: number;
   readonly lease?: number;
+  /** An overdue transaction has written it. */
+  readonly isOverdue?: true;
 }
 
 export interface Compare {
@@ -31,6 +33,19 @@ export interface TxnRequest extends BaseBody {
   readonly compare: readonly Compare[];
   readonly success: readonly Operation[];
   readonly failure: readonly string[];
+  /**
+   * It stores what a real cluster would have stored earlier. A mere read can cause it, so it takes no space and passes
+   * the alarm.
+   */
+  readonly isOverdue?: true;
+  readonly deferred?: DeferredWrites;
+}
+
+/** The Events in the backlog about some subjects, up to an id. Each is stored unless its key exists. */
+export interface DeferredWrites {
+  readonly subjects: readonly string[];
+  readonly lastId: number;
+  readonly events: readonly { readonly key: string; readonly value: KubernetesObject; readonly ttlMs: number }[];
 }
 
 export interface TxnResponse extends BaseBody {

@@ -54,7 +54,7 @@ export function txn(state: EtcdState, request: TxnRequest, origin: Origin, effec
         lease === undefined
           ? { key, value, createRevision, modRevision: revision, version }
           : { key, value, createRevision, modRevision: revision, version, lease };
-      events.push({ type: 'put', kv, prev, cause, periodic });
+      events.push({ type: 'put', kv: request.isOverdue ? { ...kv, isOverdue: true } : kv, prev, cause, periodic });
     } else if (prev !== undefined) {
       const kv: KeyValue = { ...prev, modRevision: revision };
       events.push({ type: 'delete', kv, prev, cause, periodic });

@@ -1,8 +1,8 @@
 /** The space quota and the NOSPACE alarm. Source: etcd-io/etcd server/storage/quota.go, server/etcdserver/apply */
-import { doubtHeartbeats } from '../../api/shortcuts/heartbeats.ts';
 import { type Effect, type Env, log } from '../../kernel/types.ts';
 import type { AlarmRequest, EtcdReply, Operation } from './messages.ts';
 import type { Command, Raft } from './raft/state.ts';
+import { noteLittleRoom } from './shortcuts/overdue-writes.ts';
 import { bytesOf, fileBytes } from './size.ts';
 import type { EtcdState, Store } from './state.ts';
 
@@ -31,14 +31,13 @@ const isPut = (operation: Operation): operation is Operation & { op: 'put' } => 
 
 /** Reads, deletions and compactions need none, so they go on under the alarm. */
 export const needsSpace = (command: Command): boolean =>
-  command.type === 'leaseGrant' || (command.type === 'txn' && command.success.some(isPut));
+  command.type === 'leaseGrant' || (command.type === 'txn' && !command.isOverdue && command.success.some(isPut));
 
 /** Whether a request would take this member's file over its quota. */
 export function exceedsQuota(state: EtcdState, env: Env, command: Command): boolean {
   const room = roomOf(state);
   if ((room > AMPLE_BYTES && !hasAlarm(state.store)) || !needsSpace(command)) return false;
-  // Renewals of Leases take space and may be refused, so they must not be skipped now.
-  doubtHeartbeats(env, () => true);
+  noteLittleRoom(env);
   if (command.type !== 'txn') return LEASE_BYTES >= room;
   return command.success.filter(isPut).reduce((sum, put) => sum + bytesOf(put), 0) >= room;
 }

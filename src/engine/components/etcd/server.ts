@@ -9,6 +9,7 @@ import { syncAlone } from './raft/election.ts';
 import { append, trim } from './raft/log.ts';
 import { type Command, nextTickAt, type Proposal, type Raft, type RaftInput } from './raft/state.ts';
 import { stepRaft } from './raft/step.ts';
+import { noteApplied } from './shortcuts/overdue-writes.ts';
 import { copyStore, type EtcdState, FSYNC_MS, QUIET, type Reader, ROUNDING_MS, type Store } from './state.ts';
 import { armTimeout, REQUEST_TIMEOUT_MS } from './timeouts.ts';
 
@@ -52,6 +53,7 @@ export function proposeFor(
     trim(raft);
     const effects: Effect[] = [];
     const answer = applyCommand(state, entry, FSYNC_MS, effects);
+    noteApplied(env, command);
     // Watches first: who writes and watches over one connection sees its own change before the answer, as it mostly
     // does in a real cluster, and need not work from a stale copy.
     if (answer !== undefined && client !== undefined) {
@@ -86,7 +88,10 @@ export function advance(state: EtcdState, env: Env, input: RaftInput): Effect[] 
     state.store = copyStore(output.restore.data as Store);
     effects.push(...catchUp(state, told));
   }
-  for (const entry of output.committed) applyEntry(state, entry, effects);
+  for (const entry of output.committed) {
+    applyEntry(state, entry, effects);
+    noteApplied(env, entry.command);
+  }
   if (output.dropped && input.type === 'propose') dropProposals(state, input.proposals, effects);
   for (const { context, index } of output.reads) if (state.reading?.context === context) state.reading.index = index;
   perform(state, env, output, effects);

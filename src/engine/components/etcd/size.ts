@@ -23,8 +23,8 @@ const OFTEN_WRITTEN: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** What one version of a key takes. */
-export const bytesOf = ({ key, value }: Pick<KeyValue, 'key' | 'value'>): number =>
-  VERSION_BYTES + key.length + valueBytes(value, OFTEN_WRITTEN.has(value.kind));
+export const bytesOf = ({ key, value, isOverdue }: Pick<KeyValue, 'key' | 'value' | 'isOverdue'>): number =>
+  isOverdue ? 0 : VERSION_BYTES + key.length + valueBytes(value, OFTEN_WRITTEN.has(value.kind));
 
 function valueBytes(value: unknown, isRough: boolean): number {
   if (typeof value === 'string') return isRough ? value.length : sizeOf(value);

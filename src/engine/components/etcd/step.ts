@@ -29,6 +29,7 @@ import {
   TICK,
   TRANSFER_TOO_LONG,
 } from './server.ts';
+import { noteStart } from './shortcuts/overdue-writes.ts';
 import { extensionOf, hearSkippedHeartbeats, skipsHeartbeats } from './shortcuts/skipped-heartbeats.ts';
 import { type EtcdDisk, type EtcdState, QUIET, type Reader } from './state.ts';
 import { expireWaiting, TIMEOUT } from './timeouts.ts';
@@ -41,6 +42,7 @@ export const step: Step<EtcdState, Body> = (state, message, env) => {
   const { body } = message;
   switch (body.type) {
     case 'start':
+      noteStart(state, env);
       return begin(state, env);
     case 'raft':
       return takePeer(state, env, body, message.from);

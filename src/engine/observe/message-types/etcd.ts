@@ -17,13 +17,14 @@ export const ETCD: MessageTypes = {
   txn: {
     traffic: 'etcd',
     label({ body }) {
-      const [operation] = body.success;
+      const [operation] = operationsOf(body);
       const label = operation ? `Txn ${operation.op} ${operation.key}` : 'Txn';
       return operation?.op === 'put' ? { label, objects: [keyOf(operation.value)] } : label;
     },
     means: ({ body }) => stored(body),
-    light({ type, requestId, reply, success }) {
-      const named = success.map((one) =>
+    light(body) {
+      const { type, requestId, reply } = body;
+      const named = operationsOf(body).map((one) =>
         one.op === 'put' ? { op: 'put', key: one.key, value: nameOf(one.value) } : one,
       );
       return { type, requestId, reply, light: true, success: named };
@@ -115,12 +116,16 @@ function raftLabel({ kind, term, entries, reject, index, proposals }: RaftMessag
   }
 }
 
-function stored({ success }: TxnRequest): MessageFact {
+function stored(request: TxnRequest): MessageFact {
+  const success = operationsOf(request);
   const [first] = success;
   if (first === undefined) return { say: 'revision-compared' };
   const isDeletion = success.every(({ op }) => op === 'delete');
   return { say: 'storing-wanted', what: keptBy(first), isDeletion, more: success.length - 1 };
 }
+
+const operationsOf = ({ success, deferred }: TxnRequest): readonly Operation[] =>
+  deferred ? [...success, ...deferred.events.map(({ key, value }): Operation => ({ op: 'put', key, value }))] : success;
 
 const keptBy = (operation: Operation): Kept =>
   keptAs(operation.key, operation.op === 'put' ? operation.value : undefined);

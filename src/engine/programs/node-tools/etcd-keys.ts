@@ -1,8 +1,10 @@
 /** `etcdctl get`, `put` and `del`. Source: etcd-io/etcd etcdctl/ctlv3/command at v3.6 */
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { encodeBase64 } from '../../api/base64.ts';
-import type { KeyValue, Operation, RangeResponse, TxnRequest } from '../../components/etcd/messages.ts';
+import { withSkippedRenewal } from '../../api/shortcuts/skipped-renewals.ts';
+import type { KeyValue, RangeResponse, TxnRequest } from '../../components/etcd/messages.ts';
 import { range } from '../../components/etcd/mvcc.ts';
+import { deferredKeys, deletionOf, type Writes, withUnwritten } from '../../nodes/unwritten-keys.ts';
 import { NotModelled } from '../../os/shell/assumptions.ts';
 import { sizeOf } from '../../os/shell/bulk.ts';
 import { print, read } from '../../os/shell/tools/io.ts';
@@ -29,7 +31,11 @@ const ORDERS: Readonly<Record<string, (kv: KeyValue) => number>> = {
 };
 
 /** The keys that the operands and options name, in order; or what is wrong. */
-function selected({ command, operands, has, value }: CommandLine, { store }: Reached): KeyValue[] | string {
+function selected(
+  { world: { kernel } }: NodeIo,
+  { command, operands, has, value }: CommandLine,
+  { store }: Reached,
+): KeyValue[] | string {
   const [first, end] = operands;
   if (first === undefined) return `${command} command needs one argument as key and an optional argument as range_end`;
   if (has('prefix') && has('from-key')) return '`--prefix` and `--from-key` cannot be set at the same time, choose one';
@@ -49,16 +55,21 @@ function selected({ command, operands, has, value }: CommandLine, { store }: Rea
     if (has('from-key')) return key >= first;
     return end === undefined ? key === first : key >= first && key < end;
   };
-  return error ?? kvs.filter(isWanted);
+  if (error !== undefined) return error;
+  const events = deferredKeys(kernel).filter(({ modRevision }) => revision <= 0 || modRevision <= revision);
+  const found = withUnwritten(kernel, [...kvs, ...events]).filter(isWanted);
+  return revision > 0 ? found : found.map((kv) => ({ ...kv, value: withSkippedRenewal(kv.value, kernel) }));
 }
 
 export function get(io: NodeIo, line: CommandLine, member: Reached): number {
   const { has, value } = line;
   const format = formatOf(line, 'simple', 'json', 'fields');
-  const all = selected(line, member);
+  const all = selected(io, line, member);
   if (typeof all === 'string') return fail(io, `Error: ${all}`);
   if (has('count-only') && format !== 'fields')
     return fail(io, 'Error: --count-only is only for `--write-out=fields`', 128);
+  if (has('print-value-only') && format !== 'simple')
+    return fail(io, 'Error: print-value-only is only for `--write-out=simple`', 128);
   const target = value('sort-by')?.toUpperCase() ?? 'KEY';
   if (!Object.hasOwn(ORDERS, target)) throw new NotModelled(`etcdctl get --sort-by=${target}`);
   const order = value('order')?.toUpperCase() ?? 'ASCEND';
@@ -131,13 +142,17 @@ export function put(io: NodeIo, line: CommandLine, member: Reached): number {
     );
   if (bytes > REQUEST_BYTES_MAX) return fail(io, 'Error: etcdserver: request is too large');
   const before = member.store.keys.get(key);
-  return write(io, line, member, [{ op: 'put', key, value: holding(text) }], 'OK', before ? [before] : []);
+  return write(io, line, member, { success: [{ op: 'put', key, value: holding(text) }] }, 'OK', before ? [before] : []);
 }
 
 export function del(io: NodeIo, line: CommandLine, member: Reached): number {
-  const found = selected(line, member);
+  const found = selected(io, line, member);
   if (typeof found === 'string') return fail(io, `Error: ${found}`, 128);
-  const deletions = found.map(({ key }): Operation => ({ op: 'delete', key }));
+  const deletions = deletionOf(
+    io.world.kernel,
+    member.store,
+    found.map(({ key }) => key),
+  );
   return write(io, line, member, deletions, String(found.length), found);
 }
 
@@ -145,11 +160,11 @@ function write(
   io: NodeIo,
   line: CommandLine,
   { host }: Reached,
-  success: readonly Operation[],
+  writes: Writes,
   said: string,
   before: readonly KeyValue[],
 ): number {
-  const request: TxnRequest = { type: 'txn', requestId: io.world.request.id, compare: [], success, failure: [] };
+  const request: TxnRequest = { type: 'txn', requestId: io.world.request.id, compare: [], ...writes, failure: [] };
   const previous = line.has('prev-kv') ? before.flatMap((kv) => [kv.key, textOf(kv)]) : [];
   return askMember(io, line, host, request, [said, ...previous].join('\n'));
 }

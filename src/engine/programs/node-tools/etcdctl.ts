@@ -2,6 +2,7 @@
 
 import { toRFC3339Micro } from '../../api/time.ts';
 import { snapshotOf, snapshotText } from '../../components/etcd/startup/data.ts';
+import { withDeferredKeys } from '../../nodes/unwritten-keys.ts';
 import { StartError } from '../../os/node/flags.ts';
 import type { EtcdClient } from '../../os/node/start.ts';
 import { OWN_PREFIX, warn } from '../../os/shell/assumptions.ts';
@@ -136,7 +137,7 @@ function disarm(io: NodeIo, line: CommandLine, { host, store: { alarms = [] } }:
 
 function save(io: NodeIo, { operands: [file] }: CommandLine, { endpoint, store, version }: Reached): number {
   if (file === undefined) return fail(io, 'Error: snapshot save expects one argument <filename>', 128);
-  const text = snapshotText(snapshotOf(store));
+  const text = snapshotText(withDeferredKeys(io.world.kernel, snapshotOf(store)));
   const path = io.path(file);
   if (!io.world.writeFile(path, text, false))
     return fail(

@@ -50,8 +50,6 @@ interface FullApi {
   /** The node to which a token is bound, directly or through its pod. */
   nodeOfToken(state: ApiServerState, token: string): string | undefined;
   reviewToken(handling: Handling, spec: object): Result;
-  /** The transaction that stores the objects of a kind that a real server would have made by now. */
-  impliedObjects(state: ApiServerState, env: Env, kind: Kind): object | undefined;
   /** The policies with the status that they should have. */
   checkedPolicies(state: ApiServerState): KubernetesObject[];
 }

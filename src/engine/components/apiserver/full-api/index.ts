@@ -12,7 +12,6 @@ import { sendCalls, takeReply } from './calls.ts';
 import { converting } from './conversion.ts';
 import { catchUp, deliverConverted, openWatch } from './converted-watches.ts';
 import { CONVERT_TIMER, type Serve, WEBHOOK_TIMER } from './entry-points.ts';
-import { impliedObjects } from './implied-objects.ts';
 import { Interruption, Journal } from './journal.ts';
 import { checkPolicies } from './policies.ts';
 import { nodeOfToken, reviewToken, userOfAccountToken } from './token-review.ts';
@@ -33,7 +32,6 @@ export const FULL_API: Parts['full-api'] = {
   reviewToken,
   nodeOfToken,
   userOfAccountToken,
-  impliedObjects,
   checkedPolicies,
 };
 

@@ -9,9 +9,10 @@ import { extended } from '../../../api/share.ts';
 import { storageKey } from '../../../api/storage-keys.ts';
 import { toRFC3339 } from '../../../api/time.ts';
 import { uidFrom } from '../../../api/uid.ts';
+import { expiryOf } from '../../../kernel/backlog.ts';
 import type { Deferred, Deferring, Effect } from '../../../kernel/types.ts';
-import { askEtcd } from '../etcd-requests.ts';
-import { takeLease, waitForLease } from '../event-leases.ts';
+import type { DeferredWrites } from '../../etcd/messages.ts';
+import { askEtcd, bodyOf } from '../etcd-requests.ts';
 import { entriesForCreate } from '../managed-fields.ts';
 import { type Handling, resetting } from '../server.ts';
 
@@ -36,13 +37,21 @@ export function writeDeferredEvents(handling: Handling): Effect[] | undefined {
   if (backlog === undefined || resource.storage !== kinds.events.storage || verb === 'create') return undefined;
   const about = name === '' ? SELECTED_OBJECT.exec(request.query?.fieldSelector ?? '')?.[1] : objectOfEvent(name);
   const subjects = subjectsOf(backlog, namespace, about);
-  if (subjects.length === 0 || state.etcdLost) return undefined;
-  if (!takeLease(state, env)) return waitForLease(state, handling);
-  const success = subjects
-    .flatMap((subject) => backlog.of(subject).map(storedEvent))
-    .map((value) => ({ op: 'put', key: keyOfEvent(value), value, lease: state.eventLease }));
-  for (const subject of subjects) backlog.markWritten(subject);
-  return askEtcd(state, { wait: 'list', from, request, since }, { type: 'txn', compare: [], success, failure: [] });
+  const { resourceVersion, continue: nextPage } = request.query ?? {};
+  // Later pages show the moment of the first, and a read from the cache must not wait for an etcd that is away.
+  if (subjects.length === 0 || nextPage || (state.etcdLost && resourceVersion)) return undefined;
+  const deferred = deferredWrites(backlog, subjects, env.now);
+  const waiting = { wait: 'list', from, request, since, deferred } as const;
+  return askEtcd(state, waiting, bodyOf(state, waiting) as object);
+}
+
+export function deferredWrites(backlog: Deferring, subjects: readonly string[], now: number): DeferredWrites {
+  const all = subjects.flatMap((subject) => backlog.of(subject));
+  const events = all.map((one) => {
+    const value = storedEvent(one);
+    return { key: keyOfEvent(value), value, ttlMs: expiryOf(one) - now };
+  });
+  return { subjects, events, lastId: all.reduce((last, { id = 0 }) => Math.max(last, id), 0) };
 }
 
 export const keyOfEvent = ({ metadata }: KubernetesObject): string =>

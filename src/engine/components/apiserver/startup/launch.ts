@@ -74,6 +74,7 @@ export function apiServer(start: Start): Settings {
     ...(podSecurity && { podSecurity }),
     internalIP,
     serviceSubnet,
+    ...(serviceSubnet !== machine.serviceSubnet && { firstServiceSubnet: machine.serviceSubnet }),
     serving,
     etcdClient,
     ...plugins,
