@@ -82,6 +82,7 @@ export const CI: readonly string[] = [
   'src/engine/programs/kubectl/recorded.test.ts',
   'src/engine/programs/kubectl/sessions.test.ts',
   'src/engine/programs/laptop/terminal.test.ts',
+  'src/engine/programs/arguments.test.ts',
   'src/engine/programs/laptop/server-choice.test.ts',
   'src/engine/programs/local-clusters/courses.test.ts',
   'src/engine/programs/local-clusters/local-clusters.test.ts',

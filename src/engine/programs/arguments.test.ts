@@ -26,6 +26,7 @@ const ON_LAPTOP: readonly Case[] = [
   ['openssl verify -CAfile c < c', /^stdin: OK$/],
   ['openssl rand 4', /prints base64/],
   [`${REQUEST} -noout`, /-noout .* no effect/],
+  [`echo extendedKeyUsage=serverAuth > usage; ${REQUEST} -config usage`, /serverAuth .* no effect/],
   [`${REQUEST} -addext extendedKeyUsage=clientAuth`, /clientAuth .* no effect/],
   [`${REQUEST} -config sections -reqexts b | openssl req -noout -text`, / {2}DNS:b\n/],
   [`${REQUEST} -x509 -config sections -extensions a | openssl x509 -noout -text`, / {2}DNS:a\n/],

@@ -120,11 +120,15 @@ function namesOf(
   const section = file && args.value(sectionOption);
   const extensions = section ? extensionsIn(config, section) : config;
   const added = args.values('-addext');
-  for (const line of added)
+  for (const line of [...added, ...(extensions.match(IGNORED_EXTENSIONS) ?? [])])
     if (alternativeNames([line]).length === 0) warn(io, `the extension ${line}`, 'it has no effect');
   const names = alternativeNames([...added, ...extensions.split('\n')]).flatMap((name) => name.split(/\s*,\s*/));
   return { names, config, extensions };
 }
+
+/** The lines of a configuration that would restrict a real certificate. */
+const IGNORED_EXTENSIONS =
+  /(?<=^[ \t]*)(keyUsage|extendedKeyUsage|nameConstraints|certificatePolicies|crlDistributionPoints)\s*=.*/gm;
 
 /** One section of a configuration, with those that it refers to, as in `subjectAltName = @alt_names`. */
 function extensionsIn(config: string, section: string): string {
