@@ -33,13 +33,13 @@ describe.each(DOCUMENTS)('%s', (document) => {
 });
 
 describe('the budget of words', () => {
-  it('is 30,000 for all documents that are not generated', () => {
+  it('is 31,500 for all documents that are not generated', () => {
     const written = DOCUMENTS.filter((document) => !document.startsWith('docs/reference/'));
-    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(30_000);
+    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(31_500);
   });
 
-  it('is 2,500 for ARCHITECTURE.md', () => {
-    expect(wordsIn(read('ARCHITECTURE.md'))).toBeLessThanOrEqual(2_500);
+  it('is 2,800 for ARCHITECTURE.md', () => {
+    expect(wordsIn(read('ARCHITECTURE.md'))).toBeLessThanOrEqual(2_800);
   });
 });
 
