@@ -1,4 +1,4 @@
-/** The samples of 17140cd0 that only a whole page can read. The unit tests with `released` in their names have the others. */
+/** The released samples that only a whole page can read. The unit tests with `released` in their names have the others. */
 import { expect, type Page } from '@playwright/test';
 import mqtt from 'mqtt';
 import { EXAMPLE } from '../src/lessons/test-example.ts';
@@ -14,8 +14,7 @@ let host: SomeHost | undefined;
 test.afterEach(() => host?.close());
 
 /** A sample, with the address of the page under test where the released page's was. */
-const sampleAt = (site: string, name: string): string =>
-  sample(`17140cd0/${name}`).replaceAll('https://example.org/orrery/', site);
+const sampleAt = (site: string, path: string): string => sample(path).replaceAll('https://example.org/orrery/', site);
 
 /** Puts items into the tab's storage for that site, without running Orrery. */
 async function restoreStorage(page: Page, site: string, kept: KeptByTab): Promise<void> {
@@ -26,9 +25,9 @@ async function restoreStorage(page: Page, site: string, kept: KeptByTab): Promis
   }, kept);
 }
 
-test.describe('storage.json', () => {
+test.describe('storage.json of 17140cd0', () => {
   test.beforeEach(({ page, baseURL }) =>
-    restoreStorage(page, baseURL!, JSON.parse(sampleAt(baseURL!, 'storage.json'))),
+    restoreStorage(page, baseURL!, JSON.parse(sampleAt(baseURL!, '17140cd0/storage.json'))),
   );
 
   test('brings back the run, and the text of the manifest editor', async ({ page }) => {
@@ -45,7 +44,7 @@ test.describe('storage.json', () => {
   });
 
   test('resumes homework from its link', async ({ page, baseURL }) => {
-    await page.goto(sampleAt(baseURL!, 'open-a-shop.homework.link.txt').trim());
+    await page.goto(sampleAt(baseURL!, '17140cd0/open-a-shop.homework.link.txt').trim());
     await expect(page.getByText(say('homework-page.work.goalMet'))).toBeVisible();
   });
 
@@ -58,16 +57,77 @@ test.describe('storage.json', () => {
   });
 });
 
-test('the embed snippet plays its run', async ({ page, baseURL }) => {
-  const heard: string[] = [];
-  await page.exposeFunction('hear', (event: string) => heard.push(event));
-  const listen = `for (const name of ['ready', 'beat', 'error']) addEventListener('orrery-' + name, () => hear(name))`;
-  const snippet = sampleAt(baseURL!, 'operator-run.embed.html');
-  host = await someHost('/', { pages: { '/': `<!doctype html><script>${listen}</script>${snippet}` } });
-  await page.goto(host.url);
-  await button(page.frameLocator('iframe'), say('embed.play')).click();
-  await expect.poll(() => heard).toContain('beat');
-  expect([heard[0], heard.includes('error')]).toEqual(['ready', false]);
+test.describe('storage.json of c8ab79a5', { tag: '@long' }, () => {
+  const open = (page: Page, site: string, link: string): Promise<unknown> =>
+    page.goto(sampleAt(site, `c8ab79a5/${link}`).trim());
+
+  test.beforeEach(({ page, baseURL }) =>
+    restoreStorage(page, baseURL!, JSON.parse(sampleAt(baseURL!, 'c8ab79a5/storage.json'))),
+  );
+
+  test('brings back the run with the node that the autoscaler added', async ({ page }) => {
+    await page.goto('index.html');
+    await expect(node(page, 'kind-worker3')).toBeVisible();
+    await expect(object(page, 'Pod', 'batch-')).toHaveCount(3);
+  });
+
+  test('resumes a detour', async ({ page, baseURL }) => {
+    await open(page, baseURL!, 'detour.link.txt');
+    await page.reload();
+    await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
+    await expect(button(page, say('app/presenter.returnTo', { slide: 1 }))).toBeVisible();
+  });
+
+  test("has the kept detour as the teacher's draft", async ({ page }) => {
+    await page.goto('index.html?teach&paused');
+    await button(page, say('app/presenter.lessons.own.draft')).click();
+    await expect(page.getByRole('dialog')).toContainText('What if…? A shop');
+  });
+
+  test('resumes a lesson with its star and its terminal', async ({ page }) => {
+    await page.goto('learn/first-pod.html#1');
+    await expect(page.getByRole('log')).toContainText('pod/shop created');
+    await expect(page.getByLabel(like('stars.count', { count: 1 }))).toBeVisible();
+  });
+
+  test('resumes homework at its answer, with the tasks of its first step done', async ({ page, baseURL }) => {
+    await open(page, baseURL!, 'keep-it-up.homework.link.txt');
+    await expect(page.getByText(say('lesson.youSaid', { text: 'etcd' }), { exact: true })).toBeVisible();
+    await button(page, /Grow the shop/).click();
+    await expect(page.getByText(say('homework-page.work.tasksDone'))).toBeVisible();
+  });
+});
+
+for (const [path, tag] of [
+  ['17140cd0/operator-run.embed.html', []],
+  ['c8ab79a5/autoscaled-run.embed.html', '@long'],
+] satisfies [string, string | string[]][])
+  test(`the embed snippet ${path} plays its run`, { tag }, async ({ page, baseURL }) => {
+    const heard: string[] = [];
+    await page.exposeFunction('hear', (event: string) => heard.push(event));
+    const listen = `for (const name of ['ready', 'beat', 'error']) addEventListener('orrery-' + name, () => hear(name))`;
+    const snippet = sampleAt(baseURL!, path);
+    host = await someHost('/', { pages: { '/': `<!doctype html><script>${listen}</script>${snippet}` } });
+    await page.goto(host.url);
+    await button(page.frameLocator('iframe'), say('embed.play')).click();
+    await expect.poll(() => heard).toContain('beat');
+    expect([heard[0], heard.includes('error')]).toEqual(['ready', false]);
+  });
+
+test('a built live figure obeys its controls beside its released film', { tag: '@long' }, async ({ page }) => {
+  const pages = {
+    '/docs.html': sample('c8ab79a5/live.built.html'),
+    '/orrery/figures/recordings/fe40c64ca57f-wide.js': sample('c8ab79a5/film-fe40c64ca57f-wide.js'),
+  };
+  host = await someHost('/orrery/', { pages });
+  await page.goto(new URL('/docs.html', host.url).href);
+  const caption = page.locator('figcaption');
+  await expect(caption).toContainText('Two pods share the requests.');
+  const scheduler = page.getByRole('switch', { name: 'Scheduler' });
+  await scheduler.click();
+  await expect(scheduler).not.toBeChecked();
+  await button(page, 'Delete a pod').click();
+  await expect(caption).toContainText('A pod waits for the scheduler.');
 });
 
 test('a built figure plays to its end beside its released film', async ({ page }) => {

@@ -48,6 +48,7 @@ export const CI: readonly string[] = [
   'src/worker/run-file.test.ts',
   'src/worker/runs/load.test.ts',
   'src/worker/runs/released.test.ts',
+  'src/worker/runs/released-c8ab79a5.test.ts',
   'src/figures/released.test.ts',
   // What was recorded in the field, and real programs beside the model.
   'src/engine/programs/kubectl/special-cases.test.ts',
@@ -114,6 +115,7 @@ export const LONG: readonly string[] = [
   'src/engine/programs/kubeadm/flags.test.ts',
   'src/worker/lessons/strict-marking.test.ts',
   'src/ui/pages/full/presenter/what-if.test.ts',
+  'src/server/commands/released-c8ab79a5.test.ts',
   // Random runs and further seeds.
   'src/scene/map/situations.test.ts',
   'src/engine/os/shell/random.test.ts',

@@ -18,7 +18,7 @@ const present = new Map(lessonPaths().map((path) => [basename(path, '.yaml'), le
 
 it('no released text is missing or has changed', () => {
   const counts = releases().map(({ name, digests }) => [name, Object.keys(digests).length]);
-  expect(Object.fromEntries(counts)).toMatchObject({ dcb86e3: 41, dbdfc09f: 101, '17140cd0': 134 });
+  expect(Object.fromEntries(counts)).toMatchObject({ dcb86e3: 41, dbdfc09f: 101, '17140cd0': 134, c8ab79a5: 135 });
   const lost = releases().flatMap(({ name, digests }) =>
     Object.entries(digests).flatMap(([id, digest]) =>
       textsOf(id).some((text) => digestOf(text) === digest) ? [] : `${id} of ${name}`,

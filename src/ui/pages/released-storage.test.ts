@@ -31,8 +31,9 @@ it('whoever has had the first visit does not get it again', () => {
   expect(isFirstVisit()).toBe(false);
 });
 
-it('a file of progress is taken in whole', () => {
-  const text = sample('17140cd0/progress.json');
+it.each(['17140cd0', 'c8ab79a5'])('a file of progress of %s is taken in whole', (version) => {
+  const text = sample(`${version}/progress.json`);
+  progress.setState({ lessons: {} });
   expect(takeIn(text)).toBe(true);
   expect(progress.getState().lessons).toEqual(JSON.parse(text).lessons);
 });

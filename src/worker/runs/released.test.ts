@@ -63,6 +63,7 @@ stops:
     ['dcb86e3', 'cloud-shop'],
     ['dbdfc09f', 'helm-run'],
     ['17140cd0', 'operator-run'],
+    ['c8ab79a5', 'autoscaled-run'],
   ])('has the same acts in a link, an embed snippet and the session storage: %s', async (version, name) => {
     const { options, inputs } = readRun(released(`${version}/${name}.json`));
     for (const file of [`${name}.link.txt`, `${name}.embed.html`])
