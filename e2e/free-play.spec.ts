@@ -49,7 +49,7 @@ test('three connected tiers with users take nine clicks and drags, and Ctrl-Z un
     await finish(page, 60);
   }
   await part(page, tiers.web).dragTo(part(page, tiers.api));
-  await expect(bar(page)).toContainText('kubectl expose deployment/api --port=80 && kubectl set env deployment/web');
+  await expect(bar(page)).toContainText('kubectl apply -f api-service.yaml && kubectl set env deployment/web');
   await finish(page, 60);
   await expect(served(page, 100)).toBeVisible();
   await expect(service(page, 'api', 2)).toBeVisible();

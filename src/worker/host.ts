@@ -128,7 +128,8 @@ export class Host {
         shown.inspect(message.nodes);
         break;
       case 'input':
-        this.input(message);
+        // The act may miss a part after it has been recorded, and is then received again.
+        shown.wholly(() => this.input(message));
         break;
       case 'undo':
         this.undo();

@@ -245,6 +245,18 @@ describe('parts that are loaded when they are missed', () => {
     }
   });
 
+  it('record each click once, also if it interrupts a story and then misses a part', async () => {
+    const page = new Page('lazily', { seed: 1 }, 'story');
+    const clicks = [WEB, ...INPUTS.filter(({ act }) => act === 'apply')];
+    for (const click of clicks) {
+      page.input(click, false);
+      await page.wait(20);
+    }
+    const run = await page.answer({ ask: 'run' });
+    expect(page.downloads.length).toBeGreaterThan(1);
+    expect(run?.inputs.map(({ input }) => input)).toEqual(clicks);
+  });
+
   it('boot the copy of a real cluster', async () => {
     const copy = JSON.stringify([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'copied' } }]);
     const page = new Page('lazily', { workers: 1, addons: false, copy });

@@ -30,8 +30,9 @@ export class TestHost {
     this.host.receive(message);
   }
 
-  input(input: Input): void {
-    this.send({ type: 'input', id: this.nextInput++, input });
+  /** `joins` is false for the first act of a click, which interrupts a story. */
+  input(input: Input, joins?: boolean): void {
+    this.send({ type: 'input', id: this.nextInput++, input, joins });
   }
 
   ask<Q extends Query>(query: Q): QueryAnswers[Q['ask']] {

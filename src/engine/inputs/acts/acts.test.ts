@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Act, Outcome } from '../../../model/protocol/act.ts';
+import { commandLineOf } from '../../../model/protocol/command-line.ts';
 import { createCluster } from '../../index.ts';
-import { commandLineOf, perform } from './acts.ts';
+import { perform } from './acts.ts';
 
+const IN_TEAM = { kind: 'Pod', namespace: 'team', name: 'db' };
 const REF = { kind: 'Deployment', namespace: 'default', name: 'web' };
 
 it.each<[line: string | undefined, act: Act]>([
@@ -10,6 +12,7 @@ it.each<[line: string | undefined, act: Act]>([
   ['kubectl apply -f - -n team', { act: 'apply', text: '', namespace: 'team' }],
   ['kubectl delete deployment/web', { act: 'delete', ref: REF }],
   ['kubectl scale deployment/web --replicas=3', { act: 'scale', ref: REF, replicas: 3 }],
+  ['kubectl delete pod/db -n team --force', { act: 'delete', ref: IN_TEAM, gracePeriodSeconds: 0 }],
   ['kubectl cordon kind-worker', { act: 'cordon', node: 'kind-worker', unschedulable: true }],
   ['kubectl uncordon kind-worker', { act: 'cordon', node: 'kind-worker', unschedulable: false }],
   [

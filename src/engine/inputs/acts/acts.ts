@@ -1,189 +1,121 @@
 import type { Status } from '../../../model/api/generated/types.ts';
-import type { EtcdCommand, ObjectRef } from '../../../model/cluster.ts';
+import type { ObjectRef } from '../../../model/cluster.ts';
 import { type Act, type Outcome, Refusal } from '../../../model/protocol/act.ts';
+import { commandLineOf } from '../../../model/protocol/command-line.ts';
 import type { Call } from '../../api/client/messages.ts';
 import { withRemarks } from '../../api/manifests.ts';
 import type { ActTarget, OutcomePoll } from './act-target.ts';
 
-/** One kind of act: its equivalent command line, and how to perform it. */
-interface ActKind<A extends Act> {
-  /** Undefined when no command does the same. */
-  line(act: A): string | undefined;
-  /**
-   * Starts the act and returns a function that polls for its outcome. If nothing could be started, it returns the
-   * outcome itself or throws a `Refusal`.
-   */
-  start(cluster: ActTarget, act: A): Outcome | OutcomePoll;
-}
+/**
+ * Starts an act and returns a function that polls for its outcome. If nothing could be started, it returns the outcome
+ * itself or throws a `Refusal`.
+ */
+type Start<A extends Act> = (cluster: ActTarget, act: A) => Outcome | OutcomePoll;
 
-type Acts = { readonly [Name in Act['act']]: ActKind<Extract<Act, { readonly act: Name }>> };
+type Acts = { readonly [Name in Act['act']]: Start<Extract<Act, { readonly act: Name }>> };
 
 const ACTS: Acts = {
-  apply: {
-    line: ({ title, namespace, isServerSide }) =>
-      `kubectl apply -f ${title ?? '-'}${namespace ? ` -n ${namespace}` : ''}${isServerSide ? ' --server-side' : ''}`,
-    start: (cluster, act) => {
-      const { text, namespace = 'default', title = '' } = act;
-      const read = cluster.parse(text);
-      if ('error' in read) return { error: read.error };
-      const command = cluster.submitApply(
-        read.objects,
-        namespace,
-        /^\S+\.(ya?ml|json)$/.test(title) ? commandLineOf(act) : undefined,
-        act.isServerSide,
-      );
-      return (asked) => {
-        const applied = asked.applied(command);
-        if (applied === undefined) return undefined;
-        // A rejection need not name its object, so the object is taken from the manifest.
-        const results = withRemarks(read, applied).map((result, i) => ({ object: read.objects[i], ...result }));
-        const lines = results.map((result, i) => {
-          const source = read.sources[i];
-          return source === undefined ? (read.ended?.line ?? 1) : asked.lineOf(result, source);
-        });
-        return { results, lines };
-      };
-    },
+  apply: (cluster, act) => {
+    const { text, namespace = 'default', title = '' } = act;
+    const read = cluster.parse(text);
+    if ('error' in read) return { error: read.error };
+    const command = cluster.submitApply(
+      read.objects,
+      namespace,
+      /^\S+\.(ya?ml|json)$/.test(title) ? commandLineOf(act) : undefined,
+      act.isServerSide,
+    );
+    return (asked) => {
+      const applied = asked.applied(command);
+      if (applied === undefined) return undefined;
+      // A rejection need not name its object, so the object is taken from the manifest.
+      const results = withRemarks(read, applied).map((result, i) => ({ object: read.objects[i], ...result }));
+      const lines = results.map((result, i) => {
+        const source = read.sources[i];
+        return source === undefined ? (read.ended?.line ?? 1) : asked.lineOf(result, source);
+      });
+      return { results, lines };
+    };
   },
-  delete: {
-    line: ({ ref }) => `kubectl delete ${nameOf(ref)}`,
-    start: (cluster, act) => {
-      const { ref, gracePeriodSeconds } = act;
-      const options = gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds };
-      return ask(cluster, act, deletionOf(pathOf(cluster, ref), options));
-    },
+  delete: (cluster, act) => {
+    const { ref, gracePeriodSeconds } = act;
+    const options = gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds };
+    return ask(cluster, act, deletionOf(pathOf(cluster, ref), options));
   },
-  scale: {
-    line: ({ ref, replicas }) => `kubectl scale ${nameOf(ref)} --replicas=${replicas}`,
-    start: (cluster, act) => {
-      const { ref, replicas } = act;
-      return ask(cluster, act, patchOf(`${pathOf(cluster, ref)}/scale`, { spec: { replicas } }));
-    },
+  scale: (cluster, act) => {
+    const { ref, replicas } = act;
+    return ask(cluster, act, patchOf(`${pathOf(cluster, ref)}/scale`, { spec: { replicas } }));
   },
-  patch: {
-    line: ({ line }) => line,
-    start: (cluster, act) => {
-      const contentType = PATCH_TYPES[act.type];
-      if (contentType === undefined) throw new Refusal(`there is no patch of type ${act.type}`);
-      return ask(cluster, act, { method: 'PATCH', path: pathOf(cluster, act.ref), contentType, body: act.patch });
-    },
+  patch: (cluster, act) => {
+    const contentType = PATCH_TYPES[act.type];
+    if (contentType === undefined) throw new Refusal(`there is no patch of type ${act.type}`);
+    return ask(cluster, act, { method: 'PATCH', path: pathOf(cluster, act.ref), contentType, body: act.patch });
   },
-  evict: {
-    line: () => undefined,
-    start: (cluster, act) => ask(cluster, act, evictionOf(cluster, act.ref)),
+  evict: (cluster, act) => ask(cluster, act, evictionOf(cluster, act.ref)),
+  cordon: (cluster, act) => ask(cluster, act, cordonOf(cluster, act.node, act.unschedulable)),
+  drain: (cluster, act) => {
+    const evictions = act.pods.map((pod) => evictionOf(cluster, pod));
+    return ask(cluster, act, cordonOf(cluster, act.node, true), evictions);
   },
-  cordon: {
-    line: ({ node, unschedulable }) => `kubectl ${unschedulable ? 'cordon' : 'uncordon'} ${node}`,
-    start: (cluster, act) => ask(cluster, act, cordonOf(cluster, act.node, act.unschedulable)),
+  etcd: (cluster, { command }) => {
+    const id = cluster.submitGroupChange(command);
+    return (asked) => {
+      const error = asked.groupChanged(id);
+      return error === undefined ? undefined : error === '' ? {} : refused(error);
+    };
   },
-  drain: {
-    line: ({ node }) => `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`,
-    start: (cluster, act) => {
-      const evictions = act.pods.map((pod) => evictionOf(cluster, pod));
-      return ask(cluster, act, cordonOf(cluster, act.node, true), evictions);
-    },
+  machine: (cluster, { command }) => {
+    cluster.changeMachines(command);
+    return () => ({});
   },
-  etcd: {
-    line: ({ command }) => etcdctlLine(command),
-    start: (cluster, { command }) => {
-      const id = cluster.submitGroupChange(command);
-      return (asked) => {
-        const error = asked.groupChanged(id);
-        return error === undefined ? undefined : error === '' ? {} : refused(error);
-      };
-    },
+  type: (cluster, { terminal, text, size }) => {
+    cluster.submitTyped(terminal, text, size);
+    return () => ({});
   },
-  machine: {
-    line: () => undefined,
-    start: (cluster, { command }) => {
-      cluster.changeMachines(command);
-      return () => ({});
-    },
+  download: (cluster, { terminal, status, text, url }) => {
+    cluster.submitDownload(terminal, status, text, url === undefined);
+    return () => ({});
   },
-  type: {
-    line: ({ text }) => text.split('\n')[0],
-    start: (cluster, { terminal, text, size }) => {
-      cluster.submitTyped(terminal, text, size);
-      return () => ({});
-    },
+  copyFiles: (cluster, { terminal, files }) => {
+    cluster.submitFiles(terminal, files);
+    return () => ({});
   },
-  download: {
-    line: () => undefined,
-    start: (cluster, { terminal, status, text, url }) => {
-      cluster.submitDownload(terminal, status, text, url === undefined);
-      return () => ({});
-    },
+  leaveEditor: (cluster, { terminal, text }) => {
+    cluster.submitEdited(terminal, text);
+    return () => ({});
   },
-  copyFiles: {
-    line: () => undefined,
-    start: (cluster, { terminal, files }) => {
-      cluster.submitFiles(terminal, files);
-      return () => ({});
-    },
+  request: ({ calls }, { request }) => {
+    calls.open(request);
+    return () => ({});
   },
-  leaveEditor: {
-    line: () => undefined,
-    start: (cluster, { terminal, text }) => {
-      cluster.submitEdited(terminal, text);
-      return () => ({});
-    },
+  stream: ({ calls }, { call, text, isOver }) => {
+    if (isOver) calls.close(call);
+    else calls.type(call, text);
+    return () => ({});
   },
-  request: {
-    line: () => undefined,
-    start: ({ calls }, { request }) => {
-      calls.open(request);
-      return () => ({});
-    },
+  allowWebhooks: ({ calls }) => {
+    calls.allowWebhooks();
+    return () => ({});
   },
-  stream: {
-    line: () => undefined,
-    start: ({ calls }, { call, text, isOver }) => {
-      if (isOver) calls.close(call);
-      else calls.type(call, text);
-      return () => ({});
-    },
+  answerWebhook: ({ calls }, { answer }) => {
+    calls.answerWebhook(answer);
+    return () => ({});
   },
-  allowWebhooks: {
-    line: () => undefined,
-    start: ({ calls }) => {
-      calls.allowWebhooks();
-      return () => ({});
-    },
+  inject: (cluster, { fault }) => {
+    const done = { fault: cluster.startFault(fault) };
+    return () => done;
   },
-  answerWebhook: {
-    line: () => undefined,
-    start: ({ calls }, { answer }) => {
-      calls.answerWebhook(answer);
-      return () => ({});
-    },
+  heal: (cluster, { id }) => {
+    cluster.heal(id);
+    return () => ({});
   },
-  inject: {
-    line: () => undefined,
-    start: (cluster, { fault }) => {
-      const done = { fault: cluster.startFault(fault) };
-      return () => done;
-    },
+  ask: (cluster, { users }) => {
+    cluster.ask(users);
+    return () => ({});
   },
-  heal: {
-    line: () => undefined,
-    start: (cluster, { id }) => {
-      cluster.heal(id);
-      return () => ({});
-    },
-  },
-  ask: {
-    line: () => undefined,
-    start: (cluster, { users }) => {
-      cluster.ask(users);
-      return () => ({});
-    },
-  },
-  stopAsking: {
-    line: () => undefined,
-    start: (cluster, { name }) => {
-      cluster.stopAsking(name);
-      return () => ({});
-    },
+  stopAsking: (cluster, { name }) => {
+    cluster.stopAsking(name);
+    return () => ({});
   },
 };
 
@@ -193,27 +125,17 @@ const PATCH_TYPES: Readonly<Record<string, string | undefined>> = {
   json: 'application/json-patch+json',
 };
 
-const kindOf = (act: Act): ActKind<Act> => ACTS[act.act] as ActKind<Act>;
-
 /**
  * Starts an act. Returns a function that polls for the outcome or, if the act was refused and nothing happened, the
  * outcome itself.
  */
 export function perform(cluster: ActTarget, act: Act): Outcome | OutcomePoll {
   try {
-    return kindOf(act).start(cluster, act);
+    return (ACTS[act.act] as Start<Act>)(cluster, act);
   } catch (error) {
     if (error instanceof Refusal) return refused(error.message);
     throw error;
   }
-}
-
-/** The command line that does the same, for buttons and marks; undefined when there is none. */
-export const commandLineOf = (act: Act): string | undefined => kindOf(act).line(act);
-
-export function etcdctlLine({ do: what, member = '', learner }: EtcdCommand): string {
-  if (what === 'lead') return `etcdctl move-leader ${member}`;
-  return `etcdctl member ${what} ${member}${what === 'add' && learner ? ' --learner' : ''}`.trimEnd();
 }
 
 /** How kubectl deletes an object. */
@@ -235,8 +157,6 @@ function evictionOf(cluster: ActTarget, ref: ObjectRef): Call {
 }
 
 const refused = (message: string): Outcome => ({ error: { message } });
-
-const nameOf = ({ kind, name }: ObjectRef): string => `${kind.toLowerCase()}/${name}`;
 
 function pathOf(cluster: ActTarget, ref: ObjectRef): string {
   const path = cluster.pathOf(ref);

@@ -1,5 +1,6 @@
 import type { EtcdCommand } from '../../../model/cluster.ts';
 import { Refusal } from '../../../model/protocol/act.ts';
+import { etcdctlLine } from '../../../model/protocol/command-line.ts';
 import type { MemberRequest } from '../../components/etcd/messages.ts';
 import type { EtcdDisk, EtcdState } from '../../components/etcd/state.ts';
 import { type EtcdctlCommand, type EtcdctlState, offKey } from '../../components/etcdctl/index.ts';
@@ -7,7 +8,6 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Address, Message } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { etcdMachine, LAPTOP } from '../../setup/machines.ts';
-import { etcdctlLine } from './acts.ts';
 
 const ETCDCTL = `etcdctl@${LAPTOP}`;
 

@@ -3,14 +3,17 @@
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { Session } from '../../session/session.ts';
 import { connect, USERS } from './connect.ts';
-import { carryOut } from './last-act.ts';
+import { carryOut, isBeingApplied } from './last-act.ts';
 import { adding, type Thing } from './things.ts';
 import { ownWorkloads } from './workloads.ts';
 
-export const addThing = (session: Session, thing: Thing): void => void carryOut(session, adding(session.mirror, thing));
+export function addThing(session: Session, thing: Thing): void {
+  const change = adding(session.mirror, thing, (title) => isBeingApplied(session, title));
+  void carryOut(session, change);
+}
 
 export const addNode = (session: Session): void =>
-  void carryOut(session, { line: '', acts: [{ act: 'machine', command: { do: 'add' } }] });
+  void carryOut(session, { acts: [{ act: 'machine', command: { do: 'add' } }] });
 
 /** With several workloads, the reader chooses the one that they call. */
 export function addUsers(session: Session): void {

@@ -6,7 +6,8 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { commandOf, patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
+import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
+import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { documents } from '../create/manifests.ts';
 import type { Offer } from '../inspector/offers/offer.ts';
 import { exposing } from './connect.ts';
@@ -24,7 +25,7 @@ const offerOf = (id: string, label: string, act: Act, effect = ''): Offer => ({
   id,
   label,
   effect,
-  line: commandOf(act) ?? '',
+  line: commandLineOfAll([act]),
   acts: [act],
 });
 
@@ -74,7 +75,8 @@ function goodRelease(workload: Workload, { name, image = '', env = [] }: Contain
 export function exposure(state: ClusterState, workload: Workload): Offer[] {
   const change = servicesOf(state, workload).length === 0 && exposing(state, workload, 'ClusterIP');
   if (!change) return [];
-  const { line, acts } = change;
+  const { acts } = change;
+  const line = commandLineOfAll(acts);
   return [{ id: 'expose', label: WORDS.expose, effect: WORDS.exposes(String(portOf(workload))), line, acts }];
 }
 
@@ -128,23 +130,12 @@ function autoscaling(state: ClusterState, workload: Workload, { resources }: Con
     },
   };
   const acts: Act[] = [];
-  const lines: string[] = [];
-  if (!state.object('APIService//v1beta1.metrics.k8s.io')) {
+  if (!state.object('APIService//v1beta1.metrics.k8s.io'))
     acts.push({ act: 'apply', text: metricsServer, title: 'metrics-server.yaml' });
-    lines.push('kubectl apply -f metrics-server.yaml');
-  }
-  if (!resources?.requests?.cpu && !resources?.limits?.cpu) {
-    const request = requesting(workload, '100m');
-    acts.push(request);
-    lines.push(commandOf(request) ?? '');
-  }
+  if (!resources?.requests?.cpu && !resources?.limits?.cpu) acts.push(requesting(workload, '100m'));
   acts.push({ act: 'apply', text: documents(autoscaler), title: `${name}-autoscaler.yaml` });
-  lines.push(
-    `kubectl autoscale ${targetOf(refOf(keyIn(workload)))} --min=${minReplicas} --max=${maxReplicas} --cpu=50%`,
-  );
-  return [
-    { id: 'autoscale', label: WORDS.autoscale, effect: WORDS.autoscales(maxReplicas), line: lines.join(' && '), acts },
-  ];
+  const line = commandLineOfAll(acts);
+  return [{ id: 'autoscale', label: WORDS.autoscale, effect: WORDS.autoscales(maxReplicas), line, acts }];
 }
 
 /** A headless Service and an ExternalName have no address that could be published. */

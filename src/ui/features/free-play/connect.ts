@@ -22,7 +22,7 @@ import { isPublished, mainContainer, portOf, servicesOf, type Workload } from '.
 
 export const USERS = 'users';
 
-export type Change = Pick<Offer, 'line' | 'acts'>;
+export type Change = Pick<Offer, 'acts'>;
 
 export function connect(session: Session, from: string, to: string): void {
   const change = connecting(session.mirror, from, to);
@@ -43,11 +43,8 @@ export function connecting(state: ClusterState, from: string, to: string): Chang
   const exposed = existing ? undefined : exposing(state, called, caller ? 'ClusterIP' : 'NodePort');
   const target = existing ?? exposed?.service;
   if (target === undefined) return TEXT.connect.noLabels(called.metadata.name);
-  const call = caller ? calling(state, caller, target) : { line: '', acts: [asking(target)] };
-  return {
-    line: [exposed?.line, call.line].filter(Boolean).join(' && '),
-    acts: [...(exposed?.acts ?? []), ...call.acts],
-  };
+  const call = caller ? calling(state, caller, target).acts : [asking(target)];
+  return { acts: [...(exposed?.acts ?? []), ...call] };
 }
 
 /** Undefined if its pods have no labels. */
@@ -56,7 +53,7 @@ export function exposing(
   workload: Workload,
   type: 'ClusterIP' | 'NodePort',
 ): (Change & { readonly service: Service }) | undefined {
-  const { kind, metadata, spec } = workload;
+  const { metadata, spec } = workload;
   const { namespace = 'default' } = metadata;
   const selector = spec.selector?.matchLabels ?? spec.template?.metadata?.labels ?? {};
   if (Object.keys(selector).length === 0) return undefined;
@@ -65,15 +62,9 @@ export function exposing(
   const name = freeName(state, wanted.slice(0, 60), ['Service'], namespace);
   const port = portOf(workload);
   const made = service({ name, namespace, selector, targetPort: port }, port, { type }) as Service;
-  const flags = `--port=${port}${type === 'ClusterIP' ? '' : ` --type=${type}`}${name === metadata.name ? '' : ` --name=${name}`}`;
   const title = `${name}-service.yaml`;
   return {
     service: { ...made, metadata: { name, namespace } },
-    // kubectl cannot expose a StatefulSet or a DaemonSet.
-    line:
-      kind === 'Deployment'
-        ? `kubectl expose ${targetOf(refOf(keyIn(workload)))} ${flags}`
-        : `kubectl apply -f ${title}`,
     acts: [{ act: 'apply', text: documents(made), title }],
   };
 }
@@ -107,5 +98,5 @@ function calling(state: ClusterState, caller: Workload, target: Service): Change
   const users = mainUsers(state.users);
   if (users?.isAsking && !users.isScript && !users.spec.followsCalls)
     acts.push({ act: 'ask', users: { ...users.spec, name: users.name, followsCalls: true } });
-  return { line, acts };
+  return { acts };
 }

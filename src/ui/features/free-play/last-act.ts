@@ -1,3 +1,5 @@
+import type { Act } from '../../../model/protocol/act.ts';
+import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attemptAll } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -23,12 +25,27 @@ export const lastActStore = perSession(
 
 export const show = (session: Session, last?: LastAct): void => lastActStore(session).setState({ last });
 
+/** The acts that the cluster has not answered yet. */
+const underWay = perSession(() => new Set<Act>());
+
+/** Whether a manifest is on its way to the cluster, so that the page does not know its objects yet. */
+export const isBeingApplied = (session: Session, title: string | undefined): boolean =>
+  [...underWay(session)].some((act) => act.act === 'apply' && act.title === title);
+
+/** Sends the acts of one click, and shows the commands that the cluster records for them. */
 export async function carryOut(
   session: Session,
-  { line, acts, remark }: Pick<Offer, 'line' | 'acts'> & Pick<LastAct, 'remark'>,
+  { acts: wanted, remark }: Pick<Offer, 'acts'> & Pick<LastAct, 'remark'>,
 ): Promise<void> {
+  // Two applies of one manifest would race to create its objects, and the API server would refuse the second.
+  const acts = wanted.filter((act) => act.act !== 'apply' || !isBeingApplied(session, act.title));
+  if (acts.length === 0) return;
+  const line = commandLineOfAll(acts);
   const manifest = acts.findLast((act) => act.act === 'apply')?.text;
   show(session, line === '' ? undefined : { line, manifest, remark });
-  const refusal = await attemptAll(session, acts);
+  for (const act of acts) underWay(session).add(act);
+  const refusal = await attemptAll(session, acts).finally(() => {
+    for (const act of acts) underWay(session).delete(act);
+  });
   if (refusal !== undefined) show(session, { line, manifest, refusal });
 }

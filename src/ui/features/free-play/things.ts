@@ -52,17 +52,25 @@ const OBJECTS: Readonly<Record<Thing, (name: string) => readonly object[]>> = {
 
 /** The name itself, or with the first number for which the namespace has no object of these kinds. */
 export function freeName(state: ClusterState, name: string, kinds: readonly string[], namespace = 'default'): string {
-  const isTaken = (one: string): boolean => kinds.some((kind) => state.object(keyOf(kind, namespace, one)));
+  return firstFree(name, (one) => hasObject(state, one, kinds, namespace));
+}
+
+const hasObject = (state: ClusterState, name: string, kinds: readonly string[], namespace: string): boolean =>
+  kinds.some((kind) => state.object(keyOf(kind, namespace, name)));
+
+function firstFree(name: string, isTaken: (name: string) => boolean): string {
   let free = name;
   for (let count = 2; isTaken(free); count++) free = `${name}-${count}`;
   return free;
 }
 
-export function adding(state: ClusterState, thing: Thing): { readonly line: string; readonly acts: readonly Act[] } {
-  const name = freeName(state, thing, [...WORKLOAD_KINDS, 'Service', 'Secret']);
-  const title = `${name}.yaml`;
-  return {
-    line: `kubectl apply -f ${title}`,
-    acts: [{ act: 'apply', text: documents(...OBJECTS[thing](name)), title }],
-  };
+/** A name is also taken by a manifest that is still on its way. */
+export function adding(
+  state: ClusterState,
+  thing: Thing,
+  isUnderWay: (title: string) => boolean = () => false,
+): { readonly acts: readonly Act[] } {
+  const kinds = [...WORKLOAD_KINDS, 'Service', 'Secret'];
+  const name = firstFree(thing, (one) => isUnderWay(`${one}.yaml`) || hasObject(state, one, kinds, 'default'));
+  return { acts: [{ act: 'apply', text: documents(...OBJECTS[thing](name)), title: `${name}.yaml` }] };
 }

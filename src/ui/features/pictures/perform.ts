@@ -99,13 +99,12 @@ const SHOWN_AFTER_MS = 1_500;
 const askedOf = perSession(() => new Map<string, { readonly replicas: number }>());
 
 /** The act that adds or removes a replica. Quick clicks add up, although the picture still shows the old number. */
-export function scaleBy(session: Session, { key, replicas, by }: Omit<Scaling, 'do'>): Attempt & { line: string } {
+export function scaleBy(session: Session, { key, replicas, by }: Omit<Scaling, 'do'>): Attempt {
   const asked = askedOf(session);
   const own = { replicas: Math.max(0, (asked.get(key)?.replicas ?? replicas) + by) };
   asked.set(key, own);
   setTimeout(() => asked.get(key) === own && asked.delete(key), SHOWN_AFTER_MS);
-  const attempted = attemptOf(scale(key, own.replicas));
-  return { ...attempted, line: attempted.command ?? '' };
+  return attemptOf(scale(key, own.replicas));
 }
 
 /** While a run is being opened, the cluster that is shown looks unused, and an example would replace the reader's work. */

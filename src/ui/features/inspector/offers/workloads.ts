@@ -9,7 +9,7 @@ import metricsServer from '../../../../model/install-files/metrics-server.yaml?r
 import type { Offer } from './offer.ts';
 import { OFFERS as T } from './text.ts';
 
-const INSTALL = `kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml && kubectl -n kube-system patch deploy metrics-server --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`;
+const METRICS_FILE = 'metrics-server.yaml';
 
 /** What only these kinds offer; `named` is the object as a command line names it. */
 export function workloadOffers(any: KubernetesObject, ref: ObjectRef, named: string, mirror: Mirror): Offer[] {
@@ -27,8 +27,8 @@ export function workloadOffers(any: KubernetesObject, ref: ObjectRef, named: str
         id: 'install',
         label: T.install,
         effect: T.installs,
-        line: INSTALL,
-        acts: [{ act: 'apply', text: metricsServer }],
+        line: `kubectl apply -f ${METRICS_FILE}`,
+        acts: [{ act: 'apply', text: metricsServer, title: METRICS_FILE }],
       },
     ];
   if (object.kind === 'Pod' && whyHeld(object, surroundingsIn(mirror)))
