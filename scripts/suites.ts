@@ -115,6 +115,7 @@ export const LONG: readonly string[] = [
   'src/engine/programs/kubeadm/flags.test.ts',
   'src/worker/lessons/strict-marking.test.ts',
   'src/ui/pages/full/presenter/what-if.test.ts',
+  'src/ui/pages/full/presenter/questions.test.ts',
   'src/server/commands/released-c8ab79a5.test.ts',
   // Random runs and further seeds.
   'src/scene/map/situations.test.ts',

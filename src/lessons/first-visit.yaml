@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: When a node dies
 description: Put a small web app on a cluster, cut the power to a node, and see who notices.
 minutes: 3
@@ -13,7 +13,7 @@ stops:
     button: Deploy a web app
     do:
       - apply: web.yaml
-      - users: { to: Service/default/web, perSecond: 10, waits: true }
+      - users: { to: Service/default/web, via: '*', perSecond: 10, waits: true }
     until:
       - { objects: Deployment/web, where: { status.conditions.Progressing.reason: NewReplicaSetAvailable } }
       - { objects: Service/web }

@@ -2,6 +2,7 @@ import { MOST_WITH_CALLS } from '../../model/apps/calls.ts';
 import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type UsersSpec } from '../../model/views/users.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { namedEntryOf } from './entry.ts';
 import { wantedBy } from './target.ts';
 import { OUTSIDE } from './wires.ts';
 
@@ -26,7 +27,8 @@ export function checkUsers(spec: UsersSpec, kernel: Kernel): void {
   if (!/^[A-Z]+$/.test(method)) throw new Refusal(`method: "${method}" is not a method such as GET or POST`);
   if (headers?.constructor !== Object || Object.values(headers).some((value) => typeof value !== 'string'))
     throw new Refusal('headers has to map names to texts');
-  const { from = OUTSIDE, via } = spec;
+  const { from = OUTSIDE } = spec;
+  const via = namedEntryOf(spec);
   const isPlace =
     from === OUTSIDE || from === ANY_NODE || /^Pod\/[^/]+\/[^/]+$/.test(from) || kernel.machines.has(from);
   if (!isPlace) throw new Refusal(`from: "${from}" is neither outside, nor Pod/NAMESPACE/NAME, nor a machine`);

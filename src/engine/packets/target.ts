@@ -1,5 +1,5 @@
 import { type Gateway, gatewayServedBy } from '../../model/api/gateway.ts';
-import type { EndpointSlice, Node, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Pod, Service, ServicePort } from '../../model/api/generated/types.ts';
 import { Refusal } from '../../model/protocol/act.ts';
 import { ANY_NODE, type Failure, type UsersSpec } from '../../model/views/users.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
@@ -11,6 +11,7 @@ import type { MachineConfig } from '../os/node/config.ts';
 import type { HttpRequest, Transport } from '../os/shell/network.ts';
 import { announcerOf } from './announcers.ts';
 import { isPublic } from './cloud-network.ts';
+import { chosenEntryOf, isBalancerSetUp, namedEntryOf } from './entry.ts';
 import { machineWith, networkOf } from './machine-network.ts';
 import { type Question, questionOf } from './name-server.ts';
 import type { Site } from './site.ts';
@@ -119,60 +120,26 @@ function readTo({ to }: Pick<UsersSpec, 'to'>): Wanted {
   return { host, port: Number(port), path: rest, isTls: secure !== undefined };
 }
 
-/**
- * The machine that users come in by when they name none: the second worker, if there is one. Nobody has put them there,
- * so while it has no power or does not report, they use the next one.
- */
-function entryOf({ kernel, get }: Site): string {
-  const names = entriesIn(kernel);
-  const isOn = (name: string): boolean => kernel.machines.get(name)?.powered === true;
-  const isSilent = (name: string): boolean =>
-    (get('Node', '', name) as Node | undefined)?.status?.conditions?.some(({ status }) => status === 'Unknown') ===
-    true;
-  return names.find((name) => isOn(name) && !isSilent(name)) ?? names.find(isOn) ?? names[0] ?? '';
-}
-
-/** With the number of machines among which they were chosen. */
-const entries = new WeakMap<Kernel, { readonly size: number; readonly names: readonly string[] }>();
-
-export const forgetEntry = (kernel: Kernel): boolean => entries.delete(kernel);
-
-function entriesIn(kernel: Kernel): readonly string[] {
-  const { size } = kernel.machines;
-  const known = entries.get(kernel);
-  if (known?.size === size) return known.names;
-  const names = chooseEntries(kernel);
-  entries.set(kernel, { size, names });
-  return names;
-}
-
-function chooseEntries(kernel: Kernel): string[] {
-  const machines = [...kernel.machines.values()].map(({ config }) => config as MachineConfig);
-  const [first, ...others] = machines.filter(({ role }) => role === 'worker');
-  const all = [...others, ...(first ? [first] : []), ...machines.filter(({ role }) => role === 'control-plane')];
-  return all.map(({ name }) => name);
-}
-
 /** The address of users, where they are. */
-export function addressOfUsers({ from = OUTSIDE }: UsersSpec, site: Site): string {
-  const sender = senderOf(from, site);
+export function addressOfUsers(spec: UsersSpec, site: Site): string {
+  const sender = senderOf(spec, site);
   return 'because' in sender ? '' : sender.source;
 }
 
 /** The machine where the packets of users begin or come in. */
 export function firstMachineOf(spec: UsersSpec, site: Site): string | undefined {
-  const sender = senderOf(spec.from ?? OUTSIDE, site);
+  const sender = senderOf(spec, site);
   if ('because' in sender) return undefined;
   if (sender.from !== OUTSIDE) return sender.from;
   const target = targetOf(spec, site);
-  return 'because' in target ? (spec.via ?? entryOf(site)) : target.first;
+  return 'because' in target ? (namedEntryOf(spec) ?? chosenEntryOf(spec, site)) : target.first;
 }
 
 type Sender = Pick<Target, 'sender' | 'from' | 'source'>;
 
-function senderOf(place: string, site: Site): Sender | Failure {
+function senderOf(spec: UsersSpec, site: Site): Sender | Failure {
   const { kernel, get } = site;
-  const from = place === ANY_NODE ? entryOf(site) : place;
+  const from = spec.from === ANY_NODE ? chosenEntryOf(spec, site) : (spec.from ?? OUTSIDE);
   if (from === OUTSIDE)
     return { sender: from, from, source: kernel.machines.has(CLOUD_HOST) ? INTERNET_ADDRESS : OUTSIDE_ADDRESS };
   if (kernel.machines.has(from)) return { sender: from, from, source: addressOfMachine(kernel, from) };
@@ -237,12 +204,13 @@ function podOfHeadless(site: Site, service: ServiceName, line: ServicePort): { a
 
 function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failure {
   const { kernel } = site;
-  const sender = senderOf(spec.from ?? OUTSIDE, site);
+  const sender = senderOf(spec, site);
   if ('because' in sender) return sender;
   const isOutside = sender.from === OUTSIDE;
   const { service, gateway, host, port = 80, path, type } = wanted;
+  const via = namedEntryOf(spec);
   const entry = isOutside
-    ? (spec.via ?? (gateway && service && nodeWithPod(site, service)) ?? entryOf(site))
+    ? (via ?? (gateway && service && nodeWithPod(site, service)) ?? chosenEntryOf(spec, site))
     : sender.from;
   if (service === undefined) {
     if (type !== undefined || !(kernel.machines.has(host) || ADDRESS.test(host)))
@@ -251,17 +219,19 @@ function firstLegOf(spec: UsersSpec, wanted: Wanted, site: Site): Target | Failu
     const owner = isPublic(kernel, destination)
       ? CLOUD_HOST
       : (machineWith(kernel, destination) ?? announcerOf(kernel, destination));
-    const first = isOutside ? (spec.via ?? owner ?? entry) : entry;
+    const first = isOutside ? (via ?? owner ?? entry) : entry;
     return extended(sender, { first, destination, port, host: spec.host ?? host, path });
   }
   const found = site.get('Service', ...service) as Service | undefined;
   const asked = wanted.port;
   const line = found?.spec?.ports?.find((one: ServicePort) => asked === undefined || one.port === asked);
-  const hasBalancer = found?.spec?.type === 'LoadBalancer' && kernel.machines.has(CLOUD_HOST);
+  const hasBalancer =
+    found?.spec?.type === 'LoadBalancer' &&
+    kernel.machines.has(CLOUD_HOST) &&
+    (spec.via !== ANY_NODE || isBalancerSetUp(found, site));
   const balancer = found?.status?.loadBalancer?.ingress?.[0]?.ip;
-  const announcer = balancer && spec.via === undefined ? announcerOf(kernel, balancer) : undefined;
-  const isBalanced =
-    isOutside && (spec.via === undefined ? hasBalancer || announcer !== undefined : spec.via === CLOUD_HOST);
+  const announcer = balancer && via === undefined ? announcerOf(kernel, balancer) : undefined;
+  const isBalanced = isOutside && (via === undefined ? hasBalancer || announcer !== undefined : via === CLOUD_HOST);
   const direct =
     !isOutside && line && found?.spec?.clusterIP === 'None' ? podOfHeadless(site, service, line) : undefined;
   if (direct === null) return { because: 'no-name', name: service[1] };

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: Break an operator, then build your own
 tagline: What goes wrong with operators?
@@ -215,7 +215,7 @@ stops:
           spec:
             replicas: 2
       - wait: { pods: app=berlin, are: ready, count: 2 }
-      - users: { to: Service/default/berlin, from: kind-control-plane, perSecond: 1 }
+      - users: { to: Service/default/berlin, from: '*', via: '*', perSecond: 1 }
       - wait: { requests: ended, count: 3.. }
     edit: role.yaml
     speed: 5

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: Drains and disruption budgets
 tagline: How do I repair a node while the shop stays open?
@@ -59,7 +59,7 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop, count: 3 }
       - kubectl uncordon kind-worker2
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 20.. }
     intro: The node with all three shop pods needs a new kernel. A drain closes a node to new pods, and evicts those that it has. This shop takes 15 seconds to start.
     introIf: { pods: app=shop, node: kind-worker, count: 3 }

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: Graceful shutdown
 tagline: How do I stop a pod without losing a request?
@@ -82,7 +82,7 @@ stops:
       - kubectl apply -f shop.yaml
       - kubectl create service clusterip shop --tcp=80:8080
       - sleep 40
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 10 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     intro: The shop has a readiness probe, and its new pod always starts before the old one stops. Yet some customers see an error at every release.
     tasks:
@@ -180,7 +180,7 @@ stops:
       - kubectl apply -f photos.yaml
       - kubectl create service clusterip photos --tcp=80:8080
       - sleep 40
-      - users: { to: Service/default/photos, from: kind-control-plane, perSecond: 10 }
+      - users: { to: Service/default/photos, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     intro: The request to stop is the signal SIGTERM, and the photo server ignores it. Its grace period is 5 seconds instead of the usual 30.
     docker: The grace period is `docker stop --timeout`.
@@ -213,7 +213,7 @@ stops:
       - kubectl apply -f checkout.yaml
       - kubectl create service clusterip checkout --tcp=80:8080
       - sleep 40
-      - users: { to: Service/default/checkout, from: kind-control-plane, perSecond: 10 }
+      - users: { to: Service/default/checkout, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 40.. }
     prepareReason: The photo server has made room for the checkout.
     intro: The checkout loses requests too, and each one is an order. Read its whole file before you copy the shop's hook.

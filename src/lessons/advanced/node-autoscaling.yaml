@@ -1,5 +1,5 @@
 lesson: 1
-revision: 1
+revision: 2
 marking: strict
 title: Nodes that come and go
 tagline: What if the new pods fit on no node?
@@ -77,7 +77,7 @@ stops:
                       limits: { cpu: 750m }
       - kubectl expose deployment shop --port=80 --target-port=8080
       - wait: { rules: shop, count: 2 }
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 2 }
       - sleep 30
     intro: The shop has moved to a cloud, where a Cluster Autoscaler can rent more workers. Each has two CPUs, and the shop almost fills the first.
     question:
@@ -108,7 +108,7 @@ stops:
     speed: 10
     prepare:
       - kubectl delete pod report --ignore-not-found
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 10 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 10 }
       - sleep 30
     prepareReason: The report has to wait, because a sale has begun.
     intro: Two pods cannot keep up with this crowd. A HorizontalPodAutoscaler can add pods, but the worker has no room for them.
@@ -144,7 +144,7 @@ stops:
     speed: 10
     prepare:
       - kubectl delete hpa shop --ignore-not-found
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 2 }
       - sed -i 's/3000m/300m/' report.yaml
       - kubectl apply -f report.yaml
       - kubectl scale deployment shop --replicas=2

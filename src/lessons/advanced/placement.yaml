@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: Choosing nodes
 tagline: How do I decide where my pods run?
@@ -57,7 +57,7 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - wait: { endpoints: shop }
       - sleep 3
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 4.. }
     intro: The shop needs a fast disk, but the scheduler does not know that, and chose the roomiest node. Nodes have labels too, and a pod can ask for one.
     tasks:

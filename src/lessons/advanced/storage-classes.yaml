@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: StorageClasses
 tagline: Where do disks come from, and where do they go?
@@ -55,7 +55,7 @@ stops:
               - metadata: { name: data }
                 spec: { storageClassName: fast, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
       - kubectl create service nodeport shop --tcp=80:8080
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 1 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 1 }
       - wait: { requests: ended, count: 6.. }
     intro: The shop does not open. Its claim asks for a disk of the class `fast`. A StorageClass names the provisioner, which is the program that makes such disks.
     docker: A provisioner is like a volume driver. Most use the CSI standard.

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: Write an operator
 tagline: How do I write a controller of my own?
@@ -111,7 +111,7 @@ stops:
           spec:
             replicas: 2
       - wait: { logs: app=shop-operator, contains: watching }
-      - users: { to: Service/default/berlin, from: kind-control-plane, perSecond: 1 }
+      - users: { to: Service/default/berlin, from: '*', via: '*', perSecond: 1 }
       - wait: { requests: ended, count: 3.. }
     edit: code.yaml
     intro: Berlin's customers are waiting for their shop. The operator runs the code in this ConfigMap. Whenever a Shop or one of its children changes, it calls `sync` with that Shop as `parent`.

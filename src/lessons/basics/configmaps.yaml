@@ -1,5 +1,5 @@
 lesson: 1
-revision: 5
+revision: 6
 marking: strict
 title: ConfigMaps
 tagline: Where do my settings go?
@@ -60,7 +60,7 @@ stops:
       - apply: shop.yaml
       - wait: { endpoints: shop }
       - sleep 3
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
     intro: It is July, and look at your page! Its greeting comes from the ConfigMap in the picture, a list of keys and values.
     docker: A ConfigMap is the cluster's `--env-file`.

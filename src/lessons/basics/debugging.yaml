@@ -1,5 +1,5 @@
 lesson: 1
-revision: 4
+revision: 5
 marking: strict
 title: How to debug
 tagline: It does not work. Where do I look?
@@ -67,7 +67,7 @@ stops:
       - kubectl create deployment stock --image=orrery/stock:1.0
       - kubectl expose deployment stock --port=80 --target-port=8080
       - wait: { rules: stock }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: It is the busiest day of the year, the shop is down, and there is a smell of soup. Stay calm. Begin with the pod, and work outwards to the Service.
     tasks:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 5
+revision: 6
 marking: strict
 title: Deployments
 tagline: How do I keep several pods running?
@@ -51,7 +51,7 @@ stops:
     mark: replicas
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: Your only pod was lost at 3 a.m., and nobody replaced it. You need something that stays awake. It is called a Deployment.
     tasks:

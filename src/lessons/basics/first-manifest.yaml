@@ -1,5 +1,5 @@
 lesson: 1
-revision: 4
+revision: 5
 marking: strict
 title: Reading and writing YAML
 tagline: How do I describe a pod in a file?
@@ -34,7 +34,7 @@ stops:
     edit: shop.yaml
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: The shop is down. Luckily, its pod is written down in a file, called a manifest.
     docker: A manifest is the cluster's Compose file, in a different format.

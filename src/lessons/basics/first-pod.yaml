@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: From docker run to a Pod
 tagline: How do I run a container?
@@ -25,7 +25,7 @@ stops:
     prepare:
       - kubectl create service nodeport shop --tcp=80:8080
       - kubectl set selector service shop run=shop
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: Customers are at the door, but your shop is not running. You have two machines, called nodes, and one command for both, `kubectl`.
     docker: '`docker run -d --name shop orrery/shop:1.0`'

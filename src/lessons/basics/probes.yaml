@@ -1,5 +1,5 @@
 lesson: 1
-revision: 5
+revision: 6
 marking: strict
 title: Probes
 tagline: How does Kubernetes know that my app works?
@@ -55,7 +55,7 @@ stops:
       - kubectl create deployment stock --image=orrery/stock:1.0
       - kubectl expose deployment stock --port=80 --target-port=8080
       - wait: { rules: stock }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
     intro: Version 2.0 of your shop loads its catalogue for 15 seconds before it answers. A rush is coming, so you want more pods.
     tasks:

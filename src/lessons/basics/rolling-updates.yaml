@@ -1,5 +1,5 @@
 lesson: 1
-revision: 5
+revision: 6
 marking: strict
 title: Rolling updates and rollback
 tagline: How do I release without an outage?
@@ -63,7 +63,7 @@ stops:
       - kubectl create deployment stock --image=orrery/stock:1.0
       - kubectl expose deployment stock --port=80 --target-port=8080
       - wait: { rules: stock }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: answered, count: 8.. }
     intro: Version 1.1 is ready, and the shop is full of customers. Somebody has set this Deployment to stop all old pods before it starts new ones.
     docker: '`docker compose up` also stops a container before it starts the new one.'

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 4
+revision: 5
 marking: strict
 title: Secrets
 tagline: Where do passwords go?
@@ -56,7 +56,7 @@ stops:
       - kubectl create service nodeport shop --tcp=80:8080
       - apply: shop.yaml
       - wait: { pods: app=shop, where: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 4 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
     intro: Your shop now takes payments, and cannot start without the key for them. That belongs in a Secret, which is like a ConfigMap for passwords.
     tasks:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: API server
 tagline: Why does everything go through the API server?
@@ -51,7 +51,7 @@ stops:
     prepare:
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: Each node’s agent, the kubelet, has a key for the API server. Suppose that a thief takes the key of kind-worker, and tries to close worker2.
     question:

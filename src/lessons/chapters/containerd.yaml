@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: containerd
 tagline: What is a container?
@@ -43,7 +43,7 @@ stops:
       - apply: shop.yaml
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: Your shop is an image. The kubelet decides what has to run on its node, and calls a container runtime to run it. Here that is containerd.
     docker: Docker itself uses containerd to run your containers.

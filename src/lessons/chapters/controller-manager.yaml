@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: Controller manager
 tagline: Who keeps three replicas running?
@@ -23,7 +23,7 @@ stops:
       - kubectl run shop --image=orrery/shop:1.1 --labels=app=shop
       - kubectl expose pod shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: Kubernetes is famous for bringing things back. Your shop is one pod, made by hand.
     tasks:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: kubectl
 tagline: You ask. Who acts?
@@ -77,7 +77,7 @@ stops:
     prepare:
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: We have opened the shop to customers. You want to try its next version in a separate pod, but you mistype the number.
     question:

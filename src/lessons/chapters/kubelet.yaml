@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: kubelet
 tagline: Who starts containers?
@@ -39,7 +39,7 @@ stops:
       - apply: shop.yaml
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: This shop’s pods are all assigned to kind-worker. Only that node’s agent, the kubelet, can start them.
     docker: The kubelet does what you would do with `docker run` on that computer.

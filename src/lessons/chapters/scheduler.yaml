@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: Scheduler
 tagline: Which node gets the pod?
@@ -60,7 +60,7 @@ stops:
       - apply: shop.yaml
       - kubectl expose deployment shop --port=80 --target-port=8080 --type=NodePort
       - wait: { rules: shop }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: { requests: answered, count: 6.. }
     intro: A new pod is only a record, until somebody picks a computer for it. That is the job of the scheduler.
     docker: Docker has one computer, so it never has to choose.

@@ -3,7 +3,7 @@ title: The architecture of Kubernetes
 tagline: Who does what, and what happens when it stops?
 description: A web shop runs on a small cluster. We meet each component at work, predict what happens without it, and then switch it off. Every stop first restores the healthy shop, so any of them can be dropped or moved.
 minutes: 90
-revision: 3
+revision: 4
 independentStops: true
 cluster: { version: '1.36', profile: cloud, etcdMembers: 3, workers: 3, zones: [zone-a] }
 files:
@@ -139,7 +139,7 @@ stops:
       - users: stop
       - sh reset.sh shop.yaml
       - wait: { rules: shop, count: 3 }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
     intro: Three copies of our shop are running. Each copy is a pod, and each machine is a node.
     notes: 'Give the class just these two words. For today, a pod is one container. Then ask what somebody on call would have to do by hand: choose a machine, start the container, notice a failure, redirect the customers. Write their list on the board. Each item will get its component.'
@@ -268,7 +268,7 @@ stops:
       - users: stop
       - sh reset.sh shop.yaml
       - wait: { rules: shop, count: 3 }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
     intro: Customers are using the shop, and each dot is one of their requests. Now we switch off the API server.
     question:
@@ -345,7 +345,7 @@ stops:
       - sh reset.sh shop.yaml
       - kubectl apply -f price-12.yaml
       - wait: { rules: shop, count: 3 }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
     intro: All three etcd members store the value 12. We stop two, and try to save 13.
     do:
@@ -440,7 +440,7 @@ stops:
       - users: stop
       - sh reset.sh shop.yaml
       - wait: { rules: shop, count: 3 }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - kubectl delete pods -l app=shop
@@ -652,7 +652,7 @@ stops:
       - sh reset.sh shop.yaml
       - sleep 20
       - wait: { rules: shop, count: 3 }
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 2 }
       - wait: [{ requests: answered, count: 6.. }, { requests: pods, count: 3.. }]
     intro: Now a whole machine loses power, and every part has a job to do.
     question:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: Connections ignore the new pods
 tagline: After Jamf, 2023
 description: Two pods drown while two others have nothing to do, behind the same Service.
@@ -40,7 +40,7 @@ stops:
       - apply: shop.yaml
       - wait: { endpoints: shop, count: 4 }
       - sleep 2
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 28, patienceMs: 30000, keepAlive: true, connections: 100 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 28, patienceMs: 30000, keepAlive: true, connections: 100 }
       - wait: { requests: answered, count: 280.. }
     view: idea/load/Deployment/default/shop
     edit: shop.yaml
@@ -75,18 +75,18 @@ stops:
           shows: { objects: HorizontalPodAutoscaler/shop }
         - label: Renew each connection after five seconds
           do:
-            - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 28, patienceMs: 30000, keepAlive: true, connections: 100, maxConnectionAgeMs: 5000 }
+            - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 28, patienceMs: 30000, keepAlive: true, connections: 100, maxConnectionAgeMs: 5000 }
           works: true
           text: Each new connection is a new choice among all ready pods, so the load evens out. In gRPC the server asks for this with `MaxConnectionAge`.
           shows: { queued: app=shop, count: ..30 }
         - label: Let the gateway wait longer
           do:
-            - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 28, patienceMs: 120000, keepAlive: true, connections: 100 }
+            - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 28, patienceMs: 120000, keepAlive: true, connections: 100 }
           works: false
           text: Patience adds no capacity. A connection that never times out is never opened again, so it never finds a new pod.
         - label: Open a new connection for each request
           do:
-            - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 28, patienceMs: 30000 }
+            - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 28, patienceMs: 30000 }
           works: true
           text: Each request is now balanced by itself. The price is a handshake every time, and many more entries in the nodes' connection tables.
           shows: { queued: app=shop, count: ..30 }

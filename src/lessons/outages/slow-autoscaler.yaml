@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: The autoscaler comes too late
 tagline: After Slack, 2021
 description: After quiet holidays everybody comes back at once, and capacity follows in slow steps.
@@ -53,7 +53,7 @@ stops:
       - apply: shop.yaml
       - wait: { endpoints: shop }
       - sleep 2
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 2 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 2 }
       - sleep 60
       - apply: autoscaler.yaml
       - sleep 31
@@ -64,7 +64,7 @@ stops:
     intro: Over the holidays the autoscaler has shrunk the shop to one pod. Today is the first working day of the year, and at nine everybody comes back. The autoscaler may run eight pods, which is plenty.
     button: Make it nine o'clock
     do:
-      - users: { name: rush, to: Service/default/shop, from: kind-control-plane, perSecond: 14 }
+      - users: { name: rush, to: Service/default/shop, from: '*', via: '*', perSecond: 14 }
     speed: 5
     outage:
       source:

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: A webhook blocks the recovery
 tagline: After Heureka, 2022
 description: Every new pod needs the approval of a webhook, which is a pod too.
@@ -58,7 +58,7 @@ stops:
       - wait: [{ endpoints: guard, namespace: policy }, { endpoints: shop, count: 3 }]
       - apply: webhook.yaml
       - sleep 2
-      - users: { to: Service/default/shop, from: kind-control-plane, perSecond: 10 }
+      - users: { to: Service/default/shop, from: '*', via: '*', perSecond: 10 }
       - wait: { requests: answered, count: 100.. }
     view: idea/load/Deployment/default/shop
     edit: webhook.yaml

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: A silent webhook stops the controllers
 tagline: After Jetstack, 2019
 description: A webhook checks every write, also those of the control plane. When its node dies, nobody is left to notice.
@@ -64,7 +64,7 @@ stops:
       - wait: [{ endpoints: shop, count: 3 }, { endpoints: policy, count: 1 }]
       - kubectl apply -f webhook.yaml
       - sleep 2
-      - users: { to: Service/default/shop, via: kind-control-plane, perSecond: 10, patienceMs: 1000 }
+      - users: { to: Service/default/shop, via: '*', perSecond: 10, patienceMs: 1000 }
       - wait: { requests: answered, count: 100.. }
     view: idea/cluster
     edit: webhook.yaml

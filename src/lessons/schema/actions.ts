@@ -18,7 +18,7 @@ export const USERS = fields(
     to: text('The name of a Service, Service/default/web, http://HOST:PORT/PATH or dns:NAME.'),
     name: text('Their name, where there are several groups.'),
     from: text('outside, a machine, the name of a workload, or Pod/default/client.'),
-    via: text('The node at which their requests arrive.'),
+    via: text('The node at which their requests arrive. With * it is a worker that is up, until a load balancer is.'),
     perSecond: number('Requests a second.', 0.01, 1_000),
     arrivals: choice('Whether requests come at equal intervals or at random.', ['even', 'random']),
     times: whole('They stop after this many requests.', 1, 1e9),

@@ -4,6 +4,7 @@ import type { PastRequest } from '../pictures/past.ts';
 import type { Act } from '../protocol/act.ts';
 import type { Frame } from '../protocol/frame.ts';
 import { CURRENT_VERSION } from '../versions/releases.ts';
+import { ANY_NODE } from '../views/users.ts';
 import type { ClusterOptions } from './options.ts';
 
 export const VISIT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
@@ -36,8 +37,8 @@ spec:
   ports: [{ port: 80, targetPort: 8080 }]
 `;
 
-/** They come in through the control plane's node, whose plug cannot be pulled. */
-const CUSTOMERS = { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 5 };
+/** They come in through a worker, and turn to the next one if its plug is pulled. */
+const CUSTOMERS = { to: 'Service/default/shop', via: ANY_NODE, perSecond: 5 };
 
 /** Each act, and the time that is reached before the next. The visit opens at the last of these times. */
 export const VISIT_SETUP: readonly (readonly [Act, until: number])[] = [

@@ -1,6 +1,6 @@
 import type { Match, Obstacle, Packet } from '../network/packet.ts';
 
-/** As the sender of requests: whichever node is up. */
+/** As the sender of requests or as their way in: whichever node is up. */
 export const ANY_NODE = '*';
 
 /**
@@ -20,7 +20,11 @@ export interface UsersSpec {
   readonly from?: string;
   /** The key of the workload of the pod in `from`. When that pod stops, another of its running pods takes over. */
   readonly fromWorkload?: string;
-  /** From outside to a Service: the machine by whose address they come in; `cloud`: only by a load balancer. Default: a node that is up. */
+  /**
+   * From outside to a Service: the machine by whose address they come in, or `cloud` for only a load balancer. With `*`
+   * they use a worker that is up, until the Service has a load balancer that is set up; it also chooses the worker for
+   * `from: '*'`. By default they use any node that is up, but wait for the cloud's load balancer if one is asked for.
+   */
   readonly via?: string;
   /** Default 1; at most 1,000. */
   readonly perSecond?: number;

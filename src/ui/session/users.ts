@@ -31,8 +31,8 @@ export function letUsersIn(
   service: string,
   how: Omit<UsersSpec, 'to'> = { perSecond: PER_SECOND },
 ): void {
-  const { from = senderFor(session.mirror, service), ...rest } = how;
-  void attempt(session, { act: 'ask', users: { to: service, ...rest, ...(from !== 'outside' && { from }) } });
+  const { from = senderFor(session.mirror, service), via = ANY_NODE, ...rest } = how;
+  void attempt(session, { act: 'ask', users: { to: service, via, ...rest, ...(from !== 'outside' && { from }) } });
   // A lesson keeps the clock still between its steps. Elsewhere only the reader pauses it.
   if (session.view.getState().guided) playUnlessPaused(session);
 }

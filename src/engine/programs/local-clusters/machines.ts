@@ -4,9 +4,9 @@ import { type KubernetesVersion, nearestVersion } from '../../../model/versions/
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
+import { forgetEntry } from '../../packets/entry.ts';
 import { forgetNetworks } from '../../packets/machine-network.ts';
 import type { Site } from '../../packets/site.ts';
-import { forgetEntry } from '../../packets/target.ts';
 import { startKubeadm } from '../../setup/bootstrap.ts';
 import { LAPTOP, planMachines } from '../../setup/machines.ts';
 import type { KubectlState } from '../api-client/state.ts';

@@ -9,7 +9,7 @@ import app from '../examples/load-balancer.yaml?raw';
 const hasAddress = (mirror: Mirror, key: string): boolean =>
   /^\d/.test(mirror.object<Service>(key)?.spec?.clusterIP ?? '');
 
-/** Asks for a load balancer for the first of these Services that can have one, or for a new app; users wait for it. */
+/** Asks for a load balancer for the first of these Services that can have one, or for a new app. Users use its node port until then. */
 export function askForAddress(session: Session, services: readonly string[]): void {
   const service = services.find((key) => hasAddress(session.mirror, key));
   if (service === undefined) void attempt(session, { act: 'apply', text: app, title: 'load-balancer.yaml' });
@@ -19,5 +19,5 @@ export function askForAddress(session: Session, services: readonly string[]): vo
     const line = `kubectl patch service ${ref.name} -n ${ref.namespace} -p '${JSON.stringify(patch)}'`;
     void attempt(session, { act: 'patch', ref, type: 'merge', patch, line });
   }
-  letUsersIn(session, service ?? 'Service/default/web', { from: 'outside', via: 'cloud', perSecond: 10, waits: true });
+  letUsersIn(session, service ?? 'Service/default/web', { from: 'outside', perSecond: 10, waits: true });
 }

@@ -72,7 +72,10 @@ export function exposing(
 /** Users come from outside where the Service has a port there, and otherwise from a node. */
 export function asking(target: Service, perSecond = PER_SECOND): Act {
   const from = isPublished(target) ? {} : { from: ANY_NODE };
-  return { act: 'ask', users: { to: keyIn(target), ...from, perSecond, followsCalls: true, waits: true } };
+  return {
+    act: 'ask',
+    users: { to: keyIn(target), ...from, via: ANY_NODE, perSecond, followsCalls: true, waits: true },
+  };
 }
 
 /** An app learns an address from a variable, so its pods are replaced. */

@@ -1,4 +1,5 @@
 import type { Act } from '../../../model/protocol/act.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import { apply, service, workload } from '../../../scene/kit/sheet/examples.ts';
 import { readyAfter } from '../../../scene/kit/sheet/workloads.ts';
 import type { StartOptions } from '../../kit/start.ts';
@@ -17,9 +18,9 @@ const CONTAINER = {
   resources: { requests: { cpu: '12m' } },
 };
 
-const STEPS: readonly (readonly [Act, thenMs: number])[] = [
+export const SHOP_SETUP: readonly (readonly [Act, thenMs: number])[] = [
   [apply(workload('shop', { replicas: 3, container: CONTAINER }), service('shop', { type: 'NodePort' })), 40_000],
-  [{ act: 'ask', users: { to: 'Service/default/shop', perSecond: 6, followsCalls: true } }, 3_000],
+  [{ act: 'ask', users: { to: 'Service/default/shop', via: ANY_NODE, perSecond: 6, followsCalls: true } }, 3_000],
 ];
 
 /** Fills the new cluster with a shop and its customers. How they came there is not told. */
@@ -29,7 +30,7 @@ export async function openShop(session: Session, { speed, playing }: StartOption
   await untilRunning(session);
   source.speed(1);
   source.play();
-  for (const [act, thenMs] of STEPS) {
+  for (const [act, thenMs] of SHOP_SETUP) {
     await attempt(session, act);
     await call(session, 'pass', mirror.now + thenMs);
   }

@@ -5,6 +5,7 @@ import { usersPortOf } from '../../../model/apps/users-port.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import type { Session } from '../../session/session.ts';
 import { PER_SECOND, senderFor } from '../../session/users.ts';
 import { call, lessonStore } from './store.ts';
@@ -19,7 +20,8 @@ export async function bringUsers(session: Session): Promise<void> {
   const published = all.filter((key) => senderFor(mirror, key) === 'outside');
   const [to, another] = published.length > 0 ? published : all;
   if (to === undefined || another !== undefined) return;
-  await call(session, 'sendUsers', { to, from: senderFor(mirror, to), perSecond: PER_SECOND, waits: true });
+  const from = senderFor(mirror, to);
+  await call(session, 'sendUsers', { to, from, via: ANY_NODE, perSecond: PER_SECOND, waits: true });
   // In the middle of a slide the question is about this very moment, so no time may pass.
   const isMidway = lessonStore(session).getState().phase === 'playing';
   await call(session, 'pass', mirror.now + (isMidway ? 0 : FIRST_ANSWERS_MS));

@@ -1,0 +1,112 @@
+/** Wherever a student asks "What if…?", the users fare as they would with a real cluster. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lessonAt } from '../../../../../scripts/lesson-files.ts';
+import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
+import type { Pod } from '../../../../model/api/generated/types.ts';
+import { filesAt } from '../../../../model/lessons/stop-files.ts';
+import { VISIT_CLUSTER, VISIT_SETUP } from '../../../../model/runs/first-visit.ts';
+import { unansweredOf } from '../../../../model/traffic/tallies.ts';
+import type { UsersView } from '../../../../model/views/users.ts';
+import { lessonHostOf } from '../../../../worker/lessons/performer.ts';
+import { enter } from '../../../../worker/lessons/stops.ts';
+import { SHOP_SETUP } from '../../../features/free-play/shop.ts';
+import { QUESTIONS, type Share } from './test-questions.ts';
+
+const AS_IN_THE_PAGE = { shortcuts: false } as const;
+
+function lecture(): SimulatedCluster {
+  const lesson = lessonAt('src/lessons/lectures/architecture.yaml');
+  const index = lesson.stops.findIndex(({ name }) => name === 'Without the API server');
+  const cluster = createCluster({ ...lesson.cluster, seed: 1, ...AS_IN_THE_PAGE });
+  enter(lessonHostOf(cluster), { stop: lesson.stops[index]!, files: filesAt(lesson, index), names: {} });
+  return cluster;
+}
+
+function firstVisit(): SimulatedCluster {
+  const cluster = createCluster({ ...VISIT_CLUSTER, ...AS_IN_THE_PAGE });
+  for (const [act, until] of VISIT_SETUP) {
+    perform(cluster, act);
+    cluster.advanceTo(until);
+  }
+  return cluster;
+}
+
+function freePlay(): SimulatedCluster {
+  const cluster = createCluster({ ...VISIT_CLUSTER, seed: 7, ...AS_IN_THE_PAGE });
+  for (const [act, thenMs] of SHOP_SETUP) {
+    perform(cluster, act);
+    cluster.advance(thenMs);
+  }
+  return cluster;
+}
+
+const usersIn = (cluster: SimulatedCluster): UsersView => cluster.users().find(({ isAsking }) => isAsking)!;
+
+/** Fills in the names that the questions use. */
+function namesIn(cluster: SimulatedCluster): (text: string) => string {
+  const { entry } = usersIn(cluster);
+  const pods = (cluster.list('Pod', 'default') as Pod[]).filter(({ spec }) => spec.nodeName !== entry);
+  const [other, third] = pods.map(({ spec }) => spec.nodeName);
+  const names: Record<string, string | undefined> = { entry, other, third, pod: pods[0]?.metadata.name };
+  expect(new Set([entry, other, third])).toEqual(new Set(['kind-worker', 'kind-worker2', 'kind-worker3']));
+  return (text) => text.replace(/\$(entry|other|third|pod)/g, (_, name: string) => names[name] ?? '');
+}
+
+function stopAll(cluster: SimulatedCluster, component: string): void {
+  const addresses = [...cluster.kernel.machines.keys()].map((machine) => `${component}@${machine}`);
+  const replicas = addresses.filter((address) => cluster.kernel.state(address) !== undefined);
+  expect(replicas).not.toEqual([]);
+  for (const target of replicas) cluster.inject({ kind: 'component-crash', target, stay: true });
+}
+
+/** Without the command itself, and the prompt that follows. */
+const outputOf = (cluster: SimulatedCluster, command: string): string =>
+  cluster.run(command).text.split('\n').slice(1, -1).join('\n');
+
+function shareServedIn(cluster: SimulatedCluster, seconds: number): Share | string {
+  // Requests that are on their way belong to the time before.
+  cluster.advance(200);
+  const before = usersIn(cluster).total;
+  cluster.advance(1_000 * seconds);
+  const after = usersIn(cluster).total;
+  const answered = after.answered - before.answered;
+  const failed = unansweredOf(after) - unansweredOf(before);
+  if (answered + failed === 0) return 'no requests';
+  if (failed === 0 || answered === 0) return failed === 0 ? 'all' : 'none';
+  const share = answered / (answered + failed);
+  return share > 0.15 && share < 0.9 ? 'some' : `${answered} answered, ${failed} failed`;
+}
+
+/** The map draws the users' way to `entry`, so their next request has to arrive there. */
+function expectTrueEntry(cluster: SimulatedCluster): void {
+  cluster.advance(1_000);
+  const { entry } = usersIn(cluster);
+  const arrival = cluster.follow()?.stops[1]?.place;
+  expect(entry).toMatch(/^(kind-worker\d?|cloud)$/);
+  if (arrival !== undefined) expect(arrival).toBe(entry);
+}
+
+describe.each([
+  ['the lecture', lecture],
+  ['the first visit', firstVisit],
+  ['free play', freePlay],
+])('in %s', (_, open) => {
+  let start: SimulatedCluster;
+  beforeAll(() => {
+    start = open();
+  });
+
+  it.each(QUESTIONS)('what if $whatIf', ({ steps, prints = {} }) => {
+    const cluster = start.fork();
+    const named = namesIn(cluster);
+    for (const step of steps) {
+      if (typeof step === 'string') expect(cluster.run(named(step)), step).toMatchObject({ status: 0 });
+      else if ('stop' in step) stopAll(cluster, step.stop);
+      else if ('act' in step) expect(perform(cluster, JSON.parse(named(JSON.stringify(step))))).toBeTypeOf('function');
+      else if (step[1] === undefined) cluster.advance(1_000 * step[0]);
+      else expect(shareServedIn(cluster, step[0]), `step ${steps.indexOf(step) + 1}`).toBe(step[1]);
+    }
+    expectTrueEntry(cluster);
+    for (const [command, printed] of Object.entries(prints)) expect(outputOf(cluster, named(command))).toMatch(printed);
+  });
+});
