@@ -1,5 +1,6 @@
 /** What tests do in free play to a cluster that stands still, so that they see the same moments on every machine. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { clockButton } from './bars.ts';
 import { typeLine, webService } from './free-play.ts';
 import { button, node, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';
@@ -65,16 +66,19 @@ export async function add(page: Page, item: string): Promise<void> {
   await page.getByRole('menuitem', { name: pattern`^${item}` }).click();
 }
 
+const listedSteps = (page: Page): Locator =>
+  page.getByRole('group', { name: say('free-play.told') }).getByRole('menuitemradio');
+
 export async function goToStep(page: Page, title: string): Promise<void> {
-  await button(page, say('free-play.told')).press('Enter');
-  await page.getByRole('menuitemradio', { name: title }).press('Enter');
+  await expect.poll(() => stepsSoFar(page)).toContainEqual(expect.stringContaining(title));
+  await clockButton(page).press('Enter');
+  await listedSteps(page).filter({ hasText: title }).press('Enter');
 }
 
 export async function stepsSoFar(page: Page): Promise<string[]> {
-  await button(page, say('free-play.told')).press('Enter');
-  const steps = page.getByRole('menuitemradio');
-  await expect(steps.first()).toBeVisible();
-  const texts = await steps.allTextContents();
+  await clockButton(page).press('Enter');
+  await expect(page.getByRole('menu')).toBeVisible();
+  const texts = await listedSteps(page).allTextContents();
   await page.keyboard.press('Escape');
   return texts;
 }

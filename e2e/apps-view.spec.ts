@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { applyAndAdvance, chooseInMainMenu, chooseInShareMenu, play } from './acts.ts';
+import { applyAndAdvance, chooseInShareMenu, play } from './acts.ts';
+import { chooseInShowMenu, togglePanel } from './bars.ts';
 import { button, object } from './locators.ts';
 import { say } from './words.ts';
 
@@ -25,9 +26,9 @@ test('the Apps view shows why an app does not start, and keeps the selection whe
   tag: '@long',
 }, async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  await button(page, say('app.tabs.yaml')).first().click();
+  await togglePanel(page, 'yaml');
   await applyAndAdvance(page, BLOG, 30);
-  await chooseInMainMenu(page, say('commands.switch-view'));
+  await chooseInShowMenu(page, say('diagram.views.apps'));
 
   const diagram = page.getByRole('application', { name: say('app.diagram') });
   const pod = object(diagram, 'Pod', 'blog-', 'CreateContainerConfigError');
@@ -52,7 +53,7 @@ test('a call that the reader adds is an annotation, and Export draws it in the d
   tag: '@long',
 }, async ({ page }) => {
   await page.goto('index.html?seed=1&speed=30&paused&view=apps');
-  await button(page, say('app.tabs.yaml')).first().click();
+  await togglePanel(page, 'yaml');
   const withCache = `${BLOG}---
 {apiVersion: v1, kind: Pod, metadata: {name: cache, labels: {app: cache}}, spec: {containers: [{name: a, image: redis}]}}
 ---

@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { togglePanel } from './bars.ts';
 import { button } from './locators.ts';
 import { advance } from './time.ts';
 import { like, pattern, say } from './words.ts';
@@ -20,7 +21,7 @@ test('a Service gets a public address, users come in by it, and the rules count 
   const users = page.locator('.react-flow__node[data-id="users"]');
   await expect(users).toContainText(say('map.users.served', { percent: 100 }));
 
-  await button(page.getByRole('navigation', { name: say('app.panels') }), say('app.tabs.rules')).click();
+  await togglePanel(page, 'rules');
   const rules = page.getByRole('region', { name: say('rules.views.service') });
   await expect(rules).toContainText('198.51.100.10:80');
   await expect(rules).toContainText(like('rules.soFar', { count: /[1-9][\d,]*/ }));

@@ -9,6 +9,7 @@ import {
   statefulSet,
 } from '../src/own-app/import/cluster/test-dumps.ts';
 import { chooseForNode, chooseInShareMenu, cutPower } from './acts.ts';
+import { togglePanel } from './bars.ts';
 import { kept } from './free-play.ts';
 import { node as nodeOnMap } from './locators.ts';
 import { skipAhead } from './time.ts';
@@ -18,7 +19,7 @@ async function chooseDump(page: Page, objects: readonly object[]): Promise<void>
   const file = test.info().outputPath('dump.json');
   writeFileSync(file, JSON.stringify(listOf(objects)));
   await page.goto('index.html?seed=1');
-  await page.getByRole('button', { name: say('app.tabs.yaml') }).click();
+  await togglePanel(page, 'yaml');
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: say('editor.open'), exact: true }).click();
   await (await choosing).setFiles(file);

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { BufferSource, Input, MP4, WEBM } from 'mediabunny';
 import { lessonAt } from '../scripts/lesson-files.ts';
 import { chooseInShareMenu } from './acts.ts';
+import { storyPlace } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, node, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
@@ -67,10 +68,10 @@ test('a story is recorded as a video and a GIF, and the cluster stays where it w
   await page.goto('index.html?seed=1&paused');
   await node(page, 'kind-worker2').click({ button: 'right' });
   await page
-    .getByRole('menuitem', { name: say('commands.cordon') })
+    .getByRole('menuitem', { name: say('inspector/offers.cordon') })
     .first()
     .click();
-  await expect(page.getByText(pattern`^${like('diagram.step', { place: 1, count: /\d+/ })}$`)).toBeVisible();
+  await expect(storyPlace(page, 1, /\d+/)).toBeVisible();
   await expect(node(page, 'kind-worker2', pattern`.*${say('scene.node.cordoned')}`)).toBeVisible();
   const playhead = page.getByRole('slider', { name: say('timeline.scrubber') });
   const dialog = await openExport(page);

@@ -1,18 +1,17 @@
 import { expect, type Page, test } from '@playwright/test';
 import { stepsSoFar } from './acts.ts';
+import { breakButton, lowerBar, storyPlace } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { wireOf } from './free-play.ts';
 import { apiServer, button, node, openCluster } from './locators.ts';
-import { like, pattern, say } from './words.ts';
+import { like, say } from './words.ts';
 
 test.beforeEach(async ({ page }) => {
   await openCluster(page);
   await untilDrawn(page);
 });
 
-const ONE_FAULT = say('app.activeFaults', { count: 1, planned: 0 });
-const ONE_PLANNED = say('app.activeFaults', { count: 0, planned: 1 });
 const EVERYTHING_ELSE = say('cluster/names.everythingElse');
 
 /** The name of the control that heals a partition. */
@@ -57,7 +56,7 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
 }, async ({ page }) => {
   const broken = say('cluster/faults.node-power-off.begun', { target: 'kind-control-plane' });
   const inHalfAMinute = say('active-faults.inTime', { time: '30 s' });
-  const told = (text: string | RegExp) => expect(page.locator('[data-stage]')).toContainText(text);
+  const told = (text: string | RegExp) => expect(lowerBar(page)).toContainText(text);
   const plan = async (): Promise<void> => {
     await node(page, 'kind-control-plane').focus();
     await page.keyboard.press('b');
@@ -70,16 +69,19 @@ test('a planned fault can be called off; a step goes to it, and the past shows w
     await told(say('cluster/facts.fault-planned', { seconds: 30, broken }));
   };
   await plan();
-  await button(page, ONE_PLANNED).click();
-  await page.getByRole('menuitem', { name: `${say('active-faults.callOff')}: ${broken} ${inHalfAMinute}` }).click();
-  await expect(button(page, ONE_PLANNED)).toBeHidden();
+  await breakButton(page, 0, 1).click();
+  const planned = page.getByRole('dialog').getByRole('listitem');
+  await expect(planned).toContainText(`${broken} ${inHalfAMinute}`);
+  await button(planned, `${say('active-faults.callOff')}: ${broken}`).click();
+  await page.keyboard.press('Escape');
+  await expect(breakButton(page, 0, 1)).toBeHidden();
   await plan();
   // Both plans have the same sentence, so only the list of steps shows that the second one has been told.
   const title = say('cluster/steps.outside-told.title', { about: 'fault_planned' });
   await expect.poll(async () => (await stepsSoFar(page)).filter((step) => step.includes(title)).length).toBe(2);
-  await told(say('diagram.step', { place: 1, count: 2 }));
+  await expect(storyPlace(page, 1, 2)).toBeVisible();
   await page.keyboard.press('.');
-  await expect(button(page, ONE_FAULT)).toBeVisible();
+  await expect(breakButton(page, 1)).toBeVisible();
   await told(like('cluster/steps.broken.text', { kind: 'node_power_off', target: 'kind-control-plane' }));
   await told(say('diagram.later', { time: '30 s' }));
   // What comes with a seek knows nothing of what was there before.
@@ -107,16 +109,18 @@ test('a partition is drawn in the dialog, counts down, and heals', { tag: '@long
   await doIt.click();
   await expect(dialog).toBeHidden();
 
-  await button(page, ONE_FAULT).click();
+  await breakButton(page, 1).click();
   const cut = healCut('kind-worker and kind-worker3', 'kind-control-plane', 2);
   const healsIn = like('active-faults.healsIn', { time: /(30|29) s/ });
-  const heal = page.getByRole('menuitem', { name: pattern`^${cut} ${healsIn}$` });
-  await expect(heal).toBeVisible();
+  await expect(dialog.getByRole('listitem')).toContainText(healsIn);
+  await page.keyboard.press('Escape');
   // It stands above the map, and is marked on each of the two nodes.
   await expect(button(page, cut)).toHaveCount(1);
   await expect(page.locator('[data-id^="node/"]').getByText(say('map.causes.wire-cut'))).toHaveCount(2);
-  await heal.click();
-  await expect(button(page, ONE_FAULT)).toBeHidden();
+  await breakButton(page, 1).click();
+  await button(dialog, cut).click();
+  await page.keyboard.press('Escape');
+  await expect(breakButton(page, 1)).toBeHidden();
 });
 
 test('of many machines the dialog shows some, and finds the others by name', { tag: '@long' }, async ({ page }) => {
@@ -142,11 +146,9 @@ test('of many machines the dialog shows some, and finds the others by name', { t
     .getByRole('radio', { name: say('faults.sideB') })
     .press('Space');
   await button(dialog, say('faults.doIt')).click();
-  await button(page, ONE_FAULT).click();
+  await breakButton(page, 1).click();
   await expect(
-    page.getByRole('menuitem', {
-      name: healCut('kind-worker42', onControlPlane(say('cluster/names.components.scheduler'))),
-    }),
+    button(dialog, healCut('kind-worker42', onControlPlane(say('cluster/names.components.scheduler')))),
   ).toBeVisible();
 });
 

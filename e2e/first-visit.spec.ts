@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { menuItem } from './bars.ts';
 import { findings } from './findings.ts';
 import { kept } from './free-play.ts';
 import { hold } from './hold.ts';
@@ -142,7 +143,8 @@ test('Back from Learn leads to the unfinished tour, also if the tour had not arr
 test('an address with an option goes to the full page, which leads to the tour', { tag: '@long' }, async ({ page }) => {
   await page.route(/recorded-visit/, (route) => route.abort());
   await page.goto('index.html?seed=1&workers=2');
-  await button(page, say('commands.lessons.tour')).click();
+  await button(page, say('free-play.suggestions')).click();
+  await menuItem(page, say('commands.lessons.tour')).click();
   await expect(plug(page, 'kind-worker3')).toBeVisible();
   await button(page, say('visit.wholeCluster')).click();
   await expect(service(page, 'shop')).toBeVisible();

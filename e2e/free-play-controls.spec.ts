@@ -1,11 +1,12 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { manifestEditor } from './acts.ts';
+import { lowerBar } from './bars.ts';
 import { deployWeb, typeLine, webService } from './free-play.ts';
 import { builtIn, stopAt, translated } from './lesson-text.ts';
 import { apiServer, button, openCluster, terminalOutput } from './locators.ts';
 import { like, say } from './words.ts';
 
-const clockButton = (page: Page, does: 'play' | 'pause'): Locator =>
+const playButton = (page: Page, does: 'play' | 'pause'): Locator =>
   page.getByRole('group', { name: say('app.time') }).getByRole('button', { name: say(`app.${does}`), exact: true });
 
 test(
@@ -16,16 +17,16 @@ test(
     await button(page, say('free-play.deploy')).click();
     await button(page, say('free-play.hurry')).click();
     await expect(webService(page)).toBeVisible();
-    const plug = button(page.getByRole('region', { name: say('free-play.bar') }), like('free-play.suggest.powerOff'));
+    const plug = button(lowerBar(page), like('free-play.suggest.powerOff'));
     await plug.dispatchEvent('click', { detail: 2 });
     await page.keyboard.press('`');
     await typeLine(page, 'kubectl scale deployment web --replicas=4');
     await expect(terminalOutput(page)).toContainText('deployment.apps/web scaled');
-    await expect(clockButton(page, 'play')).toBeVisible();
+    await expect(playButton(page, 'play')).toBeVisible();
     await page.screenshot({ path: info.outputPath('paused.png') });
     await expect(button(page, say('free-play.suggest.heal'))).toBeHidden();
     await button(page, say('terminal.play')).click();
-    await expect(clockButton(page, 'pause')).toBeVisible();
+    await expect(playButton(page, 'pause')).toBeVisible();
   },
 );
 
@@ -35,10 +36,10 @@ test('Space pauses a lesson on the full page', { tag: '@long' }, async ({ page }
   await button(page, name).click();
   await button(page, label).click();
   for (const does of ['pause', 'play', 'pause'] as const) {
-    await expect(clockButton(page, does)).toBeVisible();
+    await expect(playButton(page, does)).toBeVisible();
     await page.keyboard.press('Space');
   }
-  await expect(clockButton(page, 'play')).toBeVisible();
+  await expect(playButton(page, 'play')).toBeVisible();
 });
 
 test("search finds a lesson by its title in the page's language", { tag: '@long' }, async ({ page }) => {
@@ -67,17 +68,22 @@ test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }
   await expect(suggestions).toBeVisible();
   const place = await suggestions.boundingBox();
   await page.setViewportSize({ width: 1280, height: 800 });
-  await expect(button(page, like('free-play.suggest.release'))).toBeVisible();
   await page.keyboard.press('y');
   await manifestEditor(page).fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_Valid}}');
   await manifestEditor(page).press('Control+Enter');
-  const refusal = page.locator('[data-stage] p:not([aria-live])').filter({ hasText: 'regex used for validation' });
+  const refusal = lowerBar(page).locator('p:not([aria-live])').filter({ hasText: 'regex used for validation' });
   await expect(refusal).toBeInViewport({ ratio: 0.99 });
   await page.screenshot({ path: info.outputPath('wide.png') });
   await manifestEditor(page).blur();
   await page.keyboard.press('d');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(refusal).toBeInViewport({ ratio: 0.99 });
+  // The bar keeps its height, so the end of a long text is scrolled to.
+  const sentence = page.locator('[data-sentence]');
+  await expect(refusal).toBeInViewport();
+  await sentence.press('End');
+  await expect
+    .poll(() => sentence.evaluate((one) => one.scrollHeight - one.scrollTop - one.clientHeight))
+    .toBeLessThan(1);
   await expect.poll(() => suggestions.boundingBox()).toEqual(place);
   await page.screenshot({ path: info.outputPath('refusal.png') });
   await suggestions.press('Enter');
@@ -87,12 +93,12 @@ test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }
 
 test("an example keeps the reader's pause", { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?view=idea/labels');
-  await clockButton(page, 'pause').click();
+  await playButton(page, 'pause').click();
   await button(page, say('ideas/stage.examples')).click();
   await page.getByRole('menuitem').first().click();
   await expect(page.locator('[data-part^="Pod/default/"]').first()).toBeVisible();
   await expect(page.locator('[data-examples="ready"]')).toBeVisible();
-  await expect(clockButton(page, 'play')).toBeVisible();
+  await expect(playButton(page, 'play')).toBeVisible();
 });
 
 test('a story opens no layers on a phone, and the map marks a failed command', { tag: '@long' }, async ({ page }) => {
@@ -115,9 +121,9 @@ test('a reload neither starts nor stops the clock', { tag: '@long' }, async ({ p
   await page.goto('index.html?seed=1');
   await deployWeb(page);
   for (const does of ['pause', 'play'] as const) {
-    await expect(clockButton(page, does)).toBeVisible();
+    await expect(playButton(page, does)).toBeVisible();
     await page.reload();
     await expect(page.getByText(say('runs.backAfterReload'))).toBeVisible();
-    await clockButton(page, does).click();
+    await playButton(page, does).click();
   }
 });

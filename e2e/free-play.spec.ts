@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { add, chooseInShareMenu } from './acts.ts';
+import { chooseUnderMore, clockButton, lowerBar, selectionMenu, upperBar } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { kept } from './free-play.ts';
@@ -12,7 +13,6 @@ import { like, say } from './words.ts';
 test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'reduce' } });
 
 const part = (page: Page, id: string): Locator => page.locator(`[data-part="${id}"]`);
-const bar = (page: Page): Locator => page.getByRole('region', { name: say('free-play.bar') });
 const details = (page: Page): Locator => page.getByRole('complementary', { name: say('app.inspector') });
 const served = (page: Page, percent: number): Locator => button(page, say('scene.users.share', { percent }));
 const ready = (page: Page, name: string, count: number): Locator =>
@@ -49,12 +49,12 @@ test('three connected tiers with users take nine clicks and drags, and Ctrl-Z un
     await finish(page, 60);
   }
   await part(page, tiers.web).dragTo(part(page, tiers.api));
-  await expect(bar(page)).toContainText('kubectl apply -f api-service.yaml && kubectl set env deployment/web');
+  await expect(upperBar(page)).toContainText('kubectl apply -f api-service.yaml && kubectl set env deployment/web');
   await finish(page, 60);
   await expect(served(page, 100)).toBeVisible();
   await expect(service(page, 'api', 2)).toBeVisible();
   await expect(part(page, tiers.api)).toHaveAccessibleName(like('map.row.calls', { services: 'db' }));
-  expect((await textBelow(page, 15)).filter((text) => !text.endsWith('React Flow'))).toEqual([]);
+  expect(await textBelow(page, 15)).toEqual([]);
 
   await page.keyboard.press('Control+z');
   await expect(service(page, 'api')).toBeHidden();
@@ -69,14 +69,16 @@ test('a broken version is named at rest and rolled back, and the map keeps its r
   await ready(page, 'shop', 3).click();
   await expect(details(page)).toBeHidden();
   expect(await findings(page)).toEqual([]);
-  await button(bar(page), say('free-play.changes.broken')).click();
-  await expect(bar(page)).toContainText('kubectl set image deployment/shop shop=orrery/shop:no-such-tag');
+  await button(selectionMenu(page), say('free-play.changes.broken')).click();
+  await expect(upperBar(page)).toContainText('kubectl set image deployment/shop shop=orrery/shop:no-such-tag');
   await advance(page, 700);
   await expect(page.getByText(/orrery\/shop:no-such-tag/).last()).toBeVisible();
-  await button(bar(page), say('inspector/offers.undo')).click();
+  await object(page, 'Deployment', 'shop,').click();
+  await button(selectionMenu(page), say('inspector/offers.undo')).click();
   await finish(page);
-  await expect(button(bar(page), say('free-play.changes.broken'))).toBeVisible();
-  await button(bar(page), say('free-play.why')).click();
+  await ready(page, 'shop', 3).click();
+  await expect(button(selectionMenu(page), say('free-play.changes.broken'))).toBeVisible();
+  await chooseUnderMore(page, say('free-play.why'));
   await expect(details(page).getByRole('heading', { name: say('inspector.why') })).toBeInViewport();
 
   const download = page.waitForEvent('download');
@@ -95,7 +97,7 @@ test('Back leads one step out, and neither a close-up nor an act moves the clock
   await page.getByLabel(say('search.label')).fill(say('ideas/questions.titles.autoscaling'));
   await page.keyboard.press('Enter');
   await expect(button(page, like('ideas/stage.watchAt'))).toBeVisible();
-  await expect(button(page, say('app.tells.gist'))).toBeVisible();
+  await expect(clockButton(page)).not.toContainText('×');
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.goBack();
@@ -116,10 +118,10 @@ test('at a fixed speed the bar says what Kubernetes waits for, and skips there',
   await plug(page, 'kind-worker2').click();
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
   await advance(page, 15);
-  await button(bar(page), like('free-play.waits.silent', { node: 'worker2' })).click();
+  await button(lowerBar(page), like('free-play.waits.silent', { node: 'worker2' })).click();
   await expect(service(page, 'shop', 2, 3)).toBeVisible();
   await advance(page, 10);
-  await button(bar(page), like('free-play.waits.eviction', { node: 'worker2' })).click();
+  await button(lowerBar(page), like('free-play.waits.eviction', { node: 'worker2' })).click();
   await advance(page, 15);
   await expect(ready(page, 'shop', 3)).toBeVisible();
 });
@@ -137,17 +139,15 @@ test('on a phone two taps connect, and a refusal stands where it was tried', { t
     if (!isAgain) await finish(page, 60);
   }
   await expect(service(page, 'api', 2)).toBeVisible();
-  await expect(bar(page).getByRole('alert')).toContainText(
+  await expect(upperBar(page).getByRole('alert')).toContainText(
     say('free-play.connect.callsAlready', { from: 'shop', to: 'api' }),
   );
-  expect((await textBelow(page, 14)).filter((text) => !text.endsWith('React Flow'))).toEqual([]);
+  expect(await textBelow(page, 14)).toEqual([]);
 
   await ready(page, 'api', 2).press('Enter');
-  const actions = button(bar(page), say('free-play.actions'));
-  await expect(actions).toBeInViewport({ ratio: 0.99 });
-  await actions.click();
-  await page.getByRole('menuitem', { name: say('free-play.changes.broken') }).click();
-  await expect(bar(page)).toContainText('kubectl set image deployment/api');
+  await expect(selectionMenu(page)).toBeInViewport({ ratio: 0.99 });
+  await button(selectionMenu(page), say('free-play.changes.broken')).click();
+  await expect(upperBar(page)).toContainText('kubectl set image deployment/api');
 });
 
 test('after Learn the home page has the shop, also after a reload', { tag: '@long' }, async ({ page }) => {
@@ -159,7 +159,7 @@ test('after Learn the home page has the shop, also after a reload', { tag: '@lon
     page.evaluate(() => JSON.parse(sessionStorage['orrery.moment'].split('\n')[1]).inputs.slice(0, 2));
   const before = await opening();
   await page.reload();
-  await button(bar(page), like('free-play.suggest.powerOff')).click();
+  await button(lowerBar(page), like('free-play.suggest.powerOff')).click();
   await kept(page, 'node-power-off');
   expect(await opening()).toEqual(before);
 });

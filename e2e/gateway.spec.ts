@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { applyAndAdvance, typeAndAdvance } from './acts.ts';
+import { togglePanel } from './bars.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
 import { like, say } from './words.ts';
@@ -16,7 +17,7 @@ test('one command installs Gateway API, and the Apps view shows a canary at work
   await expect(
     object(page, 'Deployment', 'gateway-controller', say('scene.summary.of', { actual: 1, desired: 1 })),
   ).toBeVisible();
-  await button(page, say('app.tabs.yaml')).first().click();
+  await togglePanel(page, 'yaml');
   await applyAndAdvance(page, CANARY, 60);
   const diagram = page.getByRole('application', { name: say('app.diagram') });
   await expect(diagram.getByText(say('apps-view.gateway.proxy', { ready: 1, all: 1 }))).toBeVisible();

@@ -7,7 +7,7 @@ import { say } from './words.ts';
 
 test('what works now is quiet, opens by keyboard, and says what has stopped', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1&paused');
-  const summary = button(page, say('health.allWorks'));
+  const summary = button(page, say('health.allWell'));
   await summary.focus();
   await page.keyboard.press('Enter');
   const panel = page.getByRole('region', { name: say('health.title') });

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/worker/payload.ts';
-import { chooseInMainMenu, chooseInShareMenu, cutPower, deployAndPause, goToStep } from './acts.ts';
+import { chooseInMainMenu, chooseInShareMenu, cutPower, deployAndPause, goToStep, stepsSoFar } from './acts.ts';
+import { clockButton, storyPlace } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, node, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
@@ -69,12 +70,16 @@ test('an act in the past begins a branch; both futures stay, side by side too', 
   await button(begun, say('timeline.back', { name: 'main' })).click();
   await expect(service(page, 'web', 3)).toBeVisible();
 
-  await button(page, say('timeline.branches', { name: 'main', count: 2 })).click();
-  await page.getByRole('menuitemradio', { name: /power-off kind-worker2/ }).click();
+  await clockButton(page).click();
+  await page
+    .getByRole('group', { name: say('timeline.branches') })
+    .getByRole('menuitemradio', { name: /power-off kind-worker2/ })
+    .click();
   await expect(node(page, 'kind-worker2', say('scene.node.noPower'))).toBeVisible();
 
-  await button(page, like('timeline.branches', { name: /.*power-off.*/, count: 2 })).click();
-  await page.getByRole('menuitem', { name: say('timeline.manage') }).click();
+  await clockButton(page).click();
+  await expect(page.getByRole('menuitemradio', { name: /power-off kind-worker2/ })).toBeChecked();
+  await page.getByRole('menuitem', { name: say('commands.history') }).click();
   const dialog = page.getByRole('dialog', { name: say('app/history.history') });
   await dialog.getByRole('textbox', { name: /power-off/ }).fill('without worker 2');
   await page.keyboard.press('Enter');
@@ -129,11 +134,11 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
 
   // What was shown when a link was copied is what it opens.
   await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
-  await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
+  await expect(storyPlace(page, 3, 9)).toBeVisible();
   await chooseInShareMenu(page, say('commands.copy-link'));
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).not.toBe(link);
   await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(other.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
+  await expect(storyPlace(other, 3, 9)).toBeVisible();
   await expect(node(other, 'kind-worker2', 'Ready')).toBeVisible();
 
   await other.goto(`index.html?seed=3${link.slice(link.indexOf('#'), -30)}`);
@@ -166,7 +171,7 @@ const linkTo = async (name: string): Promise<string> => {
 test('an old run that ends the same opens without a notice, and has its steps', { tag: '@long' }, async ({ page }) => {
   await page.goto(await linkTo('deploy-and-node-death'));
   await expect(page.getByRole('status').filter({ hasText: pattern`^${like('app.loaded')}$` })).toBeAttached();
-  await expect(button(page, say('free-play.told'))).toBeVisible();
+  await expect.poll(() => stepsSoFar(page)).not.toEqual([]);
   await expect(page.getByText(say('free-play.deploy'))).toHaveCount(0);
   await expect(page.getByRole('alert')).toHaveCount(0);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { typeAndAdvance } from './acts.ts';
+import { menuItem } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { button, node, object, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
@@ -18,14 +19,14 @@ test('inside a node and a pod, the pictures explain the rules and a crash loop',
   );
 
   const stage = page.locator('.react-flow');
-  // New objects move the node, and its button is there only while the pointer is on it.
+  // New objects move the node.
   await expect(service(stage, 'web', 3)).toBeVisible();
   await expect(
     object(stage, 'Pod', 'broken,', say('scene.pod.on', { node: 'kind-worker', isLost: false })),
   ).toBeVisible();
   await untilDrawn(page);
-  await node(stage, 'kind-worker').hover({ position: { x: 30, y: 12 } });
-  await stage.getByRole('button', { name: say('diagram.lookInside'), exact: true }).click();
+  await node(stage, 'kind-worker').click({ button: 'right' });
+  await menuItem(page, say('free-play.inside')).click();
   const rules = button(stage, like('node.filter.rule', { share: '1/3' }));
   await expect(rules).toHaveCount(3);
   await expect(rules.nth(1)).toHaveAccessibleName(like('node.filter.rule', { chance: '1/2' }));

@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { goToStep, manifestEditor } from './acts.ts';
+import { breakButton, storyPlace } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, node, openCluster, service } from './locators.ts';
 import { pattern, say } from './words.ts';
@@ -12,7 +13,7 @@ test('free play, by keyboard alone: a web app, and back to one of its steps', { 
   await skip(page).press('Enter');
   await expect(service(page, 'web', 3)).toBeVisible();
   await goToStep(page, say('cluster/steps.pods-placed.title', { pods: 3 }));
-  await expect(page.getByText(say('diagram.step', { place: 3, count: 9 }))).toBeVisible();
+  await expect(storyPlace(page, 3, 9)).toBeVisible();
 });
 
 test('without a worker the engine runs in the page, and the page says so', { tag: '@long' }, async ({ page }) => {
@@ -76,6 +77,6 @@ test('fits a screen of 320 pixels without sideways scrolling', { tag: '@long' },
   expect((menu?.x ?? 0) + (menu?.width ?? 999)).toBeLessThanOrEqual(320);
   expect((menu?.y ?? 0) + (menu?.height ?? 999)).toBeLessThanOrEqual(640);
   await page.getByRole('menuitem', { name: say('commands.power-off') }).click();
-  await expect(button(page, pattern`^${say('app.activeFaults', { count: 1, planned: 0 })}`)).toBeVisible();
+  await expect(breakButton(page, 1)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { clockButton, lowerBar } from './bars.ts';
 import { builtIn, firstSentence, stopAt, translated } from './lesson-text.ts';
 import { pattern, say } from './words.ts';
 
@@ -15,9 +16,9 @@ test('the chosen language tells the story, and is remembered by Learn', { tag: '
   // The story goes on by itself, but its first step stays in the list of steps.
   await page.getByRole('button', { name: say('free-play.hurry', {}, 'de') }).click();
   await expect(page.getByRole('button', { name: say('free-play.hurry', {}, 'de') })).toBeHidden();
-  await page.getByRole('button', { name: say('free-play.told', {}, 'de') }).click();
+  await clockButton(page, 'de').click();
   await page.getByRole('menuitemradio', { name: say('cluster/steps.copies-wanted.title', {}, 'de') }).click();
-  await expect(page.locator('[data-stage]')).toContainText(applying('de'));
+  await expect(lowerBar(page, 'de')).toContainText(applying('de'));
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 
   await page.goto('learn/index.html#inside');

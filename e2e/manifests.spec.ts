@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { applyAndAdvance, manifestEditor } from './acts.ts';
+import { togglePanel } from './bars.ts';
 import { button, object, openCluster } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -12,7 +13,7 @@ const keptText = (page: Page) => page.evaluate(() => Object.values(localStorage)
 
 async function open(page: Page): Promise<void> {
   await page.goto('index.html?seed=1&paused');
-  await button(page, say('app.tabs.yaml')).click();
+  await togglePanel(page, 'yaml');
   await expect(manifestEditor(page)).toBeVisible();
 }
 

@@ -1,11 +1,15 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { deployAndPause } from './acts.ts';
+import { chooseInShowMenu, menuItem, openShowMenu } from './bars.ts';
 import { kept } from './free-play.ts';
 import { apiServer, button, node, openCluster, service } from './locators.ts';
 import { like, pattern, say } from './words.ts';
 
-const layer = (page: Page, name: string): Locator =>
-  button(page.getByRole('group', { name: say('diagram.showLayers') }), say(`diagram.layers.${name}`));
+async function expectLayer(page: Page, name: string, checked: boolean): Promise<void> {
+  await openShowMenu(page);
+  await expect(menuItem(page, say(`diagram.layers.${name}`))).toBeChecked({ checked });
+  await page.keyboard.press('Escape');
+}
 
 test('the map has a table, prints a node’s rules, and keeps its layers through a close-up and a reload', async ({
   page,
@@ -15,13 +19,13 @@ test('the map has a table, prints a node’s rules, and keeps its layers through
   const row = page.getByRole('table', { name: say('map.table.caption') }).getByRole('row', { name: /^Deployment web/ });
   await expect(row.getByRole('cell', { name: pattern`^web-.*: ${say('scene.pod.ready')}` })).toHaveCount(3);
 
-  await layer(page, 'components').click();
+  await chooseInShowMenu(page, say('diagram.layers.components'));
   await expect(apiServer(page)).toBeHidden();
   await expect(page).toHaveURL(/layers=traffic,rules/);
   await node(page, 'kind-worker').dblclick();
   await kept(page, '"view":"node/kind-worker"');
   await button(page, say('diagram.goOut')).click();
-  await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
+  await expectLayer(page, 'components', false);
   await kept(page, '"view":"machines"');
   await page.reload();
   await expect(service(page, 'web', 3)).toBeVisible();
@@ -36,7 +40,7 @@ test('a story opens the layers that it needs, and a long map scrolls under its n
   page,
 }) => {
   await page.goto('index.html?view=map');
-  await expect(layer(page, 'components')).toHaveAttribute('aria-pressed', 'false');
+  await expectLayer(page, 'components', false);
   await button(page, say('free-play.deploy')).click();
   await expect(apiServer(page)).toBeVisible();
 

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
 import { toPayload } from '../src/worker/payload.ts';
+import { togglePanel } from './bars.ts';
 import { button, object } from './locators.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
 import { advance } from './time.ts';
@@ -49,7 +50,7 @@ test('an operator is written in the page, which shows its log and its mistakes a
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(request.url()));
   await page.goto('index.html?seed=1&speed=1&paused&view=apps');
-  await button(page, say('app.tabs.yaml')).click();
+  await togglePanel(page, 'yaml');
   await expect(editorOf(page)).toContainText('Deployment');
   expect(scripts.filter((url) => /javascript|js-help|operators\.worker/.test(url))).toEqual([]);
   await install(page);
@@ -83,7 +84,7 @@ test('an operator is written in the page, which shows its log and its mistakes a
 
   const restricted = OPERATOR.replace('[services]', '[secrets]');
   await apply(page, restricted);
-  await expect(button(page, say('health.appsWork'))).toBeVisible(SLOW);
+  await expect(button(page, say('health.allWell'))).toBeVisible(SLOW);
   await apply(page, restricted.replace('port: 80', 'port: 81'));
   await stuck(page, 'permission').click(SLOW);
   await expect(
@@ -99,7 +100,7 @@ test('an operator runs in the single file', { tag: '@long' }, async ({ page, con
   test.slow();
   await context.setOffline(true);
   await page.goto(`${pathToFileURL(resolve('dist/orrery.html')).href}?seed=1&speed=1&paused&view=apps`);
-  await button(page, say('app.tabs.yaml')).click();
+  await togglePanel(page, 'yaml');
   await install(page);
 });
 

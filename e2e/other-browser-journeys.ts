@@ -63,6 +63,7 @@ export async function applyManifest(browser: OtherBrowser, host: Host): Promise<
   await browser.open(`${await strictSite(host)}index.html?seed=1&paused`);
   await until(browser, isShown(API_SERVER));
   const advanceUntil = await takeClock(browser);
+  await click(browser, pattern`^${say('diagram.showLayers')}$`);
   await click(browser, starting('app.tabs.yaml'));
   await type(browser, editor, `${KEYS.control}a`);
   await type(browser, editor, `${pod}${KEYS.control}${KEYS.enter}`);

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { dump } from 'js-yaml';
 import { add, chooseInMainMenu } from './acts.ts';
+import { togglePanel } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { kept } from './free-play.ts';
 import { advance } from './time.ts';
@@ -39,7 +40,7 @@ test(
 
     await page.goto('index.html?speed=10&paused');
 
-    await page.getByRole('button', { name: say('app.tabs.yaml') }).click();
+    await togglePanel(page, 'yaml');
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(say('editor.openFolder')).click()]);
     await chooser.setFiles(folder);
     await expect(

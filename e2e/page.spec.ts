@@ -11,7 +11,7 @@ test('at first, most of the window is the diagram', async ({ page }) => {
   expect(((box?.width ?? 0) * (box?.height ?? 0)) / (1600 * 1000)).toBeGreaterThan(0.7);
   // What has nothing to say is not there.
   await expect(page.getByRole('complementary', { name: say('app.inspector') })).toHaveCount(0);
-  await expect(button(page, say('app.tabs.yaml'))).toHaveAttribute('aria-expanded', 'false');
+  await expect(page.getByRole('tablist', { name: say('app.panels') })).toHaveCount(0);
 });
 
 for (const [width, height] of [

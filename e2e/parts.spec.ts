@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { togglePanel } from './bars.ts';
 import { readyPod } from './locators.ts';
 import { advance } from './time.ts';
 import { say } from './words.ts';
@@ -8,7 +9,7 @@ async function apply(page: Page, objects: readonly object[]): Promise<string[]> 
   const scripts: string[] = [];
   page.context().on('request', (request) => scripts.push(...(/([\w-]+)\.worker-/.exec(request.url())?.slice(1) ?? [])));
   await page.goto('index.html?seed=1&speed=1&paused');
-  await page.getByRole('button', { name: say('app.tabs.yaml') }).click();
+  await togglePanel(page, 'yaml');
   const editor = page.getByRole('textbox', { name: say('editor.manifest') });
   await editor.fill(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
   await editor.press('Control+Enter');

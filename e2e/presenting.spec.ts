@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { lowerBar, storyPlace } from './bars.ts';
 import { builtIn, shown, stopAt, taskText } from './lesson-text.ts';
 import { apiServer } from './locators.ts';
 import { textBelow } from './text-size.ts';
@@ -8,7 +9,7 @@ const LECTURE = builtIn('architecture');
 const HANDS_UP = say('teach/poll.hands');
 const PRESENT = pattern`^${say('commands.present')}`;
 
-const clock = (page: Page) => page.getByText(/^T\+\d/);
+const clock = (page: Page) => lowerBar(page).locator('time');
 
 /** A press in the first moment of a question is taken for a stray one, so this one is stamped a second later. */
 const pressAfterReading = (page: Page) =>
@@ -25,7 +26,7 @@ test('presenting, as with a clicker: full screen, beat by beat and back, blank, 
   await page.goto('index.html?seed=1');
   await expect(apiServer(page)).toBeVisible();
   await page.getByRole('button', { name: say('free-play.deploy') }).click();
-  await expect(page.getByText(pattern`^${like('diagram.step', { place: /\d/, count: 9 })}$`)).toBeVisible();
+  await expect(storyPlace(page, /\d/, 9)).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('p');
   await expect(page.getByRole('button', { name: pattern`^${say('app/presenter.labels.leave')}` })).toBeVisible();

@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { deployAndPause, pause, play } from './acts.ts';
+import { breakButton, chooseInShowMenu, lowerBar } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { wireOf } from './free-play.ts';
@@ -62,13 +63,13 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
 }) => {
   await deploy(page);
   await plug(page, 'kind-worker').click();
-  await expect(stage(page)).toContainText(
+  await expect(lowerBar(page)).toContainText(
     like('cluster/steps.broken.title', { kind: 'node_power_off', target: 'kind-worker' }),
   );
   await button(page, pattern`^${say('story-controls.next')}$`)
     .first()
     .click();
-  await expect(stage(page)).toContainText(like('cluster/steps.requests-fail.text', { isAll: false, oneIn: 3 }));
+  await expect(lowerBar(page)).toContainText(like('cluster/steps.requests-fail.text', { isAll: false, oneIn: 3 }));
   await expect(stage(page)).toContainText(say('map.row.unnoticed', { count: 1 }));
   await button(page, say('scene.users.followFailed')).first().click();
   const request = page.getByRole('region', { name: say('requests.one') });
@@ -89,8 +90,8 @@ test('a pulled plug costs one request in three, and a lost one is followed to th
   await page.keyboard.press('PageDown');
   const later = like('diagram.later', { time: /\d s/ });
   const failed = like('diagram.meanwhile', { failed: /[1-9]\d*/, all: /\d+/ });
-  await expect(stage(page)).toContainText(pattern`${later} ${failed}`);
-  await expect(stage(page)).not.toContainText(like('diagram.meanwhile', { failed: 0 }));
+  await expect(lowerBar(page)).toContainText(pattern`${later} ${failed}`);
+  await expect(lowerBar(page)).not.toContainText(like('diagram.meanwhile', { failed: 0 }));
   await users(page).click({ position: { x: 20, y: 20 } });
   await button(page, say('requests.end')).click();
   await expect(users(page, say('scene.users.called', { whom: 'Service web' }))).toBeVisible();
@@ -108,7 +109,7 @@ test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, a
   const wire = await wireOf(page, 'kind-worker');
   await page.mouse.move(wire.x, wire.y);
   await button(page, say('diagram.cutWire')).click();
-  await expect(button(page, pattern`^${say('app.activeFaults', { count: 1, planned: 0 })}`)).toBeVisible();
+  await expect(breakButton(page, 1)).toBeVisible();
   await page.keyboard.press('x');
   const sides = page.getByRole('region', { name: say('faults.drawing') });
   await expect(async () => {
@@ -179,7 +180,8 @@ test.describe('with motion', () => {
       return paused === before;
     };
     await expect.poll(standsStill).toBe(true);
-    await button(page, pattern`^${say('diagram.zoomIn')}`).click();
+    await chooseInShowMenu(page, say('diagram.zoomIn'));
+    await page.keyboard.press('Escape');
     await expect.poll(async () => String(await painted())).not.toBe(paused);
     await expect.poll(areOnLanes).toBe(true);
   });

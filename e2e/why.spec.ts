@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { deployAndPause } from './acts.ts';
+import { chooseInShowMenu, togglePanel } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, readyPod } from './locators.ts';
 import { like, pattern, say } from './words.ts';
@@ -60,13 +61,13 @@ test('a trace opens, is read by keyboard, and is exported as OpenTelemetry JSON'
 
 test('without anything selected the tab says what to do', { tag: '@long' }, async ({ page }) => {
   await page.goto('index.html?seed=1');
-  await button(page, say('app.tabs.trace')).click();
+  await togglePanel(page, 'trace');
   await expect(page.getByText(say('trace.none'))).toBeVisible();
 });
 
 test('an act is found on the timeline by keyboard, and tells what it caused', { tag: '@long' }, async ({ page }) => {
   await deployAndSelectPod(page);
-  await button(page, say('timeline.more')).click();
+  await chooseInShowMenu(page, say('app.lanes'));
   const strip = page.getByRole('listbox', { name: say('timeline.help') });
   await strip.focus();
   await page.keyboard.press('Home');

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { applyAndAdvance } from './acts.ts';
+import { togglePanel } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
@@ -10,7 +11,7 @@ test.use({ viewport: { width: 1600, height: 1000 }, contextOptions: { reducedMot
 
 async function apply(page: Page, text: string, seconds: number): Promise<void> {
   await page.goto('index.html?seed=1&paused');
-  await button(page, say('app.tabs.yaml')).first().click();
+  await togglePanel(page, 'yaml');
   await applyAndAdvance(page, text, seconds);
 }
 

@@ -13,7 +13,7 @@ export async function timesOfClicks(page, base) {
   await openRun(page, new URL('index.html?view=map', base), await boutiqueRun(), 115);
   await page.getByRole('button', { name: /^Play/ }).first().click();
   await page.locator('[data-part="Deployment/default/frontend"]').click();
-  const more = page.getByRole('region', { name: 'Action bar' }).getByRole('button', { name: 'One more pod' });
+  const more = page.getByRole('group', { name: /^Actions for/ }).getByRole('button', { name: 'One more pod' });
   const skip = page.getByRole('button', { name: 'Skip to the result' });
   const times = [];
   for (let click = 0; click < CLICKS; click++) {
@@ -47,19 +47,19 @@ async function boutiqueRun() {
 
 /** Runs in the page. The clock starts when the browser gets the click, so the time in its queue counts too. */
 function watchClick(button, command) {
-  const bar = button.closest('section');
-  const stage = document.querySelector('[data-stage]');
+  const bar = document.querySelector('header');
+  const skip = 'button[aria-label="Skip to the result"][data-hidden="false"]';
   const paintedAt = async (isShown) => {
     do await new Promise(requestAnimationFrame);
     while (!isShown());
     await new Promise((resolve) => setTimeout(resolve));
     return performance.now();
   };
-  const isFirstStep = () => /Step 1(?!\d)/.test(stage.textContent) && bar.textContent.includes('Skip to the result');
+  const isFirstStep = () => document.querySelector(skip)?.parentElement.textContent.startsWith('1 of ');
   if (isFirstStep()) throw new Error('Another story has just begun.');
   const measure = async ({ timeStamp }) => {
     const [acknowledgedAt, storyAt] = await Promise.all([
-      paintedAt(() => bar.querySelector('[role="status"]')?.textContent.includes(command)),
+      paintedAt(() => bar.querySelector('[data-command="done"]')?.textContent.includes(command)),
       paintedAt(isFirstStep),
     ]);
     globalThis.times = { acknowledged: acknowledgedAt - timeStamp, story: storyAt - timeStamp };

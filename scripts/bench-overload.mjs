@@ -50,9 +50,11 @@ export async function playRun(page, base, view, run, second) {
 /** Opens a run, paused at one of its seconds, and returns the clock that shows that time. */
 export async function openRun(page, address, { options, inputs }, second) {
   const run = { format: 'orrery-run', version: 2, options, inputs, until: { at: second * 1_000, after: 0 } };
-  const clock = `T+${new Date(second * 1_000).toISOString().slice(11, 19)}`;
+  const clock = page.locator('time', {
+    hasText: new Date(second * 1_000).toISOString().slice(14, 19).replace(/^0/, ''),
+  });
   const link = deflateRawSync(JSON.stringify(run)).toString('base64url');
   await page.goto(`${address}#run=${link}`);
-  await page.getByText(clock).waitFor({ timeout: 120_000 });
-  return page.getByText(clock);
+  await clock.waitFor({ timeout: 120_000 });
+  return clock;
 }

@@ -79,7 +79,7 @@ async function pageInOwnBrowser() {
 /** The page with a manifest in the editor, not applied yet; `apply` applies it. */
 async function openWith(page, query, replicas) {
   await page.goto(new URL(`index.html?seed=1&workers=10&${query}`, base).href);
-  await page.getByRole('button', { name: 'YAML' }).click();
+  await page.keyboard.press('y');
   const editor = page.getByRole('textbox', { name: 'Manifest' });
   await editor.fill(
     JSON.stringify({

@@ -45,9 +45,9 @@ async function tellTogether(asked, unasked) {
 async function reader(page, base, seed, { perSecond, at = ASKED_AT }) {
   await page.goto(new URL(`index.html#run=${linkTo(seed, perSecond, at)}`, base).href);
   await page.getByRole('button', { name: /^API server, running/ }).waitFor();
-  const nextKey = page.getByRole('button', { name: /^Next/ });
+  const nextKey = page.getByRole('button', { name: 'Next', exact: true, disabled: false });
   await page.waitForTimeout(SETTLING_MS);
-  while (perSecond !== undefined && (await nextKey.isEnabled())) await page.evaluate(tellNext, SETTLING_MS);
+  while (perSecond !== undefined && (await nextKey.isVisible())) await page.evaluate(tellNext, SETTLING_MS);
   const now = Number(await page.getByRole('slider').last().getAttribute('aria-valuenow'));
   const { used, count } = await meter(page);
   const sentences = [];
@@ -56,14 +56,14 @@ async function reader(page, base, seed, { perSecond, at = ASKED_AT }) {
     used,
     sentences,
     async changeImage() {
-      await page.getByRole('button', { name: 'YAML' }).click();
+      await page.keyboard.press('y');
       await page.getByRole('textbox', { name: 'Manifest' }).fill(APP.replace('nginx:1.27', 'nginx:1.28'));
       await page.waitForTimeout(SETTLING_MS);
       await count(() => page.keyboard.press('Control+Enter').then(() => page.waitForTimeout(2 * SETTLING_MS)));
-      await page.getByRole('button', { name: 'YAML' }).click();
+      await page.getByRole('button', { name: 'Close the panel' }).click();
       await page.mouse.move(0, 0);
     },
-    hasNext: () => nextKey.isEnabled(),
+    hasNext: () => nextKey.isVisible(),
     next: async () => sentences.push(await count(() => page.evaluate(tellNext, SETTLING_MS))),
     close: () => page.context().browser().close(),
   };
@@ -98,11 +98,11 @@ async function meter(page) {
 
 /** Runs in the page, because each question from outside would be work for it. Resolves to the sentence of the next step. */
 function tellNext(settlingMs) {
-  const key = document.querySelector('[data-stage] button[data-label]');
-  const band = key.parentElement.parentElement;
-  const read = () => band.querySelector('p[data-long]').textContent;
-  const place = key.nextElementSibling;
-  const before = key.nextElementSibling.textContent;
+  const band = document.querySelector('section:has([data-sentence])');
+  const key = [...band.querySelectorAll('button')].find(({ textContent }) => textContent === 'Next');
+  const read = () => band.querySelector('[data-sentence] > p:not(:has(> b), [aria-live])').textContent;
+  const place = key.parentElement.querySelector('span');
+  const before = place.textContent;
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
       // While a step's messages are on their way, it only says where to look.

@@ -103,6 +103,7 @@ export const CI: readonly string[] = [
   'src/server/figures/plugins.test.ts',
   'src/ui/features/faults/faults.test.ts',
   'src/ui/features/free-play/free-play.test.ts',
+  'src/ui/features/selection/table.test.ts',
   'src/worker/compare.test.ts',
   'src/worker/lessons/conditions.test.ts',
   'src/worker/lessons/tasks.test.ts',

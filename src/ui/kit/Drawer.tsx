@@ -5,16 +5,14 @@ import styles from './Drawer.module.css';
 interface DrawerProps {
   readonly title: string;
   readonly closeLabel: string;
-  /** Takes nearly all of the height. */
-  readonly isTall?: boolean;
   onClose(): void;
   readonly children: ReactNode;
 }
 
 /** A panel over the lower part of a small screen. Not modal: the diagram above stays in use. */
-export function Drawer({ title, closeLabel, isTall = false, onClose, children }: DrawerProps) {
+export function Drawer({ title, closeLabel, onClose, children }: DrawerProps) {
   return (
-    <section className={isTall ? `${styles.sheet} ${styles.tall}` : styles.sheet} aria-label={title}>
+    <section className={styles.sheet} aria-label={title}>
       <header className={styles.head}>
         <h2 className={styles.title}>{title}</h2>
         <Button look="plain" icon="close" label={closeLabel} onClick={onClose} />

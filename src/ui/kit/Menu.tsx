@@ -1,5 +1,5 @@
 import { Fragment, type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react';
-import { Icon } from './icons.tsx';
+import { Icon, type IconName } from './icons.tsx';
 import styles from './Menu.module.css';
 import { useOutside } from './use-outside.ts';
 
@@ -12,6 +12,7 @@ export interface MenuItem {
   readonly checked?: boolean;
   /** It is checked and unchecked by itself. */
   readonly isToggle?: boolean;
+  readonly icon?: IconName;
   readonly hint?: string;
   /** The key that does the same, as acts spell it. */
   readonly keyHint?: string;
@@ -19,8 +20,12 @@ export interface MenuItem {
   readonly isShort?: boolean;
   readonly danger?: boolean;
   readonly disabled?: boolean;
+  /** It is often chosen several times in a row. */
+  readonly staysOpen?: boolean;
   run(): void;
 }
+
+const MOST_IN_COLUMN = 14;
 
 /** The list itself, where it is put; used by `MenuButton` and by context menus. */
 export function MenuList({
@@ -36,8 +41,10 @@ export function MenuList({
   useLayoutEffect(() => {
     const before = document.activeElement;
     const menu = list.current;
-    const chosen = list.current?.querySelector<HTMLElement>('[role="menuitem"]:enabled, [aria-checked="true"]');
-    (chosen ?? list.current?.querySelector<HTMLElement>('button'))?.focus({ preventScroll: true });
+    const usual = '[role="menuitem"]:enabled, [role="menuitemcheckbox"], [aria-checked="true"]';
+    const chosen = menu?.querySelector<HTMLElement>(usual) ?? menu?.querySelector<HTMLElement>('button');
+    chosen?.focus({ preventScroll: true });
+    if (chosen?.ariaChecked === 'true') chosen.scrollIntoView({ block: 'nearest' });
     // Undone while the list is still on the page: the keyboard goes back to where it was.
     return () => {
       if (menu?.contains(document.activeElement) && before instanceof HTMLElement)
@@ -64,12 +71,20 @@ export function MenuList({
       onDone();
     }
   };
+  const rows = items.filter(({ isShort }) => !isShort).length;
   const item = (of: MenuItem): ReactNode => <Item key={of.id} item={of} onDone={onDone} />;
   return (
-    <div role="menu" aria-label={label} className={styles.list} ref={list} onKeyDown={onKeyDown}>
+    <div
+      role="menu"
+      aria-label={label}
+      className={styles.list}
+      data-long={rows > MOST_IN_COLUMN}
+      ref={list}
+      onKeyDown={onKeyDown}
+    >
       {grouped(items).map(([group, members]) =>
         group === undefined ? (
-          <Fragment key="">{members.map(item)}</Fragment>
+          <Fragment key={members[0]?.id}>{members.map(item)}</Fragment>
         ) : (
           // biome-ignore lint/a11y/useSemanticElements: a fieldset has no place in a menu.
           <div key={group} role="group" aria-label={group} className={styles.group}>
@@ -85,7 +100,7 @@ export function MenuList({
 }
 
 function Item({ item, onDone }: { readonly item: MenuItem; onDone(): void }) {
-  const { label, checked, isToggle, hint, keyHint, isShort, danger, disabled, run } = item;
+  const { label, checked, isToggle, icon, hint, keyHint, isShort, danger, disabled, staysOpen, run } = item;
   const look = [styles.item, danger && styles.danger, isShort && styles.short].filter(Boolean).join(' ');
   return (
     <button
@@ -97,13 +112,14 @@ function Item({ item, onDone }: { readonly item: MenuItem; onDone(): void }) {
       tabIndex={-1}
       className={look}
       onClick={() => {
-        onDone();
+        if (!staysOpen) onDone();
         run();
       }}
     >
       {checked !== undefined && !isShort && (
         <span className={styles.tick}>{checked && <Icon name="check" size={14} />}</span>
       )}
+      {icon !== undefined && <Icon name={icon} size={14} />}
       <span className={styles.label}>{label}</span>
       {hint !== undefined && <span className={styles.hint}>{hint}</span>}
       {keyHint !== undefined && (

@@ -51,6 +51,12 @@ const SHAPES = {
   search: <path d="M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zm3.3 7.8 3.4 3.4" />,
   leave: <path d="M6.5 3H3v10h10V9.5M9.5 2.5h4v4m0-4L7.5 8.5" />,
   book: <path d="M8 4 1.5 3v9.5L8 13.5l6.5-1V3zv9.5" />,
+  more: <path d="M3 8h.01M8 8h.01M13 8h.01" strokeWidth="2.4" />,
+  trash: <path d="M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.6 9h6.8l.6-9M6.7 7v4m2.6-4v4" />,
+  release: <path d="M8 11V5.2M5.3 7.7 8 5l2.7 2.7M8 1.8a6.2 6.2 0 1 0 0 12.4A6.2 6.2 0 0 0 8 1.8z" />,
+  repair: (
+    <path d="M13.6 4.6a3.5 3.5 0 0 1-4.5 4.3l-4.4 4.4a1.4 1.4 0 0 1-2-2l4.4-4.4a3.5 3.5 0 0 1 4.3-4.5L9.5 4.5l.3 1.7 1.7.3z" />
+  ),
   copy: <path d="M5.5 5.5h8v8h-8zm-3 5v-8h8" />,
 } satisfies Record<string, ReactNode>;
 

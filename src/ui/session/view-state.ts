@@ -22,6 +22,7 @@ export type Dialog =
   | 'new-cluster'
   | 'large-cluster'
   | 'keys'
+  | 'legend'
   | 'report'
   | 'search'
   | 'drill'

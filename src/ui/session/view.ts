@@ -67,6 +67,11 @@ export function showTab(session: Session, dockTab: DockTab): void {
   session.view.setState({ dockTab, sheet: 'dock' });
 }
 
+export function closePanel({ view }: Session): void {
+  preferences.setState({ dockOpen: false });
+  view.setState(({ sheet }) => ({ sheet: sheet === 'dock' ? null : sheet }));
+}
+
 /** Shows another view of the same run. Time, the selection, the current step and the map's layers stay as they are. */
 export function openView(session: Session, address: string, choices: View['choices'] = {}): void {
   const {

@@ -12,22 +12,23 @@ import { useFollowed } from '../session/followed-request.ts';
 import { leaveView } from '../session/inside.ts';
 import { useIsReady, useView } from '../session/selectors.ts';
 import { Breadcrumb } from './Breadcrumb.tsx';
-import { Band, type BandProps } from './band/Band.tsx';
+import { Band } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
-import { LayerSwitches } from './LayerSwitches.tsx';
 
 export { sentenceOf, whileMoving } from '../../scene/kit/sentence.ts';
 export { useAnswers } from '../session/use-answers.ts';
-export { useHasEnded } from './band/Band.tsx';
+export { LegendPanel } from './band/Legend.tsx';
 export { situationStore } from './band/situation.ts';
+export { useHasEnded, Words } from './band/Words.tsx';
+export { layerItems, zoomItems } from './menu-items.ts';
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
 export { useSentence } from './use-sentence.ts';
-export { Band, Breadcrumb, LayerSwitches };
+export { Band, Breadcrumb };
 export const VIEW_TITLES = TEXT.views;
-export type { AtRestProps } from './band/Band.tsx';
+export type { AtRestProps } from './band/Words.tsx';
 
 let LoadedFlow: ((props: FlowProps) => ReactNode) | undefined;
 
@@ -53,9 +54,8 @@ export interface DiagramProps {
   readonly hasBreadcrumb?: boolean;
   /** What the band says while no story is told. */
   readonly caption?: ReactNode;
-  /** It stands below the band, so that it stays in place when the band grows. */
-  readonly bar?: ReactNode;
-  readonly AtRest?: BandProps['AtRest'];
+  /** It stands beside the selected box. */
+  readonly beside?: ReactNode;
 }
 
 /** Below this width the guide covers the picture, so it gives way when the story begins. */
@@ -67,8 +67,7 @@ export function Diagram({
   hasWords = true,
   hasBreadcrumb = true,
   caption,
-  bar,
-  AtRest,
+  beside,
   perform,
   renderFollowed,
   renderOver,
@@ -76,8 +75,6 @@ export function Diagram({
   const session = useSession();
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
-  const band = useRef<HTMLDivElement>(null);
-  const bandHeight = useSize(band)?.height ?? 0;
   const isReady = useIsReady();
   const Flow = useFlow();
   const request = useFollowed();
@@ -102,21 +99,16 @@ export function Diagram({
       {hasBreadcrumb && <Breadcrumb />}
       <div ref={element} className={styles.room} inert={request !== null}>
         <Boundary fallback={starting} resetKey={address}>
-          {Flow && size && <Flow size={size} isEmbedded={isEmbedded} perform={perform} renderOver={renderOver} />}
+          {Flow && size && (
+            <Flow size={size} isEmbedded={isEmbedded} perform={perform} renderOver={renderOver} beside={beside} />
+          )}
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
-      <div ref={band} className={styles.fixed}>
-        {hasWords && (
-          <Band AtRest={AtRest} isEmbedded={isEmbedded} isInert={request !== null} controls={<Controls />}>
-            {caption}
-          </Band>
-        )}
-      </div>
-      {bar && (
-        <div className={styles.fixed} style={{ '--band-height': `${bandHeight}px` }}>
-          {bar}
-        </div>
+      {hasWords && (
+        <Band isInert={request !== null} controls={<Controls />}>
+          {caption}
+        </Band>
       )}
       {request !== null && renderFollowed(request)}
     </div>

@@ -10,7 +10,7 @@ import { BeadLayer } from '../session/BeadLayer.tsx';
 import { useSession } from '../session/context.ts';
 import { useIsDrawing } from '../session/partition-drawing.ts';
 import { useIsOpening, useMirror, usePreferences, useView } from '../session/selectors.ts';
-import { select } from '../session/view.ts';
+import { select, selectionId } from '../session/view.ts';
 import { BoxNode } from './BoxNode.tsx';
 import { useSituation } from './band/use-situation.ts';
 import styles from './Diagram.module.css';
@@ -29,6 +29,7 @@ export { prepareView } from './use-scene.ts';
 const Sides = lazy(() => import('./cutting/Sides.tsx').then(({ Sides }) => ({ default: Sides })));
 const Outlines = lazy(() => import('./Outlines.tsx').then(({ Outlines }) => ({ default: Outlines })));
 
+const Beside = lazy(() => import('./Beside.tsx'));
 const Tools = lazy(() => import('./Tools.tsx'));
 const Connecting = lazy(() => import('./Connecting.tsx'));
 const PictureLayer = lazy(() => import('./pictures/PictureLayer.tsx'));
@@ -45,6 +46,8 @@ export interface FlowProps {
   readonly isEmbedded: boolean;
   perform(action: Action): void;
   renderOver?(scene: Scene): ReactNode;
+  /** It stands beside the selected box. Even null takes the place of the button that looks inside. */
+  readonly beside?: ReactNode;
 }
 
 export function Flow(props: FlowProps): ReactNode {
@@ -55,7 +58,7 @@ export function Flow(props: FlowProps): ReactNode {
   );
 }
 
-function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode {
+function Canvas({ size, isEmbedded, perform, renderOver, beside }: FlowProps): ReactNode {
   const session = useSession();
   const { room, scale: usual } = useRoom(size);
   const hasControls = !isEmbedded && session.source.isConnected();
@@ -73,6 +76,7 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   const [isTouched, setTouched] = useState(false);
   const hasTrail = useStore(session.trail, ({ hops }) => hops.length > 0);
   const isPointedAt = useView(({ selection }) => selection !== null) || hasTrail;
+  const subject = useView(({ connecting, selection }) => connecting ?? selectionId(selection));
   const outlined = useStore(session.direction, (direction) => direction.outlined);
   // React Flow derives element ids from it, and a page may have two diagrams.
   const id = useId();
@@ -140,7 +144,14 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
             {scene.live && <PictureLayer scene={scene} live={scene.live} perform={perform} />}
           </Boundary>
           <Boundary isFloating>
-            {(isTouched || isPointedAt) && <Tools scene={scene} hasControls={hasControls} isDrawing={isDrawing} />}
+            {(isTouched || isPointedAt) && (
+              <Tools
+                scene={scene}
+                hasControls={hasControls}
+                isDrawing={isDrawing}
+                hasMagnifier={beside === undefined}
+              />
+            )}
           </Boundary>
           <Boundary isFloating>
             {scene.boxes.some(({ connectsTo }) => connectsTo) && !isDrawing && (
@@ -161,6 +172,13 @@ function Canvas({ size, isEmbedded, perform, renderOver }: FlowProps): ReactNode
   return (
     <>
       {diagram}
+      <Boundary isFloating>
+        {beside && subject !== '' && !isDrawing && (
+          <Beside key={subject} scene={scene} room={size}>
+            {beside}
+          </Beside>
+        )}
+      </Boundary>
       {scene.table && !isOpening && <SpokenTable table={scene.table} />}
     </>
   );

@@ -1,12 +1,13 @@
-import { bottom, type Point, right } from '../../scene/kit/geometry.ts';
+import { bottom, overlaps, type Point, rect, right } from '../../scene/kit/geometry.ts';
 import type { Box, Scene } from '../../scene/kit/scene.ts';
+import { staysInSight } from './obstacles.ts';
 
 /** The button's height, and its width without words. */
 const SIZE = 24;
 /** Its width with the longest translation. */
-const WITH_WORDS = 124;
+const WITH_WORDS = 144;
 
-/** Where a box's button covers no text: the button's top right corner, and whether it has room for its words. */
+/** Where a box's button covers no text, plug or other component: the button's top right corner, and whether it has room for its words. */
 export function freeCorner(
   box: Box,
   { boxes, width }: Scene,
@@ -35,5 +36,13 @@ export function freeCorner(
         return isBeside || Math.abs(middle - y - SIZE / 2) >= (SIZE + mark.size) / 2 - 1;
       }),
     );
-  return places.find(isFree) ?? { ...(corners[0] as Point), hasWords: false };
+  const kept = boxes.filter((other) => other !== box && staysInSight(other) && !holds(other, box));
+  const isClear = ({ x, y, hasWords }: (typeof places)[number]): boolean => {
+    const length = hasWords ? WITH_WORDS : SIZE;
+    return !kept.some((other) => overlaps(other, rect(x - length, y, length, SIZE)));
+  };
+  return places.filter(isClear).find(isFree) ?? places.find(isFree) ?? { ...(corners[0] as Point), hasWords: false };
 }
+
+const holds = (outer: Box, inner: Box): boolean =>
+  outer.x <= inner.x && outer.y <= inner.y && right(outer) >= right(inner) && bottom(outer) >= bottom(inner);

@@ -1,18 +1,16 @@
-import type { Selection } from '../../../model/protocol/selection.ts';
 import { Button, type ButtonProps } from '../../kit/Button.tsx';
 import { useAction } from './use-action.ts';
 
 interface ActionButtonProps extends Omit<ButtonProps, 'onClick' | 'disabled'> {
-  /** Id in app/acts.ts. */
+  /** Its id in actions.ts. */
   readonly id: string;
-  readonly target?: Selection;
   /** Show only the icon; the label is spoken. */
   readonly iconOnly?: boolean;
 }
 
 /** A button that does an action of the table; its label and whether it can be pressed come from there. */
-export function ActionButton({ id, target, iconOnly, children, ...rest }: ActionButtonProps) {
-  const { action, isEnabled, run } = useAction(id, target);
+export function ActionButton({ id, iconOnly, children, ...rest }: ActionButtonProps) {
+  const { action, isEnabled, run } = useAction(id);
   const key = action.keys?.[0];
   const hint = key === undefined ? action.label : `${action.label} (${key === ' ' ? 'Space' : key})`;
   return (

@@ -1,14 +1,14 @@
 import type { Selection } from '../../../model/protocol/selection.ts';
 import type { Session } from '../../session/session.ts';
 
-/** One action of the user: what button, shortcut, palette and context menu all read. */
+/** One action of the user: what buttons, shortcuts, menus and the search box all read. */
 export interface Action {
   readonly id: string;
   readonly label: string;
   /** `KeyboardEvent.key` values, with `Ctrl+`, `Shift+` or `Alt+` before them; the first is shown. */
   readonly keys?: readonly string[];
   readonly group: 'time' | 'view' | 'cluster' | 'object' | 'fault';
-  /** Acts on something: offered in its context menu and, for what is selected, in the inspector. */
+  /** Its key acts on the selection, whose own menu has the same action. */
   readonly needsTarget?: boolean;
   /** Without a target the selection is meant. */
   enabled(session: Session, target: Selection | null): boolean;

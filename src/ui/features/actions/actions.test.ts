@@ -1,12 +1,15 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { ComponentView, MachineView } from '../../../model/cluster.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
 import type { Input, Speed } from '../../../worker/protocol.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
 import { createTestSession } from '../../testing/session.ts';
-import { ACTIONS, actionsFor, runAction } from './actions.ts';
+import { choicesFor } from '../selection/table.ts';
+import { ACTIONS, runAction } from './actions.ts';
+import { switchPower } from './power.ts';
 import { nameOf, watchTyping } from './shortcuts.ts';
 
 const inputs: Input[] = [];
@@ -27,6 +30,11 @@ beforeEach(() => {
   });
 });
 
+const choose = (selection: Selection, id: string): void =>
+  choicesFor(session, selection)
+    .find((choice) => choice.id === id)
+    ?.run();
+
 describe('acts', () => {
   it('have ids and keys of their own', () => {
     const ids = ACTIONS.map((action) => action.id);
@@ -38,11 +46,13 @@ describe('acts', () => {
   it('cut the power of a machine that has some, and offer to switch it on again', () => {
     const node = { type: 'object', key: 'Node//kind-worker' } as const;
     show(session.mirror, { powered: true });
-    expect(actionsFor(session, node, 'fault').map((action) => action.id)).toContain('power-off');
-    runAction(session, 'power-off', node);
+    choose(node, 'power-off');
     expect(inputs).toEqual([{ act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } }]);
     show(session.mirror, { powered: false });
-    expect(actionsFor(session, node, 'fault').map((action) => action.id)).toEqual(['power-on', 'break-more']);
+    expect(choicesFor(session, node, ['repair', 'break']).map((action) => action.id)).toEqual([
+      'power-on',
+      'break-more',
+    ]);
   });
 
   it('cut the wires that are meant by a process without any', () => {
@@ -56,8 +66,8 @@ describe('acts', () => {
         view: {},
       }) as ComponentView;
     session.mirror.apply({ ...EMPTY_FRAME, full: true, components: [component('cni'), component('machine')] });
-    runAction(session, 'cut-off', { type: 'component', address: 'cni@kind-worker' });
-    runAction(session, 'cut-off', { type: 'component', address: 'machine@kind-worker' });
+    choose({ type: 'component', address: 'cni@kind-worker' }, 'cut-off');
+    choose({ type: 'component', address: 'machine@kind-worker' }, 'cut-off');
     expect(inputs).toMatchObject([
       { fault: { kind: 'partition', target: ['kindnet@kind-worker'] } },
       { fault: { kind: 'partition', target: ['kind-worker'] } },
@@ -67,10 +77,10 @@ describe('acts', () => {
   it('say why they were refused', async () => {
     outcome = { error: { message: 'kind-worker has no power' } };
     show(session.mirror, { powered: true });
-    runAction(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    switchPower(session, 'kind-worker', false);
     await vi.waitFor(() => expect(session.view.getState().refusal?.message).toBe('kind-worker has no power'));
     outcome = {};
-    runAction(session, 'power-off', { type: 'object', key: 'Node//kind-worker' });
+    switchPower(session, 'kind-worker', false);
     expect(session.view.getState().refusal).toBeNull();
   });
 
@@ -119,5 +129,6 @@ function show(mirror: Mirror, { powered }: { powered: boolean }): void {
     cpuMillis: 8000,
     memoryBytes: 2 ** 34,
   };
-  mirror.apply({ ...EMPTY_FRAME, full: true, machines: [machine] });
+  const cut = { id: '1', since: 0, fault: { kind: 'node-power-off', target: machine.name } };
+  mirror.apply({ ...EMPTY_FRAME, full: true, machines: [machine], faults: powered ? [] : [cut] });
 }

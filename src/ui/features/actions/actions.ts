@@ -1,6 +1,7 @@
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { chooseFiles } from '../../kit/files.ts';
+import type { MenuItem } from '../../kit/Menu.tsx';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
@@ -13,9 +14,9 @@ import { openBreak, openView, showTab } from '../../session/view.ts';
 import { toggleClock } from '../lesson/clock.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { type Action, connected } from './action.ts';
+import { CLUSTER_ACTIONS } from './cluster-actions.ts';
 import { LABELS } from './labels.ts';
 import { hasLesson, LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
-import { FAULT_ACTIONS, OBJECT_ACTIONS } from './target-actions.ts';
 
 export type { Action } from './action.ts';
 
@@ -379,7 +380,7 @@ const VIEW: readonly Action[] = [
 ];
 
 /** Every action there is; the order is that of menus. */
-export const ACTIONS: readonly Action[] = [...TIME, ...VIEW, ...OBJECT_ACTIONS, ...LESSON_ACTIONS, ...FAULT_ACTIONS];
+export const ACTIONS: readonly Action[] = [...TIME, ...VIEW, ...LESSON_ACTIONS, ...CLUSTER_ACTIONS];
 
 const BY_ID = new Map(ACTIONS.map((action) => [action.id, action]));
 
@@ -399,13 +400,14 @@ export function runAction(
   if (found.enabled(session, target)) found.run(session, target);
 }
 
-/** What can be done with a thing, for its context menu and the inspector. */
-export function actionsFor(session: Session, target: Selection, group?: Action['group']): readonly Action[] {
-  return ACTIONS.filter(
-    (found) =>
-      found.needsTarget === true && (group === undefined || found.group === group) && found.enabled(session, target),
-  );
-}
+export const actionItems = (session: Session, ids: readonly string[]): MenuItem[] =>
+  ids.map(actionById).map(({ id, label, keys, enabled, run }) => ({
+    id,
+    label,
+    keyHint: keys?.[0],
+    disabled: !enabled(session, null),
+    run: () => run(session, null),
+  }));
 
 function changeSpeed(session: Session, by: -1 | 1): void {
   const { speed } = session.playback.getState();

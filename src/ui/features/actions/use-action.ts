@@ -5,13 +5,10 @@ import type { Session } from '../../session/session.ts';
 import { type Action, actionById } from './actions.ts';
 
 /** An action and whether it can be done now; renders again only when that changes. */
-export function useAction(
-  id: string,
-  target?: Selection,
-): { readonly action: Action; readonly isEnabled: boolean; run(): void } {
+export function useAction(id: string): { readonly action: Action; readonly isEnabled: boolean; run(): void } {
   const session = useSession();
   const found = actionById(id);
-  const currentTarget = (): Selection | null => target ?? session.view.getState().selection;
+  const currentTarget = (): Selection | null => session.view.getState().selection;
   const subscribeHere = useCallback((listener: () => void) => subscribe(session, listener), [session]);
   const isEnabled = useSyncExternalStore(subscribeHere, () => found.enabled(session, currentTarget()));
   return { action: found, isEnabled, run: () => found.run(session, currentTarget()) };

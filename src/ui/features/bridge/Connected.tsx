@@ -8,13 +8,12 @@ import { TEXT } from './text.ts';
 /** Says which real programs talk to the cluster just now; nothing while none does. */
 export function Connected() {
   const session = useSession();
-  const isTaken = useStore(bridgeStore(session), ({ state }) => state === 'taken');
   const present = useStore(bridgeStore(session), (state) => state.present);
-  if (!isTaken && present.length === 0) return null;
-  const label = isTaken ? TEXT.elsewhere : TEXT.connected(present.length, present[0], present[1]);
+  if (present.length === 0) return null;
+  const label = TEXT.connected(present.length, present[0], present[1]);
   return (
     <Button look="word" label={label} onClick={() => session.view.setState({ dialog: 'bridge' })}>
-      <span className={styles.lamp} data-on={!isTaken} />
+      <span className={styles.lamp} data-on="true" />
       <span className={styles.names}>{label}</span>
     </Button>
   );

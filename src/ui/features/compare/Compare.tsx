@@ -10,7 +10,7 @@ import { useStyleSheet } from '../../kit/use-style-sheet.ts';
 import { endComparison } from '../../session/comparison.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
-import { useComparison, usePast } from '../../session/selectors.ts';
+import { useComparison, usePast, useView } from '../../session/selectors.ts';
 import { openView, selectObject, setChoice, type View } from '../../session/view.ts';
 import { ClusterDiagram, StoryBand } from '../diagram/ClusterDiagram.tsx';
 import styles from './Compare.module.css';
@@ -43,6 +43,7 @@ export function Compare() {
     follow(session.view.getState());
     return session.view.subscribe(follow);
   }, [session, other]);
+  const isPresenting = useView((state) => state.presenting);
   const isPhone = useMedia(PHONE);
   const [side, setSide] = useState<Side>('here');
   const stop = (): void => {
@@ -82,7 +83,7 @@ export function Compare() {
       ) : (
         panes
       )}
-      <StoryBand />
+      {isPresenting && <StoryBand />}
       {other !== undefined && <Score other={other} />}
       <Differences />
     </section>

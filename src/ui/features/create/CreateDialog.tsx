@@ -2,6 +2,7 @@ import { type FormEvent, type ReactNode, useState } from 'react';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Deployment } from '../../../model/api/generated/types.ts';
 import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
+import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Copyable } from '../../kit/Copyable.tsx';
@@ -25,6 +26,7 @@ import {
   serviceManifest,
 } from './manifests.ts';
 import { TEXT } from './text.ts';
+import { freeName } from './things.ts';
 
 type What = keyof typeof TEXT.choices;
 
@@ -53,7 +55,7 @@ export default function CreateDialog(): ReactNode {
   const { mirror } = session;
   const [what, setWhat] = useState<What>('deployment');
   const [initial] = useState<CreateForm>({
-    name: freeName(mirror),
+    name: freeName(mirror, 'hello', WORKLOAD_KINDS),
     image: 'nginx:1.27',
     replicas: '3',
     port: '80',
@@ -157,13 +159,6 @@ async function apply(session: Session, text: string, title: string): Promise<voi
   if (outcome.error === undefined && !outcome.results?.some(({ verb }) => verb === 'failed')) return;
   openText(session, text, title);
   showOutcome(session, outcome);
-}
-
-function freeName(mirror: Mirror): string {
-  const isFree = (name: string): boolean => mirror.object(`Deployment/default/${name}`) === undefined;
-  let count = 2;
-  while (!isFree(`app${count}`)) count++;
-  return ['hello', 'shop', 'blog'].find(isFree) ?? `app${count}`;
 }
 
 /** The workloads for which a Service can be made; those that have none of their name come first. */

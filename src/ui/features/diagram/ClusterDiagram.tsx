@@ -7,7 +7,7 @@ import { renderFollowed } from './render-followed.tsx';
 
 /** The session's cluster on the stage, connected to the features that the stage itself may not import. */
 export function ClusterDiagram(
-  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'bar' | 'AtRest'>,
+  props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'beside'>,
 ): ReactNode {
   const session = useSession();
   return (
@@ -20,7 +20,7 @@ export function ClusterDiagram(
   );
 }
 
-/** The story's sentence by itself, for a page that has several diagrams. */
+/** The story's sentence by itself, for a presenter that shows two diagrams. */
 export function StoryBand(): ReactNode {
   return (
     <Band>

@@ -4,7 +4,7 @@ import { followOne } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';
 import { followCalls, letUsersIn, PER_SECOND, switchCall } from '../../session/users.ts';
 import { openBreak, openView, setChoice, showTab } from '../../session/view.ts';
-import { runAction } from '../actions/actions.ts';
+import { switchPower } from '../actions/power.ts';
 import { rulesStore } from '../rules/store.ts';
 
 export const loadPictureActions = () => import('../pictures/perform.ts');
@@ -25,14 +25,14 @@ export function perform(session: Session, action: Action): void {
       showTab(session, 'rules');
       break;
     case 'power':
-      runAction(session, action.isOn ? 'power-on' : 'power-off', { type: 'machine', name: action.machine });
+      switchPower(session, action.machine, action.isOn);
       break;
     case 'cut-zone':
       void attempt(session, { act: 'inject', fault: { kind: 'zone-outage', target: action.zone } });
       break;
     case 'connect':
       if (action.to === undefined) view.setState({ connecting: action.from });
-      else void import('../free-play/connect.ts').then(({ connect }) => connect(session, action.from, action.to ?? ''));
+      else void import('../selection/connect.ts').then(({ connect }) => connect(session, action.from, action.to ?? ''));
       break;
     case 'send-requests':
       if (!action.service.startsWith('Service/')) void sendThrough(session, action.service);

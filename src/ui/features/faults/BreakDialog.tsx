@@ -124,7 +124,7 @@ function Form({ toBreak, kinds }: { readonly toBreak: Selection | Link | null; r
           {error}
         </p>
       )}
-      <div className={parts.buttons}>
+      <div className={`${parts.buttons} ${parts.stays}`}>
         <Button type="submit" look="danger" icon="bolt">
           {TEXT.doIt}
         </Button>

@@ -1,9 +1,9 @@
 import { isSystemKey } from '../../../model/objects/keys.ts';
+import { TEXT } from '../../kit/free-play-text.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import type { Session } from '../../session/session.ts';
 import { runAction } from '../actions/actions.ts';
-import { TEXT } from './text.ts';
-import type { Thing } from './things.ts';
+import type { Thing } from '../create/things.ts';
 
 const KINDS: Readonly<Record<Thing, string>> = {
   web: 'Deployment',

@@ -2,10 +2,10 @@
 
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { Session } from '../../session/session.ts';
-import { connect, USERS } from './connect.ts';
-import { carryOut, isBeingApplied } from './last-act.ts';
-import { adding, type Thing } from './things.ts';
-import { ownWorkloads } from './workloads.ts';
+import { adding, type Thing } from '../create/things.ts';
+import { connect, USERS } from '../selection/connect.ts';
+import { carryOut, isBeingApplied } from '../selection/last-act.ts';
+import { ownWorkloads } from '../selection/workloads.ts';
 
 export function addThing(session: Session, thing: Thing): void {
   const change = adding(session.mirror, thing, (title) => isBeingApplied(session, title));

@@ -7,10 +7,10 @@ import { Mirror } from '../../../mirror/mirror.ts';
 import type { Act, Outcome } from '../../../model/protocol/act.ts';
 import type { Session } from '../../session/session.ts';
 import { createTestSession } from '../../testing/session.ts';
+import { connect, USERS } from '../selection/connect.ts';
+import { lastActStore } from '../selection/last-act.ts';
+import { choicesFor } from '../selection/table.ts';
 import { addThing } from './add.ts';
-import { choicesFor } from './choices.ts';
-import { connect, USERS } from './connect.ts';
-import { lastActStore } from './last-act.ts';
 
 const WEB = 'Deployment/default/web';
 
@@ -64,7 +64,9 @@ it.each(['default', 'team'])(
     );
     expect(choices.map(({ id }) => id)).toEqual(expect.arrayContaining(['expose', 'autoscale', 'scale -1', 'delete']));
     // Clicks on plus and minus add up, so the second would not show what it offered before the first.
-    for (const { line, run } of choices.filter(({ id }) => id !== 'scale 1')) {
+    const clicked = choices.filter(({ id }) => id !== 'scale 1');
+    const deletionLast = clicked.toSorted((one, other) => Number(one.id === 'delete') - Number(other.id === 'delete'));
+    for (const { line, run } of deletionLast) {
       const before = recorded().length;
       run();
       await settle();

@@ -9,15 +9,16 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { scale } from '../../../scene/kit/sheet/acts.ts';
 import { createTestSession } from '../../testing/session.ts';
-import { offersFor } from '../inspector/offers/offers.ts';
-import { releases, settings } from './changes.ts';
-import { type Change, connecting, USERS } from './connect.ts';
-import { selectorRepairs } from './selectors.ts';
+import { adding, type Thing } from '../create/things.ts';
+import { releases, settings } from '../selection/changes.ts';
+import { type Change, connecting, USERS } from '../selection/connect.ts';
+import { offersFor } from '../selection/offers.ts';
+import { selectorRepairs } from '../selection/selectors.ts';
+import type { Workload } from '../selection/workloads.ts';
 import { suggestionsFor } from './suggestions.ts';
-import { adding, type Thing } from './things.ts';
-import type { Workload } from './workloads.ts';
 
 function built(...things: Thing[]) {
   const cluster = createCluster({ seed: 1 });
@@ -119,7 +120,7 @@ it('repairs a selector that matches no pod, by a click or by its command', () =>
     doing({ acts: [] }, 2_000);
     const repair = repairs()[0]!;
     expect(repair.label).toBe('Point Service web at the pods of web');
-    if (isTyped) cluster.run(repair.line);
+    if (isTyped) cluster.run(commandLineOfAll(repair.acts));
     doing(isTyped ? { acts: [] } : repair, 15_000);
     expect(trouble()).toBeUndefined();
   }
@@ -127,7 +128,10 @@ it('repairs a selector that matches no pod, by a click or by its command', () =>
 
 it('a new version says so when it keeps the image', () => {
   const { offer } = built('web', 'db');
-  expect(offer(WEB, 'release')).toMatchObject({ label: 'New version', line: expect.stringContaining('nginx:1.28') });
+  expect(offer(WEB, 'release')).toMatchObject({
+    label: 'New version',
+    acts: [{ line: expect.stringContaining('nginx:1.28') }],
+  });
   expect(offer('StatefulSet/default/db', 'release').label).toBe('New version (same image)');
 });
 

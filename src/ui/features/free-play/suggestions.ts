@@ -9,17 +9,18 @@ import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
 import { Apps } from '../../../scene/kit/apps.ts';
+import { TEXT } from '../../kit/free-play-text.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, selectObject, showDetails } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
-import { offersFor } from '../inspector/offers/offers.ts';
-import { isBroken, releases } from './changes.ts';
-import { type Choice, choiceOf } from './choice.ts';
-import { connect, USERS } from './connect.ts';
-import { selectorRepairs } from './selectors.ts';
-import { TEXT } from './text.ts';
+import { switchPower } from '../actions/power.ts';
+import { isBroken, releases } from '../selection/changes.ts';
+import { type Choice, choiceOf } from '../selection/choice.ts';
+import { connect, USERS } from '../selection/connect.ts';
+import { offersFor } from '../selection/offers.ts';
+import { selectorRepairs } from '../selection/selectors.ts';
+import { ownWorkloads, type Workload } from '../selection/workloads.ts';
 import { longWait } from './waits.ts';
-import { ownWorkloads, type Workload } from './workloads.ts';
 
 const MOST = 4;
 /** From so many workloads on, an app is worth looking at as a whole. */
@@ -116,7 +117,7 @@ function* breaking(session: Session, workloads: readonly Workload[]): Generator<
     yield {
       id: 'power-off',
       label: TEXT.suggest.powerOff(shortHost(name)),
-      run: () => runAction(session, 'power-off', { type: 'machine', name }),
+      run: () => switchPower(session, name, false),
     };
   const removal = pod && offersFor(keyIn(pod), mirror).find(({ id }) => id === 'delete');
   if (removal)

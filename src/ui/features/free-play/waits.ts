@@ -7,10 +7,10 @@ import { virtualTime } from '../../../scene/kit/api-time.ts';
 import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';
+import { TEXT } from '../../kit/free-play-text.ts';
 import type { Session } from '../../session/session.ts';
 import { call } from '../lesson/store.ts';
-import type { Choice } from './choice.ts';
-import { TEXT } from './text.ts';
+import type { Choice } from '../selection/choice.ts';
 
 /** The default of --node-monitor-grace-period, and of the interval at which the controller looks. */
 const NOTICED_AFTER_SECONDS = 50 + 5;

@@ -1,56 +1,9 @@
-import { lazy, useMemo } from 'react';
+import { useMemo } from 'react';
 import { type Apps, appsOf } from '../../../health/apps/apps.ts';
-import type { AppLine } from '../../../health/apps/line.ts';
 import { machinesOff } from '../../../health/apps/power.ts';
-import { sentence, TEXT } from '../../../health/text.ts';
-import { say } from '../../../words/index.ts';
-import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { useSlowMirror } from '../../session/use-slow.ts';
-import { HealthButton, type Tone } from './HealthButton.tsx';
-
-const TONES: Readonly<Record<AppLine['state'], Tone>> = {
-  blocked: 'plain',
-  starts: 'plain',
-  waits: 'warn',
-  fails: 'bad',
-};
-
-const AppLines = lazy(() => import('./AppLines.tsx'));
-
-/** Whether the user's apps are as they asked for; nothing as long as there are none. */
-export function AppsHealth() {
-  const { count, lines } = useApps();
-  const { mirror } = useSession();
-  // Ready pods do not prove that the users get through.
-  const isUnproven = useMirror('users', () =>
-    mirror.users.some(({ isAsking, isScript, served }) => isAsking && !isScript && served === undefined),
-  );
-  const [first] = lines;
-  if (first === undefined) {
-    if (count === 0) return null;
-    return (
-      <HealthButton tone="good" text={isUnproven ? TEXT.podsReady : TEXT.appsWork} title={TEXT.apps}>
-        {() => <p>{TEXT.allApps}</p>}
-      </HealthButton>
-    );
-  }
-  const isOne = lines.length === 1;
-  return (
-    <HealthButton
-      tone={TONES[first.state]}
-      text={isOne ? sentence(say(first.brief)) : TEXT.moreApps(say(first.brief), lines.length - 1)}
-      title={TEXT.apps}
-    >
-      {(close) => (
-        <Boundary>
-          <AppLines lines={lines} close={close} />
-        </Boundary>
-      )}
-    </HealthButton>
-  );
-}
 
 export function useApps(): Apps {
   const { mirror } = useSession();

@@ -1,30 +1,21 @@
-import { lazy, useEffect, useRef, useState } from 'react';
-import { newsOf, stillTrue, summaryOf } from '../../../health/summary.ts';
-import { TEXT } from '../../../health/text.ts';
+import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
+import { newsOf, stillTrue } from '../../../health/summary.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useHealth, useMirror } from '../../session/selectors.ts';
-import { HealthButton, type Tone } from './HealthButton.tsx';
 
-const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
+const Status = lazy(() => import('./Status.tsx'));
 
-const TONES: Readonly<Record<HealthLine['state'], Tone>> = { works: 'good', degraded: 'warn', stopped: 'bad' };
-
-/** Whether Kubernetes itself works, and what of it does not. Quiet while all is well. */
-export function Health() {
+/** How the cluster and its apps are, in a few words. The recorded first frame lacks the words for that. */
+export function Health(): ReactNode {
+  const { mirror } = useSession();
   const lines = useHealth();
+  const isRunning = useMirror('place', () => mirror.run > 0);
   if (lines.length === 0) return null;
-  const { state, text } = summaryOf(lines);
   return (
     <>
-      <HealthButton tone={TONES[state]} text={text} title={TEXT.title}>
-        {(close) => (
-          <Boundary>
-            <HealthLines lines={lines} close={close} />
-          </Boundary>
-        )}
-      </HealthButton>
+      <Boundary isFloating>{isRunning && <Status />}</Boundary>
       <News lines={lines} />
     </>
   );

@@ -22,19 +22,6 @@ interface HealthButtonProps {
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** Keeps a number on one line with its percent sign. */
-function unbroken(text: string): ReactNode {
-  const [, before, share, after] = /^(.*?)(\d+ %)(.*)$/.exec(text) ?? [];
-  if (share === undefined) return text;
-  return (
-    <>
-      {before}
-      <span className={styles.share}>{share}</span>
-      {after}
-    </>
-  );
-}
-
 /** A few words in the top bar, and behind them all that there is to say. */
 export function HealthButton({ tone, text, title, children }: HealthButtonProps) {
   const [isOpen, setOpen] = useState(false);
@@ -60,11 +47,10 @@ export function HealthButton({ tone, text, title, children }: HealthButtonProps)
         onClick={() => setOpen(!isOpen)}
       >
         <Icon name={ICONS[tone]} size={14} />
-        <span className={styles.text}>{unbroken(text)}</span>
+        <span className={styles.text}>{text}</span>
       </button>
       {isOpen && (
         <section id={id} className={styles.panel} aria-label={title}>
-          <h2 className={styles.title}>{title}</h2>
           {children(close)}
         </section>
       )}

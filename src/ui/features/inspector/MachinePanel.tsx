@@ -2,11 +2,11 @@ import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { bytesText } from '../../kit/quantity.ts';
 import { useMachine } from '../../session/selectors.ts';
-import { BreakIt } from '../actions/BreakIt.tsx';
 import { DESCRIPTIONS } from '../components/component-text.ts';
 import { cpuText } from '../panel/numbers.ts';
 import { ComponentLink, Facts, Head, Lead, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
+import { BreakIt } from '../selection/BreakIt.tsx';
 import styles from './panels.module.css';
 
 /** A computer that has no Node object. */

@@ -5,16 +5,16 @@ import type { Selection } from '../../../model/protocol/selection.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useMachine, useObject, useOwnedBy, useView } from '../../session/selectors.ts';
 import { useSecond } from '../../session/use-slow.ts';
-import { BreakIt } from '../actions/BreakIt.tsx';
 import { kindPage } from '../kinds/index.ts';
 import { Effects } from '../panel/Effects.tsx';
 import { Chips, Facts, Folded, Head, Lead, Note, ObjectLink, ObjectList, Section } from '../panel/parts.tsx';
 import { TEXT } from '../panel/text.ts';
 import { Why } from '../panel/Why.tsx';
 import { Preemptor } from '../preemption/Preemption.tsx';
+import { BreakIt } from '../selection/BreakIt.tsx';
 import { Diagnosis } from './Diagnosis.tsx';
 import { ObjectEvents } from './Events.tsx';
-import { Offers } from './offers/Offers.tsx';
+import { Offers } from './Offers.tsx';
 import { RelatedObjects } from './RelatedObjects.tsx';
 import { Yaml } from './YamlView.tsx';
 

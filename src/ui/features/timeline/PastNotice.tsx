@@ -4,7 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { returnToNewest } from '../../session/seek.ts';
-import { useIsPast, useNow, usePast, usePlayback, usePreferences } from '../../session/selectors.ts';
+import { useIsPast, useNow, usePast, usePlayback } from '../../session/selectors.ts';
 import { isNewestStory } from '../../session/story.ts';
 import styles from './PastNotice.module.css';
 import { TEXT } from './text.ts';
@@ -13,12 +13,11 @@ import { TEXT } from './text.ts';
 export function PastNotice() {
   const isPast = useIsPast();
   const isAtBeat = useIsAtBeat();
-  const isDockOpen = usePreferences(({ dockOpen }) => dockOpen);
   return (
-    <div className={styles.notices} data-over-band={!isDockOpen}>
+    <>
       <Begun />
       {isPast && !isAtBeat && <InThePast />}
-    </div>
+    </>
   );
 }
 

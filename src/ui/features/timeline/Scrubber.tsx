@@ -2,56 +2,21 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } fr
 import type { Mark } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
-import { Icon } from '../../kit/icons.tsx';
-import { MenuButton } from '../../kit/Menu.tsx';
-import { clockText } from '../../kit/time.ts';
+import { clockText, minuteText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import { seek, stepBack, stepOn } from '../../session/seek.ts';
-import { useMirror, useNow, usePast, usePlayback } from '../../session/selectors.ts';
+import { useNow, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import lanes from './Lanes.module.css';
 import styles from './Scrubber.module.css';
 import { ScrubberPainter } from './scrubber-painter.ts';
 import { TEXT } from './text.ts';
 
 const SMALL_STEP_MS = 1_000;
 const LARGE_STEP_MS = 30_000;
-const MOST_IN_TIP = 4;
+const MOST_IN_TIP = 3;
 
-/** The whole run as a slider, and its branches. */
-export function Scrubber() {
-  return (
-    <div className={styles.row}>
-      <BranchMenu />
-      <Track />
-      <Key />
-    </div>
-  );
-}
-
-/** What the signs on the track mean, each once it has appeared. */
-function Key() {
-  const { mirror } = useSession();
-  const signs = useMirror('record', () => {
-    const { marks, requests = [] } = mirror.record;
-    return [
-      marks.length > 0 && 'act',
-      requests.some(({ isBad }) => !isBad) && 'served',
-      requests.some(({ isBad }) => isBad) && 'failed',
-    ].join();
-  });
-  return (
-    <div className={styles.key} aria-hidden="true">
-      {Object.entries(TEXT.key).map(([sign, text]) => (
-        <span key={sign} data-sign={sign} data-shown={signs.includes(sign)}>
-          {text}
-        </span>
-      ))}
-    </div>
-  );
-}
-
-function Track() {
+/** The whole run as a thin slider along the top edge of the element that it is in. */
+export default function Scrubber() {
   const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<ScrubberPainter>(undefined);
@@ -106,8 +71,8 @@ function Track() {
     >
       <canvas ref={canvas} className={styles.canvas} />
       {tip && (
-        <div className={lanes.tip} style={{ left: `min(${tip.x}px, 100% - 16rem)` }}>
-          {tip.marks.map(({ at, fact }) => `${clockText(at).slice(0, -4)} ${say(fact)}`).join('\n')}
+        <div className={styles.tip} style={{ '--x': `${tip.x}px` }}>
+          <span>{tip.marks.map(({ at, fact }) => `${minuteText(at)} ${say(fact)}`).join('  ·  ')}</span>
         </div>
       )}
     </div>
@@ -131,30 +96,4 @@ function moveByKey(session: Session, key: string): boolean {
   if (key !== 'End') session.source.pause();
   move();
   return true;
-}
-
-function BranchMenu() {
-  const session = useSession();
-  const name = usePast(({ view: known }) => known?.branches.find(({ id }) => id === known.current)?.name);
-  const count = usePast(({ view: known }) => known?.branches.length ?? 0);
-  // The only one needs no name.
-  if (name === undefined || count < 2) return null;
-  return (
-    <MenuButton label={TEXT.branches(name, count)} className={styles.branch} up items={() => branchItems(session)}>
-      <Icon name="branch" size={14} />
-      <span className={styles.name}>{name}</span>
-    </MenuButton>
-  );
-}
-
-function branchItems(session: Session) {
-  const known = session.past.getState().view;
-  const branches = (known?.branches ?? []).map(({ id, name, end }) => ({
-    id: String(id),
-    label: name,
-    hint: clockText(end).slice(2, -4),
-    checked: id === known?.current,
-    run: () => session.source.seek(Number.MAX_VALUE, id),
-  }));
-  return [...branches, { id: 'all', label: TEXT.manage, run: () => session.view.setState({ dialog: 'history' }) }];
 }

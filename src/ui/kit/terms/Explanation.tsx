@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { KEEP_CLEAR, type Obstacle, placeBeside } from '../place-beside.ts';
 import styles from './Explanation.module.css';
 import { explain, explaining, explainNothing } from './explaining.ts';
 
@@ -8,7 +9,9 @@ export const EXPLANATION_ID = 'explanation';
 /** Real ms for which the pointer rests on a word before it is explained, and has to get from there to the explanation. */
 const REST_MS = 220;
 const LEAVE_MS = 180;
-const MARGIN_PX = 10;
+
+/** Plugs and components are small, so hiding a share of one weighs more than the same area of a node. */
+const PART_WEIGHT = 2_000;
 
 /** What a word means, beside it; one for the whole page, which listens to all words. */
 export function Explanation() {
@@ -27,17 +30,21 @@ export function Explanation() {
   );
 }
 
-/** Below the word if there is room, else above it; never beyond the edges of the window. */
+/** Near the word, where it hides neither the story's sentence nor, if that can be helped, a part of the diagram. */
 function place(box: HTMLElement, element: HTMLElement): void {
   // Of a word that is broken over two lines, the first.
   const word = element.getClientRects()[0] ?? element.getBoundingClientRect();
-  const { width, height } = box.getBoundingClientRect();
-  const { clientWidth, clientHeight } = document.documentElement;
-  const left = Math.max(MARGIN_PX, Math.min(word.left, clientWidth - width - MARGIN_PX));
-  const below = word.bottom + 6;
-  const top = below + height > clientHeight - MARGIN_PX ? word.top - height - 6 : below;
-  box.style.translate = `${left}px ${Math.max(MARGIN_PX, top)}px`;
+  const { clientWidth: width, clientHeight: height } = document.documentElement;
+  const obstacles = [...obstaclesOf('[data-sentence]', KEEP_CLEAR), ...obstaclesOf('[data-part]', PART_WEIGHT)];
+  const { x, y } = placeBeside(word, box.getBoundingClientRect(), obstacles, { width, height });
+  box.style.translate = `${x}px ${y}px`;
 }
+
+const obstaclesOf = (selector: string, weight: number): Obstacle[] =>
+  [...document.querySelectorAll(selector)].map((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x, y, width, height, weight };
+  });
 
 /** Pointer, focus and tap on whatever says which term it stands for. */
 function listenToWords(page: Document): () => void {

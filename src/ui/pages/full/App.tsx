@@ -1,17 +1,16 @@
-import { lazy, type ReactNode, useEffect, useRef } from 'react';
+import { lazy, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import { isIdea, isMap } from '../../../model/view-addresses.ts';
-import { ActionButton } from '../../features/actions/ActionButton.tsx';
 import { isOpened } from '../../features/actions/lesson-actions.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
-import { ActionBar } from '../../features/free-play/ActionBar.tsx';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
-import { Timeline } from '../../features/timeline/Timeline.tsx';
+import { TimelineNotice } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Drawer } from '../../kit/Drawer.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
 import { Handle } from '../../kit/Handle.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import {
@@ -27,15 +26,16 @@ import {
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
-import { useComparison, useDrawnView, useMirror, usePreferences, useView } from '../../session/selectors.ts';
+import { useComparison, useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
-import { closeDetails, useShowsDetails } from './details.ts';
+import { BottomBar } from './bars/BottomBar.tsx';
+import { TopBar, WITH_BREADCRUMB } from './bars/TopBar.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
-import { Dock, DockOnPhone, PanelButtons } from './parts/Dock.tsx';
+import { Dock, DockOnPhone } from './parts/Dock.tsx';
+import { closeDetails, useShowsDetails } from './parts/details.ts';
 import { EndsDifferently, Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
-import { TimeControls } from './TimeControls.tsx';
-import { TopBar, WITH_BREADCRUMB } from './TopBar.tsx';
+import { useSelectionMenu } from './parts/use-selection-menu.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
@@ -43,7 +43,6 @@ const Inspector = lazy(() =>
 const Guide = lazy(() =>
   import('../../features/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
 );
-const AtRest = lazy(() => import('../../features/health/AtRest.tsx'));
 const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
 const DrawingBar = lazy(() =>
   import('../../features/faults/DrawingBar.tsx').then(({ DrawingBar }) => ({ default: DrawingBar })),
@@ -67,9 +66,6 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const stage = (
     <div className={styles.stage}>
       <Stage />
-      <Boundary isFloating>
-        <Notices addressProblems={addressProblems} />
-      </Boundary>
     </div>
   );
   if (isPresenting) {
@@ -89,12 +85,22 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
       </>
     );
   }
+  const notices = (
+    <Boundary isFloating>
+      <Notices addressProblems={addressProblems} isInBar>
+        <TimelineNotice />
+      </Notices>
+    </Boundary>
+  );
   return (
     <div className={styles.page}>
       <Boundary>
-        <TopBar guide={hasLesson ? (showsGuide ? 'shown' : 'hidden') : undefined} />
+        <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={notices} />
       </Boundary>
       {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
+      <Boundary>
+        <BottomBar hasLesson={hasLesson} />
+      </Boundary>
       <Dialogs />
       <LateContextMenu />
       <Boundary isFloating>
@@ -161,7 +167,7 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
     <div key="panel" className={styles.panel}>
       {isStacked && <Details isStacked />}
       <Boundary>
-        <Dock isBeside={isDockBeside} />
+        <Dock isBeside={isDockBeside} hasTabs />
       </Boundary>
     </div>
   );
@@ -179,24 +185,10 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
           </Boundary>
         </aside>
       )}
-      <div className={styles.rest}>
-        <div className={isDockBeside ? `${styles.work} ${styles.beside}` : styles.work}>
-          {isDockBeside ? [panel, picture] : [picture, panel]}
-        </div>
-        <Boundary>
-          <DockedTimeline />
-        </Boundary>
+      <div className={isDockBeside ? `${styles.work} ${styles.beside}` : styles.work}>
+        {isDockBeside ? [panel, picture] : [picture, panel]}
       </div>
     </div>
-  );
-}
-
-function DockedTimeline() {
-  const isOpen = usePreferences((state) => state.dockOpen);
-  return (
-    <Timeline start={<TimeControls />}>
-      <PanelButtons isOpen={isOpen} />
-    </Timeline>
   );
 }
 
@@ -250,10 +242,7 @@ function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly is
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
   const hasBreadcrumb = !useMedia(WITH_BREADCRUMB);
-  const isFreePlay = !useLesson(isOpened);
-  // The recorded first frame has neither apps nor the words for their health.
-  const { mirror } = useSession();
-  const isRunning = useMirror('place', () => mirror.run > 0);
+  const menu = useSelectionMenu();
   return (
     <Late resetKey={isComparing}>
       {isComparing ? (
@@ -261,8 +250,8 @@ function Stage() {
       ) : (
         <ClusterDiagram
           hasBreadcrumb={hasBreadcrumb}
-          bar={isFreePlay && <ActionBar />}
-          AtRest={isFreePlay && isRunning ? AtRest : undefined}
+          hasWords={false}
+          beside={menu}
           renderOver={(scene) => <Late>{scene.live && <Furniture scene={scene} />}</Late>}
         />
       )}
@@ -284,60 +273,28 @@ function OnPhone({ stage }: ArrangementProps) {
   const closeDrawer = (): void => session.view.setState({ sheet: null, selection: null });
   const shown = sheet ?? (showsDetails ? 'inspector' : null);
   return (
-    <div className={styles.phone}>
-      <main className={styles.middle}>
-        {/* The caption is the story: what is read or worked on lies above it, but for what needs all the room. */}
-        <div className={styles.middle}>
-          <EndsDifferently />
-          {stage}
-          {shown === 'guide' && hasLesson && (
-            <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDrawer}>
-              <Boundary>
-                <AfterPaint>
-                  <Guide />
-                </AfterPaint>
-              </Boundary>
-            </Drawer>
-          )}
-          {shown === 'inspector' && (
-            <Drawer title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
-              <LateInspector />
-            </Drawer>
-          )}
-        </div>
-        <Below />
-        {shown === 'dock' && (
-          <Drawer title={TEXT.panels} closeLabel={TEXT.close} isTall onClose={closeDrawer}>
-            <Boundary>
-              <Timeline />
-            </Boundary>
-            <DockOnPhone />
-          </Drawer>
-        )}
-      </main>
-      <nav className={styles.tabBar} aria-label={TEXT.besideDiagram}>
-        <TimeControls />
-        {PHONE_TABS.filter(({ sheet: tab }) => hasLesson || tab !== 'guide').map(({ sheet: tab, label }) => (
-          <Button
-            key={tab}
-            look="plain"
-            aria-expanded={tab === shown}
-            className={styles.phoneTab}
-            onClick={() => (tab === shown ? closeDrawer() : session.view.setState({ sheet: tab }))}
-          >
-            {label}
-          </Button>
-        ))}
-        <ActionButton id="search" look="plain" icon="search" iconOnly className={styles.phoneTab} />
-      </nav>
-    </div>
+    <main className={styles.middle}>
+      <EndsDifferently />
+      {stage}
+      <Below />
+      {shown === 'guide' && hasLesson && (
+        <Drawer title={TEXT.guide} closeLabel={TEXT.close} onClose={closeDrawer}>
+          <Boundary>
+            <AfterPaint>
+              <Guide />
+            </AfterPaint>
+          </Boundary>
+        </Drawer>
+      )}
+      {shown === 'inspector' && (
+        <Drawer title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
+          <LateInspector />
+        </Drawer>
+      )}
+      {shown === 'dock' && <DockOnPhone />}
+    </main>
   );
 }
-
-const PHONE_TABS = [
-  { sheet: 'guide', label: TEXT.guide },
-  { sheet: 'dock', label: TEXT.panels },
-] as const;
 
 function LateContextMenu() {
   const isOpen = useView((state) => state.contextMenu !== null);
@@ -346,8 +303,24 @@ function LateContextMenu() {
 
 function LateInspector() {
   const selection = useView((state) => state.selection);
+  const session = useSession();
+  const showActions = ({ currentTarget }: MouseEvent): void => {
+    const { x, bottom } = currentTarget.getBoundingClientRect();
+    session.view.setState({ contextMenu: { target: selection, x, y: bottom } });
+  };
   return (
     <Late resetKey={selection}>
+      {selection !== null && selection.type !== 'message' && (
+        <Button
+          className={styles.actions}
+          small
+          look="plain"
+          icon="more"
+          label={FREE_PLAY.actions}
+          aria-haspopup="menu"
+          onClick={showActions}
+        />
+      )}
       <Inspector />
     </Late>
   );

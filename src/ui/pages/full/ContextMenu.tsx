@@ -2,16 +2,17 @@ import { useLayoutEffect, useRef } from 'react';
 import { isBetween } from '../../../model/machines/links.ts';
 import type { Link, Selection } from '../../../model/protocol/selection.ts';
 import { brokenText } from '../../../words/index.ts';
-import { actionsFor } from '../../features/actions/actions.ts';
-import { sideNamed } from '../../features/actions/target-actions.ts';
+import { groupedItems } from '../../features/selection/grouped-items.ts';
 import { TEXT as FAULTS } from '../../kit/fault-text.ts';
+import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
 import { type MenuItem, MenuList } from '../../kit/Menu.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
-import { type ContextMenu as Menu, openBreak, select, selectionId, showDetails } from '../../session/view.ts';
+import { sideNamed } from '../../session/sides.ts';
+import { type ContextMenu as Menu, openBreak, selectionId } from '../../session/view.ts';
 import styles from './ContextMenu.module.css';
 import { TEXT } from './parts/text.ts';
 
@@ -50,27 +51,17 @@ export function ContextMenu() {
 const NOWHERE: Link = { from: [], to: [] };
 
 function itemsOf(session: Session, target: Selection, { onlyFaults = false, lines = [], x, y }: Menu): MenuItem[] {
-  const show = {
-    id: 'select',
-    label: TEXT.showDetails,
-    run: () => {
-      select(session, target);
-      showDetails(session);
-    },
-  };
-  const actions = actionsFor(session, target, onlyFaults ? 'fault' : undefined).map((action) => ({
-    id: action.id,
-    label: action.label,
-    keyHint: action.keys?.[0],
-    danger: action.group === 'fault',
-    run: () => action.run(session, target),
-  }));
   const ofLines = lines.map(({ name, link }) => ({
     id: `line ${name}`,
     label: FAULTS.lineTo(name),
     run: () => session.view.setState({ contextMenu: { target: null, link, x, y } }),
   }));
-  return [show, ...actions.slice(0, -1), ...cutFromSelected(session, target), ...ofLines, ...actions.slice(-1)];
+  const items = groupedItems(session, target, onlyFaults ? ['repair', 'break'] : undefined);
+  const cuts = [...cutFromSelected(session, target), ...ofLines].map((item) => ({
+    ...item,
+    group: FREE_PLAY.menus.break,
+  }));
+  return items.toSpliced(items.findLastIndex(({ group }) => group !== FREE_PLAY.menus.look) + 1, 0, ...cuts);
 }
 
 /** With one thing selected and the menu of another open, the line between them can be cut. */

@@ -3,8 +3,11 @@ import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useOutside } from '../../kit/use-outside.ts';
+import styles from './Legend.module.css';
 
-const LegendPanel = lazy(() => import('./LegendPanel.tsx').then(({ LegendPanel }) => ({ default: LegendPanel })));
+export const LegendPanel = lazy(() =>
+  import('./LegendPanel.tsx').then(({ LegendPanel }) => ({ default: LegendPanel })),
+);
 
 /** The legend's button, and what it opens. */
 export function Legend() {
@@ -29,7 +32,13 @@ export function Legend() {
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       />
-      <Boundary isFloating>{isOpen && <LegendPanel />}</Boundary>
+      <Boundary isFloating>
+        {isOpen && (
+          <div className={styles.popup}>
+            <LegendPanel />
+          </div>
+        )}
+      </Boundary>
     </div>
   );
 }

@@ -14,6 +14,7 @@ const SearchDialog = lazy(() => import('./SearchDialog.tsx'));
 const ImportDialog = lazy(() => import('../../../features/import/ImportDialog.tsx'));
 const CallsDialog = lazy(() => import('../../../features/calls/CallsDialog.tsx'));
 const KeysDialog = lazy(() => import('./KeysDialog.tsx'));
+const LegendDialog = lazy(() => import('./LegendDialog.tsx'));
 const HistoryDialog = lazy(() => import('./HistoryDialog.tsx'));
 const ReportDialog = lazy(() => import('./ReportDialog.tsx'));
 const DrillPage = lazy(() => import('../../../features/drill/DrillPage.tsx'));
@@ -49,6 +50,7 @@ export function Dialogs() {
       {dialog === 'import' && <ImportDialog />}
       {dialog === 'edit-calls' && <CallsDialog />}
       {dialog === 'keys' && <KeysDialog />}
+      {dialog === 'legend' && <LegendDialog />}
       {dialog === 'report' && <ReportDialog />}
     </Boundary>
   );

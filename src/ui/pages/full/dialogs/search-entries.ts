@@ -10,15 +10,17 @@ import { catalogue } from '../../../../words/catalogue.ts';
 import { faultWords } from '../../../../words/index.ts';
 import { ACTIONS } from '../../../features/actions/actions.ts';
 import { addItems } from '../../../features/free-play/add-items.ts';
-import { choicesFor } from '../../../features/free-play/choices.ts';
-import { CONTROL_PLANE, waysToStop } from '../../../features/free-play/stopping.ts';
-import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
-import { ownWorkloads } from '../../../features/free-play/workloads.ts';
 import { openPicture } from '../../../features/pictures/open.ts';
+import { choiceOf } from '../../../features/selection/choice.ts';
+import { CONTROL_PLANE, waysToStop } from '../../../features/selection/stopping.ts';
+import { choicesFor } from '../../../features/selection/table.ts';
+import { ownWorkloads } from '../../../features/selection/workloads.ts';
+import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
 import { QUESTIONS } from '../../../kit/picture-text.ts';
 import type { Session } from '../../../session/session.ts';
 import { openBreak, openView, selectObject } from '../../../session/view.ts';
 import { VIEW_TITLES } from '../../../stage/Diagram.tsx';
+import { showItems } from '../bars/menus.ts';
 
 export const TEXT = catalogue('search', english);
 
@@ -80,10 +82,15 @@ function actions(session: Session): Entry[] {
       hint: line,
       run,
     })),
-    ...(presenting ? CONTROL_PLANE.flatMap((component) => waysToStop(session, component)) : []),
+    ...(presenting ? CONTROL_PLANE.flatMap((component) => waysToStop(session.mirror, component)) : []).map((offer) =>
+      choiceOf(session, offer),
+    ),
     ...addItems(session)
       .filter(({ disabled }) => !disabled)
       .map(({ id, label, hint, run }) => ({ id: `add ${id}`, label: FREE_PLAY.add.named(label), hint, run })),
+    ...showItems(session)
+      .filter(({ keyHint }) => keyHint === undefined)
+      .map(({ id, label, group, run }) => ({ id: `show ${id}`, label, hint: group, run })),
     ...general.map(({ id, label, keys, run }) => ({ id, label, hint: keys?.[0], run: () => run(session, selection) })),
   ].map((entry) => ({ ...entry, group: 'actions' }));
 }
@@ -105,8 +112,8 @@ function actionsOnObjects(session: Session, words: readonly string[]): Entry[] {
       const { kind, name } = splitKey(key);
       return choicesFor(session, { type: 'object', key })
         .filter(
-          ({ id, label, menu }) =>
-            menu !== 'connect' && menu !== 'look' && hitsIn(`${key} ${id} ${label}`) > hitsIn(key),
+          ({ id, label, group }) =>
+            group !== 'connect' && group !== 'look' && hitsIn(`${key} ${id} ${label}`) > hitsIn(key),
         )
         .map(
           ({ id, label, run }): Entry => ({

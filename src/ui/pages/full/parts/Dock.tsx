@@ -1,11 +1,13 @@
-import { lazy } from 'react';
+import { lazy, type ReactNode } from 'react';
+import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Handle } from '../../../kit/Handle.tsx';
+import { Tabs } from '../../../kit/Tabs.tsx';
 import { useSession } from '../../../session/context.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { usePreferences, useView } from '../../../session/selectors.ts';
 import type { DockTab } from '../../../session/view.ts';
-import { showTab } from '../../../session/view.ts';
+import { closePanel, showTab } from '../../../session/view.ts';
 import styles from './Dock.module.css';
 import { TEXT } from './text.ts';
 
@@ -24,11 +26,15 @@ const PANELS = {
   trace: lazy(() => import('../../../features/trace/Trace.tsx').then(({ Trace }) => ({ default: Trace }))),
 } satisfies Record<DockTab, unknown>;
 
-const TABS = Object.keys(PANELS) as readonly DockTab[];
-const PANEL_ID = 'dock-panel';
+const TABS = (Object.keys(PANELS) as DockTab[]).map((id) => ({ id, label: TEXT.tabs[id] }));
+
+interface DockProps {
+  readonly isBeside?: boolean;
+  readonly hasTabs?: boolean;
+}
 
 /** The panel that was asked for, below the diagram or beside it; nothing as long as none was. */
-export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
+export function Dock({ isBeside = false, hasTabs = false }: DockProps): ReactNode {
   const isOpen = usePreferences((state) => state.dockOpen);
   const height = usePreferences((state) => state.dockHeight);
   const tab = useView((state) => state.dockTab);
@@ -37,7 +43,7 @@ export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
     <section
       className={isBeside ? styles.beside : styles.dock}
       aria-label={TEXT.tabs[tab]}
-      style={isBeside ? undefined : { height: `min(${height / 16}rem, 45vh)` }}
+      style={isBeside ? undefined : { height: `min(${height / 16}rem + 2.25rem, 45vh)` }}
     >
       {!isBeside && (
         <Handle
@@ -49,54 +55,38 @@ export function Dock({ isBeside = false }: { readonly isBeside?: boolean }) {
           onResize={(dockHeight) => preferences.setState({ dockHeight })}
         />
       )}
-      <Panel tab={tab} />
+      {hasTabs ? <PanelWithTabs tab={tab} /> : <Panel tab={tab} />}
     </section>
   );
 }
 
-/** The same as all of a sheet. */
-export function DockOnPhone() {
+/** On a phone it takes the place of the diagram. */
+export function DockOnPhone(): ReactNode {
   const tab = useView((state) => state.dockTab);
   return (
-    <div className={styles.phone}>
-      <PanelButtons isOpen />
+    <section className={styles.phone} aria-label={TEXT.tabs[tab]}>
+      <PanelWithTabs tab={tab} />
+    </section>
+  );
+}
+
+function PanelWithTabs({ tab }: { readonly tab: DockTab }): ReactNode {
+  const session = useSession();
+  const close = <Button look="plain" icon="close" label={TEXT.closePanel} onClick={() => closePanel(session)} />;
+  return (
+    <Tabs label={TEXT.panels} tabs={TABS} selected={tab} onSelect={(id) => showTab(session, id)} extra={close}>
       <Panel tab={tab} />
-    </div>
+    </Tabs>
   );
 }
 
 function Panel({ tab }: { readonly tab: DockTab }) {
   const Shown = PANELS[tab];
   return (
-    <div id={PANEL_ID} className={styles.scrolls} data-dark={tab === 'terminal' || undefined}>
+    <div className={styles.scrolls} data-dark={tab === 'terminal' || undefined}>
       <Boundary resetKey={tab} fallback={<p className={styles.loading}>{TEXT.loading}</p>}>
         <Shown />
       </Boundary>
     </div>
-  );
-}
-
-/** A word for each panel: opens it, and closes it again. */
-export function PanelButtons({ isOpen }: { readonly isOpen: boolean }) {
-  const session = useSession();
-  const shown = useView((state) => state.dockTab);
-  return (
-    <nav className={styles.buttons} aria-label={TEXT.panels}>
-      {TABS.map((tab) => {
-        const isShown = isOpen && tab === shown;
-        return (
-          <button
-            key={tab}
-            type="button"
-            className={styles.button}
-            aria-expanded={isShown}
-            aria-controls={isShown ? PANEL_ID : undefined}
-            onClick={() => (isShown ? preferences.setState({ dockOpen: false }) : showTab(session, tab))}
-          >
-            {TEXT.tabs[tab]}
-          </button>
-        );
-      })}
-    </nav>
   );
 }

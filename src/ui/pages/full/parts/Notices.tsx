@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
+import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
@@ -11,10 +12,18 @@ import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
 import styles from './Notices.module.css';
 import { TEXT } from './text.ts';
 
-/** What the page has to say about itself, over the diagram. */
-export function Notices({ addressProblems }: { readonly addressProblems: readonly string[] }) {
+interface NoticesProps {
+  readonly addressProblems: readonly string[];
+  /** They stand in the upper bar, and not over the diagram. */
+  readonly isInBar?: boolean;
+  /** Further notices. */
+  readonly children?: ReactNode;
+}
+
+/** What the page has to say about itself, and the command of the last action. */
+export function Notices({ addressProblems, isInBar = false, children }: NoticesProps) {
   return (
-    <div className={styles.notices}>
+    <div className={isInBar ? `${styles.notices} ${styles.inBar}` : styles.notices}>
       <Stopped />
       <Crashed />
       <Address problems={addressProblems} />
@@ -24,6 +33,8 @@ export function Notices({ addressProblems }: { readonly addressProblems: readonl
       <Fallback />
       <Refused />
       <Said />
+      {children}
+      <CommandNote />
     </div>
   );
 }
@@ -231,5 +242,11 @@ function Refused() {
 function Said() {
   const session = useSession();
   const text = useStore(session.said, (state) => state.text);
-  return text === undefined ? null : <Notice icon="check">{text}</Notice>;
+  if (text === undefined) return null;
+  return (
+    <div role="status" className={`${styles.notice} ${styles.remark}`}>
+      <Icon name="check" />
+      <div className={styles.text}>{text}</div>
+    </div>
+  );
 }

@@ -5,16 +5,18 @@ import { isInside } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { LABELS } from '../../../features/actions/labels.ts';
-import actionBar from '../../../features/free-play/ActionBar.module.css';
 import { addItems } from '../../../features/free-play/add-items.ts';
-import Choices, { Menu } from '../../../features/free-play/Choices.tsx';
-import { CONTROL_PLANE, waysToStop } from '../../../features/free-play/stopping.ts';
-import { TEXT as FREE_PLAY } from '../../../features/free-play/text.ts';
+import { suggestionsFor } from '../../../features/free-play/suggestions.ts';
 import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { choiceOf, itemOf } from '../../../features/selection/choice.ts';
+import { CONTROL_PLANE, waysToStop } from '../../../features/selection/stopping.ts';
+import { useChoices } from '../../../features/selection/use-choices.ts';
 import { ClassButton } from '../../../features/teach/ClassButton.tsx';
 import { Button } from '../../../kit/Button.tsx';
-import type { MenuItem } from '../../../kit/Menu.tsx';
+import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
+import { Icon } from '../../../kit/icons.tsx';
+import { MenuButton, type MenuItem } from '../../../kit/Menu.tsx';
 import { minuteText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
 import { leaveView } from '../../../session/inside.ts';
@@ -26,27 +28,22 @@ import { playOrPause } from './moves.ts';
 import { TEXT } from './text.ts';
 import { leave, TOOLS, toggleTerminal } from './tools.ts';
 
-/** The foot of a detour or a demo: what can be done to the selection or to the cluster, and the way back. */
+/** The foot of a detour or a demo: what can be done to the cluster, and the way back. */
 export function LiveBar(): ReactNode {
   const session = useSession();
   const slide = useLesson(({ lesson, index }) => lesson && index + 1);
-  const isChoosing = useView(({ selection, connecting }) => (selection ?? connecting) !== null);
+  const suggestions = useChoices(suggestionsFor);
   const isCloseUp = useView(({ address }) => isInside(address));
   useLayoutEffect(() => limitLayers(session), [session]);
   return (
     <nav className={styles.bar} aria-label={TEXT.tools}>
-      {isChoosing && (
-        <div className={`${actionBar.choices} ${styles.ofSelection}`}>
-          <Choices />
-        </div>
-      )}
       {slide !== undefined && <b>{TEXT.labels.whatIf}</b>}
       <Clock />
       <div className={styles.choices}>
         <Menu label={TEXT.labels.break} items={breakItems} />
         <Menu label={FREE_PLAY.add.title} items={addItems} />
         <Menu label={DIAGRAM.showLayers} items={layerItems} />
-        {!isChoosing && <Choices foldsSuggestions />}
+        {suggestions.length > 0 && <Menu label={FREE_PLAY.suggestions} items={() => suggestions.map(itemOf)} />}
         <Button
           icon="terminal"
           label={TEXT.withKey(TEXT.labels.terminal, 'T')}
@@ -65,6 +62,16 @@ export function LiveBar(): ReactNode {
         </Button>
       )}
     </nav>
+  );
+}
+
+function Menu({ label, items }: { readonly label: string; items(session: Session): readonly MenuItem[] }): ReactNode {
+  const session = useSession();
+  return (
+    <MenuButton label={label} className={styles.menu} up items={() => items(session)}>
+      {label}
+      <Icon name="chevronUp" size={12} />
+    </MenuButton>
   );
 }
 
@@ -95,7 +102,9 @@ function Clock(): ReactNode {
 }
 
 const breakItems = (session: Session): MenuItem[] => [
-  ...CONTROL_PLANE.flatMap((component) => waysToStop(session, component)),
+  ...CONTROL_PLANE.flatMap((component) => waysToStop(session.mirror, component)).map((offer) =>
+    itemOf(choiceOf(session, offer)),
+  ),
   { id: 'cut', label: LABELS['draw-cut'], keyHint: 'X', run: () => runAction(session, 'draw-cut') },
   { id: 'other', label: LABELS['break-more'], keyHint: 'K', run: () => runAction(session, 'break') },
   {

@@ -9,6 +9,8 @@ import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
 import { KeepCrop, useCrop } from '../../learn/step/crop.ts';
+import { useSelectionMenu } from '../parts/use-selection-menu.tsx';
+import { isLive } from './what-if.ts';
 
 /** The diagram without its band and buttons. In a lesson, only the controls that its stop names are drawn. */
 export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
@@ -18,6 +20,8 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
   const sendsRequest = stop?.do !== undefined && !stop.touch && /^idea\/access/.test(stop.view ?? '');
   const isSilent = (useLesson(isAsking) && stop !== undefined) || sendsRequest;
   const isPlaying = useLesson((state) => state.phase === 'playing' && !state.isHeld && playsWithoutBeats(state));
+  const menu = useSelectionMenu();
+  const isLivePlay = useLesson(isLive);
   const crop = useCrop();
   useEffect(() => {
     const allowed = stop === undefined || (!isSilent && stop.touch);
@@ -34,6 +38,7 @@ export function SlideStage({ stop }: { readonly stop: Stop | undefined }) {
         isEmbedded={stop !== undefined}
         hasWords={false}
         hasBreadcrumb={false}
+        beside={isLivePlay ? menu : undefined}
         renderOver={(scene) => <KeepCrop scene={scene} />}
       />
     </Boundary>

@@ -1,0 +1,169 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { toPayload } from '../src/worker/payload.ts';
+import { manifestEditor } from './acts.ts';
+import { breakButton, chooseUnderMore, lowerBar, selectionMenu, storyPlace, togglePanel, upperBar } from './bars.ts';
+import { untilDrawn } from './drawn.ts';
+import { findings } from './findings.ts';
+import { button, node, object, plug, service } from './locators.ts';
+import { textBelow } from './text-size.ts';
+import { advance } from './time.ts';
+import { like, pattern, say } from './words.ts';
+
+test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
+
+/** A Deployment with its Service, which calls the next tier. */
+function tier(name: string, replicas: number, calls?: string): object[] {
+  const labels = { app: name };
+  const env = calls === undefined ? [] : [{ name: 'NEXT_URL', value: `http://${calls}:80` }];
+  const template = { metadata: { labels }, spec: { containers: [{ name, image: 'nginx:1.27', env }] } };
+  const type = name === 'web' ? 'NodePort' : 'ClusterIP';
+  return [
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name },
+      spec: { replicas, selector: { matchLabels: labels }, template },
+    },
+    { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { type, selector: labels, ports: [{ port: 80 }] } },
+  ];
+}
+
+async function openThreeTiers(page: Page): Promise<void> {
+  const objects = [...tier('web', 3, 'api'), ...tier('api', 2, 'db'), ...tier('db', 1)];
+  const text = objects.map((one) => JSON.stringify(one)).join('\n---\n');
+  const inputs = [
+    { at: 0, after: 0, input: { act: 'apply', text } },
+    {
+      at: 20_000,
+      after: 0,
+      input: { act: 'ask', users: { to: 'Service/default/web', perSecond: 6, followsCalls: true } },
+    },
+  ];
+  const run = { format: 'orrery-run', version: 2, options: { seed: 1 }, inputs, until: { at: 30_000, after: 0 } };
+  const link = await toPayload(JSON.stringify(run), 'run');
+  await page.goto(`index.html?view=map&layers=traffic,components,rules#run=${link}`);
+  await expect(service(page, 'web', 3)).toBeVisible();
+}
+
+/** The names of the visible controls outside the map. The glossary's words in the sentence are text. */
+const controlsAround = (page: Page): Promise<string[]> =>
+  page.evaluate(() =>
+    [...document.querySelectorAll('button, a, input, select, [role=button], [role=slider]')]
+      .filter((one) => one.checkVisibility({ visibilityProperty: true }) && !one.closest('.react-flow, [data-term]'))
+      .map((one) => one.ariaLabel ?? one.textContent ?? ''),
+  );
+
+const heightAround = async (page: Page): Promise<number> =>
+  page.viewportSize()!.height - (await page.locator('.react-flow').boundingBox())!.height;
+
+/** The plugs and components, and the sentence, that something overlaps. */
+const hiddenBy = (cover: Locator): Promise<string[]> =>
+  cover.evaluate((element) => {
+    const own = element.getBoundingClientRect();
+    const kept = '[data-part^="plug/"], [data-part*="@"], [data-part="scheduler"], [data-part="etcd"], [data-sentence]';
+    return [...document.querySelectorAll<HTMLElement>(kept)]
+      .filter((one) => {
+        const { left, right, top, bottom } = one.getBoundingClientRect();
+        return left < own.right && own.left < right && top < own.bottom && own.top < bottom;
+      })
+      .map(({ dataset }) => dataset.part ?? 'the sentence');
+  });
+
+test('with three tiers and a dead node, the bars take 160 px and have 16 controls at most, and no text is small', async ({
+  page,
+}) => {
+  await openThreeTiers(page);
+  const height = await heightAround(page);
+  expect(height).toBeLessThanOrEqual(160);
+  await plug(page, 'kind-worker2').click();
+  await expect(breakButton(page, 1)).toBeVisible();
+  for (const place of [1, 2, 3]) {
+    await expect(storyPlace(page, place, /\d+/)).toBeVisible();
+    expect((await controlsAround(page)).slice(16)).toEqual([]);
+    expect(await textBelow(page, 15)).toEqual([]);
+    expect(await heightAround(page)).toBe(height);
+    await button(lowerBar(page), pattern`^${say('story-controls.next')}$`).click();
+  }
+  const health = upperBar(page)
+    .getByTitle(pattern`^${say('health.title')}`)
+    .locator('span');
+  expect((await health.boundingBox())!.height).toBeLessThan(30);
+});
+
+for (const [width, height] of [
+  [1440, 900],
+  [1280, 720],
+] as const) {
+  test(`at ${width} × ${height} no menu or note hides a plug, a component or the sentence`, { tag: '@long' }, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openThreeTiers(page);
+    const things = [
+      object(page, 'Pod', 'api-'),
+      object(page, 'Deployment', 'web,'),
+      service(page, 'db'),
+      node(page, 'kind-worker2'),
+    ];
+    for (const thing of things) {
+      await untilDrawn(page);
+      await thing.first().press('Enter');
+      await expect(selectionMenu(page)).toBeInViewport({ ratio: 1 });
+      await expect.poll(() => hiddenBy(selectionMenu(page))).toEqual([]);
+    }
+    expect(await findings(page)).toEqual([]);
+    const drain = button(selectionMenu(page), say('inspector/offers.drain'));
+    await drain.hover();
+    const note = page.locator('[data-command]');
+    await expect(note).toContainText(`${say('free-play.wouldRun')} kubectl drain kind-worker2`);
+    expect(await hiddenBy(note)).toEqual([]);
+    const place = await drain.boundingBox();
+    await advance(page, 20);
+    expect(await drain.boundingBox()).toEqual(place);
+
+    await page.keyboard.press('b');
+    await page.keyboard.press('Escape');
+    await button(upperBar(page), say('commands.break')).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.partition.title') });
+    await expect(button(dialog, say('faults.doIt'))).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test('a selection is broken and repaired from its own menu', { tag: '@long' }, async ({ page }) => {
+  await openThreeTiers(page);
+  const choose = async (thing: Locator, name: string | RegExp): Promise<void> => {
+    await thing.press('Enter');
+    await button(selectionMenu(page), name).click();
+    await expect(selectionMenu(page)).toBeHidden();
+    await advance(page, 5);
+    await page.keyboard.press('Escape');
+  };
+  await choose(service(page, 'db'), say('free-play.changes.mistype'));
+  await expect(service(page, 'db', 1)).toBeHidden();
+  await choose(service(page, 'db'), like('free-play.changes.select', { service: 'db', name: 'db' }));
+  await expect(service(page, 'db', 1)).toBeVisible();
+
+  const scheduler = button(page, pattern`^${say('scene.scheduler.title')},`);
+  await choose(scheduler, say('commands.component-stop'));
+  await expect(breakButton(page, 1)).toBeVisible();
+  await choose(scheduler, say('commands.repair'));
+  await expect(breakButton(page, 1)).toBeHidden();
+
+  await object(page, 'Deployment', 'web,').press('Enter');
+  await chooseUnderMore(page, '2Gi');
+  await expect(upperBar(page)).toContainText('--requests=memory=2Gi');
+});
+
+test('on a phone the bars keep their height, and the editor has room', { tag: '@long' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('index.html?shop&paused');
+  await expect(service(page, 'shop', 3)).toBeVisible();
+  const height = await heightAround(page);
+  await plug(page, 'kind-worker2').click();
+  await expect(storyPlace(page, 1, /\d+/)).toBeVisible();
+  expect(await heightAround(page)).toBe(height);
+  expect(await textBelow(page, 14)).toEqual([]);
+  await togglePanel(page, 'yaml');
+  await expect(manifestEditor(page).locator('.cm-line').nth(14)).toBeInViewport({ ratio: 0.5 });
+});

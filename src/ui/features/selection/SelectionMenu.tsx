@@ -1,0 +1,137 @@
+import { type MouseEvent, type ReactNode, useCallback, useEffect, useState } from 'react';
+import { componentOf } from '../../../model/machines/address.ts';
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
+import { componentName } from '../../../scene/kit/components.ts';
+import { TEXT } from '../../kit/free-play-text.ts';
+import { Icon, type IconName } from '../../kit/icons.tsx';
+import { useHeld } from '../../kit/use-held.ts';
+import { useSession } from '../../session/context.ts';
+import { useObject, useView } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
+import type { Choice } from './choice.ts';
+import { USERS } from './connect.ts';
+import { preview } from './last-act.ts';
+import { type MainActions, mainActions } from './main-actions.ts';
+import styles from './SelectionMenu.module.css';
+import { targets } from './traffic.ts';
+import { useChoices } from './use-choices.ts';
+
+/** The few actions of the selection, or the workloads at which a call that is being drawn can end. */
+export default function SelectionMenu(): ReactNode {
+  const selection = useView((state) => state.selection);
+  const connecting = useView((state) => state.connecting);
+  const hasWholeMenu = useView(({ contextMenu }) => contextMenu !== null);
+  // It makes way for what an action sets off, until its thing is clicked again.
+  const [actedOn, setActedOn] = useState<Selection>();
+  if (connecting !== null) return <Targets from={connecting} />;
+  if (selection === null || selection === actedOn || hasWholeMenu) return null;
+  return <Actions selection={selection} onDone={() => setActedOn(selection)} />;
+}
+
+function Actions({ selection, onDone }: { readonly selection: Selection; onDone(): void }): ReactNode {
+  const session = useSession();
+  const find = useCallback((own: Session) => mainActions(own, selection), [selection]);
+  const live = useChoices(find, true);
+  const [{ rows }, handlers] = useHeld(live);
+  const object = useObject(selection.type === 'object' ? selection.key : '');
+  useEffect(() => () => preview(session, undefined), [session]);
+  if (selection.type === 'object' && object === undefined && rows.length <= 1) return null;
+  const showAll = ({ currentTarget }: MouseEvent): void => {
+    const { x, y } = (currentTarget.parentElement ?? currentTarget).getBoundingClientRect();
+    onDone();
+    session.view.setState({ contextMenu: { target: selection, x, y } });
+  };
+  const name = nameOf(selection);
+  return (
+    <fieldset className={styles.menu} aria-label={TEXT.actionsOf(name)} {...handlers}>
+      <p className={styles.name}>{name}</p>
+      {live.scaling && <Scaling {...live.scaling} />}
+      {rows.map(({ choice, icon }) => (
+        <ChoiceButton key={choice.id} choice={choice} icon={icon} onDone={onDone} />
+      ))}
+      <button type="button" aria-haspopup="menu" onClick={showAll}>
+        <Icon name="more" />
+        {TEXT.more}
+      </button>
+    </fieldset>
+  );
+}
+
+function Scaling({ label, fewer, more }: NonNullable<MainActions['scaling']>): ReactNode {
+  return (
+    <div className={styles.scaling}>
+      <Icon name="copy" />
+      <span>{label}</span>
+      <ChoiceButton choice={fewer} icon="minus" isIconOnly />
+      <ChoiceButton choice={more} icon="plus" isIconOnly />
+    </div>
+  );
+}
+
+interface ChoiceButtonProps {
+  readonly choice: Choice;
+  readonly icon?: IconName;
+  readonly isIconOnly?: boolean;
+  onDone?(): void;
+}
+
+/** While it is pointed at, the upper bar shows the command that it would run. */
+function ChoiceButton({ choice, icon, isIconOnly = false, onDone }: ChoiceButtonProps): ReactNode {
+  const session = useSession();
+  const leave = (): void => preview(session, undefined);
+  return (
+    <button
+      type="button"
+      aria-label={isIconOnly ? choice.label : undefined}
+      aria-description={choice.effect || undefined}
+      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && preview(session, choice.line)}
+      onPointerLeave={leave}
+      onFocus={({ target }) => target.matches(':focus-visible') && preview(session, choice.line)}
+      onBlur={leave}
+      onClick={() => {
+        leave();
+        onDone?.();
+        choice.run();
+      }}
+    >
+      {icon && <Icon name={icon} />}
+      {!isIconOnly && choice.label}
+    </button>
+  );
+}
+
+function Targets({ from }: { readonly from: string }): ReactNode {
+  const { view } = useSession();
+  const choices = useChoices(useCallback((session: Session) => targets(session, from), [from]));
+  const question = from === USERS ? TEXT.connect.fromUsers : TEXT.connect.from(splitKey(from).name);
+  return (
+    <fieldset className={styles.menu} aria-label={question}>
+      <p className={styles.question}>{question}</p>
+      {choices.map((choice) => (
+        <ChoiceButton key={choice.id} choice={choice} icon="arrowRight" />
+      ))}
+      <button type="button" onClick={() => view.setState({ connecting: null })}>
+        <Icon name="close" />
+        {TEXT.cancel}
+      </button>
+    </fieldset>
+  );
+}
+
+function nameOf(selection: Selection): string {
+  switch (selection.type) {
+    case 'object': {
+      const { kind, name } = splitKey(selection.key);
+      return `${kind} ${name}`;
+    }
+    case 'component':
+      return componentName(componentOf(selection.address));
+    case 'machine':
+      return selection.name;
+    case 'ghost':
+      return selection.component === 'users' ? TEXT.users : componentName(selection.component);
+    case 'message':
+      return '';
+  }
+}

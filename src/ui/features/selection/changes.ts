@@ -1,0 +1,144 @@
+/** The changes that one click makes to a workload or a Service. Each is an ordinary act with its command. */
+
+import type { Container, HorizontalPodAutoscaler, Service } from '../../../model/api/generated/types.ts';
+import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
+import { TEXT } from '../../kit/free-play-text.ts';
+import { documents } from '../create/manifests.ts';
+import { VERSIONS } from '../create/things.ts';
+import type { Offer } from './choice.ts';
+import { exposing } from './connect.ts';
+import { mainContainer, portOf, servicesOf, type Workload } from './workloads.ts';
+
+const WORDS = TEXT.changes;
+const BROKEN_TAG = 'no-such-tag';
+/** A node has 4 CPUs and 8 GiB, so the largest of each leaves no room for a second pod. */
+const REQUESTS = { cpu: ['100m', '1000m', '3000m'], memory: ['128Mi', '2Gi', '6Gi'] } as const;
+const MOST_AUTOSCALED = 10;
+
+const offerOf = (id: string, label: string, act: Act, effect?: string): Offer => ({ id, label, effect, acts: [act] });
+
+/** `set` is what follows `kubectl set`, with `%` in the place of the workload. */
+function changing(workload: Workload, fields: object, set?: string): Act {
+  const key = keyIn(workload);
+  const containers = [{ name: mainContainer(workload)?.name, ...fields }];
+  const line = set && `kubectl set ${set.replace('%', targetOf(refOf(key)))}`;
+  return patch(key, { spec: { template: { spec: { containers } } } }, 'strategic', line);
+}
+
+export const isBroken = (workload: Workload): boolean =>
+  mainContainer(workload)?.image?.endsWith(`:${BROKEN_TAG}`) === true;
+
+/** A good and a broken release. After a broken one there is neither, because the image to go on from is that of a rollback. */
+export function releases(workload: Workload): Offer[] {
+  const container = mainContainer(workload);
+  if (container === undefined || !traitsOf(workload.kind).hasRollouts || isBroken(workload)) return [];
+  const image = `${container.image?.replace(/@.*/, '').replace(/:[^:/]*$/, '')}:${BROKEN_TAG}`;
+  return [
+    goodRelease(workload, container),
+    offerOf('broken', WORDS.broken, changing(workload, { image }, `image % ${container.name}=${image}`), WORDS.breaks),
+  ];
+}
+
+/** Nobody knows which other tags an unknown image has, so its new version differs in a variable. */
+function goodRelease(workload: Workload, { name, image = '', env = [] }: Container): Offer {
+  const versions = VERSIONS.find((all) => all.includes(image));
+  const next = versions?.[versions.indexOf(image) + 1];
+  if (next !== undefined)
+    return offerOf(
+      'release',
+      WORDS.release,
+      changing(workload, { image: next }, `image % ${name}=${next}`),
+      WORDS.releases,
+    );
+  const value = String((Number(env.find((one) => one.name === 'RELEASE_NUMBER')?.value) || 1) + 1);
+  const act = changing(
+    workload,
+    { env: [{ name: 'RELEASE_NUMBER', value }] },
+    `env % -c ${name} RELEASE_NUMBER=${value}`,
+  );
+  const remark = WORDS.keepsImage;
+  return { ...offerOf('release', WORDS.sameImage, act, remark), remark };
+}
+
+export function exposure(state: ClusterState, workload: Workload): Offer[] {
+  const change = servicesOf(state, workload).length === 0 && exposing(state, workload, 'ClusterIP');
+  if (!change) return [];
+  const { acts } = change;
+  return [{ id: 'expose', label: WORDS.expose, effect: WORDS.exposes(String(portOf(workload))), acts }];
+}
+
+type Resource = keyof typeof REQUESTS;
+
+const requesting = (workload: Workload, resource: Resource, amount: string): Act =>
+  changing(
+    workload,
+    { resources: { requests: { [resource]: amount } } },
+    `resources % -c ${mainContainer(workload)?.name} --requests=${resource}=${amount}`,
+  );
+
+export function requests(workload: Workload, resource: Resource): Offer[] {
+  if (mainContainer(workload) === undefined) return [];
+  return REQUESTS[resource].map((amount) => ({
+    ...offerOf(`request-${amount}`, WORDS.request(resource, amount), requesting(workload, resource, amount)),
+    shortLabel: amount,
+  }));
+}
+
+/** Probes and an autoscaler. */
+export function settings(state: ClusterState, workload: Workload): Offer[] {
+  const container = mainContainer(workload);
+  if (container === undefined) return [];
+  const probes = (['readiness', 'liveness'] as const).map((kind) => {
+    const field = `${kind}Probe` as const;
+    const probe = container[field] ? null : { tcpSocket: { port: portOf(workload) }, periodSeconds: 5 };
+    return offerOf(
+      field,
+      probe ? WORDS.addProbe(kind) : WORDS.removeProbe(kind),
+      changing(workload, { [field]: probe }),
+    );
+  });
+  return [...probes, ...autoscaling(state, workload, container)];
+}
+
+/** An autoscaler needs metrics-server and a CPU request, so it brings whichever of them is missing. */
+function autoscaling(state: ClusterState, workload: Workload, { resources }: Container): Offer[] {
+  const { apiVersion, kind, metadata, spec } = workload;
+  const { name, namespace } = metadata;
+  const hasOne = objectsOf<HorizontalPodAutoscaler>(state, state.keysOfKind('HorizontalPodAutoscaler')).some(
+    (one) => one.metadata.namespace === namespace && [one.metadata.name, one.spec.scaleTargetRef.name].includes(name),
+  );
+  if (hasOne || !traitsOf(kind).isScaled) return [];
+  const minReplicas = Math.max(1, spec.replicas ?? 1);
+  const maxReplicas = Math.max(MOST_AUTOSCALED, 2 * minReplicas);
+  const target = { type: 'Utilization', averageUtilization: 50 };
+  const autoscaler = {
+    apiVersion: 'autoscaling/v2',
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name, namespace },
+    spec: {
+      scaleTargetRef: { apiVersion, kind, name },
+      minReplicas,
+      maxReplicas,
+      metrics: [{ type: 'Resource', resource: { name: 'cpu', target } }],
+    },
+  };
+  const acts: Act[] = [];
+  if (!state.object('APIService//v1beta1.metrics.k8s.io'))
+    acts.push({ act: 'apply', text: metricsServer, title: 'metrics-server.yaml' });
+  if (!resources?.requests?.cpu && !resources?.limits?.cpu) acts.push(requesting(workload, 'cpu', '100m'));
+  acts.push({ act: 'apply', text: documents(autoscaler), title: `${name}-autoscaler.yaml` });
+  return [{ id: 'autoscale', label: WORDS.autoscale, effect: WORDS.autoscales(maxReplicas), acts }];
+}
+
+/** A headless Service and an ExternalName have no address that could be published. */
+export function serviceTypes(service: Service): Offer[] {
+  if (!/\d/.test(service.spec.clusterIP ?? '')) return [];
+  return (['ClusterIP', 'NodePort', 'LoadBalancer'] as const)
+    .filter((type) => type !== service.spec.type)
+    .map((type) => offerOf(type, WORDS.types[type], patch(keyIn(service), { spec: { type } }), type));
+}

@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest';
+import { createCluster } from '../../../engine/index.ts';
+import { perform } from '../../../engine/inputs/acts/acts.ts';
+import { Mirror } from '../../../mirror/mirror.ts';
+import type { Deployment, Node } from '../../../model/api/generated/types.ts';
+import type { Selection } from '../../../model/protocol/selection.ts';
+import type { ClusterOptions } from '../../../model/runs/options.ts';
+import { readyOf } from '../../../scene/kit/apps.ts';
+import { createTestSession } from '../../testing/session.ts';
+import { mainActions } from './main-actions.ts';
+import { choicesFor } from './table.ts';
+
+const object = (key: string): Selection => ({ type: 'object', key });
+const WEB = object('Deployment/default/web');
+const SERVICE = object('Service/default/web');
+
+/** A web app with users. `choose` clicks an action, and lets so many seconds pass. */
+function running(options: ClusterOptions = {}) {
+  const cluster = createCluster({ seed: 1, ...options });
+  const mirror = new Mirror();
+  cluster.observe((frame) => mirror.apply(frame));
+  const input: ReturnType<typeof createTestSession>['source']['input'] = async (act) => {
+    perform(cluster, act);
+    return {};
+  };
+  const session = { ...createTestSession({ input }), mirror };
+  const pass = (seconds: number): void => {
+    cluster.advance(seconds * 1_000);
+    cluster.publish();
+  };
+  const choose = (selection: Selection, id: string, seconds: number): void => {
+    const choice = choicesFor(session, selection).find((one) => one.id.split(' ')[0] === id);
+    expect(choice, id).toBeDefined();
+    choice?.run();
+    pass(seconds);
+  };
+  const beside = (selection: Selection): string[] =>
+    mainActions(session, selection).rows.map(({ choice }) => choice.id.split(' ')[0] ?? '');
+  cluster.run('kubectl create deployment web --image=nginx:1.27 --replicas=3');
+  cluster.run('kubectl expose deployment web --port=80 --type=NodePort');
+  pass(15);
+  choose(SERVICE, 'send-to-service', 3);
+  const answered = (): number | undefined => mirror.users[0]?.seconds.at(-3)?.answered;
+  return { session, mirror, pass, choose, beside, answered };
+}
+
+it.each([{}, { profile: 'ha' }] as const)('a node that is cut off from the control plane serves on: %j', (options) => {
+  const { mirror, pass, choose, beside, answered } = running(options);
+  const name = mirror.machineNames().find((one) => mirror.machine(one)?.role === 'worker');
+  const node = object(`Node//${name}`);
+  const ready = (): string | undefined => readyOf(mirror.object<Node>(`Node//${name}`));
+  expect(beside(node)).toEqual(['power-off', 'cut-from-control-plane', 'drain', 'details']);
+  choose(node, 'cut-from-control-plane', 10);
+  expect(answered()).toBe(10);
+  pass(55);
+  expect(ready()).toBe('Unknown');
+  expect(beside(node)[0]).toBe('reconnect');
+  choose(node, 'reconnect', 40);
+  expect(ready()).toBe('True');
+});
+
+it('mistypes a selector, keeps a component down, and repairs both', () => {
+  const { mirror, choose, beside, answered } = running();
+  choose(SERVICE, 'mistype', 6);
+  expect(mirror.object('Service/default/web')).toHaveProperty('spec.selector', { app: 'wbe' });
+  expect(answered()).toBe(0);
+  expect(beside(SERVICE)).toEqual(['select', 'follow', 'request', 'details']);
+  choose(SERVICE, 'select', 6);
+  expect(answered()).toBe(10);
+
+  for (const [address, id] of [
+    ['scheduler@kind-control-plane', 'component-stop'],
+    ['kubelet@kind-worker', 'kubelet-stop'],
+  ] as const) {
+    const component: Selection = { type: 'component', address };
+    choose(component, id, 2);
+    expect(mirror.component(address)?.running).toBe(false);
+    expect(beside(component)[0]).toBe('repair');
+    choose(component, 'repair', 25);
+    expect(mirror.component(address)?.running).toBe(true);
+  }
+});
+
+it('requests memory, and offers a pod the actions of its workload', () => {
+  const { session, mirror, choose, beside } = running();
+  const pod = object(mirror.keysOfKind('Pod').find((key) => key.startsWith('Pod/default/')) ?? '');
+  expect(mainActions(session, pod).scaling?.label).toBe('web: 3 pods');
+  expect(beside(pod)).toEqual(['release', 'delete', 'details']);
+  choose(pod, 'release', 1);
+  choose(WEB, 'request-2Gi', 1);
+  expect(mirror.object<Deployment>('Deployment/default/web')?.spec.template.spec?.containers).toMatchObject([
+    { image: 'nginx:1.28', resources: { requests: { memory: '2Gi' } } },
+  ]);
+});

@@ -1,0 +1,44 @@
+import { lazy, type ReactNode } from 'react';
+import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
+import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { useSession } from '../../../session/context.ts';
+import { useFollowed } from '../../../session/followed-request.ts';
+import { useMirror, useView } from '../../../session/selectors.ts';
+import { Words } from '../../../stage/Diagram.tsx';
+import { TEXT } from '../parts/text.ts';
+import styles from './BottomBar.module.css';
+import { NextThing } from './NextThing.tsx';
+import { TimeControls } from './TimeControls.tsx';
+
+const AtRest = lazy(() => import('../../../features/health/AtRest.tsx'));
+
+const INVITATION = { lead: DIAGRAM.idleLead, rest: DIAGRAM.idleRest };
+
+/** The timeline, the clock, the sentence and one next thing to do. Its height is the same whatever it says. */
+export function BottomBar({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
+  // The recorded first frame has neither apps nor the words for their health.
+  const { mirror } = useSession();
+  const isRunning = useMirror('place', () => mirror.run > 0);
+  // A request that is being followed has its own sentence and its own steps.
+  const isFollowing = useFollowed() !== null;
+  const hasPanel = useView(({ sheet }) => sheet === 'dock');
+  return (
+    <section aria-label={TEXT.lowerBar}>
+      <TimelineLanes />
+      <div className={styles.bar} data-has-panel={hasPanel} data-following={isFollowing}>
+        <Timeline />
+        <TimeControls />
+        <div className={styles.words}>
+          <Words invitation={INVITATION} AtRest={isRunning && !hasLesson ? AtRest : undefined}>
+            <CaptionStrip />
+          </Words>
+        </div>
+        <Boundary isFloating>
+          <NextThing hasLesson={hasLesson} />
+        </Boundary>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,98 @@
+import { lazy, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
+import { ActionButton } from '../../../features/actions/ActionButton.tsx';
+import { hasOwn } from '../../../features/free-play/add-items.ts';
+import { Beginning } from '../../../features/free-play/Suggestion.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
+import { STORY_TEXT } from '../../../kit/story-text.ts';
+import { PHONE, useMedia } from '../../../kit/use-media.ts';
+import { useSession } from '../../../session/context.ts';
+import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
+import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../../session/story.ts';
+import { TEXT } from '../parts/text.ts';
+import styles from './BottomBar.module.css';
+
+const Suggested = lazy(() => import('../../../features/free-play/Suggested.tsx'));
+
+/** After a story's last step its buttons stay for so long, so that one click too many on Next breaks nothing. */
+const LINGER_MS = 1_200;
+
+/** The buttons that lead through a story while one is told, and otherwise something to try. */
+export function NextThing({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
+  const { story } = useSession();
+  const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
+  const hasStep = useStore(story, ({ beat }) => beat !== undefined);
+  const isLingering = useIsLingering(isTelling);
+  const isOpening = useIsOpening();
+  const isPhone = useMedia(PHONE);
+  const guardClick = useDoubleClickGuard();
+  const hasKeys = hasLesson ? hasStep : isTelling || isLingering;
+  return (
+    <div className={styles.next} onClickCapture={guardClick}>
+      {hasLesson && isPhone && <ActionButton id="toggle-guide">{TEXT.guide}</ActionButton>}
+      {hasKeys && !isOpening && <StoryKeys canSkip={isTelling && !hasLesson} />}
+      {!(hasKeys || hasLesson || isOpening) && <SomethingToTry />}
+    </div>
+  );
+}
+
+function StoryKeys({ canSkip }: { readonly canSkip: boolean }): ReactNode {
+  const session = useSession();
+  const state = useStore(session.story);
+  const { story, told } = state;
+  const place = Math.max(told?.beat ?? 0, 0) + 1;
+  return (
+    <>
+      <span className={styles.place}>{STORY_TEXT.placeOf(place, story?.isWhole ? story.beats.length : undefined)}</span>
+      <Button
+        icon="arrowLeft"
+        label={STORY_TEXT.previous}
+        disabled={!hasPreviousBeat(state)}
+        onClick={() => previousBeat(session)}
+      />
+      <Button look="primary" className={styles.onward} disabled={!hasNextBeat(state)} onClick={() => nextBeat(session)}>
+        {STORY_TEXT.next}
+      </Button>
+      <Button
+        look="plain"
+        icon="idle"
+        className={styles.skip}
+        label={FREE_PLAY.hurry}
+        data-hidden={!canSkip}
+        onClick={() => session.source.runUntilIdle()}
+      />
+    </>
+  );
+}
+
+function SomethingToTry(): ReactNode {
+  const session = useSession();
+  const isEmpty = useMirror('frame', () => !hasOwn(session, [...WORKLOAD_KINDS, 'Pod']));
+  const isRunning = useMirror('place', () => session.mirror.run > 0);
+  const hasFaults = useFaults().length > 0;
+  if (isEmpty && !hasFaults) return <Beginning />;
+  return isRunning && <Suggested isEmpty={isEmpty} />;
+}
+
+/** Whether something is true, or was a moment ago. */
+function useIsLingering(isTrue: boolean): boolean {
+  const [wasTrue, setWasTrue] = useState(isTrue);
+  useEffect(() => {
+    if (isTrue) return setWasTrue(true);
+    const timer = setTimeout(() => setWasTrue(false), LINGER_MS);
+    return () => clearTimeout(timer);
+  }, [isTrue]);
+  return wasTrue;
+}
+
+/** A click changes what is offered. The rest of a double click must not press the button that has taken its place. */
+function useDoubleClickGuard(): (click: MouseEvent) => void {
+  const first = useRef<Element>(null);
+  return (click) => {
+    const button = (click.target as Element).closest('button');
+    if (click.detail <= 1) first.current = button;
+    else if (button !== first.current) click.stopPropagation();
+  };
+}

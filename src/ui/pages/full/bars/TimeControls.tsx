@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { ActionButton } from '../../../features/actions/ActionButton.tsx';
+import { movesClock } from '../../../features/lesson/clock.ts';
+import { lessonStore } from '../../../features/lesson/store.ts';
+import { Icon } from '../../../kit/icons.tsx';
+import { MenuButton } from '../../../kit/Menu.tsx';
+import { minuteText, rateText } from '../../../kit/time.ts';
+import { useSession } from '../../../session/context.ts';
+import { useNow, usePlayback } from '../../../session/selectors.ts';
+import { TEXT } from '../parts/text.ts';
+import styles from './BottomBar.module.css';
+import { timeItems } from './time-items.ts';
+
+export function TimeControls(): ReactNode {
+  const isLessonPlaying = useStore(lessonStore(useSession()), movesClock);
+  const isPlaying = usePlayback((state) => state.playing) || isLessonPlaying;
+  const label = isPlaying ? TEXT.pause : TEXT.play;
+  return (
+    <fieldset className={styles.time}>
+      <legend className="visually-hidden">{TEXT.time}</legend>
+      <ActionButton
+        id="play-pause"
+        look={isPlaying ? 'plain' : 'outlined'}
+        icon={isPlaying ? 'pause' : 'play'}
+        iconOnly
+        aria-label={label}
+        title={`${label} (Space)`}
+      />
+      <Clock />
+    </fieldset>
+  );
+}
+
+/** It opens everything else about time. */
+function Clock(): ReactNode {
+  const session = useSession();
+  const time = minuteText(useNow(1000)).replace(/^0/, '');
+  const rate = usePlayback(({ speed }) => (speed === 'story' ? '' : rateText(speed)));
+  return (
+    <MenuButton
+      label={TEXT.clock(`${time} ${rate}`.trim())}
+      className={styles.clock}
+      up
+      items={() => timeItems(session)}
+    >
+      <time>{time}</time> {rate && <span>{rate}</span>}
+      <Icon name="chevronUp" size={12} />
+    </MenuButton>
+  );
+}

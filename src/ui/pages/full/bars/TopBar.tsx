@@ -1,0 +1,146 @@
+import { lazy, type ReactNode } from 'react';
+import { isMap } from '../../../../model/view-addresses.ts';
+import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { ActionButton } from '../../../features/actions/ActionButton.tsx';
+import { LABELS } from '../../../features/actions/labels.ts';
+import { addItems } from '../../../features/free-play/add-items.ts';
+import { Health } from '../../../features/health/Health.tsx';
+import { ClassButton } from '../../../features/teach/ClassButton.tsx';
+import { Button } from '../../../kit/Button.tsx';
+import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
+import { Icon } from '../../../kit/icons.tsx';
+import { Logo } from '../../../kit/Logo.tsx';
+import { MenuButton } from '../../../kit/Menu.tsx';
+import { offerOf } from '../../../kit/offer.ts';
+import { PHONE, useMedia } from '../../../kit/use-media.ts';
+import { useSession } from '../../../session/context.ts';
+import {
+  useDrawnView,
+  useFaults,
+  useIsOpening,
+  usePlannedFaults,
+  usePreferences,
+  useView,
+} from '../../../session/selectors.ts';
+import { openView } from '../../../session/view.ts';
+import { Breadcrumb, VIEW_TITLES } from '../../../stage/Diagram.tsx';
+import { TEXT } from '../parts/text.ts';
+import { orreryItems, phoneItems, shareItems, showItems, togglePanel } from './menus.ts';
+import styles from './TopBar.module.css';
+
+/** In a narrower window the breadcrumb stands on the stage. */
+export const WITH_BREADCRUMB = '(min-width: 1200px)';
+
+const Connected = lazy(() =>
+  import('../../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
+);
+
+interface TopBarProps {
+  /** Undefined without a lesson. */
+  readonly showsGuide: boolean | undefined;
+  /** They stand in its middle, where they hide nothing. */
+  readonly notices: ReactNode;
+}
+
+/** Its controls keep their places whatever the cluster does. */
+export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
+  const session = useSession();
+  const isPhone = useMedia(PHONE);
+  const isOpening = useIsOpening();
+  return (
+    <header className={styles.bar}>
+      <h1 className={styles.name}>
+        <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session, isPhone)}>
+          <Logo />
+          {TEXT.product}
+          <Icon name="chevronDown" size={12} />
+        </MenuButton>
+      </h1>
+      {!isPhone && (
+        <a className={styles.word} href="learn/index.html">
+          {TEXT.learn}
+        </a>
+      )}
+      <div className={styles.main}>
+        <MenuButton label={FREE_PLAY.add.title} className={styles.add} items={() => addItems(session)}>
+          <Icon name="plus" size={14} />
+          <span className={styles.addWord}>{FREE_PLAY.add.title}</span>
+        </MenuButton>
+        <Break />
+        {!isPhone && (
+          <MenuButton label={DIAGRAM.showLayers} className={styles.outlined} items={() => showItems(session)}>
+            {DIAGRAM.showLayers}
+            <Icon name="chevronDown" size={12} />
+          </MenuButton>
+        )}
+      </div>
+      {!isPhone && <WayOut />}
+      <div className={styles.middle}>{notices}</div>
+      {!isPhone && (
+        <>
+          <Boundary isFloating>{offerOf('bridge') && <Connected />}</Boundary>
+          <ClassButton />
+        </>
+      )}
+      <div className={styles.health}>{!isOpening && <Health />}</div>
+      {isPhone ? (
+        <MenuButton label={DIAGRAM.showLayers} className={styles.more} align="end" items={() => phoneItems(session)}>
+          <Icon name="menu" size={20} />
+        </MenuButton>
+      ) : (
+        <Tools showsGuide={showsGuide} />
+      )}
+    </header>
+  );
+}
+
+/** It counts the faults, which its dialog lists and repairs. */
+function Break(): ReactNode {
+  const count = useFaults().length;
+  const planned = usePlannedFaults().length;
+  const hasFaults = count + planned > 0;
+  return (
+    <ActionButton id="break" className={styles.outlined} data-count={hasFaults ? count + planned : undefined}>
+      {LABELS.break}
+      {hasFaults && <span className="visually-hidden">{TEXT.activeFaults(count, planned)}</span>}
+    </ActionButton>
+  );
+}
+
+function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
+  const session = useSession();
+  const isOpen = usePreferences((state) => state.dockOpen);
+  const isTerminal = useView((state) => state.dockTab === 'terminal');
+  return (
+    <>
+      {showsGuide !== undefined && (
+        <ActionButton id="toggle-guide" look="word" aria-pressed={showsGuide}>
+          {TEXT.guide}
+        </ActionButton>
+      )}
+      <Button look="word" aria-expanded={isOpen && isTerminal} onClick={() => togglePanel(session, 'terminal')}>
+        {TEXT.tabs.terminal}
+      </Button>
+      <ActionButton id="search" look="word" icon="search" iconOnly />
+      <MenuButton label={TEXT.share} className={styles.word} align="end" items={() => shareItems(session)}>
+        {TEXT.share}
+      </MenuButton>
+      <ActionButton id="present" look="word" />
+    </>
+  );
+}
+
+/** The way back to the map, from a close-up or from the view that a large cluster gets instead. */
+function WayOut(): ReactNode {
+  const session = useSession();
+  const isWide = useMedia(WITH_BREADCRUMB);
+  const isMapAsked = useView(({ address }) => isMap(address));
+  if (isMap(useDrawnView())) return null;
+  if (!isMapAsked) return isWide && <Breadcrumb isInBar />;
+  return (
+    <Button look="word" onClick={() => openView(session, 'map')}>
+      {VIEW_TITLES.map}
+    </Button>
+  );
+}

@@ -1,0 +1,119 @@
+/** The menus of the upper bar. */
+import { isMap, viewFor } from '../../../../model/view-addresses.ts';
+import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
+import { LANGUAGES } from '../../../../words/languages.ts';
+import { actionItems } from '../../../features/actions/actions.ts';
+import { chooseLanguage } from '../../../kit/language.ts';
+import type { MenuItem } from '../../../kit/Menu.tsx';
+import { PHONE } from '../../../kit/use-media.ts';
+import { preferences, THEMES } from '../../../session/preferences.ts';
+import type { Session } from '../../../session/session.ts';
+import { closePanel, type DockTab, openView, showTab } from '../../../session/view.ts';
+import { layerItems, VIEW_TITLES, zoomItems } from '../../../stage/Diagram.tsx';
+import { TEXT } from '../parts/text.ts';
+
+const SHARING = ['copy-link', 'download-yaml', 'copy-embed', 'export', 'save-run', 'class'];
+
+const PANEL_KEYS: Readonly<Record<DockTab, string | undefined>> = {
+  terminal: '`',
+  yaml: 'y',
+  events: 'e',
+  messages: 'm',
+  rules: 'r',
+  trace: undefined,
+};
+
+const under = (group: string, items: readonly MenuItem[]): MenuItem[] => items.map((item) => ({ ...item, group }));
+
+export const shareItems = (session: Session): MenuItem[] => actionItems(session, SHARING);
+
+/** On a phone it also has what the bar has no room for. */
+export function orreryItems(session: Session, isPhone: boolean): MenuItem[] {
+  const { theme } = preferences.getState();
+  const actions = (ids: readonly string[], onPhone: readonly string[] = []): MenuItem[] =>
+    actionItems(session, isPhone ? [...onPhone, ...ids] : ids);
+  const themes = THEMES.map((option) => ({
+    id: option,
+    label: TEXT.themes[option],
+    checked: option === theme,
+    run: () => preferences.setState({ theme: option }),
+  }));
+  const languages = Object.entries(LANGUAGES).map(([code, label]) => ({
+    id: code,
+    label,
+    hint: code === 'en' ? undefined : TEXT.machineTranslated,
+    checked: code === document.documentElement.lang,
+    run: () => chooseLanguage(code),
+  }));
+  return [
+    ...under(TEXT.menu.cluster, actions(['new-cluster', 'large-cluster', 'import', 'drill', 'bridge'])),
+    ...under(TEXT.menu.run, actions(['open-run', 'history'], SHARING)),
+    ...under(TEXT.menu.lessons, actions(['tour', 'teach', 'make-lesson', 'open-lesson', 'figures'], ['learn'])),
+    ...under(TEXT.menu.page, actions(['keys', 'manual', 'report'], ['present'])),
+    ...under(TEXT.theme, themes),
+    ...under(TEXT.language, languages),
+  ];
+}
+
+/** Everything that can be shown. The search box finds the same items. */
+export function showItems(session: Session): MenuItem[] {
+  const { view, mirror } = session;
+  const showsMap = isMap(viewFor(view.getState().address, mirror));
+  const legend = { id: 'legend', label: DIAGRAM.legend, run: () => view.setState({ dialog: 'legend' }) };
+  const picture = [
+    appsItem(session),
+    switchItem('showPeriodic', DIAGRAM.heartbeats, 'h'),
+    ...(showsMap ? [] : [switchItem('showMinimap', DIAGRAM.minimap)]),
+    ...zoomItems(session),
+    { ...legend, icon: 'info' as const },
+  ];
+  const objects = actionItems(session, ['objects']).map((item) => ({ ...item, icon: 'menu' as const }));
+  return [
+    ...under(TEXT.menu.layers, showsMap ? layerItems(session) : []),
+    ...under(TEXT.menu.picture, picture),
+    ...under(TEXT.panels, [...panelItems(session), switchItem('lanesOpen', TEXT.lanes, 'l'), ...objects]),
+  ];
+}
+
+export const phoneItems = (session: Session): MenuItem[] => [
+  ...actionItems(session, ['search']).map((item) => ({ ...item, icon: 'search' as const })),
+  ...showItems(session),
+];
+
+export function togglePanel(session: Session, tab: DockTab): void {
+  if (isShown(session, tab)) closePanel(session);
+  else showTab(session, tab);
+}
+
+function isShown({ view }: Session, tab: DockTab): boolean {
+  const { dockTab, sheet } = view.getState();
+  return dockTab === tab && (matchMedia(PHONE).matches ? sheet === 'dock' : preferences.getState().dockOpen);
+}
+
+const panelItems = (session: Session): MenuItem[] =>
+  (Object.keys(PANEL_KEYS) as DockTab[]).map((tab) => ({
+    id: `panel ${tab}`,
+    label: TEXT.tabs[tab],
+    keyHint: PANEL_KEYS[tab],
+    isToggle: true,
+    checked: isShown(session, tab),
+    run: () => togglePanel(session, tab),
+  }));
+
+function appsItem(session: Session): MenuItem {
+  const { address, map = 'map' } = session.view.getState();
+  const checked = address === 'apps';
+  return {
+    id: 'apps',
+    label: VIEW_TITLES.apps,
+    keyHint: 'v',
+    isToggle: true,
+    checked,
+    run: () => openView(session, checked ? map : 'apps'),
+  };
+}
+
+function switchItem(name: 'showPeriodic' | 'showMinimap' | 'lanesOpen', label: string, keyHint?: string): MenuItem {
+  const checked = preferences.getState()[name];
+  return { id: name, label, keyHint, isToggle: true, checked, run: () => preferences.setState({ [name]: !checked }) };
+}

@@ -1,0 +1,82 @@
+/** The menu behind the clock. */
+import { beatText } from '../../../../words/first-words.ts';
+import { actionItems, SPEEDS } from '../../../features/actions/actions.ts';
+import { branchItems } from '../../../features/timeline/branch-items.ts';
+import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
+import type { IconName } from '../../../kit/icons.tsx';
+import type { MenuItem } from '../../../kit/Menu.tsx';
+import { minuteText, rateText } from '../../../kit/time.ts';
+import { PACES, preferences, TELLINGS } from '../../../session/preferences.ts';
+import type { Session } from '../../../session/session.ts';
+import { goToTold, tell } from '../../../session/story.ts';
+import { TEXT } from '../parts/text.ts';
+
+const MOST_STEPS = 40;
+const ICONS: Readonly<Record<string, IconName>> = { undo: 'undo', history: 'branch' };
+
+export const timeItems = (session: Session): MenuItem[] => [
+  ...stepsSoFar(session),
+  ...actionItems(session, Object.keys(ICONS)).map((item) => ({ ...item, group: TEXT.menu.run, icon: ICONS[item.id] })),
+  ...branchItems(session),
+  ...speedItems(session),
+];
+
+/** Each leads back to its moment. */
+function stepsSoFar(session: Session): MenuItem[] {
+  const { list, told } = session.story.getState();
+  return list.slice(-MOST_STEPS).map((step) => ({
+    id: `${step.story} ${step.beat}`,
+    group: FREE_PLAY.told,
+    label: beatText(step.fact).title,
+    hint: minuteText(step.at),
+    checked: step.story === told?.story && step.beat === told.beat,
+    run: () => goToTold(session, step),
+  }));
+}
+
+/** How much is told, and at whose pace. */
+function speedItems(session: Session): MenuItem[] {
+  const { speed } = session.playback.getState();
+  const { telling, pace } = preferences.getState();
+  const isStory = speed === 'story';
+  const disabled = !session.source.isConnected();
+  return [
+    ...TELLINGS.map((option) => ({
+      id: option,
+      group: TEXT.howMuch,
+      label: TEXT.tells[option],
+      hint: TEXT.tellingHints[option],
+      checked: isStory && option === telling,
+      disabled,
+      run: () => {
+        tell(session, option);
+        backToStory(session);
+      },
+    })),
+    ...PACES.map((option) => ({
+      id: option,
+      group: TEXT.yourPace,
+      label: TEXT.paces[option],
+      isShort: true,
+      checked: isStory && option === pace,
+      disabled,
+      run: () => {
+        preferences.setState({ pace: option });
+        backToStory(session);
+      },
+    })),
+    ...SPEEDS.map((option) => ({
+      id: String(option),
+      group: TEXT.fixedSpeed,
+      label: rateText(option),
+      isShort: true,
+      checked: option === speed,
+      disabled,
+      run: () => session.source.speed(option),
+    })),
+  ];
+}
+
+function backToStory(session: Session): void {
+  if (session.playback.getState().speed !== 'story') session.source.speed('story');
+}

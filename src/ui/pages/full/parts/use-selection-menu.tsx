@@ -1,0 +1,15 @@
+import { lazy, type ReactNode } from 'react';
+import { isMap } from '../../../../model/view-addresses.ts';
+import { useView } from '../../../session/selectors.ts';
+import { useShowsDetails } from './details.ts';
+
+const SelectionMenu = lazy(() => import('../../../features/selection/SelectionMenu.tsx'));
+
+/** What stands beside a selection on the map: nothing while its details are open, which have the same actions. */
+export function useSelectionMenu(): ReactNode {
+  const showsMap = useView(({ address }) => isMap(address));
+  const isConnecting = useView(({ connecting }) => connecting !== null);
+  const showsDetails = useShowsDetails();
+  if (isConnecting || (showsMap && !showsDetails)) return <SelectionMenu />;
+  return showsMap ? null : undefined;
+}

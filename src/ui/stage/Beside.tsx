@@ -1,0 +1,56 @@
+import { useStore } from '@xyflow/react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import type { Rect, Size } from '../../scene/kit/geometry.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
+import { placeBeside } from '../kit/place-beside.ts';
+import { useSize } from '../kit/use-size.ts';
+import { useView } from '../session/selectors.ts';
+import styles from './Diagram.module.css';
+import { handleOf, isShownBy, objectKeyOf } from './keyboard.ts';
+import { obstaclesIn } from './obstacles.ts';
+
+interface BesideProps {
+  readonly scene: Scene;
+  readonly room: Size;
+  readonly children: ReactNode;
+}
+
+/** Puts its children beside the selected box, where they hide the least. They keep their size at any zoom. */
+export default function Beside({ scene, room, children }: BesideProps): ReactNode {
+  const element = useRef<HTMLDivElement>(null);
+  const size = useSize(element);
+  const [left, top, zoom] = useStore(({ transform }) => transform);
+  const box = useSubject(scene);
+  const area = box ? handleOf(box) : { x: scene.width / 2, y: 0, width: 1, height: 1 };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it moves with its box, and not with everything else in the scene.
+  useLayoutEffect(() => {
+    const menu = element.current;
+    if (menu === null || size === undefined || menu.matches('[data-placed]:hover')) return;
+    const onScreen = <T extends Rect>(one: T): T => ({
+      ...one,
+      x: left + one.x * zoom,
+      y: top + one.y * zoom,
+      width: one.width * zoom,
+      height: one.height * zoom,
+    });
+    const { x, y } = placeBeside(onScreen(area), size, obstaclesIn(scene).map(onScreen), room);
+    menu.style.translate = `${x}px ${y}px`;
+    menu.dataset.placed = '';
+  }, [size, room, left, top, zoom, area.x, area.y, area.width, area.height]);
+  return (
+    <div ref={element} className={styles.beside} data-has-box={box !== undefined}>
+      {children}
+    </div>
+  );
+}
+
+/** The box from which a call is being drawn, or else the selected one. A thing that is folded away has none. */
+function useSubject({ boxes }: Scene): Box | undefined {
+  const selection = useView((state) => state.selection);
+  const connecting = useView((state) => state.connecting);
+  if (connecting !== null) return boxes.find((box) => objectKeyOf(box) === connecting);
+  const showing = boxes.filter((box) => isShownBy(box, selection));
+  // A pod or a node may be drawn twice: as a record, and where it runs.
+  const { part } = (document.activeElement as HTMLElement | null)?.dataset ?? {};
+  return showing.find(({ id }) => id === part) ?? showing.find(({ label }) => label !== undefined) ?? showing[0];
+}

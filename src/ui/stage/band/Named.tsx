@@ -1,0 +1,34 @@
+import { type ReactNode, useMemo } from 'react';
+import { BRAND } from '../../../scene/kit/colours.ts';
+import { Explained } from '../../kit/terms/Term.tsx';
+import { useSession } from '../../session/context.ts';
+import { actorName, appNames, piecesOf } from './names.ts';
+import styles from './Words.module.css';
+
+interface NamedProps {
+  readonly text: string;
+  /** The component that acts. */
+  readonly actor?: string;
+  /** The keys of the objects that the text is about, if they are known. */
+  readonly objects?: readonly string[];
+}
+
+/** A text in which the actor and the apps have the colours that they have on the map. */
+export function Named({ text, actor, objects }: NamedProps): ReactNode {
+  const { mirror } = useSession();
+  const pieces = useMemo(
+    () => piecesOf(text, [...(actor === undefined ? [] : [actorName(actor)]), ...appNames(mirror, objects)]),
+    [mirror, text, actor, objects],
+  );
+  return pieces.map(({ text: piece, colour }, i) => (
+    <span
+      // biome-ignore lint/suspicious/noArrayIndexKey: a piece is its place in the text.
+      key={i}
+      className={colour && styles.named}
+      data-acts={colour && colour === BRAND}
+      style={{ background: colour }}
+    >
+      <Explained text={piece} />
+    </span>
+  ));
+}

@@ -1,0 +1,64 @@
+/** A sentence repeats the colours of the things that it names: an app's hue, and blue for the component that acts. */
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { Apps } from '../../../scene/kit/apps.ts';
+import { BRAND } from '../../../scene/kit/colours.ts';
+import { componentName } from '../../../scene/kit/components.ts';
+import type { Colour } from '../../../scene/kit/scene.ts';
+
+export interface Name {
+  readonly pattern: RegExp;
+  readonly colour: Colour;
+}
+
+export interface Piece {
+  readonly text: string;
+  readonly colour?: Colour;
+}
+
+/** "node controller", "Node-Controller" and "controlador de nodos", but not "The controller". */
+const CONTROLLER = /(?!The |A )\b[A-Za-z]+ controller\b(?! manager)|[A-Za-z]+-Controller\b|controlador de \p{L}+/u;
+
+/** `web` is no name inside `web-7c9f5`, `web.yaml` or `/web`. */
+const whole = (source: string, flags = ''): RegExp =>
+  new RegExp(`(?<![\\p{L}\\d/.-])(?:${source})(?![\\p{L}\\d/-]|[.:]\\w)`, `u${flags}`);
+
+const literal = (name: string): string => name.replaceAll('.', '\\.');
+
+export function actorName(component: string): Name {
+  const own = `${literal(componentName(component))}s?`;
+  const source = component === 'controller-manager' ? `${own}|${CONTROLLER.source}` : own;
+  return { pattern: whole(source, 'i'), colour: BRAND };
+}
+
+/** The names of these objects, or without any those of all apps that keep running. */
+export function appNames(state: ClusterState, keys?: readonly string[]): Name[] {
+  const apps = new Apps(state);
+  // A Job is often named with an everyday word, such as "report".
+  const named = keys ?? apps.all.filter(({ object }) => !object.kind.endsWith('Job')).map(({ key }) => key);
+  const colours = new Map<string, Colour>();
+  for (const key of named) {
+    const app = apps.of(key);
+    if (app === undefined || app.isSystem) continue;
+    colours.set(splitKey(key).name, app.colour).set(app.object.metadata.name, app.colour);
+  }
+  return [...colours].map(([name, colour]) => ({ pattern: whole(literal(name)), colour }));
+}
+
+/** Cuts a text where each name first stands. */
+export function piecesOf(text: string, names: readonly Name[]): Piece[] {
+  const found = names
+    .flatMap(({ pattern, colour }) => {
+      const match = pattern.exec(text);
+      return match ? [{ at: match.index, text: match[0], colour }] : [];
+    })
+    .sort((one, other) => one.at - other.at);
+  const pieces: Piece[] = [];
+  let end = 0;
+  for (const { at, ...piece } of found) {
+    if (at < end) continue;
+    pieces.push({ text: text.slice(end, at) }, piece);
+    end = at + piece.text.length;
+  }
+  return [...pieces, { text: text.slice(end) }].filter((piece) => piece.text !== '');
+}

@@ -1,0 +1,32 @@
+import { type RefObject, useLayoutEffect } from 'react';
+
+const SHRINKS = [1, 0.88, 0.78, 0.68];
+
+/** Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it. */
+export function useFit(element: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const box = element.current;
+    if (box === null) return;
+    const fitsAt = (shrink: number): boolean => {
+      box.style.setProperty('--shrink', String(shrink));
+      return box.scrollHeight <= box.clientHeight;
+    };
+    const fit = (): void => {
+      if (SHRINKS.some(fitsAt)) box.removeAttribute('tabindex');
+      else box.tabIndex = 0;
+    };
+    // Sizes are known when an observer calls back, so measuring them then forces no layout of the map.
+    const sizes = new ResizeObserver(fit);
+    const watch = (): void => {
+      sizes.disconnect();
+      sizes.observe(box);
+    };
+    const texts = new MutationObserver(watch);
+    texts.observe(box, { subtree: true, childList: true, characterData: true });
+    watch();
+    return () => {
+      texts.disconnect();
+      sizes.disconnect();
+    };
+  }, [element]);
+}
