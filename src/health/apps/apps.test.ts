@@ -262,7 +262,7 @@ describe('the apps', () => {
     expect(lines).toContainEqual([
       'waits',
       'web has 2 of 3 pods ready',
-      'kind-worker does not report, so what runs there does not count.',
+      'kind-worker is not ready, so its pods are not ready either.',
     ]);
     expect(appsOf(mirror).lines[0]?.to).toBe('Node//kind-worker');
   });

@@ -139,7 +139,7 @@ stops:
           reply: That is what a drain does. `kubectl delete` never asks the budget.
           happens: { pods: app=shop, are: new, count: 1 }
       evidence:
-        text: The number of ready pods fell through the line.
+        text: The number of ready pods fell below the budget’s minimum.
     tasks:
       - text: Run `kubectl delete pods -l app=shop`.
         until:

@@ -189,7 +189,7 @@ stops:
         solution:
           - 'sed -i "s|image:.*|image: orrery/shop:1.1|" shop.yaml'
           - kubectl apply -f shop.yaml
-    say: You only named the right image, and the node did the rest.
+    say: You corrected the image in the manifest, and the node did the rest.
 
   - name: 'Puzzle: the cook''s revenge'
     view: idea/cluster

@@ -27,7 +27,7 @@ stops:
       - kubectl set selector service shop run=shop
       - users: { to: Service/default/shop, via: '*', perSecond: 4 }
       - wait: { requests: unanswered, count: 8.. }
-    intro: Customers are at the door, but your shop is not running. You have two machines, called nodes, and one command for both, `kubectl`.
+    intro: Customers are at the door, but your shop is not running. You have two machines, called nodes, and you manage them with `kubectl`.
     docker: '`docker run -d --name shop orrery/shop:1.0`'
     tasks:
       - text: Type this command in the terminal, and press Enter.

@@ -21,6 +21,7 @@ function percent(past: readonly JudgedRequest[], around: Backends, answered: num
 it('the first request that one of several pods loses is not an outage for all customers', () => {
   expect(percent([answeredBy('b'), lostAt('a')], backends('a', 'b'), 0, 1)).toBe(50);
   expect(percent([answeredBy('b'), lostAt('a'), lostAt('b')], backends('a', 'b'), 0, 2)).toBe(0);
+  expect(percent([answeredBy('c'), lostAt('a'), lostAt('b')], backends('a', 'b', 'c'), 0, 2)).toBe(33);
 });
 
 it('nobody is served once a request has failed and no pod is left that could answer', () => {

@@ -57,7 +57,7 @@ function percentServed(past: readonly JudgedRequest[], counted: number, backends
   if (past.length > 2 && past.slice(-3).every(foundNoPod)) return 0;
   const latest = past.slice(-LATEST);
   const hasErrorPage = latest.some((one) => one.end === 'answered' && !isGood(one));
-  return hasErrorPage || (counted === 0 && failsOnlyAtOnePod(latest, backends)) ? percentGood(latest) : counted;
+  return hasErrorPage || (counted === 0 && sparesSomePod(latest, backends)) ? percentGood(latest) : counted;
 }
 
 const percentGood = (requests: readonly JudgedRequest[]): number =>
@@ -86,11 +86,11 @@ const metStaleRule = (request: JudgedRequest, { rulesFrozenAt = Number.POSITIVE_
   !isGood(request) && request.endpoint !== undefined && rulesFrozenAt <= request.sentAt;
 
 /** The first second of failures may have no other request, although the Service's other pods still answer. */
-function failsOnlyAtOnePod(latest: readonly JudgedRequest[], backends: Backends): boolean {
-  const [pod, ...others] = new Set(latest.filter((one) => !isGood(one)).map((one) => one.pod));
+function sparesSomePod(latest: readonly JudgedRequest[], backends: Backends): boolean {
+  const failing = new Set(latest.filter((one) => !isGood(one)).map((one) => one.pod));
   const service = latest[0]?.service;
-  if (pod === undefined || others.length > 0 || service === undefined) return false;
-  return backends.readyPodsOf(service).some((one) => one !== pod);
+  if (failing.size === 0 || failing.has(undefined) || service === undefined) return false;
+  return backends.readyPodsOf(service).some((one) => !failing.has(one));
 }
 
 /** Its Service had no pod to send it to. */

@@ -22,7 +22,7 @@ export function servedNow(
   const latest = [...[...over.values()].filter(isOwn), ...lost, ...hanging.keys()]
     .sort((one, other) => one.id - other.id)
     .slice(-MOST_JUDGED)
-    .map((request) => judged(request, hanging.get(request)));
+    .map((request) => withListedPod(judged(request, hanging.get(request)), site));
   const unsent = users.spec.fromWorkload && latest.findLast(({ failure }) => failure?.because === 'no-sender');
   if (!unsent) return servedOf(seconds, latest, backendsIn(site, faults));
   // What a workload could not send between two of its pods says nothing about the app that it calls.
@@ -58,6 +58,26 @@ function judged(request: Request, lostCall: string | undefined): JudgedRequest {
   };
 }
 
+/** A request to the address of a pod that is gone is still one for that pod, for as long as the rules list it. */
+function withListedPod(request: JudgedRequest, site: Site): JudgedRequest {
+  const { pod, endpoint, service, routedBy } = request;
+  if (pod !== undefined || endpoint === undefined || service === undefined || routedBy === undefined) return request;
+  const [address = ''] = endpoint.split(':');
+  const slices = slicesInRules(site, service, routedBy).map((slice) => ({
+    ...slice,
+    endpoints: slice.endpoints?.filter(({ addresses }) => addresses.includes(address)),
+  }));
+  return { ...request, pod: readyPodsIn(slices, splitKey(service).namespace)[0] };
+}
+
+function slicesInRules({ kernel }: Site, service: string, node: string): readonly EndpointSlice[] {
+  if (!kernel.machines.get(node)?.powered) return [];
+  const { namespace, name } = splitKey(service);
+  const { state } = networkOf(kernel, node);
+  if (state?.editedRules?.lost.includes(`${namespace}/${name}`)) return [];
+  return state?.packetFilter?.services.get(`${namespace}/${name}`)?.slices ?? [];
+}
+
 function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
   return {
     pod(key) {
@@ -72,14 +92,7 @@ function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
         namespace,
       );
     },
-    podsInRulesOf(service, node) {
-      if (!site.kernel.machines.get(node)?.powered) return [];
-      const { namespace, name } = splitKey(service);
-      const { state } = networkOf(site.kernel, node);
-      if (state?.editedRules?.lost.includes(`${namespace}/${name}`)) return [];
-      const rules = state?.packetFilter?.services.get(`${namespace}/${name}`);
-      return readyPodsIn(rules?.slices ?? [], namespace);
-    },
+    podsInRulesOf: (service, node) => readyPodsIn(slicesInRules(site, service, node), splitKey(service).namespace),
     rulesFrozenAt: faults.find(({ fault }) => fault.kind === 'kube-proxy-stop')?.since,
   };
 }

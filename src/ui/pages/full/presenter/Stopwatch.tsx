@@ -20,7 +20,7 @@ export function Stopwatch() {
   return (
     <aside className={styles.stopwatch}>
       <b>{minuteText((isOver ? run.end : now) - run.since).replace(/^0/, '')}</b>
-      {TEXT.minutesLater}
+      {TEXT.elapsed}
     </aside>
   );
 }

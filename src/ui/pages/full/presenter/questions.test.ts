@@ -63,18 +63,28 @@ function stopAll(cluster: SimulatedCluster, component: string): void {
 const outputOf = (cluster: SimulatedCluster, command: string): string =>
   cluster.run(command).text.split('\n').slice(1, -1).join('\n');
 
-function shareServedIn(cluster: SimulatedCluster, seconds: number): Share | string {
+/** What the requests of so many seconds come to, and each share that the page shows meanwhile. */
+function watchUsers(cluster: SimulatedCluster, seconds: number): { counted: string; shown: Set<Share> } {
   // Requests that are on their way belong to the time before.
   cluster.advance(200);
   const before = usersIn(cluster).total;
-  cluster.advance(1_000 * seconds);
+  const shown = new Set<Share>();
+  for (let second = 0; second < seconds; second++) {
+    cluster.advance(1_000);
+    const { served, total } = usersIn(cluster);
+    // Nobody can know of an outage before it has cost a request.
+    if (unansweredOf(total) > unansweredOf(before) || second === seconds - 1) shown.add(shareOf(served?.percent ?? 0));
+  }
   const after = usersIn(cluster).total;
   const answered = after.answered - before.answered;
-  const failed = unansweredOf(after) - unansweredOf(before);
-  if (answered + failed === 0) return 'no requests';
-  if (failed === 0 || answered === 0) return failed === 0 ? 'all' : 'none';
-  const share = answered / (answered + failed);
-  return share > 0.15 && share < 0.9 ? 'some' : `${answered} answered, ${failed} failed`;
+  const percent = (100 * answered) / (answered + unansweredOf(after) - unansweredOf(before));
+  const isClear = percent === 0 || percent === 100 || (percent > 15 && percent < 90);
+  return { counted: isClear ? shareOf(percent) : `${percent} %`, shown };
+}
+
+function shareOf(percent: number): Share {
+  if (percent === 100) return 'all';
+  return percent === 0 ? 'none' : 'some';
 }
 
 /** The map draws the users' way to `entry`, so their next request has to arrive there. */
@@ -104,7 +114,7 @@ describe.each([
       else if ('stop' in step) stopAll(cluster, step.stop);
       else if ('act' in step) expect(perform(cluster, JSON.parse(named(JSON.stringify(step))))).toBeTypeOf('function');
       else if (step[1] === undefined) cluster.advance(1_000 * step[0]);
-      else expect(shareServedIn(cluster, step[0]), `step ${steps.indexOf(step) + 1}`).toBe(step[1]);
+      else expect(watchUsers(cluster, step[0])).toEqual({ counted: step[1], shown: new Set([step[1]]) });
     }
     expectTrueEntry(cluster);
     for (const [command, printed] of Object.entries(prints)) expect(outputOf(cluster, named(command))).toMatch(printed);
