@@ -189,7 +189,8 @@ test.describe('from the back row', () => {
     await expect(part('node/kind-worker2')).toHaveAccessibleName(/NotReady/);
     await returnTo(16);
     await expect(wall(page)).toHaveAttribute('data-phase', 'playing');
-    await expect(clock(page)).toContainText(say('app/presenter.paused'));
+    const tools = page.getByRole('navigation', { name: say('app/presenter.tools') });
+    await expect(tools).toContainText(say('app/presenter.paused'));
   });
 
   test('a clicker does the task of a chapter, and stays for its result', { tag: '@long' }, async ({ page }) => {
