@@ -35,7 +35,7 @@ describe('imports of the page', () => {
     ['ui/kit/Button.tsx', "import styles from '../stage/Part.module.css';", 'kit may not import stage'],
     ['ui/session/mirror.ts', "import { EMPTY_FRAME } from '../testing/fixture.ts';", 'session may not import testing'],
     ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
-    ['ui/features/health/Apps.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
+    ['ui/features/health/Status.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
     ['export/steps.ts', "import { clockText } from '../ui/kit/time.ts';", 'export may not import the page'],
     ['export/replay.ts', "import type { Session } from '../ui/session/session.ts';", 'export may not import the page'],

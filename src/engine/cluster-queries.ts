@@ -16,6 +16,7 @@ import type {
   UsersView,
 } from '../model/cluster.ts';
 import type { PictureQuery } from '../model/pictures/queries.ts';
+import type { Diagnosis, DiagnosisOptions } from '../model/protocol/diagnosis.ts';
 import type { NodeDetails, PodDetails, PortTree } from '../model/protocol/node-details.ts';
 import type { SchedulingDecision } from '../model/views/scheduler.ts';
 import { holdsAtLeast } from './components/apiserver/capacity.ts';
@@ -32,6 +33,7 @@ import { type PackedSnapshot, pack } from './kernel/pack.ts';
 import { part } from './kernel/parts.ts';
 import { digestOf, takeSnapshot } from './kernel/snapshot.ts';
 import { ClusterReader } from './observe/cluster-reader.ts';
+import type { FullDiagnosis } from './observe/diagnosis/findings.ts';
 import { networkOf } from './packets/machine-network.ts';
 import type { Site } from './packets/site.ts';
 import type { KubectlState } from './programs/api-client/state.ts';
@@ -267,6 +269,18 @@ export class ClusterQueries {
     return part('pictures').answerPicture(query, { ...this.site, inputs: this.inputs });
   }
 
+  /** What is wrong now, the most harmful first. */
+  diagnosis(options?: DiagnosisOptions): Diagnosis {
+    const { apps, findings } = this.examine(options);
+    return { apps, findings };
+  }
+
+  /** @internal */
+  examine(options?: DiagnosisOptions): FullDiagnosis {
+    const { kernel, reader, faults } = this;
+    return part('diagnosis').diagnose({ kernel, reader, faults, users: this.users() }, options);
+  }
+
   snapshot(): PackedSnapshot {
     return pack(takeSnapshot(this.kernel, this.inputs, { withDisks: true }));
   }
@@ -291,6 +305,7 @@ export class ClusterQueries {
 
 declare module './kernel/parts.ts' {
   interface Parts {
+    diagnosis: typeof import('./parts/diagnosis.ts').default;
     pictures: typeof import('./parts/pictures.ts').default;
     queries: typeof import('./parts/queries.ts').default;
   }

@@ -36,6 +36,7 @@ import { newUsersState } from './inputs/users/state.ts';
 import type { Moment } from './kernel/moment.ts';
 import { part, stopIfPartMissed } from './kernel/parts.ts';
 import type { BaseBody, Message as KernelMessage } from './kernel/types.ts';
+import type { PrognosisWork } from './observe/diagnosis/prognosis.ts';
 import { checkUsers } from './packets/check-users.ts';
 import type { Site } from './packets/site.ts';
 import { targetOf } from './packets/target.ts';
@@ -67,6 +68,7 @@ export type { Moment } from './kernel/moment.ts';
 export type { PackedSnapshot as Snapshot } from './kernel/pack.ts';
 export { hash32, mix } from './kernel/random.ts';
 export { nearestTick } from './kernel/time.ts';
+export type { PrognosisWork } from './observe/diagnosis/prognosis.ts';
 export { failedCommands } from './observe/refused-objects.ts';
 export { Lookahead } from './observe/story/lookahead.ts';
 export { OptionsError } from './setup/options.ts';
@@ -363,6 +365,11 @@ export class SimulatedCluster extends ClusterClock implements ActTarget {
   private actOfUsers(act: UsersAct, run: () => void): void {
     const { id: messageId } = this.kernel.act(USERS, act, run);
     this.mark({ at: this.now, kind: 'act', fact: factOfUsers(act), messageId });
+  }
+
+  /** Tries in copies what will become of the findings, and what repairs them. Step through it to the end. */
+  prognoses(): PrognosisWork {
+    return part('diagnosis').prognosesOf(this.fork());
   }
 
   /** An independent copy of the cluster. */

@@ -39,8 +39,10 @@ import {
   type Consequences,
   consequences,
   type FaultKind,
+  type Finding,
   type Frame,
   faultKind,
+  finding,
   frame,
   type Trace,
   trace,
@@ -99,12 +101,20 @@ export type {
   Consequence,
   Consequences,
   FaultKind,
+  Finding,
   Frame,
   HealthLine,
   Mark,
   Span,
   Trace,
 } from './sentences.ts';
+
+export interface DiagnoseOptions {
+  /** With `false`, no copy of the cluster is run, which is far quicker. The findings then have no `outlook` or `repair`. */
+  readonly forecast?: boolean;
+  /** Objects that were refused up to this virtual time are dismissed, and no longer a finding. */
+  readonly dismissedAt?: number;
+}
 
 export interface Cluster {
   readonly now: number;
@@ -128,6 +138,7 @@ export interface Cluster {
   follow(id?: number): FollowedRequest | undefined;
   schedulingDecision(namespace: string, pod: string): SchedulingDecision | undefined;
   iptablesSave(node: string): string;
+  diagnose(options?: DiagnoseOptions): Finding[];
   why(target: ObjectRef | number): Cause[];
   effects(target: ObjectRef | number): Consequences;
   trace(target: ObjectRef | number): Trace | undefined;
@@ -163,6 +174,16 @@ export class SimulatedCluster extends Wordless implements Cluster {
 
   override startFault(fault: Fault): ActiveFault {
     return activeFault(super.startFault(fault));
+  }
+
+  /** What is wrong now, the most harmful first; nothing for a healthy cluster. Asking changes nothing. */
+  diagnose({ forecast = true, dismissedAt }: DiagnoseOptions = {}): Finding[] {
+    const { findings } = this.diagnosis({ dismissedAt });
+    const work = forecast && findings.length > 0 ? this.prognoses() : undefined;
+    let step = work?.next();
+    while (step && !step.done) step = work?.next();
+    const prognoses = new Map(step?.value.map((one) => [one.id, one]));
+    return findings.map((one) => finding(one, prognoses.get(one.id), this.now));
   }
 
   override why(target: ObjectRef | number): Cause[] {

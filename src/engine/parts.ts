@@ -8,6 +8,7 @@ import controllers from './parts/controllers.ts';
 import corefile from './parts/corefile.ts';
 import customResources from './parts/custom-resources.ts';
 import databaseClients from './parts/database-clients.ts';
+import diagnosis from './parts/diagnosis.ts';
 import flowControl from './parts/flow-control.ts';
 import fullApi from './parts/full-api.ts';
 import helm from './parts/helm.ts';
@@ -44,6 +45,7 @@ export const PARTS: Parts = {
   corefile,
   'custom-resources': customResources,
   'database-clients': databaseClients,
+  diagnosis,
   'server-startup': serverStartup,
   'flow-control': flowControl,
   'full-api': fullApi,

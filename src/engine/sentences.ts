@@ -1,6 +1,8 @@
 import type * as model from '../model/cluster.ts';
+import * as diagnosis from '../model/protocol/diagnosis.ts';
 import { NO_TRANSLATION } from '../words/catalogue.ts';
 import type { Fact, FaultName, FaultValues, RuleFact } from '../words/facts.ts';
+import { type FindingWords, findingWordsIn } from '../words/findings.ts';
 import { languageOf } from '../words/language.ts';
 
 /**
@@ -65,6 +67,15 @@ export interface Frame extends model.Frame {
   readonly health?: readonly HealthLine[];
 }
 
+/** One cause, with what will become of it. `outlook` and `repair` are absent if no copy was asked. */
+export interface Finding extends diagnosis.Finding {
+  /** It names the cause, and gives the evidence. */
+  readonly sentence: string;
+  readonly symptoms: readonly (diagnosis.Symptom & { readonly sentence: string })[];
+  readonly outlook?: diagnosis.Outlook & { readonly sentence: string };
+  readonly repair?: diagnosis.Repair;
+}
+
 const ENGLISH = languageOf(NO_TRANSLATION);
 const say = ENGLISH.sentence;
 
@@ -98,6 +109,18 @@ export function activeFault(active: model.ActiveFault): ActiveFault {
       return faultSentence(active.fault);
     },
   };
+}
+
+let findingWords: FindingWords | undefined;
+
+export function finding(of: diagnosis.Finding, prognosis: diagnosis.Prognosis | undefined, now: number): Finding {
+  findingWords ??= findingWordsIn(NO_TRANSLATION, say);
+  const sentence = [of.fact, ...of.details].map(findingWords.sentence).join(' ');
+  const told = { ...of, sentence, symptoms: of.symptoms.map(withSentence) };
+  if (prognosis === undefined) return told;
+  const { outlook, repair } = prognosis;
+  const outlookSentence = findingWords.outlook(outlook.heals, diagnosis.timeOfOutlook(outlook) - now);
+  return { ...told, outlook: { ...outlook, sentence: outlookSentence }, ...(repair && { repair }) };
 }
 
 export const consequences = ({ list, more }: model.Consequences): Consequences => ({

@@ -1,8 +1,7 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import { appsOf } from '../health/apps/apps.ts';
-import { calmOf, troubleOf } from '../health/at-rest.ts';
+import { situationOf, troubleOf } from '../health/at-rest.ts';
 import { summaryOf } from '../health/summary.ts';
 import type { Mirror } from '../mirror/mirror.ts';
 import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
@@ -23,18 +22,19 @@ export function sentenceOf({ lead, rest }: Situation): string {
 }
 
 export function narrationOf(state: Mirror, cluster: SimulatedCluster): string {
-  const apps = appsOf(state);
-  const trouble = troubleOf(state.health, apps);
-  const [worst] = apps.lines;
-  const held = worst?.state === 'fails' ? undefined : podHoldingDrain(cluster);
-  if (held !== undefined) return sentenceOf({ lead: TEXT.drainWaits(held), rest: worst ? calmOf(apps).lead : '' });
+  const { apps, findings } = cluster.diagnosis();
+  const trouble = troubleOf(state.health, { apps, findings: [] });
+  const worst = findings.find(({ symptoms }) => symptoms.length > 0);
+  const situation = worst && situationOf(worst, { mostLetters: MOST_LETTERS });
+  const held = worst?.harm === 'users' || worst?.harm === 'fails' ? undefined : podHoldingDrain(cluster);
+  if (held !== undefined) return sentenceOf({ lead: TEXT.drainWaits(held), rest: situation?.lead ?? '' });
   // The reason why an app suffers already names the part of the cluster that is to blame.
-  if (worst !== undefined && (worst.state !== 'starts' || trouble === undefined)) return sentenceOf(calmOf(apps));
+  if (situation !== undefined && (worst?.harm !== 'starts' || trouble === undefined)) return sentenceOf(situation);
   // The line about pods also counts the system's own, which a figure does not show.
   const fault = summaryOf(state.health).line?.id === 'pods' ? state.faults.at(-1) : undefined;
   if (fault !== undefined) return brokenText(fault);
   if (trouble !== undefined) return trouble.rest;
-  return ofAutoscalers(cluster) ?? (apps.count > 0 ? TEXT.calm : '');
+  return ofAutoscalers(cluster) ?? (apps > 0 ? TEXT.calm : '');
 }
 
 function ofAutoscalers(cluster: SimulatedCluster): string | undefined {

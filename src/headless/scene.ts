@@ -83,7 +83,8 @@ export async function loadAllViews(): Promise<Views> {
 export const answered = (view: View, { cluster, state }: WatchedCluster, focus: Focus, size: Size): Scene =>
   answeredScene(
     (query) => {
-      if (query.ask === 'acts' || query.ask === 'lesson') throw new Error(`A view cannot ask for ${query.ask}.`);
+      if (query.ask === 'acts' || query.ask === 'lesson' || query.ask === 'prognoses')
+        throw new Error(`A view cannot ask for ${query.ask}.`);
       return answerOf(query, cluster, () => {
         throw new Error('A view cannot ask for the run.');
       });

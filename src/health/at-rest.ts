@@ -1,30 +1,52 @@
-/** The most important thing that is true of a cluster now, from the same lines as its health. */
+/** The most important thing that is true of a cluster now: its first finding, in two or three sentences. */
 import type { HealthLine } from '../model/cluster.ts';
+import type { Diagnosis, Finding } from '../model/protocol/diagnosis.ts';
 import type { Situation } from '../scene/kit/scene.ts';
 import { say } from '../words/index.ts';
-import type { Apps } from './apps/apps.ts';
-import type { AppLine } from './apps/line.ts';
+import { briefOf, causeOf, detailsOf, linkOf } from './finding-text.ts';
 import { summaryOf } from './summary.ts';
-import { sentence, TEXT } from './text.ts';
+import { TEXT } from './text.ts';
 
-/** What users notice comes first, then what keeps Kubernetes from repairing it, and then what is only waiting. */
-export function troubleOf(health: readonly HealthLine[], { lines: [worst] }: Apps): Situation | undefined {
-  if (worst?.state === 'fails') return ofApp(worst);
-  const { state, text, line } = summaryOf(health);
-  const ofCluster = line && withoutRepeat(text, say(line.fact));
-  if (state === 'stopped' || worst?.state !== 'waits') return ofCluster;
-  return ofApp(worst);
+/** What fits into two lines. */
+const MOST_LETTERS = 230;
+
+export interface Room {
+  /** What will become of the first finding, once that is known. */
+  readonly outlook?: string;
+  readonly mostLetters?: number;
 }
 
-export function calmOf({ count, lines: [first] }: Apps): Situation {
-  if (first !== undefined) return ofApp(first);
-  if (count === 0) return { lead: TEXT.rest.empty, rest: TEXT.rest.emptyHint };
-  return { lead: TEXT.rest.fine(count), rest: TEXT.rest.fineHint };
+/** Undefined while nothing is wrong, or pods are only starting. The health has passing troubles, such as an election. */
+export function troubleOf(
+  health: readonly HealthLine[],
+  { findings: [first] }: Diagnosis,
+  room?: Room,
+): Situation | undefined {
+  if (first !== undefined && first.harm !== 'starts' && first.harm !== 'blocked') return situationOf(first, room);
+  const { text, line } = summaryOf(health);
+  return line && withoutRepeat(text, say(line.fact));
+}
+
+export function calmOf({ apps, findings: [first] }: Diagnosis): Situation {
+  if (first !== undefined) return situationOf(first);
+  if (apps === 0) return { lead: TEXT.rest.empty, rest: TEXT.rest.emptyHint };
+  return { lead: TEXT.rest.fine(apps), rest: TEXT.rest.fineHint };
+}
+
+/** The symptom, the cause and the outlook are always said. The way between them and the evidence are, if there is room. */
+export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST_LETTERS }: Room = {}): Situation {
+  const brief = briefOf(finding);
+  const cause = causeOf(finding);
+  const lead = brief === undefined ? cause : stopped(brief);
+  const said = brief === undefined ? [] : [cause];
+  const fits = (more: string): boolean => [lead, ...said, more, outlook].join(' ').length <= mostLetters;
+  const link = linkOf(finding);
+  if (fits(link)) said.unshift(link);
+  for (const detail of detailsOf(finding)) if (fits(detail)) said.push(detail);
+  return { lead, rest: [...said, outlook].filter(Boolean).join(' ') };
 }
 
 const withoutRepeat = (brief: string, whole: string): Situation =>
   whole.startsWith(brief) ? { lead: whole, rest: '' } : { lead: stopped(brief), rest: whole };
-
-const ofApp = ({ brief, why }: AppLine): Situation => ({ lead: stopped(sentence(say(brief))), rest: say(why) });
 
 const stopped = (text: string): string => text.replace(/[^.]$/, '$&.');

@@ -76,7 +76,6 @@ export class Mirror implements ClusterState {
   /** What works now. */
   health: readonly HealthLine[] = [];
   refused: Frame['refused'];
-  listeners: Frame['listeners'];
   /** Who asks the apps for something, and what became of it. Topic `users`. */
   users: readonly UsersView[] = [];
   /** Faults that start later. Topic `faults`. */
@@ -226,10 +225,6 @@ export class Mirror implements ClusterState {
     }
     if (String(frame.refused) !== String(this.refused)) {
       this.refused = frame.refused;
-      this.#topics.changed('health');
-    }
-    if (frame.full || frame.listeners) {
-      this.listeners = frame.listeners;
       this.#topics.changed('health');
     }
     if (frame.health !== undefined) {

@@ -20,7 +20,10 @@ export const operatorsIn = (state: ClusterState): RunningComponent<'operator'>[]
     .sort((a, b) => a.startedAt - b.startedAt);
 
 /** The `codeId` of what its ConfigMap holds, while the process still runs other code. */
-export function awaitedCode(state: ClusterState, { namespace, pod, code }: OperatorView): number | undefined {
+export function awaitedCode(
+  state: Pick<ClusterState, 'object'>,
+  { namespace, pod, code }: OperatorView,
+): number | undefined {
   const volumes = state.object<Pod>(keyOf('Pod', namespace, pod))?.spec.volumes ?? [];
   const stored = volumes.flatMap(({ configMap }) => {
     const text = state.object<ConfigMap>(keyOf('ConfigMap', namespace, configMap?.name ?? ''))?.data?.['controller.js'];

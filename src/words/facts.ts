@@ -4,6 +4,7 @@
  */
 
 import type { EtcdFacts, NewsFacts, WriteFacts } from './caption-facts.ts';
+import type { CauseFacts } from './cause-facts.ts';
 import type { FaultFacts } from './fault-facts.ts';
 import type { AppFacts, HealthFacts } from './health-facts.ts';
 import type { MessageFacts } from './message-facts.ts';
@@ -13,6 +14,7 @@ import type { RuleFacts, UsersFacts } from './traffic-facts.ts';
 import type { WorkloadFacts } from './workload-facts.ts';
 
 export type * from './caption-facts.ts';
+export type * from './cause-facts.ts';
 export type * from './fault-facts.ts';
 export type * from './health-facts.ts';
 export type * from './message-facts.ts';
@@ -45,3 +47,6 @@ export interface Facts
     RuleFacts {}
 
 export type Fact = OneOf<Facts>;
+
+/** What a diagnosis says. Its own sentences are loaded with it, by src/words/findings.ts. */
+export type FindingFact = Fact | OneOf<CauseFacts>;

@@ -63,7 +63,7 @@ export interface HealthFacts {
 /** What a lease makes a leader of. */
 export type Elected = 'scheduling' | 'controllers' | 'cloud';
 
-/** What of the user's apps is not as asked for, in a few words; and why. */
+/** What of the user's apps is not as asked for, in a few words, and the reasons that stories give too. */
 export interface AppFacts extends WorkloadAppFacts {
   'app-starts': { app: string; ready: number; wanted: number };
   /** Nothing of it answers, and something holds it up. */
@@ -111,47 +111,12 @@ export interface AppFacts extends WorkloadAppFacts {
     listens?: 'elsewhere' | 'assumed' | 'local' | 'nowhere';
     pod?: string;
   };
-  /** It names an object that does not exist, its controller objects, or else it has no controller. */
-  'route-flawed': { kind?: string; name?: string; message?: string };
-  'scaled-to-zero': { isDaemonSet: boolean };
   /** `message`: as Kubernetes says it. */
   'object-refused': { message: string };
   'operator-stuck': { name: string; cause: string };
   'operator-denied': { account: string; verb: string; resource: string; group: string };
   'operator-outdated': object;
   'operator-logs': { text: string; line?: number | undefined };
-  'pods-start': object;
-  /** Nobody has made them yet, and nobody was refused. */
-  'pods-unmade': object;
-  /** The part that would go on with it does not work. */
-  'pods-left': { by: Elected };
-  'pods-refused': { message: string };
-  'quota-reached': { quota: string; what: string; used: string; limit: string };
-  /** `message`: what the kubelet says of a volume. */
-  'claim-missing': { claim: string; isEnding: boolean };
-  'claim-unbound': { claim: string; message: string };
-  'pod-gated': { pod: string };
-  'room-awaited': { pod: string; node: string };
-  'volume-missing': { message: string };
-  'pod-fits-nowhere': { pod: string; refusals: readonly NodeRefusal[] };
-  'image-missing': { image: string; isInvalid?: true };
-  'container-ends': { container: string; exitCode?: number; reason?: string };
-  'container-unmade': { container: string; message: string };
-  'container-unready': { container: string; hasProbe: boolean };
-  'node-off-unnoticed': { node: string };
-  'node-unheard': { node: string };
-  /** `near`: labels of pods that are there, one of which may have been meant. */
-  'selector-meets-none': { selector: string; near?: { readonly label: string; readonly namespace?: string } };
-  'port-meets-none': { port: string };
-  /** Where the requests that get no answer are sent, and who has that address. */
-  'requests-lost': { address?: string; node?: string };
-  'no-ready-pod': object;
-  'requests-outlive-pod': object;
-  'pod-silent': { pod: string; node: string };
-  'requests-get-error': { status: number };
-  /** The pods that get the requests call this Service in vain. */
-  'call-fails': { service: string };
-  'rules-unheard': { nodes: readonly string[] };
 }
 
 /** So many nodes do not take a pod, for this reason; `other` is the scheduler's own text. */

@@ -2,7 +2,7 @@ import english from '../languages/en/cluster/facts.json';
 import { catalogue, type Translation } from './catalogue.ts';
 import type { Facts, FaultName, FaultValues, Kept, MilestoneFacts } from './facts.ts';
 import type { Language } from './language.ts';
-import { type Names, selectKey, unknownKindIn, withoutStop } from './names.ts';
+import { type Names, selectKey, unknownKindIn } from './names.ts';
 import { type MessagesOf, pick } from './values.ts';
 
 /** `shop/web:http` and `Service/shop/web:80/cart` are told as `web`. */
@@ -69,14 +69,6 @@ export function sentencesIn(
 
     'object-refused': (_, { message }) => text['object-refused']({ kind: unknownKindIn(message), message }),
     'rules-old': withNodes(text['rules-old']),
-    'rules-unheard': withNodes(text['rules-unheard']),
-    'pod-fits-nowhere': ({ pod, refusals }) => {
-      const reasons = refusals.map(({ nodes, because, other = '' }) =>
-        because === 'other' ? `${nodes} ${withoutStop(other)}` : text.refusals[because]({ nodes }),
-      );
-      return text['pod-fits-nowhere']({ pod, reasons: reasons.join(', ') || undefined });
-    },
-    'selector-meets-none': ({ selector, near }) => text['selector-meets-none']({ selector, ...near }),
     'job-given-up': ({ reason }) => jobFailure(reason),
     'autoscaler-cannot': (_, { because }) => text['autoscaler-cannot'][because](),
     'node-verdict': (

@@ -28,7 +28,7 @@ it('says in English what a language lacks', () => {
   const catalogues = { 'cluster/facts': { 'stored()': 'Gespeichert.' } };
   const { sentence } = languageOf({ ...NO_TRANSLATION, code: 'de', catalogues });
   expect(sentence({ say: 'stored' })).toBe('Gespeichert.');
-  expect(sentence({ say: 'image-missing', image: 'web:2' })).toBe('The image web:2 cannot be pulled.');
+  expect(sentence({ say: 'job-lost', job: 'backup' })).toBe('Job backup has failed');
 });
 
 describe.each([

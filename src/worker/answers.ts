@@ -5,7 +5,7 @@ import type { Query, QueryAnswers, Run } from './protocol.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
 export function answerOf(
-  query: Exclude<Query, { ask: 'acts' | 'lesson' }>,
+  query: Exclude<Query, { ask: 'acts' | 'lesson' | 'prognoses' }>,
   cluster: SimulatedCluster,
   run: (isQuick?: boolean, sight?: object) => Run,
 ): QueryAnswers[keyof QueryAnswers] {
@@ -18,6 +18,8 @@ export function answerOf(
       return cluster.trace(query.target) ?? null;
     case 'message':
       return cluster.message(query.id) ?? null;
+    case 'diagnosis':
+      return cluster.diagnosis(query);
     case 'schedulingDecision':
       return cluster.schedulingDecision(query.namespace, query.pod) ?? null;
     case 'rules':

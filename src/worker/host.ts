@@ -6,6 +6,7 @@ import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
 import { Detours } from './detours.ts';
 import { Follower } from './follower.ts';
+import { Forecaster } from './forecaster.ts';
 import type { History } from './history.ts';
 import { serveLesson } from './lessons/serve.ts';
 import { LongTasks } from './long-tasks.ts';
@@ -47,6 +48,7 @@ export class Host {
   private readonly player = new Player((part) => this.post({ type: 'story', run: this.shown.number, ...part }));
   private readonly bridgeClients: BridgeClients;
   private readonly detours: Detours;
+  private readonly forecaster: Forecaster;
   private comparison: SideBySide | undefined;
   private follower: Follower | undefined;
   private options: ClusterOptions = {};
@@ -60,6 +62,7 @@ export class Host {
     const { player } = this;
     this.post = post;
     this.clock = clock;
+    this.forecaster = new Forecaster(clock);
     this.ticks = new Ticks(clock, { restMs: () => this.restMs(), tick: (realMs) => this.tick(realMs) });
     this.parts = new PartLoader({
       download,
@@ -217,6 +220,7 @@ export class Host {
     const { history, number } = this.shown;
     if (history === undefined) return null;
     if (query.ask === 'acts') return actsOf(query, `${number}/${history.branch}`, history);
+    if (query.ask === 'prognoses') return this.forecaster.work(history.cluster, query.round);
     if (query.ask !== 'lesson')
       return (
         answerOf(query, history.cluster, (isQuick, sight) =>

@@ -116,8 +116,8 @@ export class Disturbances {
     let isDisturbed = false;
     for (const one of this.active.values()) {
       if (!('a' in one)) continue;
-      const isForth = isIn(one.a, one.b, from) && isIn(one.b, one.a, to);
-      if (!isForth && !(isIn(one.b, one.a, from) && isIn(one.a, one.b, to))) continue;
+      const isForth = leads(one, from, to);
+      if (!isForth && !leads(one, to, from)) continue;
       isDisturbed = true;
       if (one.kind === 'cut') {
         wire.dead = true;
@@ -138,6 +138,10 @@ export interface Conditions {
   readonly now: number;
   readonly disturbances: Disturbances | null;
 }
+
+/** Whether the way between two addresses goes from the first side of a disturbance to its second. */
+export const leads = ({ a, b }: { readonly a: Side; readonly b: Side }, from: Address, to: Address): boolean =>
+  isIn(a, b, from) && isIn(b, a, to);
 
 function isIn(side: Side, other: Side, address: Address): boolean {
   const isNamed = (names: Side): boolean => names.includes(address) || names.includes(hostOf(address));

@@ -58,7 +58,7 @@ describe('what works now', () => {
     const cluster = createCluster({ workers: 1 });
     cluster.inject({ kind: 'component-crash', target: 'scheduler', stay: true });
     cluster.advance(3_000);
-    expect(bad(cluster)).toEqual(['Scheduling: New pods wait for a node: no scheduler runs.']);
+    expect(bad(cluster)).toEqual(['Scheduling: No scheduler runs, so a new pod gets no node.']);
   });
 
   it('takes an election for what it is, until it has failed', () => {

@@ -140,7 +140,7 @@ function ledAt({ raft, leaderlessSince }: EtcdState): number {
   return raft.leader === '' ? leaderlessSince : raft.phase + raft.heardTick * TICK_MS;
 }
 
-const isFollowing = ({ informers }: ClientState): boolean =>
+export const isFollowing = ({ informers }: ClientState): boolean =>
   Object.values(informers).every(({ phase }) => phase === 'watching');
 
 /**

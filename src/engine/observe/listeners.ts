@@ -1,4 +1,4 @@
-import type { EndpointSlice } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { groupedBy } from '../../model/grouped.ts';
 import { portText } from '../../model/network/listeners.ts';
 import { isSystemNamespace, keyOf } from '../../model/objects/keys.ts';
@@ -41,6 +41,12 @@ export function listenersOf(kernel: Kernel, slices: Iterable<EndpointSlice>): Li
   return [...found.values()].flat();
 }
 
+/** The TCP ports on which a pod's programs listen once they have started, with `asked` among them if it is open. */
+export function openPortsOf(kernel: Kernel, { spec, status }: Pod, asked: number): readonly string[] | undefined {
+  const running = runningAt(kernel, { nodeName: spec.nodeName, addresses: [status?.podIP ?? ''] });
+  return running.length === 0 ? undefined : portsIn(running, { ports: [{ port: asked }] }).open;
+}
+
 function runningAt(kernel: Kernel, { nodeName = '', addresses }: Endpoint): Container[] {
   if (!kernel.machines.has(nodeName)) return [];
   const { runtime } = networkOf(kernel, nodeName);
@@ -49,7 +55,10 @@ function runningAt(kernel: Kernel, { nodeName = '', addresses }: Endpoint): Cont
   return containers.filter(({ state }) => state === 'RUNNING');
 }
 
-function portsIn(containers: readonly Container[], slice: EndpointSlice): Omit<Listener, 'service' | 'pod'> {
+function portsIn(
+  containers: readonly Container[],
+  slice: Pick<EndpointSlice, 'ports'>,
+): Omit<Listener, 'service' | 'pod'> {
   const find = (port: number, isLoopback = false, transport?: 'udp' | 'sctp') =>
     listenerOf(containers, port, STARTED, isLoopback, transport);
   if (find(ANY_PORT)) return {};

@@ -40,7 +40,7 @@ it('settings act on one cluster, and a caption lasts only while it is true', () 
   const run = runOf(SCHEDULER);
   expect(play(run, undefined, 5).frame.caption).toBe('Two run.');
   expect(podsOf(run)).toHaveLength(2);
-  expect(play(run, { setting: 0, value: 0 }, 1).frame.caption).toMatch(/no scheduler/);
+  expect(play(run, { setting: 0, value: 0 }, 1).frame.caption).toMatch(/No scheduler/);
   expect(play(run, { setting: 1, value: 5 }, 5).frame.caption).toBe('Some of 5 wait.');
   expect(play(run, { setting: 0, value: 1 }, 15).frame.caption).toBe('Five run.');
   expect(play(run, { setting: 1, value: 1 }, 5).frame.caption).toMatch(/desired state/);

@@ -1,4 +1,4 @@
-/** The one diagnosis of why a pod is not ready. The map, the health, the inspector and the stories only put it into words. */
+/** Why a pod is not ready. The map and the stories put it into words, and the engine's diagnosis follows it to its cause. */
 
 import type { ContainerStatus, Event, Node, PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
@@ -75,9 +75,15 @@ export function podSurroundingsIn(state: ClusterState): PodSurroundings {
   return podSurroundings(storeOf(state), state.addresses().some(leads));
 }
 
-export function isNodeReady(name: string, { store }: PodSurroundings): boolean {
+export function isNodeReady(name: string, { store }: Pick<PodSurroundings, 'store'>): boolean {
   const { conditions = [] } = (store.get('Node', '', name) as Node | undefined)?.status ?? {};
   return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+}
+
+/** The node that keeps a StatefulSet from replacing this pod: it is not ready, so it cannot confirm that the pod has stopped. */
+export function nodeHolding({ metadata, spec: { nodeName } }: Pod, store: ObjectStore): string | undefined {
+  const isToGo = metadata.deletionTimestamp !== undefined && metadata.ownerReferences?.[0]?.kind === 'StatefulSet';
+  return isToGo && nodeName && !isNodeReady(nodeName, { store }) ? nodeName : undefined;
 }
 
 /** The key of the claim behind a volume of a pod. */

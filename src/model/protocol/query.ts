@@ -10,6 +10,7 @@ import type { SchedulingDecision } from '../views/scheduler.ts';
 import type { FollowedRequest, RequestLike } from '../views/users.ts';
 import type { ApplyResult, Outcome } from './act.ts';
 import type { Cause, Consequences, Trace } from './causes.ts';
+import type { Diagnosis, DiagnosisOptions, Prognosis } from './diagnosis.ts';
 import type { FaultKind } from './faults.ts';
 import type { MessageView } from './frame.ts';
 import type { NodeDetails, PodDetails, PortTree } from './node-details.ts';
@@ -21,6 +22,9 @@ export type Query =
   | { readonly ask: 'effects'; readonly target: ObjectRef | number }
   | { readonly ask: 'trace'; readonly target: ObjectRef | number }
   | { readonly ask: 'message'; readonly id: number }
+  | ({ readonly ask: 'diagnosis' } & DiagnosisOptions)
+  /** Works on the findings' prognoses for a moment. Ask again with the same `round` until the answer `isDone`. */
+  | { readonly ask: 'prognoses'; readonly round: number }
   | { readonly ask: 'schedulingDecision'; readonly namespace: string; readonly pod: string }
   | { readonly ask: 'rules'; readonly node: string }
   | { readonly ask: 'nodeDetails'; readonly node: string }
@@ -81,6 +85,8 @@ export interface QueryAnswers {
   readonly effects: Consequences;
   readonly trace: Trace | null;
   readonly message: MessageDetail | null;
+  readonly diagnosis: Diagnosis | null;
+  readonly prognoses: { readonly known: readonly Prognosis[]; readonly isDone: boolean } | null;
   readonly schedulingDecision: SchedulingDecision | null;
   readonly rules: NodeRules | null;
   readonly nodeDetails: NodeDetails | null;

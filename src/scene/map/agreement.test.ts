@@ -53,7 +53,7 @@ function play(situation: RandomSituation): Played {
     beats = look.beats.filter(({ to }) => to <= until);
     const lookAt = (at: number): void => {
       cluster.advanceTo(at);
-      const claims = claimsOfHealth(watched.state, mapOf(watched));
+      const claims = claimsOfHealth(watched, mapOf(watched));
       wrong.push(
         ...claims.flatMap(([said, found]) =>
           said === found ? [] : `The health says ${said}, but the map has ${found}`,
@@ -97,7 +97,7 @@ function claimsAt(step: Beat, watched: Watched): Claim[] {
     ...claimsOfShare(step, watched),
     ...claimsOfCards(scene),
     ...claimsOnScene(step, watched.cluster, 'map', scene),
-    ...claimsOfHealth(watched.state, scene),
+    ...claimsOfHealth(watched, scene),
   ];
 }
 

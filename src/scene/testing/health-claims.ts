@@ -1,17 +1,17 @@
 /** What the health of the apps, the sentence at rest, the captions and the counters say, beside what the map draws at the same moment. */
 import type { Claim } from '../../engine/testing/story-agreement.ts';
-import { type Apps, appsOf } from '../../health/apps/apps.ts';
-import type { AppLine } from '../../health/apps/line.ts';
 import { calmOf, troubleOf } from '../../health/at-rest.ts';
+import { causeOf } from '../../health/finding-text.ts';
 import type { Mirror } from '../../mirror/mirror.ts';
-import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
 import { hasCondition } from '../../model/pods/pod-status.ts';
+import type { Diagnosis, Finding, Symptom } from '../../model/protocol/diagnosis.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
-import { say } from '../../words/index.ts';
 import type { Scene } from '../kit/scene.ts';
+import type { Watched } from './clusters.ts';
 import { textOf } from './flaws.ts';
 
 interface DrawnPod {
@@ -29,11 +29,11 @@ export function percentOnMap({ boxes }: Scene): number | undefined {
   return percent === undefined ? undefined : Number(percent);
 }
 
-export function claimsOfHealth(state: Mirror, scene: Scene): Claim[] {
-  const apps = appsOf(state);
-  const { lines } = apps;
+export function claimsOfHealth({ cluster, state }: Watched, scene: Scene): Claim[] {
+  const apps = cluster.diagnosis();
+  const lines = apps.findings.flatMap(({ symptoms }) => symptoms);
   const pods = drawnPods(state, scene);
-  const ofUsers = lines.find(({ of }) => of === `users ${mainUsers(state.users)?.name}`)?.brief;
+  const ofUsers = lines.find(({ of }) => of === `users ${mainUsers(state.users)?.name}`)?.fact;
   const percent = ofUsers?.say === 'app-answers' ? ofUsers.percent : 100;
   const isMentioned = ({ owners }: DrawnPod): boolean => lines.some(({ of }) => owners.includes(of));
   const unmentioned = pods.filter((one) => (lacksSomething(one.pod) || seemsReady(one)) && !isMentioned(one));
@@ -43,7 +43,8 @@ export function claimsOfHealth(state: Mirror, scene: Scene): Claim[] {
     ...claimsAtRest(apps, pods, state, scene),
     ...claimsOfCounters(state, scene),
     ...claimsOfCaptions(state, pods),
-    ...lines.flatMap((line) => [...claimsOfCount(line, pods), ...claimsOfCause(line, pods, state)]),
+    ...lines.flatMap((line) => claimsOfCount(line, pods)),
+    ...apps.findings.flatMap((finding) => claimsOfCause(finding, pods)),
   ];
 }
 
@@ -80,17 +81,15 @@ const lacksSomething = ({ metadata, spec, status }: Pod): boolean =>
 const seemsReady = ({ pod, isOff }: DrawnPod): boolean =>
   isOff && hasCondition(pod, 'Ready') && !pod.metadata.deletionTimestamp;
 
-function claimsAtRest(apps: Apps, pods: readonly DrawnPod[], state: Mirror, scene: Scene): Claim[] {
+function claimsAtRest(apps: Diagnosis, pods: readonly DrawnPod[], state: Mirror, scene: Scene): Claim[] {
   const trouble = troubleOf(state.health, apps);
   const areFailing = (percentOnMap(scene) ?? 100) < 100;
   if (!trouble) return [claim(`trouble beside "${calmOf(apps).lead}"`, false, areFailing || pods.some(seemsReady))];
-  const [first] = apps.lines;
+  const [first] = apps.findings;
   if (!areFailing || first === undefined) return [];
-  const { service, served, calls = [] } = mainUsers(state.users) ?? {};
-  const called = [service, served?.failingCall, ...calls.map(({ to }) => to)];
   return [
-    claim('the reason at rest', trouble.rest, say(first.why)),
-    claim(`failing users depend on ${first.of}`, true, !first.of.startsWith('Service/') || called.includes(first.of)),
+    claim('the reason at rest names the cause', true, trouble.rest.includes(causeOf(first))),
+    claim(`failing users depend on ${first.subject}`, 'users', first.harm),
   ];
 }
 
@@ -123,7 +122,7 @@ function claimsOfCaptions({ captions }: Mirror, pods: readonly DrawnPod[]): Clai
   });
 }
 
-function claimsOfCount({ of, brief }: AppLine, pods: readonly DrawnPod[]): Claim[] {
+function claimsOfCount({ of, fact: brief }: Symptom, pods: readonly DrawnPod[]): Claim[] {
   if (brief.say === 'app-unpowered')
     return [
       claim(
@@ -139,36 +138,31 @@ function claimsOfCount({ of, brief }: AppLine, pods: readonly DrawnPod[]): Claim
   return [claim(`ready pods of ${of}`, brief.ready, ready.length)];
 }
 
-/** What the map writes beside a pod that most nodes have refused for this reason. */
-const REFUSALS: Readonly<Partial<Record<string, string>>> = {
-  cpu: 'too little CPU',
-  memory: 'too little memory',
-  taint: 'untolerated taint',
-  cordoned: 'node is cordoned',
-  volume: 'volume',
-};
-
-function claimsOfCause({ of, to, why }: AppLine, pods: readonly DrawnPod[], state: Mirror): Claim[] {
-  const { label = '' } = pods.find(({ key }) => key === to) ?? {};
-  const saysOnMap = (words: string): Claim[] => [
-    claim(`the words at ${to}`, words, label.includes(words) ? words : label),
-  ];
-  switch (why.say) {
-    case 'pod-fits-nowhere':
-      return saysOnMap(REFUSALS[why.refusals[0]?.because ?? ''] ?? '');
-    case 'pods-left':
-      return why.by === 'scheduling' ? saysOnMap('no scheduler') : [];
-    case 'image-missing':
-      return saysOnMap(why.isInvalid ? 'InvalidImageName' : 'ImagePull');
-    case 'node-unheard': {
-      const ready = state.object<Node>(`Node//${why.node}`)?.status?.conditions?.find(({ type }) => type === 'Ready');
-      return [claim(`${why.node} is ready`, false, ready?.status === 'True')];
-    }
-    case 'pods-start': {
-      const stuck = pods.filter(({ owners, label }) => owners.includes(of) && label.includes('no scheduler'));
-      return [claim(`pods of ${of} that no scheduler will place`, 0, stuck.length)];
-    }
+/** What the map writes beside a pod with this cause. */
+function wordsOnMap({ fact, subject }: Finding): string | undefined {
+  switch (fact.say) {
+    case 'request-too-large':
+    case 'no-room':
+      return fact.resource === 'cpu' ? 'too little CPU' : 'too little memory';
+    case 'nodes-cordoned':
+      return 'node is cordoned';
+    case 'component-down':
+      return subject.startsWith('scheduler@') ? 'no scheduler' : undefined;
+    case 'image-unavailable':
+      return fact.why === 'invalid' ? 'InvalidImageName' : 'ImagePull';
     default:
-      return [];
+      return undefined;
   }
+}
+
+function claimsOfCause(finding: Finding, pods: readonly DrawnPod[]): Claim[] {
+  const { fact, subject, pod } = finding;
+  if (fact.say === 'pods-start') {
+    const stuck = pods.filter(({ owners, label }) => owners.includes(subject) && label.includes('no scheduler'));
+    return [claim(`pods of ${subject} that no scheduler will place`, 0, stuck.length)];
+  }
+  const { label } = pods.find(({ key }) => key === pod) ?? {};
+  const words = wordsOnMap(finding);
+  if (words === undefined || label === undefined) return [];
+  return [claim(`the words at ${pod}`, words, label.includes(words) ? words : label)];
 }

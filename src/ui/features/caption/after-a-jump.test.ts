@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { appsOf } from '../../../health/apps/apps.ts';
 import { Mirror } from '../../../mirror/mirror.ts';
+import type { Diagnosis } from '../../../model/protocol/diagnosis.ts';
 import { Player } from '../../../worker/runs/test-runs.ts';
 import { TestHost } from '../../../worker/test-host.ts';
 import { newestOf } from './current.ts';
@@ -18,7 +18,9 @@ it('the caption and the health are those of the moment that is shown, after open
       if (said.type === 'frame') mirror.apply(said.frame, said.epoch, said.place, said.record);
     const caption = newestOf(mirror.captions, mirror.now);
     const age = caption && mirror.now - caption.at;
-    return [age === undefined ? 'none' : age >= 0 && age < 5_000, appsOf(mirror).lines.map(({ why }) => why.say)];
+    host.send({ type: 'query', id: 1, query: { ask: 'diagnosis' } });
+    const [{ findings }] = host.said.flatMap((said) => (said.type === 'answer' ? [said.answer] : [])) as [Diagnosis];
+    return [age === undefined ? 'none' : age >= 0 && age < 5_000, findings.map(({ fact }) => fact.say)];
   };
   const at = (ms: number): unknown[] => {
     host.send({ type: 'seek', at: began + ms });
@@ -26,7 +28,7 @@ it('the caption and the health are those of the moment that is shown, after open
   };
   host.send({ type: 'load', run: player.save() });
   expect(shown()).toEqual(['none', []]);
-  expect(at(90_000)).toEqual(['none', ['call-broken']]);
+  expect(at(90_000)).toEqual(['none', ['port-closed']]);
   expect(at(103_000)).toEqual([true, []]);
   expect(at(500)).toEqual([true, ['pods-start']]);
 });

@@ -15,6 +15,7 @@ import { Facts, Head, Lead, Note, ObjectLink, Section } from '../panel/parts.tsx
 import { TEXT } from '../panel/text.ts';
 import { Why } from '../panel/Why.tsx';
 import { BreakIt } from '../selection/BreakIt.tsx';
+import { Diagnosis } from '../selection/Diagnosis.tsx';
 import { Cni, Containerd, CoreDns, Kindnet, MachineProcess } from './agents.tsx';
 import { ApiServer } from './api-server.tsx';
 import { DESCRIPTIONS } from './component-text.ts';
@@ -67,6 +68,7 @@ export function ComponentPanel({ address }: { readonly address: string }) {
           </Lead>
         )}
       </Head>
+      <Diagnosis of={address} />
       {process === undefined ? (
         <Section title={TEXT.status}>
           <Note>{TEXT.unknownComponent}</Note>

@@ -1,8 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
-import { appsOf } from '../../../health/apps/apps.ts';
-import { diagnosisOf } from '../../../health/apps/diagnosis.ts';
 import { calmOf, troubleOf } from '../../../health/at-rest.ts';
 import { Mirror } from '../../../mirror/mirror.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
@@ -11,6 +9,7 @@ import type { Act } from '../../../model/protocol/act.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { scale } from '../../../scene/kit/sheet/acts.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { adding, type Thing } from '../create/things.ts';
 import { releases, settings } from '../selection/changes.ts';
@@ -38,18 +37,18 @@ function built(...things: Thing[]) {
       (one) => one.id === id,
     )!;
   };
-  const trouble = () => troubleOf(state.health, appsOf(state));
+  const trouble = () => troubleOf(state.health, cluster.diagnosis());
   return { cluster, state, doing, pods, offer, trouble };
 }
 
 const WEB = 'Deployment/default/web';
 
 it('everything that Add offers runs, also twice', () => {
-  const { state, pods, trouble } = built('web', 'api', 'db', 'report', 'agent', 'db');
+  const { cluster, pods, trouble } = built('web', 'api', 'db', 'report', 'agent', 'db');
   expect(pods().filter((pod) => !['running', 'succeeded'].includes(podState(pod).look))).toEqual([]);
   expect(pods()).toHaveLength(3 + 2 + 1 + 1 + 3 + 1);
   expect(trouble()).toBeUndefined();
-  expect(calmOf(appsOf(state)).lead).toBe('All 6 of your workloads are in the desired state.');
+  expect(calmOf(cluster.diagnosis()).lead).toBe('All 6 of your workloads are in the desired state.');
 });
 
 describe('connecting', () => {
@@ -63,7 +62,10 @@ describe('connecting', () => {
     cluster.run('kubectl scale statefulset db --replicas=0');
     doing({ acts: [] }, 15_000);
     expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 0 });
-    expect(trouble()?.lead).toBe('api cannot reach db.');
+    expect(trouble()).toEqual({
+      lead: 'web answers 0 % of requests.',
+      rest: 'It depends on db. StatefulSet db is scaled to zero, so Service db has no pods.',
+    });
   });
 
   it('reaches into another namespace', () => {
@@ -84,14 +86,14 @@ it.each([
   ['web', WEB],
   ['agent', 'DaemonSet/default/agent'],
 ] as const)('%s gets a good version, a broken one, and a rollback', (thing, key) => {
-  const { state, doing, pods, offer, trouble } = built(thing);
+  const { cluster, doing, pods, offer, trouble } = built(thing);
   const before = pods().map(({ metadata }) => metadata.name);
   doing(offer(key, 'release'), 90_000);
   expect(pods().filter(({ metadata }) => before.includes(metadata.name))).toEqual([]);
   expect(trouble()).toBeUndefined();
   doing(offer(key, 'broken'));
   expect(trouble()?.rest).toContain('no-such-tag');
-  expect(diagnosisOf(key, appsOf(state), state)?.say).toBe('image-missing');
+  expect(cluster.diagnosis().findings).toMatchObject([{ subject: key, fact: { say: 'image-unavailable' } }]);
   doing(offer(key, 'undo'), 60_000);
   expect(trouble()).toBeUndefined();
 });
@@ -144,6 +146,7 @@ it('suggests a drill while all works, and the cause and the end of a back-off on
   expect(suggested()).toContain('drill');
   cluster.run('kubectl create deployment crash --image=busybox -- false');
   doing({ acts: [] }, 480_000);
+  diagnosisStore(session).setState(cluster.diagnosis());
   expect(suggested()).toEqual(['wait', 'why', 'users', 'connect']);
   const restarts = () =>
     pods().reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0);

@@ -1,17 +1,18 @@
 /** What is worth trying in the cluster as it is now. */
 
-import { appsOf } from '../../../health/apps/apps.ts';
-import type { AppLine } from '../../../health/apps/line.ts';
 import type { Deployment, Service } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
 import { roleOf } from '../../../model/apps/app-roles.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { Apps } from '../../../scene/kit/apps.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
+import { placeOfCause, showCause } from '../../session/diagnosis/show-cause.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import type { Session } from '../../session/session.ts';
-import { openView, selectObject, showDetails } from '../../session/view.ts';
+import { openView } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 import { switchPower } from '../actions/power.ts';
 import { isBroken, releases } from '../selection/changes.ts';
@@ -28,7 +29,9 @@ const MANY_WORKLOADS = 4;
 
 export function suggestionsFor(session: Session): Choice[] {
   const workloads = ownWorkloads(session.mirror);
-  const failure = appsOf(session.mirror).lines.find(({ state }) => state === 'fails');
+  const failure = diagnosisStore(session)
+    .getState()
+    .findings.find(({ harm }) => harm === 'users' || harm === 'fails');
   const all = [
     longWait(session),
     repair(session),
@@ -74,19 +77,16 @@ function repair(session: Session): Choice | undefined {
   return { id: 'heal', label: TEXT.suggest.heal, run: () => runAction(session, 'heal-all') };
 }
 
-function reselecting(session: Session, { of }: AppLine): Choice | undefined {
+function reselecting(session: Session, { subject: of }: Finding): Choice | undefined {
   const service = of.startsWith('Service/') ? session.mirror.object<Service>(of) : undefined;
   const [offer, other] = service ? selectorRepairs(session.mirror, service) : [];
   return offer && !other ? choiceOf(session, offer) : undefined;
 }
 
-function explaining(session: Session, { to }: AppLine): Choice | undefined {
-  if (to === '') return undefined;
-  const run = (): void => {
-    selectObject(session, to);
-    showDetails(session, true);
-  };
-  return { id: 'why', label: TEXT.suggest.why, run };
+function explaining(session: Session, finding: Finding): Choice | undefined {
+  return (
+    placeOfCause(session, finding) && { id: 'why', label: TEXT.suggest.why, run: () => showCause(session, finding) }
+  );
 }
 
 function* building(session: Session, workloads: readonly Workload[]): Generator<Choice> {

@@ -1,6 +1,5 @@
 /** At a fixed speed, Kubernetes can wait for minutes. A story skips such a wait by itself. */
 
-import { appsOf } from '../../../health/apps/apps.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { virtualTime } from '../../../scene/kit/api-time.ts';
@@ -8,6 +7,7 @@ import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import type { Session } from '../../session/session.ts';
 import { call } from '../lesson/store.ts';
 import type { Choice } from '../selection/choice.ts';
@@ -36,8 +36,8 @@ export function longWait(session: Session): Choice | undefined {
     if (at !== undefined && at > mirror.now)
       return skipping(TEXT.waits.eviction(shortHost(name), evictions.countdown([{ name }]) ?? ''), at);
   }
-  for (const { to } of appsOf(mirror).lines) {
-    const pod = to.startsWith('Pod/') ? mirror.object<Pod>(to) : undefined;
+  for (const { pod: key = '' } of diagnosisStore(session).getState().findings) {
+    const pod = mirror.object<Pod>(key);
     const at = pod && nextRestartOf(pod);
     if (pod && at !== undefined && at > mirror.now) return skipping(TEXT.waits.restart(pod.metadata.name), at);
   }

@@ -1,39 +1,65 @@
 import type { ReactNode } from 'react';
-import type { AppLine } from '../../../health/apps/line.ts';
+import { briefOf, causeOf, detailsOf, linkOf } from '../../../health/finding-text.ts';
 import { sentence, TEXT } from '../../../health/text.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
-import { selectObject } from '../../session/view.ts';
+import { showCause } from '../../session/diagnosis/show-cause.ts';
 import { Questions } from '../pictures/Questions.tsx';
 import { questionOfProblem } from '../pictures/questions-about.ts';
 import { TEXT as REQUESTS } from '../requests/text.ts';
+import { Prospects } from '../selection/Prospects.tsx';
 import styles from './Apps.module.css';
 
 /** More are counted only. */
 const MOST_LINES = 30;
+const MOST_SYMPTOMS = 4;
 
-/** Each problem, with the question whose picture shows it. */
-export default function AppLines({ lines, close }: { readonly lines: readonly AppLine[]; close(): void }): ReactNode {
+/** Each finding, with what will become of it and the question whose picture shows it. */
+export default function AppLines({
+  findings,
+  close,
+}: {
+  readonly findings: readonly Finding[];
+  close(): void;
+}): ReactNode {
   const session = useSession();
   return (
     <ul className={styles.list}>
-      {lines.slice(0, MOST_LINES).map(({ of, to, brief, why, failure }) => (
-        <li key={of}>
+      {findings.slice(0, MOST_LINES).map((finding) => (
+        <li key={finding.id}>
           <button
             type="button"
             className={styles.line}
             onClick={() => {
               close();
-              if (to !== '') selectObject(session, to);
+              showCause(session, finding);
             }}
           >
-            <b>{sentence(say(brief))}</b>
-            <span>{failure === undefined ? say(why) : TEXT.lastFailure(REQUESTS.failure(failure))}</span>
+            <Words finding={finding} />
           </button>
-          <Questions questions={questionOfProblem(session.mirror, why, of, to)} onOpen={close} />
+          <Prospects finding={finding} onAct={close} />
+          <Questions questions={questionOfProblem(session.mirror, finding)} onOpen={close} />
         </li>
       ))}
-      {lines.length > MOST_LINES && <li>{TEXT.notShown(lines.length - MOST_LINES)}</li>}
+      {findings.length > MOST_LINES && <li>{TEXT.notShown(findings.length - MOST_LINES)}</li>}
     </ul>
+  );
+}
+
+function Words({ finding }: { readonly finding: Finding }): ReactNode {
+  const { symptoms, failure } = finding;
+  const others = symptoms.slice(1, MOST_SYMPTOMS).map(({ fact }) => sentence(say(fact)));
+  if (symptoms.length > MOST_SYMPTOMS) others.push(TEXT.notShown(symptoms.length - MOST_SYMPTOMS));
+  const details = failure ? [TEXT.lastFailure(REQUESTS.failure(failure))] : detailsOf(finding);
+  return (
+    <>
+      <b>{briefOf(finding)}</b>
+      <span>{`${linkOf(finding)} ${causeOf(finding)}`.trim()}</span>
+      {details.map((detail) => (
+        <span key={detail}>{detail}</span>
+      ))}
+      {others.length > 0 && <span>{TEXT.sameCause(others.join('; '))}</span>}
+    </>
   );
 }

@@ -1,20 +1,19 @@
 import { lazy, type ReactNode } from 'react';
-import type { Apps } from '../../../health/apps/apps.ts';
-import type { AppLine } from '../../../health/apps/line.ts';
+import { briefOf } from '../../../health/finding-text.ts';
 import { summaryOf } from '../../../health/summary.ts';
-import { sentence, TEXT } from '../../../health/text.ts';
+import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
-import { say } from '../../../words/index.ts';
+import type { Finding, Harm } from '../../../model/protocol/diagnosis.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
+import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFaults, useHealth, useMirror } from '../../session/selectors.ts';
-import { useApps } from './Apps.tsx';
 import { HealthButton, type Tone } from './HealthButton.tsx';
 
 const AppLines = lazy(() => import('./AppLines.tsx'));
 const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
 
-const TONES: Readonly<Record<AppLine['state'] | HealthLine['state'], Tone>> = {
+const TONES: Readonly<Record<Harm | HealthLine['state'], Tone>> = {
   works: 'good',
   blocked: 'plain',
   starts: 'plain',
@@ -22,6 +21,7 @@ const TONES: Readonly<Record<AppLine['state'] | HealthLine['state'], Tone>> = {
   waits: 'warn',
   stopped: 'bad',
   fails: 'bad',
+  users: 'bad',
 };
 
 const WORST_FIRST: readonly Tone[] = ['bad', 'warn', 'plain'];
@@ -34,21 +34,23 @@ interface Verdict {
 /** The worst that is true of the apps or of Kubernetes. Behind it is all that there is to say about both. */
 export default function Status(): ReactNode {
   const { mirror } = useSession();
-  const apps = useApps();
+  const { apps, findings, isKnown } = useDiagnosis();
   const lines = useHealth();
   const faults = useFaults().length;
   // Ready pods do not prove that the users get through.
   const isUnproven = useMirror('users', () =>
     mirror.users.some(({ isAsking, isScript, served }) => isAsking && !isScript && served === undefined),
   );
-  const { tone, text } = troubleOf(apps, lines) ?? withoutTrouble(faults, isUnproven);
+  if (!isKnown) return null;
+  const { tone, text } = troubleOf(findings, lines) ?? withoutTrouble(faults, findings, isUnproven);
   return (
     <HealthButton tone={tone} text={text} title={TEXT.title}>
       {(close) => (
         <Boundary>
-          {apps.count + apps.lines.length > 0 && <h2>{TEXT.apps}</h2>}
-          {apps.lines.length > 0 && <AppLines lines={apps.lines} close={close} />}
-          {apps.lines.length === 0 && apps.count > 0 && <p>{TEXT.allApps}</p>}
+          {findings.length > 0 && <h2>{TEXT.problems}</h2>}
+          {findings.length > 0 && <AppLines findings={findings} close={close} />}
+          {findings.length === 0 && apps > 0 && <h2>{TEXT.apps}</h2>}
+          {findings.length === 0 && apps > 0 && <p>{TEXT.allApps}</p>}
           <h2>Kubernetes</h2>
           <HealthLines lines={lines} close={close} />
         </Boundary>
@@ -58,16 +60,19 @@ export default function Status(): ReactNode {
 }
 
 /** Of two troubles that are equally bad, the apps' is the one that users notice. */
-function troubleOf({ lines: [app] }: Apps, lines: readonly HealthLine[]): Verdict | undefined {
+function troubleOf(findings: readonly Finding[], lines: readonly HealthLine[]): Verdict | undefined {
+  const app = findings.find(({ symptoms }) => symptoms.length > 0);
   const cluster = summaryOf(lines);
   const verdicts = [
-    ...(app === undefined ? [] : [{ tone: TONES[app.state], text: sentence(say(app.brief)) }]),
+    ...(app === undefined ? [] : [{ tone: TONES[app.harm], text: briefOf(app) ?? '' }]),
     { tone: TONES[cluster.state], text: cluster.text },
   ];
   return WORST_FIRST.flatMap((worst) => verdicts.filter(({ tone }) => tone === worst))[0];
 }
 
-function withoutTrouble(faults: number, isUnproven: boolean): Verdict {
+function withoutTrouble(faults: number, findings: readonly Finding[], isUnproven: boolean): Verdict {
   if (faults > 0) return { tone: 'warn', text: TEXT.faults(faults) };
+  const problems = findings.filter(({ harm }) => harm !== 'starts').length;
+  if (problems > 0) return { tone: 'warn', text: TEXT.countOfProblems(problems) };
   return { tone: 'good', text: isUnproven ? TEXT.podsReady : TEXT.allWell };
 }

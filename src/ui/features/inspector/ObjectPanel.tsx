@@ -1,6 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { hasCondition } from '../../../model/pods/pod-status.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { ageText, virtualTime } from '../../../scene/kit/api-time.ts';
 import { useMachine, useObject, useOwnedBy, useView } from '../../session/selectors.ts';
@@ -12,7 +14,7 @@ import { TEXT } from '../panel/text.ts';
 import { Why } from '../panel/Why.tsx';
 import { Preemptor } from '../preemption/Preemption.tsx';
 import { BreakIt } from '../selection/BreakIt.tsx';
-import { Diagnosis } from './Diagnosis.tsx';
+import { Diagnosis } from '../selection/Diagnosis.tsx';
 import { ObjectEvents } from './Events.tsx';
 import { Offers } from './Offers.tsx';
 import { RelatedObjects } from './RelatedObjects.tsx';
@@ -56,16 +58,19 @@ export function ObjectPanel({ objectKey }: { readonly objectKey: string }) {
   );
 }
 
-/** When the reader has asked why, scrolls to the causes and puts what is wrong now before them. */
+/** The causes, after what is wrong now. It scrolls there when the reader has asked why. */
 function ShownWhenAsked({ objectKey, children }: { readonly objectKey: string; readonly children: ReactNode }) {
   const element = useRef<HTMLDivElement>(null);
   const asked = useView(({ whyAsked }) => whyAsked);
+  const object = useObject(objectKey);
+  // The page of a pod that is not ready begins with the reason.
+  const hasSaidWhy = object?.kind === 'Pod' && !hasCondition(object as Pod, 'Ready');
   useEffect(() => {
     if (asked > 0) element.current?.scrollIntoView({ block: 'start' });
   }, [asked]);
   return (
     <div ref={element}>
-      {asked > 0 && <Diagnosis objectKey={objectKey} />}
+      {(asked > 0 || !hasSaidWhy) && <Diagnosis of={objectKey} />}
       {children}
     </div>
   );

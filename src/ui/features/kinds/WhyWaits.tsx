@@ -1,15 +1,16 @@
-import { isReady } from '../../../health/apps/conditions.ts';
-import { whyPod } from '../../../health/apps/why-pod.ts';
+import type { ReactNode } from 'react';
+import { explanationOf } from '../../../health/finding-text.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { becauseOf } from '../../../model/machines/node-refusals.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
-import { podSurroundingsIn } from '../../../model/pods/why-pod-waits.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { say } from '../../../words/index.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
+import { useFindingsOfPod } from '../../session/diagnosis/use-findings-of-pod.ts';
 import { useAnswer } from '../../session/use-answer.ts';
 import { useSecond } from '../../session/use-slow.ts';
 import { Decision } from '../panel/Decision.tsx';
@@ -18,24 +19,19 @@ import { TEXT } from '../panel/text.ts';
 
 /** Why a pod does not run yet, or no more: for each node, or for the container that holds it up. */
 export function WhyWaits({ pod }: { readonly pod: Pod }) {
-  const { mirror } = useSession();
   const { metadata, spec, status } = pod;
   const isOver = status?.phase === 'Succeeded' || metadata.deletionTimestamp !== undefined;
-  const why = isOver || isReady(pod) ? undefined : whyPod(pod, podSurroundingsIn(mirror));
-  if (spec.nodeName === undefined && (why === undefined || why.say === 'pod-fits-nowhere'))
-    return <NoPlace pod={pod} />;
-  if (why === undefined) return null;
-  return (
-    <Section title={status?.phase === 'Pending' ? TEXT.whyWaits : TEXT.whyNotReady}>
-      <Lead>{say(why)}</Lead>
-    </Section>
-  );
+  const findings = useFindingsOfPod(isOver || hasCondition(pod, 'Ready') ? undefined : keyIn(pod)) ?? [];
+  const causes = findings.map((finding) => <Lead key={finding.id}>{explanationOf(finding)}</Lead>);
+  if (spec.nodeName === undefined) return <NoPlace pod={pod}>{causes}</NoPlace>;
+  if (causes.length === 0) return null;
+  return <Section title={status?.phase === 'Pending' ? TEXT.whyWaits : TEXT.whyNotReady}>{causes}</Section>;
 }
 
 /** More nodes are in the scheduler's own words only. */
 const MOST_NODES = 8;
 
-function NoPlace({ pod }: { readonly pod: Pod }) {
+function NoPlace({ pod, children }: { readonly pod: Pod; readonly children: ReactNode }) {
   const { mirror } = useSession();
   // It may be tried again at any time.
   const now = useSecond();
@@ -48,6 +44,7 @@ function NoPlace({ pod }: { readonly pod: Pod }) {
   const nodes = decision?.nodes ?? [];
   return (
     <Section title={TEXT.whyWaits}>
+      {children}
       {nodes.length === 0 ? (
         <Note>{TEXT.notTried}</Note>
       ) : (

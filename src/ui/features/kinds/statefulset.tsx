@@ -1,8 +1,8 @@
-import { isReady } from '../../../health/apps/conditions.ts';
-import { surroundingsIn } from '../../../health/apps/surroundings.ts';
-import { whyHeld } from '../../../health/apps/workloads.ts';
 import type { Pod, StatefulSet } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { nodeHolding } from '../../../model/pods/why-pod-waits.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject } from '../../session/selectors.ts';
@@ -69,13 +69,17 @@ function Body({ of }: { readonly of: string }) {
 /** The pod that holds everything up, and why. */
 function Waiting({ set, keys }: { readonly set: StatefulSet; readonly keys: readonly string[] }) {
   const { mirror } = useSession();
-  const pod = keys.map((key) => mirror.object<Pod>(key)).find((one) => one && !isReady(one));
-  const held = pod && whyHeld(pod, surroundingsIn(mirror));
+  const pod = keys.map((key) => mirror.object<Pod>(key)).find((one) => one && !hasCondition(one, 'Ready'));
+  const held = pod && nodeHolding(pod, storeOf(mirror));
   if (pod === undefined || (!held && set.spec.podManagementPolicy === 'Parallel')) return null;
   const { name, deletionTimestamp } = pod.metadata;
   return (
     <Section title={TEXT.status}>
-      {held ? <Warn>{say(held)}</Warn> : <Note icon="info">{WORDS.waitsFor(name)}</Note>}
+      {held ? (
+        <Warn>{say({ say: 'member-held', pod: name, node: held })}</Warn>
+      ) : (
+        <Note icon="info">{WORDS.waitsFor(name)}</Note>
+      )}
       {!deletionTimestamp && isOld(pod, set.status?.updateRevision) && <Warn>{WORDS.stuckOnOld(name)}</Warn>}
     </Section>
   );

@@ -5,6 +5,7 @@ import type { Beat } from '../../../model/protocol/story.ts';
 import { Stepper } from '../../../stepping/stepper.ts';
 import { stopDataOf, type Visit, type Visited } from '../../../stepping/stops.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { keepCausesSecret } from '../../session/diagnosis/store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { TEXT } from './store-text.ts';
@@ -68,7 +69,17 @@ export const NO_LESSON: LessonState = {
   problems: [],
 };
 
-export const lessonStore = perSession(() => createImmerStore<LessonState>(NO_LESSON));
+export const lessonStore = perSession((session) => {
+  const store = createImmerStore<LessonState>(NO_LESSON);
+  store.subscribe((state) => keepCausesSecret(session, asksForCause(state)));
+  return store;
+});
+
+/** An exam does, and a challenge does until its goal is met. */
+function asksForCause({ lesson, index, phase }: LessonState): boolean {
+  const stop = lesson?.stops[index];
+  return stop?.exam !== undefined || (stop?.goal !== undefined && phase !== 'reached');
+}
 
 const filledStops = new WeakMap<Names, Map<Stop, Stop>>();
 

@@ -3,6 +3,7 @@ import styles from './Decision.module.css';
 import { whenText } from './numbers.ts';
 import { Note, ObjectLink } from './parts.tsx';
 import { TEXT } from './text.ts';
+import { whyNodeWon } from './why-node-won.ts';
 
 interface Score {
   readonly raw: number;
@@ -17,6 +18,7 @@ const MAX_COLUMNS = 4;
 export function Decision({ decision, withPod }: { readonly decision: SchedulingDecision; readonly withPod?: boolean }) {
   const { pod, node, message, nodes = [], attemptedAt } = decision;
   const passed = nodes.filter(({ filter }) => filter.ok);
+  const reason = whyNodeWon(decision);
   const refused = nodes.filter(({ filter }) => !filter.ok);
   return (
     <div>
@@ -38,6 +40,7 @@ export function Decision({ decision, withPod }: { readonly decision: SchedulingD
       </p>
       {nodes.length > 0 && <Funnel all={nodes.length} passed={passed.length} chose={node !== undefined} />}
       {message !== undefined && <p className={styles.message}>{message}</p>}
+      {passed.length > 1 && reason !== undefined && <Note>{reason}</Note>}
       <Refused nodes={refused} />
       <Scores nodes={passed} chosen={node} />
     </div>

@@ -7,9 +7,10 @@ import { componentOf } from '../../../model/machines/address.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { type IdeaName, isViewAddress } from '../../../model/view-addresses.ts';
-import type { Fact, HealthName } from '../../../words/facts.ts';
+import type { HealthName } from '../../../words/facts.ts';
 import { QUESTIONS } from '../../kit/picture-text.ts';
 
 export interface Question {
@@ -100,31 +101,30 @@ function ofPods(object: KubernetesObject, template: Template): Asked[] {
 }
 
 const OF_PROBLEMS: readonly (readonly [RegExp, Asked])[] = [
-  [/^(room-awaited)$/, ['capacity', 'unfit']],
-  [/^(claim-|volume-)/, 'storage'],
-  [/^container-unready$/, 'probes'],
-  [/^(image-|container-)/, ['pod', 'unstarted']],
+  [/^(room-awaited|no-room|request-too-large)$/, ['capacity', 'unfit']],
+  [/^(no-node-|nodes-|fits-nowhere)/, 'placement'],
+  [/^(claim-|class-|mount-)/, 'storage'],
+  [/^probe-/, 'probes'],
+  [/^(image-|container-|reference-)/, ['pod', 'unstarted']],
   [/^quota-/, 'namespaces'],
   [/^selector-/, 'labels'],
-  [/^(port-|requests-|call-)/, 'request'],
-  [/^rules-/, 'rules'],
-  [/polic|dns/, 'reach'],
+  [/^(port-|requests-|call-|service-)/, 'request'],
+  [/^policy-/, 'reach'],
   [/^job-/, 'jobs'],
   [/^autoscaler-/, 'autoscaling'],
-  [/^member-/, 'owners'],
-  [/^(node-|pods-left)/, 'cluster'],
+  [/^(node-|machine-|agent-|kubelet-|component-|fault-)/, 'cluster'],
 ];
 
-/** `of` is the key of the app or the Service that has the problem, and `to` that of the object that tells more. */
-export function questionOfProblem(state: ClusterState, why: Fact, of: string, to: string): Question[] {
-  const lacksRoom = why.say === 'pod-fits-nowhere' && why.refusals.some(({ because }) => /cpu|memory/.test(because));
-  const unplaced: Asked | undefined =
-    why.say !== 'pod-fits-nowhere' ? undefined : lacksRoom ? ['capacity', 'unfit'] : 'placement';
-  const asked = unplaced ?? OF_PROBLEMS.find(([pattern]) => pattern.test(why.say))?.[1];
-  if (asked === undefined) return questionsAbout(state, { type: 'object', key: of }).slice(0, 1);
-  const [idea] = [asked].flat();
-  if (idea === 'cluster' || (idea === 'rules' && !of.startsWith('Service/'))) return [questionOf(asked)];
-  return [questionOf(asked, to.startsWith('Pod/') || idea === 'autoscaling' ? to : of)];
+export function questionOfProblem(state: ClusterState, { fact, subject, chain, pod }: Finding): Question[] {
+  const existing = chain.filter((key) => state.object(key) !== undefined);
+  const isOfRules = subject.startsWith('kube-proxy@');
+  const asked = isOfRules ? 'rules' : OF_PROBLEMS.find(([pattern]) => pattern.test(fact.say))?.[1];
+  if (existing.length === 0 && !subject.includes('@')) return [];
+  if (asked === undefined) return questionsAbout(state, { type: 'object', key: existing[0] ?? '' }).slice(0, 1);
+  if (asked === 'cluster' || asked === 'rules') return [questionOf(asked)];
+  const isOfService = asked === 'request' || asked === 'reach';
+  const service = isOfService ? existing.find((key) => key.startsWith('Service/')) : undefined;
+  return [questionOf(asked, service ?? pod ?? existing[0])];
 }
 
 export const questionOfFunction = (name: HealthName): Question =>

@@ -10,6 +10,7 @@ import { PodGlyph } from '../../kit/PodGlyph.tsx';
 import { STORY_TEXT } from '../../kit/story-text.ts';
 import { Explained } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
+import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { stopFollowing } from '../../session/followed-request.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
@@ -111,11 +112,7 @@ function Path({ request, startsAtCalls, follow, goBack }: PathProps) {
               <Explained text={note} />
             </p>
           )}
-          {step.what === 'fails' && (
-            <p className={styles.note}>
-              <Explained text={reasonOf(session.mirror, request) ?? ''} />
-            </p>
-          )}
+          {step.what === 'fails' && <Reason request={request} />}
           {isAtPod(step) && <CallChain request={request} follow={follow} />}
           {step.matches.length > 0 && <MetRules matches={step.matches} />}
           {place === steps.length - 1 && request.about !== undefined && <Why target={request.about} title={TEXT.why} />}
@@ -252,5 +249,15 @@ function Senders({ request }: { readonly request: FollowedRequest }) {
         <span>{request.host !== '' && TEXT.asksFor(request.host.replace(/^[\d.]+$/, '') + request.path)}</span>
       </p>
     </>
+  );
+}
+
+function Reason({ request }: { readonly request: FollowedRequest }) {
+  const { mirror } = useSession();
+  const { findings } = useDiagnosis();
+  return (
+    <p className={styles.note}>
+      <Explained text={reasonOf(mirror, request, findings) ?? ''} />
+    </p>
   );
 }

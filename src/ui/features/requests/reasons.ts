@@ -1,17 +1,21 @@
-import { appsOf } from '../../../health/apps/apps.ts';
+import { causeOf } from '../../../health/finding-text.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
-import { say } from '../../../words/index.ts';
 import { TEXT } from './text.ts';
 
 /** What the cluster shows now of why a failed request went where it did: a label, a timer that still runs, old rules. */
-export function reasonOf(mirror: Mirror, { failure, endpoint, users, isKept }: FollowedRequest): string | undefined {
+export function reasonOf(
+  mirror: Mirror,
+  { failure, endpoint, users, isKept }: FollowedRequest,
+  findings: readonly Finding[],
+): string | undefined {
   const { service } = mirror.users.find(({ name }) => name === users) ?? {};
   if (failure === undefined || failure.because === 'call-failed' || service === undefined || isKept) return undefined;
   if (endpoint === undefined) {
-    const line = appsOf(mirror).lines.find(({ of }) => of === service);
-    return line && say(line.why);
+    const finding = findings.find(({ chain, harm }) => harm === 'users' && chain.includes(service));
+    return finding && !finding.isUnknown ? causeOf(finding) : undefined;
   }
   const isListed = endpointsOf(mirror, service).some(({ ip, isReady }) => isReady && endpoint.startsWith(`${ip}:`));
   const isGone = ['no-power', 'nobody-there'].includes(failure.because);

@@ -1,9 +1,11 @@
 /** Mistypes a Service's selector, and repairs one that matches nothing. */
 
-import { whyAlone } from '../../../health/apps/services.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
+import { isIdle } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { isSelectedBy } from '../../../model/objects/relations.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
@@ -35,7 +37,7 @@ export function mistyping(mirror: Mirror, service: Service): Offer[] {
 }
 
 const matchesNothing = (mirror: Mirror, service: Service): boolean =>
-  whyAlone(service, mirror)?.say === 'selector-meets-none';
+  isIdle(storeOf(mirror), service) && !ownWorkloads(mirror).some((one) => isSelectedBy(one, service));
 
 function selecting(service: string, workload: Workload): Offer | undefined {
   const { metadata, spec } = workload;

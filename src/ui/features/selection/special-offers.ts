@@ -1,11 +1,11 @@
-import { surroundingsIn } from '../../../health/apps/surroundings.ts';
-import { whyHeld } from '../../../health/apps/workloads.ts';
 import type { Mirror } from '../../../mirror/mirror.ts';
 import type { CronJob, HorizontalPodAutoscaler, Job, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
 import type { ObjectRef } from '../../../model/cluster.ts';
 import metricsServer from '../../../model/install-files/metrics-server.yaml?raw';
+import { storeOf } from '../../../model/objects/object-store.ts';
+import { nodeHolding } from '../../../model/pods/why-pod-waits.ts';
 import { targetOf } from '../../../scene/kit/sheet/acts.ts';
 import type { Offer } from './choice.ts';
 import { OFFERS as T } from './text.ts';
@@ -29,7 +29,7 @@ export function workloadOffers(any: KubernetesObject, ref: ObjectRef, mirror: Mi
         acts: [{ act: 'apply', text: metricsServer, title: 'metrics-server.yaml' }],
       },
     ];
-  if (object.kind === 'Pod' && whyHeld(object, surroundingsIn(mirror)))
+  if (object.kind === 'Pod' && nodeHolding(object, storeOf(mirror)))
     return [
       {
         id: 'force',

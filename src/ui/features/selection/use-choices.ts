@@ -1,5 +1,7 @@
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
 import { useSession } from '../../session/context.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import { useFaults, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import { useSecond, useSlowMirror } from '../../session/use-slow.ts';
@@ -14,11 +16,12 @@ export function useChoices<T>(find: (session: Session) => T, followsTime = false
       .map(({ isAsking, spec, served }) => isAsking && [spec.to, spec.perSecond, served?.percent === 100])
       .join(),
   );
+  const { findings } = useStore(diagnosisStore(session));
   const faults = useFaults();
   const speed = usePlayback((state) => state.speed);
   const second = useSecond();
   // A wait depends on the time, and so does a restart, which is stamped with it.
   const time = followsTime || faults.length > 0 ? second : 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: they stand for what is read of the mirror.
-  return useMemo(() => find(session), [session, find, revision, users, faults, speed, time]);
+  return useMemo(() => find(session), [session, find, revision, users, findings, faults, speed, time]);
 }

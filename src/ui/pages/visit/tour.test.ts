@@ -98,7 +98,9 @@ async function expectTrueWords(tour: Tour): Promise<void> {
   const { mirror, source } = live;
   const state = tour.store.getState();
   const { step, cut, detour } = state;
-  const { lead, rest } = detour ? detourNarrationOf(mirror) : narrationOf(state, mirror);
+  const { lead, rest } = detour
+    ? detourNarrationOf(mirror, (await source.query({ ask: 'diagnosis' })) ?? { apps: 0, findings: [] })
+    : narrationOf(state, mirror);
   const off = mirror.faults.map(({ fault }) => fault.target);
   expect(lead + rest).not.toMatch(/undefined|NaN|4 nodes/);
   if (detour) return void expect(lead).toMatch([/^Every node/, /^One node/, /^2 nodes/, /^3 nodes/][off.length] ?? '');

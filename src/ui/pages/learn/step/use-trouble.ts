@@ -1,15 +1,14 @@
-import { appsOf } from '../../../../health/apps/apps.ts';
-import { say } from '../../../../words/index.ts';
-import { useSession } from '../../../session/context.ts';
-import { useSlowMirror } from '../../../session/use-slow.ts';
+import { situationOf } from '../../../../health/at-rest.ts';
+import { MANIFEST } from '../../../../model/protocol/diagnosis.ts';
+import { useDiagnosis } from '../../../session/diagnosis/use-diagnosis.ts';
 
 /** What free play would say about the app that is least well. */
 export function useTrouble(): string | undefined {
-  const { mirror } = useSession();
-  return useSlowMirror('revision', () => {
-    // What became of a request that the reader has typed stands in the terminal, and may be from an earlier step.
-    // A refusal has had its own feedback, perhaps in an earlier step.
-    const trouble = appsOf(mirror).lines.find(({ of }) => of !== 'refused' && !of.startsWith('users Pod/'));
-    return trouble && `${say(trouble.brief)}. ${say(trouble.why)}`;
-  });
+  // What became of a request that the reader has typed stands in the terminal, and may be from an earlier step.
+  // A refusal has had its own feedback, perhaps in an earlier step.
+  const isOfApp = ({ of }: { readonly of: string }): boolean => of !== MANIFEST && !/^users Pod\/|@/.test(of);
+  const finding = useDiagnosis().findings.find(({ symptoms }) => symptoms.some(isOfApp));
+  if (finding === undefined) return undefined;
+  const { lead, rest } = situationOf({ ...finding, symptoms: finding.symptoms.filter(isOfApp) });
+  return `${lead} ${rest}`.trim();
 }

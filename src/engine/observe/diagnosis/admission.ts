@@ -1,0 +1,50 @@
+/** Why a workload's pods are not even created. */
+import type { ValidatingWebhookConfiguration } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { type Cause, conditionOf, titleOf } from './cause.ts';
+import { whyNobodyLeads } from './components.ts';
+import type { Examination } from './examination.ts';
+import { missingIn } from './references.ts';
+
+const QUOTA = /exceeded quota: ([^,]+), requested: ([^=]+)=([^,]+).*?, used: [^=]+=([^,]+).*?, limited: [^=]+=([^,]+)/;
+
+/** `hasUnready`: some of its pods exist and are not ready, which may be all that it waits for. */
+export function whyPodsAreMissing(
+  exam: Examination,
+  workload: KubernetesObject,
+  hasUnready: boolean,
+): Cause | undefined {
+  if (workload.kind === 'Pod') return undefined;
+  if (exam.hasStopped('controllers')) return hasUnready ? undefined : whyNobodyLeads(exam, 'controllers');
+  const message = refusalOf(exam, workload, hasUnready);
+  if (message === undefined) return undefined;
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  const [, quota, what = '', requested = '', used = '', limit = ''] = QUOTA.exec(message) ?? [];
+  if (quota !== undefined) {
+    const fact = { say: 'quota-reached', app, quota, what, requested, used, limit } as const;
+    return { subject: keyOf('ResourceQuota', workload.metadata.namespace, quota), fact };
+  }
+  // The name of the pod differs at every try.
+  const fact = { say: 'pods-refused', app, message: message.replace(/^.*?pods "[^"]*" is forbidden: /, '') } as const;
+  const service = serviceOfWebhook(exam, /failed calling webhook "([^"]+)"/.exec(message)?.[1]);
+  return missingIn(message, subject) ?? { subject, fact, ...(service && { needs: { service } }) };
+}
+
+/** Only Deployments and ReplicaSets have a condition for it. The other controllers leave an event. */
+function refusalOf(exam: Examination, workload: KubernetesObject, hasUnready: boolean): string | undefined {
+  const condition = conditionOf(workload, 'ReplicaFailure');
+  if (condition?.status === 'True') return condition.message;
+  const last = hasUnready ? undefined : exam.eventsOf(workload).at(-1);
+  return last?.reason === 'FailedCreate' ? last.message : undefined;
+}
+
+function serviceOfWebhook(exam: Examination, name: string | undefined): string | undefined {
+  if (name === undefined) return undefined;
+  const service = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']
+    .flatMap((kind) => exam.list<ValidatingWebhookConfiguration>(kind))
+    .flatMap(({ webhooks = [] }) => webhooks)
+    .find((webhook) => webhook.name === name)?.clientConfig.service;
+  return service && keyOf('Service', service.namespace, service.name);
+}

@@ -1,0 +1,121 @@
+/**
+ * The diagnosis. It collects what is not as it was asked for, traces each symptom to its cause, and makes one finding of
+ * the symptoms that share a cause.
+ */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { groupedBy } from '../../../model/grouped.ts';
+import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
+import {
+  type Diagnosis,
+  type DiagnosisOptions,
+  type Finding,
+  HARMS,
+  type Repair,
+} from '../../../model/protocol/diagnosis.ts';
+import type { FindingFact } from '../../../words/facts.ts';
+import { CallGraph } from './call-graph.ts';
+import { idOf, type Observation } from './cause.ts';
+import { Examination, type Examined } from './examination.ts';
+import { observeInfrastructure, observeOtherFaults } from './infrastructure.ts';
+import { jobsIn, observeJob } from './jobs.ts';
+import { observeAutoscalers, observeBudgets, observeOperators, observeRefusals } from './other-objects.ts';
+import { failingUsersIn, observeUsers, rootOf } from './requests.ts';
+import { observeServices } from './services.ts';
+import { causesAmong, longRunningIn, observeWorkload } from './workloads.ts';
+
+/** With the repairs that are worth trying, by the ids of their findings. */
+export interface FullDiagnosis extends Diagnosis {
+  readonly candidates: ReadonlyMap<string, readonly Repair[]>;
+}
+
+const MOST_DETAILS = 3;
+
+export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOptions = {}): FullDiagnosis {
+  const exam = new Examination(examined);
+  const workloads = longRunningIn(exam);
+  const jobs = jobsIn(exam);
+  const apps = jobs.length + workloads.filter((one) => !isSystemKey(keyIn(one))).length;
+  // What keeps an operator from its work is the cause of what its children lack, so it comes first.
+  const observations = [
+    ...observeOperators(exam),
+    ...workloads.flatMap((workload) => observeWorkload(exam, workload)),
+    ...jobs.flatMap((job) => observeJob(exam, job)),
+    ...observeServices(exam),
+    ...observeAutoscalers(exam),
+    ...observeBudgets(exam),
+    ...observeInfrastructure(exam),
+    ...observeRefusals(exam, dismissedAt),
+  ];
+  const failing = failingUsersIn(exam);
+  if (observations.length + failing.length + exam.faults.length === 0)
+    return { apps, findings: [], candidates: new Map() };
+  const graph = new CallGraph(exam);
+  const evidence = { exam, graph, observations };
+  const traced = (pod === undefined ? observations : observePod(exam, pod)).map((one): Observation => {
+    const cause = rootOf(evidence, one.cause);
+    const isHeldUp = one.harm === 'starts' && cause !== one.cause && cause.fact.say !== 'pods-start';
+    return { ...one, cause, harm: isHeldUp ? 'waits' : one.harm };
+  });
+  if (pod === undefined) {
+    traced.push(...failing.flatMap((users) => observeUsers(evidence, users)));
+    traced.push(...observeOtherFaults(exam, traced));
+  }
+  // The sort is stable, so the groups are in the order of their most harmful observations.
+  const groups = groupedBy(traced.sort(mostHarmfulFirst), ({ cause }) => idOf(cause));
+  return {
+    apps,
+    findings: [...groups].map(([id, same]) => findingOf(id, same, graph)),
+    candidates: new Map(
+      [...groups].map(([id, same]) => [id, same.find(({ cause }) => cause.repairs?.length)?.cause.repairs ?? []]),
+    ),
+  };
+}
+
+function observePod(exam: Examination, key: string): Observation[] {
+  const pod = exam.object<Pod>(key);
+  if (pod === undefined || pod.status?.phase === 'Succeeded') return [];
+  return causesAmong(exam, exam.workloadOf(pod), [pod]).map((cause) => ({ cause, harm: 'waits' }));
+}
+
+const mostHarmfulFirst = (a: Observation, b: Observation): number => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm);
+
+function findingOf(id: string, same: readonly Observation[], graph: CallGraph): Finding {
+  const { cause, harm } = same[0] as Observation;
+  const { subject, fact, isUnknown, failure } = cause;
+  const details = distinct(
+    same.flatMap((one) => one.cause.details ?? []),
+    detailId,
+  )
+    .filter((one) => detailId(one) !== detailId(fact))
+    .slice(0, MOST_DETAILS);
+  const pod = same.flatMap((one) => one.cause.through ?? []).find((key) => key.startsWith('Pod/'));
+  return {
+    id,
+    subject,
+    harm,
+    fact,
+    details: isUnknown ? [...details, { say: 'cause-unknown' }] : details,
+    symptoms: distinct(
+      same.flatMap(({ symptom }) => symptom ?? []),
+      ({ of }) => of,
+    ),
+    chain: chainOf(same.find(({ at, symptom }) => at && symptom) ?? (same[0] as Observation), graph),
+    ...(pod && { pod }),
+    ...(isUnknown && { isUnknown }),
+    ...(failure && { failure }),
+  };
+}
+
+/** One example of each kind of evidence is enough, but every refused object and every error of an operator counts. */
+const detailId = (fact: FindingFact): string => (/refused|operator/.test(fact.say) ? JSON.stringify(fact) : fact.say);
+
+function distinct<T>(items: readonly T[], idOfItem: (item: T) => string): T[] {
+  return [...groupedBy(items, idOfItem).values()].map(([first]) => first as T);
+}
+
+function chainOf({ at, calling, cause: { subject, through = [] } }: Observation, graph: CallGraph): string[] {
+  const way = [...(at ? graph.wayTo(at) : []), ...(calling ? [calling] : []), ...through];
+  // A mistake in a workload's template ends the chain there, although it shows in a pod.
+  const upToSubject = way.includes(subject) ? way.slice(0, way.indexOf(subject)) : way;
+  return [...new Set([...upToSubject, subject])].reverse();
+}

@@ -1,0 +1,109 @@
+/** What is wrong with machines, networks and components, whether or not an app has noticed. */
+import type { HealthLine } from '../../../model/cluster.ts';
+import { keyOf } from '../../../model/objects/keys.ts';
+import type { ClientState } from '../../api/client/state.ts';
+import type { Machine } from '../../kernel/types.ts';
+import type { MachineConfig } from '../../os/node/config.ts';
+import { isFollowing } from '../health.ts';
+import { type Cause, type Observation, reachedThrough, withDetails } from './cause.ts';
+import {
+  addressesOf,
+  STATIC_PODS,
+  whyApiFails,
+  whyEtcdFails,
+  whyNobodyLeads,
+  whyNodeFails,
+  whyProcessIsDown,
+  whyUntrusted,
+} from './components.ts';
+import type { Examination } from './examination.ts';
+import { causeOfFault, faultBetween } from './faults.ts';
+import { quoteOfContainer } from './logs.ts';
+import { whyAgentIsDown, whyMachineIsDown } from './machines.ts';
+
+export const observeInfrastructure = (exam: Examination): Observation[] => [
+  ...exam.health.flatMap((line) => ofFunction(exam, line) ?? []),
+  ...[...exam.kernel.machines.values()].flatMap((machine) => ofMachine(exam, machine)),
+];
+
+/** The faults that explain nothing else are still wrong. */
+export function observeOtherFaults(exam: Examination, known: readonly Observation[]): Observation[] {
+  const named = new Set(known.map(({ cause }) => cause.fault));
+  return exam.faults
+    .filter(({ id, fault }) => fault.kind !== 'chaos' && !named.has(id))
+    .map((active) => ({ cause: causeOfFault(exam, active), harm: 'waits' }));
+}
+
+/** Why a node's rules for Services no longer follow the EndpointSlices; undefined while they do. */
+export function whyRulesAreOld(exam: Examination, node: string): Cause | undefined {
+  const { kernel } = exam;
+  const address = `kube-proxy@${node}`;
+  if (!kernel.machines.get(node)?.ran.has('kube-proxy') || whyMachineIsDown(exam, node)) return undefined;
+  const down = whyProcessIsDown(exam, address);
+  if (down !== undefined) return down;
+  // A kube-proxy learns only much later that its connection has been cut.
+  const cut = faultBetween(exam, address, [...addressesOf(exam, 'load-balancer'), ...addressesOf(exam, 'apiserver')]);
+  const client = kernel.state<{ client: ClientState }>(address)?.client;
+  const cause = client && !isFollowing(client) ? whyApiFails(exam, address) : undefined;
+  const isCut = cut?.fact.say === 'fault-begun' && cut.fact.fault.kind === 'partition';
+  const found = cause ?? (isCut && addressesOf(exam, 'apiserver').length === 1 ? cut : undefined);
+  return found && reachedThrough(found, address);
+}
+
+function ofFunction(exam: Examination, { id, state, fact }: HealthLine): Observation | undefined {
+  const overloaded = overloadedPartIn(fact);
+  if (overloaded) return { cause: { subject: overloaded, fact, isInfrastructure: true }, harm: 'waits' };
+  if (state !== 'stopped') return undefined;
+  if (id === 'writes') return { cause: withDetails(whyApiFails(exam) ?? unexplained(exam, fact), fact), harm: 'fails' };
+  // Without an API server, everything else stops too.
+  if (exam.hasStopped('writes')) return undefined;
+  if (id === 'etcd') return { cause: withDetails(whyEtcdFails(exam) ?? unexplained(exam, fact), fact), harm: 'fails' };
+  if (id !== 'scheduling' && id !== 'controllers' && id !== 'cloud') return undefined;
+  return { cause: withDetails(whyNobodyLeads(exam, id), fact), harm: 'fails' };
+}
+
+function overloadedPartIn(fact: HealthLine['fact']): string | undefined {
+  switch (fact.say) {
+    case 'seats-taken':
+      return `apiserver@${fact.host}`;
+    case 'webhook-slow':
+      return 'apiserver';
+    case 'table-full':
+      return keyOf('Node', '', fact.node);
+    case 'dns-overloaded':
+      return `coredns@${fact.node}`;
+    default:
+      return undefined;
+  }
+}
+
+function unexplained(exam: Examination, fact: HealthLine['fact']): Cause {
+  const [subject = 'apiserver'] = addressesOf(exam, 'apiserver');
+  const [, host = ''] = subject.split('@');
+  const details = quoteOfContainer(exam.kernel, host, `kube-system/kube-apiserver-${host}`, 'kube-apiserver');
+  return { subject, fact, details, isInfrastructure: true, isUnknown: true };
+}
+
+function ofMachine(exam: Examination, { name, config, ran }: Machine): Observation[] {
+  const { role, isRemoved } = config as MachineConfig;
+  const isNode = exam.object(keyOf('Node', '', name)) !== undefined;
+  const isMember = isNode || role === 'control-plane' || ran.has('etcd') || ran.has('load-balancer');
+  if (isRemoved || !isMember) return [];
+  const down = whyMachineIsDown(exam, name);
+  if (down !== undefined) return [{ cause: down, harm: down.fact.say === 'machine-booting' ? 'starts' : 'waits' }];
+  // A member that was taken out of etcd's group is not missed.
+  const isEtcdWhole = exam.health.some(({ id, state }) => id === 'etcd' && state === 'works');
+  const components = [...Object.keys(STATIC_PODS), 'load-balancer'].filter(
+    (one) => ran.has(one) && !(one === 'etcd' && isEtcdWhole),
+  );
+  const causes = [
+    ...(isNode ? [whyNodeFails(exam, name), whyAgentIsDown(exam, 'kubelet', name)] : []),
+    whyUntrusted(exam, `apiserver@${name}`),
+    ...components.map((one) => whyProcessIsDown(exam, `${one}@${name}`)),
+  ];
+  const observations = causes.flatMap((cause): Observation | [] => (cause ? { cause, harm: 'waits' } : []));
+  const old = isNode && !exam.hasStopped('writes') ? whyRulesAreOld(exam, name) : undefined;
+  if (old === undefined) return observations;
+  const symptom = { of: `kube-proxy@${name}`, fact: { say: 'rules-old', nodes: [name] } } as const;
+  return [...observations, { cause: withDetails(old, { say: 'rules-frozen', node: name }), harm: 'waits', symptom }];
+}

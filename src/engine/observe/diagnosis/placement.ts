@@ -1,0 +1,180 @@
+/** Why the scheduler finds no node: the pod asks for what no node has, or the nodes that would do are unavailable. */
+import type {
+  Node,
+  NodeSelectorTerm,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  Taint,
+} from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { bytes, cpuMillis, quantityOf } from '../../../model/api/quantity.ts';
+import { matchesAll } from '../../../model/api/selectors.ts';
+import type { Refusals } from '../../../model/machines/node-refusals.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { requestsOf } from '../../../model/pods/resource-requests.ts';
+import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
+import type { NodeRefusal } from '../../../words/facts.ts';
+import {
+  isTolerated,
+  matchesRequiredNodeAffinity,
+  matchesTerm,
+  placementOf,
+} from '../../components/scheduler/placement.ts';
+import { type Cause, labelsText, nameOf, reachedThrough, titleOf, withDetails } from './cause.ts';
+import { whyNodeFails } from './components.ts';
+import type { Examination } from './examination.ts';
+import { changingPods, inTurn, uncordoning, untainting } from './repairs.ts';
+
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+const MOST_NAMED = 3;
+const MEBIBYTE = 2 ** 20;
+
+type Resource = 'cpu' | 'memory';
+
+export function whyUnschedulable(exam: Examination, pod: Pod, workload: KubernetesObject, said: Refusals): Cause {
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  const all = exam.list<Node>('Node');
+  const placement = placementOf(pod.spec);
+  const selected = all.filter((node) => matchesRequiredNodeAffinity(placement, node));
+  if (selected.length === 0 && all.length > 0) return whyNoneIsSelected(pod, workload, all);
+  // The control plane's taint explains nothing, unless there is no other node that the pod may want.
+  const ordinary = selected.filter((node) => !obstaclesOn(node, pod).some(({ key }) => key === CONTROL_PLANE));
+  const wanted = ordinary.length > 0 ? ordinary : selected;
+  const roomy = wanted.filter((node) => RESOURCES.every((one) => requestOf(pod, one) <= allocatableOf(node, one)));
+  const excess = RESOURCES.find((one) => wanted.every((node) => requestOf(pod, one) > allocatableOf(node, one)));
+  if (excess !== undefined && wanted.length > 0) {
+    const most = Math.max(...wanted.map((node) => allocatableOf(node, excess)));
+    return { subject, fact: { say: 'request-too-large', app, ...amounts(pod, excess, most) } };
+  }
+  const { claim, terms } = pinOf(exam, pod) ?? {};
+  const reachesVolume = (node: Node): boolean => terms?.some((term) => matchesTerm(term, node)) ?? true;
+  if (claim && terms && !all.some(reachesVolume))
+    return { subject: claim, fact: { say: 'volume-without-node', claim: nameOf(claim), terms: termsText(terms) } };
+  const nodes = roomy.filter(reachesVolume);
+  const unavailable = whyUnavailable(exam, pod, app, nodes);
+  const [only] = nodes;
+  if (unavailable && claim && only && nodes.length === 1) {
+    const pinned = { say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name } as const;
+    return reachedThrough(withDetails(unavailable, pinned), claim);
+  }
+  if (unavailable) return unavailable;
+  const short = RESOURCES.find((one) => one === said.short);
+  const most = short && Math.max(0, ...freeOn(exam, nodes, short));
+  if (short && most !== undefined && most < requestOf(pod, short))
+    return { subject, fact: { say: 'no-room', app, ...amounts(pod, short, most) } };
+  const refusals = withoutTaintsOf(said.refusals, ordinary.length > 0 ? reservedAmong(all, pod) : 0);
+  return { subject, fact: { say: 'fits-nowhere', app, refusals } };
+}
+
+const RESOURCES: readonly Resource[] = ['cpu', 'memory'];
+
+const requestOf = (pod: Pod, resource: Resource): number =>
+  resource === 'cpu' ? requestsOf(pod).cpuMillis : requestsOf(pod).memoryBytes;
+
+const allocatableOf = ({ status }: Node, resource: Resource): number =>
+  resource === 'cpu' ? cpuMillis(status?.allocatable?.cpu) : bytes(status?.allocatable?.memory);
+
+function amounts(pod: Pod, resource: Resource, most: number): { resource: string; request: string; most: string } {
+  const request = requestOf(pod, resource);
+  if (resource === 'cpu') return { resource, request: cpuText(request), most: cpuText(most) };
+  return {
+    resource,
+    request: quantityOf(request, request % MEBIBYTE === 0 ? 'BinarySI' : 'DecimalSI'),
+    most: quantityOf(most - (most % MEBIBYTE), 'BinarySI'),
+  };
+}
+
+const cpuText = (millis: number): string => (millis % 1000 === 0 ? String(millis / 1000) : `${millis}m`);
+
+function freeOn(exam: Examination, nodes: readonly Node[], resource: Resource): number[] {
+  const free = new Map(nodes.map((node) => [node.metadata.name, allocatableOf(node, resource)]));
+  for (const pod of exam.list<Pod>('Pod')) {
+    const left = free.get(pod.spec.nodeName ?? '');
+    const hasEnded = pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+    if (left !== undefined && !hasEnded) free.set(pod.spec.nodeName ?? '', left - requestOf(pod, resource));
+  }
+  return [...free.values()];
+}
+
+function whyNoneIsSelected({ spec }: Pod, workload: KubernetesObject, nodes: readonly Node[]): Cause {
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  const { nodeSelector = {} } = spec;
+  if (!nodes.some(({ metadata }) => matchesAll(nodeSelector, metadata.labels))) {
+    const fact = { say: 'no-node-selected', app, selector: labelsText(nodeSelector) } as const;
+    return { subject, fact, repairs: changingPods(workload, { nodeSelector: null }) };
+  }
+  return { subject, fact: { say: 'no-node-affine', app, terms: termsText(placementOf(spec).requiredTerms ?? []) } };
+}
+
+const termsText = (terms: readonly NodeSelectorTerm[]): string =>
+  terms
+    .flatMap(({ matchExpressions = [], matchFields = [] }) => [...matchExpressions, ...matchFields])
+    .map(({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`)
+    .join('; ');
+
+/** A claim whose volume only some nodes can reach. */
+function pinOf(exam: Examination, pod: Pod): { claim: string; terms: readonly NodeSelectorTerm[] } | undefined {
+  for (const claim of pod.spec.volumes?.flatMap((volume) => claimKeyIn(pod, volume) ?? []) ?? []) {
+    const name = exam.object<PersistentVolumeClaim>(claim)?.spec?.volumeName;
+    const volume = name ? exam.object<PersistentVolume>(keyOf('PersistentVolume', '', name)) : undefined;
+    const terms = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms;
+    if (terms) return { claim, terms };
+  }
+  return undefined;
+}
+
+const obstaclesOn = ({ spec }: Node, pod: Pod): Taint[] =>
+  spec.taints?.filter((one) => one.effect !== 'PreferNoSchedule' && !isTolerated(one, pod.spec.tolerations ?? [])) ??
+  [];
+
+/** Of nodes that the pod would fit, those that are down come first, then the cordoned and the tainted ones. */
+function whyUnavailable(exam: Examination, pod: Pod, app: string, nodes: readonly Node[]): Cause | undefined {
+  const closed = nodes.filter((node) => node.spec.unschedulable || obstaclesOn(node, pod).length > 0);
+  for (const { metadata } of closed) {
+    const cause = whyNodeFails(exam, metadata.name);
+    if (cause !== undefined) return cause;
+  }
+  const cordoned = closed.filter(({ spec }) => spec.unschedulable);
+  if (cordoned[0] !== undefined)
+    return {
+      subject: keyIn(cordoned[0]),
+      group: 'cordoned nodes',
+      fact: { say: 'nodes-cordoned', app, ...named(cordoned) },
+      repairs: [inTurn(cordoned.map(uncordoning))],
+      isInfrastructure: true,
+    };
+  const [first] = closed;
+  const taint = first && obstaclesOn(first, pod)[0];
+  // A taint on some nodes is usually meant to keep pods away. It is the cause only if it leaves none.
+  if (first === undefined || taint === undefined || closed.length < nodes.length) return undefined;
+  const tainted = closed.filter((node) => obstaclesOn(node, pod).some(({ key }) => key === taint.key));
+  const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`;
+  const isKubernetes = taint.key.includes('kubernetes.io/');
+  return {
+    subject: keyIn(first),
+    group: `taint ${text}`,
+    fact: { say: 'nodes-tainted', app, taint: text, ...named(tainted) },
+    repairs: isKubernetes ? [] : [inTurn(tainted.map((node) => untainting(node, taint)))],
+    isInfrastructure: true,
+  };
+}
+
+function named(nodes: readonly Node[]): { nodes: string; count: number } {
+  const names = nodes.slice(0, MOST_NAMED).map(({ metadata }) => metadata.name);
+  return { nodes: names.join(', ') + (nodes.length > MOST_NAMED ? ', …' : ''), count: nodes.length };
+}
+
+/** A cordoned node is refused before its taints are looked at. */
+const reservedAmong = (nodes: readonly Node[], pod: Pod): number =>
+  nodes.filter((node) => !node.spec.unschedulable && obstaclesOn(node, pod).some(({ key }) => key === CONTROL_PLANE))
+    .length;
+
+function withoutTaintsOf(refusals: readonly NodeRefusal[], reserved: number): readonly NodeRefusal[] {
+  const others = refusals
+    .map((one) => (one.because === 'taint' ? { ...one, nodes: one.nodes - reserved } : one))
+    .filter(({ nodes }) => nodes > 0);
+  return others.length > 0 ? others : refusals;
+}

@@ -1,0 +1,188 @@
+/** Follows the reason why a pod waits to its cause. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
+import { callsOf } from '../../../model/apps/app-map.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { hasCondition } from '../../../model/pods/pod-status.ts';
+import { type PodWait, whyContainerFails, whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
+import { calledService } from '../../../model/traffic/requests.ts';
+import type { FindingFact } from '../../../words/facts.ts';
+import { tolerationMs } from '../../components/controllers/taint-eviction/tolerations.ts';
+import { type Cause, conditionOf, type FailedCall, reachedThrough, titleOf, withDetails } from './cause.ts';
+import { whyApiFails, whyNobodyLeads, whyNodeFails, whyProcessIsDown } from './components.ts';
+import {
+  type Patient,
+  statusesOf,
+  whyContainerCannotStart,
+  whyContainerEnded,
+  whyContainerIsUnready,
+  whyContainerRestarts,
+  whyImageIsMissing,
+} from './containers.ts';
+import { quoteOfContainer } from './logs.ts';
+import { whyUnschedulable } from './placement.ts';
+import { missingIn, missingObject, whyClaimIsUnbound } from './references.ts';
+
+const UNREACHABLE = 'node.kubernetes.io/unreachable';
+
+/** Empty for a pod that works, or is just on its way. */
+export function whyPodFails(patient: Patient): Cause[] {
+  const node = onNode(patient);
+  const causes = node ? [node, ofLastReport(patient)] : [ofComponent(patient) ?? ofItsOwn(patient)];
+  return causes.flatMap((cause) => (cause ? reachedThrough(cause, keyIn(patient.pod)) : []));
+}
+
+/** A mistake that a kubelet has reported before it fell silent would stop the pod on any other node too. */
+function ofLastReport(patient: Patient): Cause | undefined {
+  const [wait] = statusesOf(patient.pod).flatMap((status) => whyContainerFails(status) ?? []);
+  const isLasting = wait?.because === 'image' || wait?.because === 'cannot-start';
+  return isLasting ? ofWait(patient, wait) : undefined;
+}
+
+function onNode({ exam, pod, workload }: Patient): Cause | undefined {
+  const { nodeName: node } = pod.spec;
+  if (node === undefined) return undefined;
+  const app = titleOf(keyIn(workload));
+  const isReady = hasCondition(pod, 'Ready');
+  const isPowered = exam.kernel.machines.get(node)?.powered === true;
+  // Containers outlive their kubelet and their runtime.
+  if (isReady && isPowered && !pod.metadata.deletionTimestamp) return undefined;
+  const cause = whyNodeFails(exam, node);
+  if (cause === undefined) {
+    const isMissing = !exam.kernel.machines.has(node) && exam.object(keyOf('Node', '', node)) === undefined;
+    if (isMissing) return { subject: keyIn(workload), fact: { say: 'node-missing', app, node } };
+    // A kubelet that is cut off has not heard of a new pod, while its node is still Ready.
+    return statusesOf(pod).length === 0 ? unheardBy({ exam, pod, workload }, node) : undefined;
+  }
+  if (isReady && !isPowered) return withDetails(cause, { say: 'pods-seem-ready' });
+  const isSilent = conditionOf(exam.object(keyOf('Node', '', node)), 'Ready')?.status === 'Unknown';
+  const isHeld = isSilent && cause.fact.say !== 'machine-booting';
+  return isHeld ? withDetails(cause, ...whyNotReplaced(pod, app, node)) : cause;
+}
+
+function unheardBy({ exam }: Patient, node: string): Cause | undefined {
+  const cause = whyApiFails(exam, `kubelet@${node}`);
+  const isOnlySlow = cause?.fact.say === 'fault-begun' && /slow|latency|drop/.test(cause.fact.fault.kind);
+  return isOnlySlow ? undefined : cause;
+}
+
+function whyNotReplaced(pod: Pod, app: string, node: string): FindingFact[] {
+  const owner = controllerOf(pod)?.kind;
+  if (owner === 'StatefulSet') return [{ say: 'member-held', pod: pod.metadata.name, node }];
+  const staysForGood = tolerationMs(pod, [{ key: UNREACHABLE, effect: 'NoExecute' }]) === Number.POSITIVE_INFINITY;
+  return staysForGood && owner !== 'DaemonSet' ? [{ say: 'pods-tolerate', app, taint: UNREACHABLE }] : [];
+}
+
+/** The pod of a component, such as CoreDNS, that a fault keeps down. */
+function ofComponent({ exam, pod }: Patient): Cause | undefined {
+  if (pod.metadata.namespace !== 'kube-system') return undefined;
+  const addresses = pod.spec.containers.map(({ name }) => `${name.replace(/-cni$/, '')}@${pod.spec.nodeName}`);
+  const failing = addresses.find((address) => exam.kernel.failing.has(address));
+  return failing ? whyProcessIsDown(exam, failing) : undefined;
+}
+
+function ofItsOwn(patient: Patient): Cause | undefined {
+  const { exam, pod } = patient;
+  if (pod.status?.phase === 'Failed') return whyItFailed(patient);
+  const wait = hasCondition(pod, 'Ready') ? undefined : whyPodWaits(pod, exam);
+  const cause = (wait && ofWait(patient, wait)) ?? ofEndedContainer(patient) ?? ofSetup(patient);
+  const mayDepend = cause && /^(container-exits|init-waits|probe-fails)$/.test(cause.fact.say);
+  const needs = mayDepend ? failedCallOf(patient, cause) : undefined;
+  return cause && needs ? { ...cause, needs } : cause;
+}
+
+function ofWait(patient: Patient, wait: PodWait): Cause | undefined {
+  const { exam, pod, workload } = patient;
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  const keyHere = (kind: string, name: string): string => keyOf(kind, pod.metadata.namespace, name);
+  const status = 'container' in wait ? statusesOf(pod).find(({ name }) => name === wait.container) : undefined;
+  switch (wait.because) {
+    case 'claim-missing': {
+      const claim = keyHere('PersistentVolumeClaim', wait.claim);
+      if (!wait.isEnding) return missingObject(subject, claim);
+      return { subject: claim, fact: { say: 'claim-ending', app, claim: wait.claim } };
+    }
+    case 'resource-claim-missing':
+      return missingObject(subject, keyHere('ResourceClaim', wait.claim));
+    case 'claim-unbound':
+      return whyClaimIsUnbound(exam, keyHere('PersistentVolumeClaim', wait.claim), wait.message);
+    case 'no-scheduler':
+      return whyNobodyLeads(exam, 'scheduling');
+    case 'gated':
+      return {
+        subject,
+        fact: { say: 'pod-gated', app, gates: `${pod.spec.schedulingGates?.map(({ name }) => name)}` },
+      };
+    case 'preempting':
+      return { subject, fact: { say: 'room-awaited', app, node: wait.node } };
+    case 'unschedulable':
+      return whyUnschedulable(exam, pod, workload, wait);
+    case 'mount':
+      return missingIn(wait.message, subject) ?? { subject, fact: { say: 'mount-fails', app, message: wait.message } };
+    case 'image':
+      return whyImageIsMissing(patient, wait.image, wait.isInvalid === true);
+    case 'cannot-start':
+      return whyContainerCannotStart(patient, wait.container, wait.message);
+    case 'exits':
+      return status && whyContainerEnded(patient, status);
+    case 'unready':
+      return status && (whyContainerRestarts(patient, status) ?? whyContainerIsUnready(patient, status));
+    case 'init':
+      return whyInitWaits(patient, wait.container);
+    case 'node-not-ready':
+      return undefined;
+  }
+}
+
+function whyInitWaits({ exam, pod, workload }: Patient, container: string): Cause {
+  const subject = keyIn(workload);
+  const { namespace, name } = pod.metadata;
+  return {
+    subject,
+    fact: { say: 'init-waits', app: titleOf(subject), container },
+    details: quoteOfContainer(exam.kernel, pod.spec.nodeName ?? '', `${namespace}/${name}`, container),
+  };
+}
+
+function ofEndedContainer(patient: Patient): Cause | undefined {
+  const { pod } = patient;
+  for (const status of statusesOf(pod)) {
+    const ended = status.state?.terminated;
+    const isMain = pod.spec.containers.some(({ name }) => name === status.name);
+    const isUnexpected = ended && (ended.exitCode !== 0 || (isMain && pod.spec.restartPolicy === 'Always'));
+    const cause = isUnexpected ? whyContainerEnded(patient, status) : whyContainerRestarts(patient, status);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+}
+
+function ofSetup({ exam, pod, workload }: Patient): Cause | undefined {
+  if (hasCondition(pod, 'Ready') || pod.spec.nodeName === undefined) return undefined;
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  if (hasCondition(pod, 'ContainersReady')) {
+    const gate = pod.spec.readinessGates?.find(({ conditionType }) => !hasCondition(pod, conditionType));
+    return gate && { subject, fact: { say: 'readiness-gate', app, gate: gate.conditionType } };
+  }
+  const last = pod.status?.podIP ? undefined : exam.eventsOf(pod).at(-1);
+  if (last?.reason !== 'FailedCreatePodSandBox') return undefined;
+  return { subject, fact: { say: 'sandbox-fails', app, message: last.message ?? '' } };
+}
+
+function whyItFailed(patient: Patient): Cause | undefined {
+  const subject = keyIn(patient.workload);
+  const { message } = patient.pod.status ?? {};
+  return message ? { subject, fact: { say: 'pod-failed', app: titleOf(subject), message } } : ofEndedContainer(patient);
+}
+
+/** A call of the pod's own programs that has failed lately, or one whose host its log complains of. */
+function failedCallOf({ exam, pod, workload }: Patient, { details = [] }: Cause): FailedCall | undefined {
+  const from = keyIn(workload);
+  const script = exam.users.find(({ isScript, name, failure }) => isScript && name === keyIn(pod) && failure);
+  if (script && !/\/\/(localhost|\d)/.test(script.spec.to))
+    return { from, service: calledService(script), failure: script.failure };
+  const words = details.flatMap((one) => (one.say === 'log-says' ? one.line.split(/[^\w.-]+/) : []));
+  const call = callsOf(exam.store, workload).find(({ host }) => words.includes(host));
+  return call && { from, service: call.service };
+}

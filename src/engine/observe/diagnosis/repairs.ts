@@ -1,0 +1,86 @@
+/** Changes that may remove a cause. None is offered before it has worked in a copy of the cluster. */
+import type { ControllerRevision, Node, Pod, ReplicaSet, Taint } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject, ObjectRef } from '../../../model/api/object.ts';
+import type { Labels } from '../../../model/api/selectors.ts';
+import type { Repair } from '../../../model/protocol/diagnosis.ts';
+import { labelsText } from './cause.ts';
+import type { Examination } from './examination.ts';
+
+type PatchType = 'merge' | 'strategic' | 'json';
+
+const refOf = ({ apiVersion, kind, metadata: { namespace, name } }: KubernetesObject): ObjectRef => ({
+  apiVersion,
+  kind,
+  ...(namespace && { namespace }),
+  name,
+});
+
+function targetOf({ kind, metadata: { namespace = 'default', name } }: KubernetesObject): string {
+  return `${kind.toLowerCase()}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
+}
+
+export function patching(object: KubernetesObject, type: PatchType, patch: object, given?: string): Repair {
+  const option = type === 'strategic' ? '' : ` --type=${type}`;
+  const command = given ?? `kubectl patch ${targetOf(object)}${option} -p '${JSON.stringify(patch)}'`;
+  return { command, acts: [{ act: 'patch', ref: refOf(object), type, patch, line: command }] };
+}
+
+/** Only these kinds replace their pods when their template changes. */
+const hasRollouts = ({ kind }: KubernetesObject): boolean => /^(Deployment|StatefulSet|DaemonSet)$/.test(kind);
+
+export const changingPods = (workload: KubernetesObject, spec: object): Repair[] =>
+  hasRollouts(workload) ? [patching(workload, 'strategic', { spec: { template: { spec } } })] : [];
+
+export const scaling = (workload: KubernetesObject, replicas: number): Repair => ({
+  command: `kubectl scale ${targetOf(workload)} --replicas=${replicas}`,
+  acts: [{ act: 'scale', ref: refOf(workload), replicas }],
+});
+
+export const resuming = (deployment: KubernetesObject): Repair =>
+  patching(deployment, 'merge', { spec: { paused: null } }, `kubectl rollout resume ${targetOf(deployment)}`);
+
+export function selecting(service: KubernetesObject, labels: Labels): Repair {
+  const change = [{ op: 'replace', path: '/spec/selector', value: labels }];
+  return patching(service, 'json', change, `kubectl set selector ${targetOf(service)} ${labelsText(labels)}`);
+}
+
+export const deleting = (pod: Pod): Repair => ({
+  command: `kubectl delete ${targetOf(pod)}`,
+  acts: [{ act: 'delete', ref: refOf(pod) }],
+});
+
+export const uncordoning = ({ metadata: { name } }: Node): Repair => ({
+  command: `kubectl uncordon ${name}`,
+  acts: [{ act: 'cordon', node: name, unschedulable: false }],
+});
+
+export function untainting(node: Node, { key, effect }: Taint): Repair {
+  const taints = node.spec.taints?.filter((one) => one.key !== key || one.effect !== effect);
+  return patching(node, 'merge', { spec: { taints } }, `kubectl taint node ${node.metadata.name} ${key}:${effect}-`);
+}
+
+export const inTurn = (repairs: readonly Repair[]): Repair => ({
+  command: repairs.map(({ command }) => command).join(' && '),
+  acts: repairs.flatMap(({ acts }) => acts),
+});
+
+const revisionOf = ({ metadata }: KubernetesObject): number =>
+  Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
+
+export const replicaSetsOf = (exam: Examination, deployment: KubernetesObject): ReplicaSet[] =>
+  exam.ownedBy<ReplicaSet>(deployment, 'ReplicaSet').toSorted((a, b) => revisionOf(b) - revisionOf(a));
+
+/** What `kubectl rollout undo` does, if there is an earlier revision. */
+export function rollingBack(exam: Examination, workload: KubernetesObject): Repair[] {
+  const command = `kubectl rollout undo ${targetOf(workload)}`;
+  if (workload.kind !== 'Deployment') {
+    const revisions = exam.ownedBy<ControllerRevision>(workload, 'ControllerRevision');
+    const [, before] = revisions.toSorted((a, b) => b.revision - a.revision);
+    return before?.data ? [patching(workload, 'strategic', before.data as object, command)] : [];
+  }
+  const template = replicaSetsOf(exam, workload)[1]?.spec.template;
+  if (template === undefined) return [];
+  const { 'pod-template-hash': _hash, ...labels } = template.metadata?.labels ?? {};
+  const value = { ...template, metadata: { ...template.metadata, labels } };
+  return [patching(workload, 'json', [{ op: 'replace', path: '/spec/template', value }], command)];
+}

@@ -1,0 +1,126 @@
+/** Users whose requests fail, and pods that wait for a call, traced to the end of the chain of calls. */
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { UsersView } from '../../../model/cluster.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
+import { type Symptom, USERS } from '../../../model/protocol/diagnosis.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
+import type { CallTally } from '../../../model/views/users.ts';
+import { timeOf } from '../../api/time.ts';
+import {
+  type Cause,
+  conditionOf,
+  type FailedCall,
+  nameOf,
+  type Observation,
+  reachedThrough,
+  titleOf,
+  withDetails,
+} from './cause.ts';
+import type { Examination } from './examination.ts';
+import { causesOfCall, type Evidence } from './failed-calls.ts';
+
+export const failingUsersIn = (exam: Examination): UsersView[] =>
+  exam.users.filter((users) => {
+    const isFailing = users.isAsking && users.served !== undefined && users.served.percent < 100;
+    return isFailing && (!users.isScript || hasFailedSinceReady(exam, users));
+  });
+
+/** Start-up scripts and probes try until they succeed, and a pod that does not get ready has a finding of its own. */
+function hasFailedSinceReady(exam: Examination, { name, seconds }: UsersView): boolean {
+  const ready = conditionOf(exam.object(name), 'Ready');
+  const since = ready?.status === 'True' ? timeOf(ready.lastTransitionTime) : undefined;
+  return seconds.some((second) => since !== undefined && second.at > since && unansweredOf(second) > 0);
+}
+
+export function observeUsers(evidence: Evidence, users: UsersView): Observation[] {
+  const { exam, graph } = evidence;
+  const { spec, failure, served } = users;
+  const sender = exam.object<Pod>(spec.from?.startsWith('Pod/') ? spec.from : 'Pod//');
+  const from = sender && keyIn(exam.workloadOf(sender));
+  const entered: FailedCall = { ...(from && { from }), service: graph.serviceOf(users), failure };
+  const app =
+    exam.object(entered.service) || users.service === entered.service
+      ? splitKey(entered.service).name
+      : (spec.host ?? spec.to);
+  const caller = from && splitKey(from).name;
+  const isBlocked = failure?.because === 'policy' && caller !== undefined;
+  const symptom: Symptom = {
+    of: `${USERS} ${users.name}`,
+    fact: isBlocked
+      ? { say: 'app-cut-off', service: app, app: caller }
+      : { say: 'app-answers', app, percent: served?.percent ?? 0, ...(caller && { caller }) },
+  };
+  const calls = deepestCallsOf(users, entered);
+  const explained = calls.flatMap((call) => {
+    const entry = sender?.spec.nodeName ?? users.entry;
+    const nodes = call === entered && entry && exam.kernel.machines.has(entry) ? [entry] : nodesOf(exam, call.from);
+    return followed(evidence, call, nodes, []).map((cause) => ({ call, cause }));
+  });
+  const [first = entered] = calls;
+  const found = explained.length > 0 ? explained : [{ call: first, cause: unexplained(exam, users, first, app) }];
+  const harm = users.isScript ? 'fails' : 'users';
+  return found.map(({ call, cause }) => ({
+    symptom,
+    cause,
+    harm: isBlocked ? 'blocked' : harm,
+    ...(call.from && call !== entered ? { at: call.from, calling: call.service } : { at: call.service }),
+  }));
+}
+
+/** The calls that fail by themselves, and not because the pod that they reach has called another in vain. */
+function deepestCallsOf({ calls = [], served }: UsersView, entered: FailedCall): FailedCall[] {
+  const failing = calls.filter(({ lately }) => lately.failed > 0);
+  const deepest = failing
+    .filter(({ failure }) => failure?.because !== 'call-failed')
+    .map(({ from, to, failure }): FailedCall => ({ from, service: to, failure }));
+  const hasReachedPod = entered.failure?.because === 'call-failed' || served?.failingCall !== undefined;
+  if (!hasReachedPod) return [entered, ...deepest];
+  if (deepest.length > 0) return deepest;
+  // A call that still waits for its answer has no failure yet, so any of them may be the one.
+  const isNamed = ({ to }: CallTally): number => Number(to === served?.failingCall);
+  return calls.toSorted((a, b) => isNamed(b) - isNamed(a)).map(({ from, to }) => ({ from, service: to }));
+}
+
+/** The nodes of a workload's pods, or all if the caller is not known. */
+function nodesOf(exam: Examination, workload: string | undefined): string[] {
+  if (workload === undefined) return exam.list('Node').map(({ metadata }) => metadata.name);
+  const pods = exam.list<Pod>('Pod', splitKey(workload).namespace);
+  const own = pods.filter((pod) => keyIn(exam.workloadOf(pod)) === workload);
+  return [...new Set(own.flatMap(({ spec }) => spec.nodeName ?? []))];
+}
+
+/** The causes of a call, each followed through the calls that it needs in turn. `seen` are the Services on the way. */
+function followed(evidence: Evidence, call: FailedCall, nodes: readonly string[], seen: readonly string[]): Cause[] {
+  if (seen.includes(call.service)) return [];
+  return causesOfCall(evidence, call, nodes).map((cause) => rootOf(evidence, cause, [...seen, call.service]));
+}
+
+/** What is behind a cause that is only a failed call, or else that cause itself. */
+export function rootOf(evidence: Evidence, cause: Cause, seen: readonly string[] = []): Cause {
+  const { needs } = cause;
+  const [root] = needs ? followed(evidence, needs, nodesOf(evidence.exam, needs.from), seen) : [];
+  if (needs === undefined || root === undefined) return cause;
+  const reached = reachedThrough(root, ...(cause.through ?? []), needs.service);
+  if (cause.fact.say === 'call-impossible' || cause.subject === needs.service) return reached;
+  if (root.fact.say === 'service-missing') return withDetails(reached, cause.fact);
+  return withDetails(reached, { say: 'needed-by', app: titleOf(cause.subject), service: nameOf(needs.service) });
+}
+
+/** What can still be said when nothing that is wrong explains a failed call. */
+function unexplained(exam: Examination, users: UsersView, call: FailedCall, app: string): Cause {
+  const { served, endpoints, seconds } = users;
+  const { service: subject, failure } = call;
+  const exists = exam.object(subject) !== undefined;
+  const service = exists ? nameOf(subject) : app;
+  if (!exists && subject === users.service) return { subject, fact: { say: 'called-service-missing', service } };
+  const status = served?.errorStatus;
+  if (status !== undefined) return { subject, fact: { say: 'requests-get-error', service, status }, isUnknown: true };
+  const hasLostPod = endpoints.some(({ pod, newest }) => pod === undefined && newest && unansweredOf(newest) > 0);
+  if (hasLostPod && failure?.because === 'nobody-there')
+    return { subject, fact: { say: 'requests-outlive-pod', service } };
+  const newest = seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
+  if (newest && unansweredOf(newest) === 0) return { subject, fact: { say: 'requests-recover', service } };
+  if (failure?.because === 'no-route')
+    return { subject, fact: { say: 'no-route', machine: failure.machine, address: failure.address }, isUnknown: true };
+  return { subject, fact: { say: 'requests-fail', service }, isUnknown: true, ...(failure && { failure }) };
+}

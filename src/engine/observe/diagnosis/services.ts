@@ -1,0 +1,145 @@
+/** Services that lead nowhere, and calls that cannot succeed, whether or not anybody makes them just now. */
+import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
+import { type BrokenCall, brokenCalls, namespaceWith } from '../../../model/apps/broken-calls.ts';
+import { callId } from '../../../model/apps/calls.ts';
+import { dataServerAt } from '../../../model/apps/known-images.ts';
+import { operatedAt } from '../../../model/apps/operated.ts';
+import { releaseOf } from '../../../model/helm/helm-release.ts';
+import { routeFlaws } from '../../../model/network/routes.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import type { Repair } from '../../../model/protocol/diagnosis.ts';
+import type { Fact } from '../../../words/facts.ts';
+import { listenersOf } from '../listeners.ts';
+import { type Cause, nameOf, type Observation, titleOf } from './cause.ts';
+import type { Examination } from './examination.ts';
+import { patching } from './repairs.ts';
+import { isLeftOver, whyNoPodIsSelected } from './selectors.ts';
+
+export const CLUSTER_DNS = keyOf('Service', 'kube-system', 'kube-dns');
+
+export function observeServices(exam: Examination): Observation[] {
+  const services = exam
+    .list<Service>('Service')
+    .filter((one) => !isSystemKey(keyIn(one)) || keyIn(one) === CLUSTER_DNS);
+  const listeners = listenersOf(exam.kernel, exam.list<EndpointSlice>('EndpointSlice'));
+  return [
+    ...services.flatMap((service) => ofService(exam, service) ?? []),
+    ...brokenCalls(exam.store, listeners).map((call) => ofCall(exam, call)),
+    ...routeFlaws(exam.store).map(({ of, ...flaw }): Observation => {
+      const symptom = { of, fact: { say: 'route-unready', kind: splitKey(of).kind, name: nameOf(of) } } as const;
+      const cause = { subject: of, fact: { say: 'route-flawed', route: titleOf(of), ...flaw } } as const;
+      return { at: of, symptom, harm: 'waits', cause };
+    }),
+  ];
+}
+
+/** Undefined when pods are behind it, even if they are not ready. */
+export function whyServiceIsEmpty(exam: Examination, service: Service): Cause | undefined {
+  const subject = keyIn(service);
+  const { selector = {}, type, clusterIP, ports = [] } = service.spec;
+  if (Object.keys(selector).length === 0 || type === 'ExternalName') return undefined;
+  const slices = exam.slicesOf(subject);
+  if (!slices.some(({ endpoints }) => endpoints?.length)) return whyNoPodIsSelected(exam, service);
+  // Callers of a headless Service connect straight to its pods, so a spare port harms nobody.
+  if (clusterIP === 'None' && slices.some((slice) => slice.ports?.length)) return undefined;
+  const served = slices.flatMap((slice) => slice.ports ?? []).filter(({ port }) => port !== undefined);
+  const unserved = ports.find(
+    ({ name = '', targetPort }) => typeof targetPort === 'string' && !served.some((one) => (one.name ?? '') === name),
+  );
+  const port = String(unserved?.targetPort);
+  return unserved && { subject, fact: { say: 'port-name-missing', service: nameOf(subject), port } };
+}
+
+function ofService(exam: Examination, service: Service): Observation | undefined {
+  const at = keyIn(service);
+  const cause = whyServiceIsEmpty(exam, service);
+  if (cause === undefined || operatedAt(exam.store, at)) return undefined;
+  const { say } = cause.fact;
+  if (say === 'selector-matches-none' && isLeftOver(exam, service)) return undefined;
+  const fact = { say: say === 'port-name-missing' ? 'service-closed' : 'service-alone', service: nameOf(at) } as const;
+  // In a chart, it may still belong to a part that is turned off.
+  const mayBeMeant = say === 'scaled-to-zero' || (say === 'selector-matches-none' && releaseOf(service.metadata));
+  return { at, symptom: { of: at, fact }, harm: mayBeMeant ? 'waits' : 'fails', cause };
+}
+
+function ofCall(exam: Examination, call: BrokenCall): Observation {
+  const { from, service, because, pod, listens } = call;
+  const isOfAll = from === service;
+  const fact: Fact =
+    because === 'closed' && pod !== undefined
+      ? { say: 'service-partly-closed', service: nameOf(service) }
+      : { say: 'app-cut-off', service: nameOf(service), ...(!isOfAll && { app: nameOf(from) }) };
+  const cause = whyCallFails(exam, call);
+  const called = exam.object<Service>(service);
+  // An app may name a Service for a feature that it can do without, which a chart may install with no replicas.
+  const isOff =
+    cause.fact.say === 'scaled-to-zero' && releaseOf(called?.metadata) && !called?.spec.ports?.some(dataServerAt);
+  return {
+    at: from,
+    ...(!isOfAll && { calling: service }),
+    symptom: { of: isOfAll ? service : callId(from, service), fact },
+    harm: because === 'no-service' || isOff || listens === 'assumed' ? 'waits' : 'fails',
+    cause,
+  };
+}
+
+export function missingService(exam: Examination, from: string, subject: string): Cause {
+  const elsewhere = namespaceWith(exam.store, splitKey(subject).name);
+  const fact = { say: 'service-missing', app: titleOf(from), service: nameOf(subject) } as const;
+  return { subject, fact: { ...fact, ...(elsewhere && { elsewhere }) } };
+}
+
+function whyCallFails(exam: Examination, { from, service: key, policy = '', ...reason }: BrokenCall): Cause {
+  const called = exam.object<Service>(key);
+  const app = titleOf(from);
+  const service = nameOf(key);
+  const impossible: Cause = {
+    subject: from,
+    fact: { say: 'call-impossible', app, service },
+    details: [{ say: 'call-broken', ...reason }],
+  };
+  switch (reason.because) {
+    case 'no-service':
+      return missingService(exam, from, key);
+    case 'no-port': {
+      const ports = called?.spec.ports?.map(({ port }) => port).join(', ') ?? '';
+      return { subject: key, fact: { say: 'service-lacks-port', app, service, port: String(reason.port), ports } };
+    }
+    case 'policy':
+      return {
+        subject: policy,
+        fact: { say: 'policy-blocks', policy: nameOf(policy), service, ...(from !== key && { app }) },
+      };
+    case 'dns':
+      return { subject: policy, fact: { say: 'policy-blocks-dns', policy: nameOf(policy), app } };
+    case 'no-pods':
+      return (called && whyServiceIsEmpty(exam, called)) ?? emptyService(called, key, from);
+    case 'no-dns':
+      return { ...impossible, subject: CLUSTER_DNS, needs: { from, service: CLUSTER_DNS } };
+    case 'closed': {
+      const { target = '', open = '', listens = 'nowhere', pod } = reason;
+      const fact = { say: 'port-closed', service, target, open, listens, ...(pod && { pod }) } as const;
+      // A program that listens nowhere may be about to crash again.
+      if (listens === 'nowhere') return { subject: key, fact, needs: { service: key } };
+      return { subject: key, fact, repairs: called && !pod ? retargeting(called, target, open) : [] };
+    }
+    case 'not-local':
+      return { ...impossible, subject: key };
+    default:
+      return impossible;
+  }
+}
+
+/** With a selector, its last pods are still ending, or have labels that no template has. */
+function emptyService(called: Service | undefined, subject: string, from: string): Cause {
+  const fact = { say: 'service-without-endpoints', service: nameOf(subject) } as const;
+  return { subject, fact, ...(called?.spec.selector && { needs: { from, service: subject } }) };
+}
+
+function retargeting(service: Service, target: string, open: string): Repair[] {
+  const index = service.spec.ports?.findIndex(({ port, targetPort = port }) => String(targetPort) === target) ?? -1;
+  if (index < 0 || service.spec.clusterIP === 'None') return [];
+  return (open.match(/\d+/g) ?? []).map((port) =>
+    patching(service, 'json', [{ op: 'replace', path: `/spec/ports/${index}/targetPort`, value: Number(port) }]),
+  );
+}

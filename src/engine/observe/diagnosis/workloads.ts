@@ -1,0 +1,157 @@
+/** Which workloads lack pods, and why. */
+import type { Deployment, Pod, StatefulSet } from '../../../model/api/generated/types.ts';
+import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
+import { groupedBy } from '../../../model/grouped.ts';
+import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
+import { kindsWhere, traitsOf } from '../../../model/objects/kinds.ts';
+import { hasCondition } from '../../../model/pods/pod-status.ts';
+import type { Harm } from '../../../model/protocol/diagnosis.ts';
+import type { Fact } from '../../../words/facts.ts';
+import { whyPodsAreMissing } from './admission.ts';
+import { type Cause, idOf, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
+import { statusesOf } from './containers.ts';
+import type { Examination } from './examination.ts';
+import { whyPodFails } from './pods.ts';
+import { deleting, inTurn, replicaSetsOf, resuming, rollingBack } from './repairs.ts';
+
+/** The workloads whose pods should keep running. Each is an app, unless another object has created it. */
+const LONG_RUNNING = kindsWhere(({ pods }) => pods === 'replicas' || pods === 'per-node');
+/** Of more pods than this, the others will have the same causes. */
+const MOST_EXAMINED = 12;
+/** These are a normal part of starting. */
+const ON_THEIR_WAY: ReadonlySet<string> = new Set(['pods-start', 'init-waits', 'machine-booting']);
+
+interface Counted extends KubernetesObject {
+  readonly spec?: { readonly replicas?: number };
+  readonly status?: { readonly desiredNumberScheduled?: number; readonly updatedReplicas?: number };
+}
+
+/** A built-in owner speaks for what it makes. A custom resource cannot, so its children count as apps. */
+export const isMade = ({ metadata }: KubernetesObject): boolean =>
+  metadata.ownerReferences?.some(
+    ({ controller, apiVersion }) => controller === true && /^((apps|batch|[\w.]+\.k8s\.io)\/)?v\w+$/.test(apiVersion),
+  ) === true;
+
+export const longRunningIn = (exam: Examination): KubernetesObject[] => [
+  ...LONG_RUNNING.flatMap((kind) => exam.list(kind)).filter((one) => !isMade(one)),
+  ...exam.list('Pod').filter((pod) => controllerOf(pod) === undefined),
+];
+
+export function observeWorkload(exam: Examination, workload: KubernetesObject): Observation[] {
+  const at = keyIn(workload);
+  const observations = ofWorkload(exam, workload).map((one): Observation => {
+    const symptom = { of: at, fact: one.fact };
+    return { at, symptom, harm: one.harm, cause: withRollback(exam, workload, one.cause) };
+  });
+  if (!isSystemKey(at)) return observations;
+  // The cluster's own pods suffer with every node, which says nothing new.
+  return observations.flatMap(({ symptom, ...one }): Observation | [] => {
+    if (one.harm === 'starts') return [];
+    return one.cause.isInfrastructure ? { harm: 'waits', cause: withoutDetailsOfPods(one.cause) } : { ...one, symptom };
+  });
+}
+
+const withoutDetailsOfPods = (cause: Cause): Cause => ({
+  ...cause,
+  details: cause.details?.filter(({ say }) => !say.startsWith('pods-')),
+});
+
+interface Complaint {
+  readonly fact: Fact;
+  readonly harm: Harm;
+  readonly cause: Cause;
+}
+
+const isReady = (pod: Pod): boolean => hasCondition(pod, 'Ready') && !isBeingDeleted(pod);
+
+function ofWorkload(exam: Examination, workload: Counted): Complaint[] {
+  const app = nameOf(keyIn(workload));
+  const versions = podsByVersion(exam, workload);
+  const pods = versions.flat();
+  // The pods are counted, because a status lags behind them, and stands still without its controller.
+  const ready = pods.filter(isReady);
+  const wanted = wantedBy(workload);
+  const unpowered = ready.filter(({ spec }) => exam.kernel.machines.get(spec.nodeName ?? '')?.powered === false);
+  const complaints = causesAmong(exam, workload, unpowered).map(
+    (cause): Complaint => ({ fact: { say: 'app-unpowered', app, pods: unpowered.length }, harm: 'waits', cause }),
+  );
+  const isShort = ready.length < wanted;
+  if (isShort || isChanging(exam, workload, wanted)) {
+    const causes = whyShort(exam, workload, versions);
+    const isHeld = causes.some(({ fact }) => !ON_THEIR_WAY.has(fact.say));
+    const count = { app, ready: ready.length, wanted };
+    let fact: Fact = { say: 'app-changes', app, isHeld };
+    if (isShort) fact = { say: 'app-short', ...count };
+    if (isShort && ready.length === 0) fact = { say: isHeld ? 'app-waits' : 'app-starts', ...count };
+    const harm = ready.length === 0 ? 'fails' : 'waits';
+    for (const cause of causes)
+      complaints.push({ fact, cause, harm: ON_THEIR_WAY.has(cause.fact.say) ? 'starts' : harm });
+  }
+  const restarted = ready.filter((pod) => statusesOf(pod).some(({ restartCount }) => restartCount > 0));
+  for (const cause of causesAmong(exam, workload, restarted))
+    complaints.push({ fact: { say: 'app-restarts', app }, harm: 'waits', cause });
+  return complaints;
+}
+
+function wantedBy(workload: Counted): number {
+  if (workload.kind === 'Pod')
+    return (workload as Pod).status?.phase === 'Succeeded' || isBeingDeleted(workload) ? 0 : 1;
+  if (traitsOf(workload.kind).pods === 'per-node') return workload.status?.desiredNumberScheduled ?? 0;
+  return workload.spec?.replicas ?? 1;
+}
+
+/** A Deployment's newest pods come first. */
+function podsByVersion(exam: Examination, workload: KubernetesObject): (readonly Pod[])[] {
+  if (workload.kind === 'Pod') return [[workload as Pod]];
+  const owners = workload.kind === 'Deployment' ? replicaSetsOf(exam, workload) : [workload];
+  return owners.map((owner) => exam.ownedBy<Pod>(owner, 'Pod').filter(({ status }) => status?.phase !== 'Failed'));
+}
+
+/** Whether pods of another version are to take the place of those that are there. */
+function isChanging(exam: Examination, workload: Counted, wanted: number): boolean {
+  if (workload.kind !== 'Deployment' || wanted === 0) return false;
+  const active = replicaSetsOf(exam, workload).filter(({ spec }) => (spec.replicas ?? 0) > 0);
+  return active.length > 1 || (workload.status?.updatedReplicas ?? 0) < wanted;
+}
+
+function whyShort(exam: Examination, workload: KubernetesObject, versions: readonly (readonly Pod[])[]): Cause[] {
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  // A StatefulSet and a DaemonSet wait for a pod to go before they replace it.
+  const counts = (pod: Pod): boolean => !isBeingDeleted(pod) || /^(StatefulSet|DaemonSet)$/.test(workload.kind);
+  const unready = versions.map((pods) => pods.filter((pod) => !isReady(pod) && counts(pod)));
+  // While the newest pods are not ready, the older ones are left out: their fault may be the one that was just fixed.
+  const suspects = unready[0]?.length ? unready[0] : unready.flat();
+  const causes = causesAmong(exam, workload, suspects);
+  const missing = whyPodsAreMissing(exam, workload, suspects.length > 0);
+  if (missing) causes.push(missing);
+  if (causes.length > 0) return causes;
+  if (workload.kind === 'Deployment' && (workload as Deployment).spec.paused && suspects.length === 0)
+    return [{ subject, fact: { say: 'rollout-paused', app }, repairs: [resuming(workload)] }];
+  return [{ subject, fact: { say: 'pods-start', app } }];
+}
+
+/** Each cause once. Pods on one node are alike, so the sample takes one from each node first. */
+export function causesAmong(exam: Examination, workload: KubernetesObject, pods: readonly Pod[]): Cause[] {
+  const byNode = [...groupedBy(pods, ({ spec }) => spec.nodeName ?? '').values()];
+  const sample = [...byNode.flatMap((same) => same.slice(0, 1)), ...byNode.flatMap((same) => same.slice(1, 3))];
+  const causes = new Map<string, Cause>();
+  for (const pod of sample.slice(0, MOST_EXAMINED))
+    for (const cause of whyPodFails({ exam, pod, workload })) {
+      const isOver = isBeingDeleted(pod) && !cause.isInfrastructure;
+      if (!isOver && !causes.has(idOf(cause))) causes.set(idOf(cause), cause);
+    }
+  return [...causes.values()];
+}
+
+function withRollback(exam: Examination, workload: KubernetesObject, cause: Cause): Cause {
+  if (cause.isInfrastructure || ON_THEIR_WAY.has(cause.fact.say)) return cause;
+  const repairs = [...rollingBack(exam, workload), ...(cause.repairs ?? [])];
+  const pod = exam.object<Pod>(cause.through?.[0] ?? keyOf('Pod', '', ''));
+  if (workload.kind !== 'StatefulSet' || pod === undefined) return { ...cause, repairs };
+  // A StatefulSet does not replace a pod that is not ready, even when its template has been corrected.
+  const { updateRevision } = (workload as StatefulSet).status ?? {};
+  if (pod.metadata.labels?.['controller-revision-hash'] === updateRevision)
+    return { ...cause, repairs: repairs.map((repair) => inTurn([repair, deleting(pod)])) };
+  return { ...withDetails(cause, { say: 'pod-outdated', pod: pod.metadata.name }), repairs: [deleting(pod)] };
+}

@@ -1,0 +1,89 @@
+/** What is wrong with a cluster, what will become of it, and what would repair it. */
+import type { Fact, FindingFact } from '../../words/facts.ts';
+import type { Failure } from '../views/users.ts';
+import type { Act } from './act.ts';
+
+/**
+ * From the most harmful to the least. `users`: their requests fail. `fails`: an app or a function of the cluster does not
+ * work. `waits`: it works, but not as it was asked to. `starts`: pods are on their way. `blocked`: a NetworkPolicy stops a
+ * pod's test requests, which may be just what it is for.
+ */
+export const HARMS = ['users', 'fails', 'waits', 'starts', 'blocked'] as const;
+export type Harm = (typeof HARMS)[number];
+
+/** The last link of a chain that reaches users. */
+export const USERS = 'users';
+/** The subject of a finding about objects that could not be applied. */
+export const MANIFEST = 'manifest';
+
+/** Something that is not as it was asked for, in a few words. */
+export interface Symptom {
+  /** An object's key, a call as `CALLER>SERVICE`, or `users NAME`. */
+  readonly of: string;
+  readonly fact: Fact;
+}
+
+/** One cause, with all of its symptoms. */
+export interface Finding {
+  /** It stays the same for as long as the cause does. */
+  readonly id: string;
+  /**
+   * What somebody has to change: the key of an object, which may be missing (`ConfigMap/default/settings`), the address
+   * of a process (`kubelet@kind-worker`), `zone/NAME`, `registry`, `cloud` or `manifest`.
+   */
+  readonly subject: string;
+  readonly harm: Harm;
+  readonly fact: FindingFact;
+  /** Further sentences: the evidence, and what keeps Kubernetes from making up for it. */
+  readonly details: readonly FindingFact[];
+  /** The most harmful comes first. A fault that no app has noticed has none. */
+  readonly symptoms: readonly Symptom[];
+  /** From the subject to the users, or to the app that suffers if no users depend on it. */
+  readonly chain: readonly string[];
+  /** The key of a pod in which it shows. */
+  readonly pod?: string;
+  /** The fact says only what was observed, because the cause was not found. */
+  readonly isUnknown?: true;
+  /** Of requests whose cause was not found: what has stopped the newest one. */
+  readonly failure?: Failure;
+}
+
+export interface Diagnosis {
+  /** How many workloads the user has. */
+  readonly apps: number;
+  /** The most harmful comes first. */
+  readonly findings: readonly Finding[];
+}
+
+export interface DiagnosisOptions {
+  /** Objects that were refused up to this virtual time are dismissed, and no longer a finding. */
+  readonly dismissedAt?: number;
+  /** The key of a pod. The findings are then only about that pod. */
+  readonly pod?: string;
+}
+
+/**
+ * What happened in a copy of the cluster that was left alone. `fully`: the cause and its symptoms were gone at that virtual
+ * time. `pods`: the workloads had their pods again, although the cause remained. `no`: neither had happened by `until`.
+ */
+export type Outlook =
+  | { readonly heals: 'fully' | 'pods'; readonly at: number }
+  | { readonly heals: 'no'; readonly until: number };
+
+/** Acts that have removed a cause in a copy of the cluster. */
+export interface Repair {
+  readonly acts: readonly Act[];
+  /** The command that does the same. The repair of a machine or a network has none. */
+  readonly command?: string;
+}
+
+export interface Prognosis {
+  /** That of its finding. */
+  readonly id: string;
+  readonly outlook: Outlook;
+  readonly repair?: Repair;
+}
+
+export const isOfUsers = ({ of }: Symptom): boolean => of.startsWith(`${USERS} `);
+
+export const timeOfOutlook = (outlook: Outlook): number => (outlook.heals === 'no' ? outlook.until : outlook.at);

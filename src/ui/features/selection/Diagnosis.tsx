@@ -1,0 +1,53 @@
+import { Fragment, type ReactNode } from 'react';
+import { explanationOf, linkOf } from '../../../health/finding-text.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Finding } from '../../../model/protocol/diagnosis.ts';
+import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
+import { useFindingsOfPod } from '../../session/diagnosis/use-findings-of-pod.ts';
+import { useObject } from '../../session/selectors.ts';
+import { useAnswer } from '../../session/use-answer.ts';
+import { Lead, Section } from '../panel/parts.tsx';
+import { TEXT } from '../panel/text.ts';
+import { whyNodeWon } from '../panel/why-node-won.ts';
+import { Prospects } from './Prospects.tsx';
+
+/** What is wrong with an object or a component now, by its key or address. Of a healthy pod, why it runs where it does. */
+export function Diagnosis({ of }: { readonly of: string }): ReactNode {
+  const { findings } = useDiagnosis();
+  const isPod = of.startsWith('Pod/');
+  const ofPod = useFindingsOfPod(isPod ? of : undefined);
+  const own = ofPod?.length ? ofPod : findings.filter((finding) => concerns(finding, of));
+  if (own.length === 0) return isPod && ofPod ? <WhyThisNode of={of} /> : null;
+  return (
+    <Section title={TEXT.whatIsWrong}>
+      {own.map((finding) => (
+        <Fragment key={finding.id}>
+          <Lead>{`${of === finding.subject ? '' : linkOf(finding)} ${explanationOf(finding)}`.trim()}</Lead>
+          <Prospects finding={finding} />
+        </Fragment>
+      ))}
+    </Section>
+  );
+}
+
+/** A chain leads on to the users even while they are served. Those links are healthy then. */
+function concerns({ chain, symptoms, harm }: Finding, key: string): boolean {
+  const suffers = (link: string): boolean => symptoms.some(({ of }) => of === link);
+  if (chain.length === 0 || !chain.includes(key)) return chain.length > 0 && suffers(key);
+  const last = chain.findLastIndex(suffers);
+  return harm === 'users' || last < 0 || chain.indexOf(key) <= last;
+}
+
+function WhyThisNode({ of }: { readonly of: string }): ReactNode {
+  const pod = useObject(of) as Pod | undefined;
+  const { namespace = '', name = '' } = pod?.metadata ?? {};
+  const node = pod?.spec.nodeName;
+  const decision = useAnswer({ ask: 'schedulingDecision', namespace, pod: name }, node);
+  const reason = decision && decision.node === node ? whyNodeWon(decision) : undefined;
+  if (reason === undefined) return null;
+  return (
+    <Section title={TEXT.whyThisNode}>
+      <Lead>{reason}</Lead>
+    </Section>
+  );
+}

@@ -1,0 +1,50 @@
+import { splitKey } from '../../../model/objects/keys.ts';
+import type { Diagnosis, Finding, Prognosis } from '../../../model/protocol/diagnosis.ts';
+import { createImmerStore } from '../../kit/immer-store.ts';
+import { perSession } from '../per-session.ts';
+import type { Session } from '../session.ts';
+
+/** The engine's diagnosis of the shown moment. It is kept up to date while a component calls `useDiagnosis`. */
+export interface DiagnosisState extends Diagnosis {
+  /** False until the engine has answered for the first time. */
+  readonly isKnown: boolean;
+  /** Finding the cause is the reader's task, so the findings have only their symptoms. */
+  readonly isSecret: boolean;
+  /** They arrive later than their findings. */
+  readonly prognoses: readonly Prognosis[];
+  /** The reader has dismissed the objects that were refused up to this virtual time. */
+  readonly dismissedAt?: number;
+}
+
+export const diagnosisStore = perSession(() =>
+  createImmerStore<DiagnosisState>({ apps: 0, findings: [], isKnown: false, isSecret: false, prognoses: [] }),
+);
+
+/** While it is the reader's task to find the cause, the page knows only the symptoms. */
+export function keepCausesSecret(session: Session, isSecret: boolean): void {
+  const store = diagnosisStore(session);
+  const { findings, isSecret: wasSecret } = store.getState();
+  if (isSecret !== wasSecret) store.setState({ isSecret, findings: withoutCauses(findings), prognoses: [] });
+}
+
+/** Each symptom of an app on its own, because even their grouping would give the cause away. */
+export function withoutCauses(findings: readonly Finding[]): Finding[] {
+  const all = findings.flatMap(({ symptoms, harm }) =>
+    symptoms
+      .filter(({ of }) => !of.includes('@'))
+      .map((one) => ({ id: one.of, subject: one.of, harm, fact: one.fact, details: [], symptoms: [one], chain: [] })),
+  );
+  return all.filter((one, i) => all.findIndex(({ id }) => id === one.id) === i);
+}
+
+/**
+ * The chain of the first finding, from the users to the cause: `users`, keys of objects, `node/NAME`, and addresses of
+ * components such as `kube-proxy@kind-worker`. It is empty while nothing is wrong, or the cause is a secret.
+ */
+export function chainToCause({ findings: [first] }: Diagnosis): string[] {
+  if (first === undefined || first.harm === 'starts') return [];
+  return first.chain.toReversed().map((link) => {
+    if (link.startsWith('machine@')) return link.replace('machine@', 'node/');
+    return link.startsWith('Node/') ? `node/${splitKey(link).name}` : link;
+  });
+}

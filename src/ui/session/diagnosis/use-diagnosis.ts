@@ -1,0 +1,107 @@
+/** Keeps the session's diagnosis up to date by asking the engine, for as long as a component shows it. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Diagnosis } from '../../../model/protocol/diagnosis.ts';
+import { useSession } from '../context.ts';
+import { perSession } from '../per-session.ts';
+import type { Session } from '../session.ts';
+import { type DiagnosisState, diagnosisStore, withoutCauses } from './store.ts';
+
+/** Real time between two questions. The engine spends at most about a tenth of its time on them. */
+const LEAST_PAUSE_MS = 150;
+const MOST_PAUSE_MS = 1_000;
+const MOST_PAUSE_WHEN_CROWDED_MS = 5_000;
+const PAUSE_PER_MS = 10;
+
+export function useDiagnosis(): DiagnosisState {
+  const session = useSession();
+  useEffect(() => followerOf(session).join(), [session]);
+  return useStore(diagnosisStore(session));
+}
+
+export function dismissRefusals(session: Session): void {
+  diagnosisStore(session).setState({ dismissedAt: session.mirror.now });
+  followerOf(session).askSoon();
+}
+
+const followerOf = perSession((session) => new Follower(session));
+
+class Follower {
+  readonly #session: Session;
+  #readers = 0;
+  #stops: (() => void)[] = [];
+  /** A question is under way, or the pause after it. */
+  #isBusy = false;
+  #isOutdated = false;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+  #run: number | undefined;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** Returns the function that leaves again. */
+  join(): () => void {
+    const { mirror } = this.#session;
+    if (this.#readers++ === 0) {
+      this.#stops = [
+        mirror.subscribe('frame', () => this.#ask()),
+        mirror.subscribe('marks', () => this.askSoon()),
+        mirror.subscribe('place', () => this.askSoon()),
+        diagnosisStore(this.#session).subscribe((now, before) => now.isSecret !== before.isSecret && this.askSoon()),
+      ];
+      this.#ask();
+    }
+    return () => {
+      if (--this.#readers === 0) for (const stop of this.#stops) stop();
+    };
+  }
+
+  /** After something that the reader has done, it does not wait for the end of its pause. */
+  askSoon(): void {
+    this.#isOutdated = true;
+    if (this.#pause !== undefined || !this.#isBusy) this.#resume();
+  }
+
+  #resume(): void {
+    clearTimeout(this.#pause);
+    this.#pause = undefined;
+    this.#isBusy = false;
+    if (this.#isOutdated && this.#readers > 0) this.#ask();
+  }
+
+  #ask(): void {
+    const { source, mirror, closed } = this.#session;
+    this.#isOutdated = true;
+    if (this.#isBusy || closed.aborted || !mirror.ready || !source.isConnected()) return;
+    this.#isBusy = true;
+    this.#isOutdated = false;
+    const askedAt = performance.now();
+    void source.query({ ask: 'diagnosis', dismissedAt: this.#dismissedAt() }).then((diagnosis) => {
+      if (diagnosis) this.#show(diagnosis);
+      const most = mirror.isCrowded ? MOST_PAUSE_WHEN_CROWDED_MS : MOST_PAUSE_MS;
+      const pauseMs = Math.min(most, Math.max(LEAST_PAUSE_MS, PAUSE_PER_MS * (performance.now() - askedAt)));
+      this.#pause = setTimeout(() => this.#resume(), pauseMs);
+    });
+  }
+
+  /** A dismissal ends with its run, and with a rewind to before it. */
+  #dismissedAt(): number | undefined {
+    const { mirror } = this.#session;
+    const store = diagnosisStore(this.#session);
+    const { dismissedAt } = store.getState();
+    const isOver = this.#run !== mirror.run || mirror.now < (dismissedAt ?? 0);
+    this.#run = mirror.run;
+    if (isOver && dismissedAt !== undefined) store.setState({ dismissedAt: undefined });
+    return isOver ? undefined : dismissedAt;
+  }
+
+  #show({ apps, findings: all }: Diagnosis): void {
+    const store = diagnosisStore(this.#session);
+    const before = store.getState();
+    const findings = before.isSecret ? withoutCauses(all) : all;
+    const isSame = JSON.stringify(findings) === JSON.stringify(before.findings);
+    if (isSame && before.isKnown && apps === before.apps) return;
+    store.setState({ apps, findings: isSame ? before.findings : findings, isKnown: true });
+  }
+}

@@ -1,0 +1,81 @@
+/** Has the engine work out what becomes of the findings, for as long as a component shows that. */
+import { useEffect } from 'react';
+import { type Prognosis, timeOfOutlook } from '../../../model/protocol/diagnosis.ts';
+import { useSession } from '../context.ts';
+import { perSession } from '../per-session.ts';
+import { useMirror } from '../selectors.ts';
+import type { Session } from '../session.ts';
+import { diagnosisStore } from './store.ts';
+import { useDiagnosis } from './use-diagnosis.ts';
+
+/** Findings change quickly after an act, and a copy is only worth running once they have stood for a moment. */
+const SETTLE_MS = 400;
+/** Between two slices, in which the worker has time for its frames. */
+const BREATH_MS = 8;
+/** A bound that is nearer than this says too little, so the copy is run again. */
+const LEAST_AHEAD_MS = 120_000;
+/** Virtual time within which no copy is run a second time for the same findings. */
+const AGAIN_AFTER_MS = 60_000;
+
+interface Rounds {
+  /** The branch, the acts and the findings for which the prognoses hold. */
+  situation: string;
+  number: number;
+  beganAt: number;
+  readers: number;
+  /** Every reader has left before the round was complete. */
+  isCutShort: boolean;
+}
+
+const roundsOf = perSession((): Rounds => ({ situation: '', number: 0, beganAt: 0, readers: 0, isCutShort: false }));
+
+/** Those that hold at the shown moment. A large cluster has none, because copying it would hold up the page. */
+export function usePrognoses(): readonly Prognosis[] {
+  const session = useSession();
+  const { mirror } = session;
+  const { findings, prognoses, isSecret } = useDiagnosis();
+  const place = useMirror('frame', () => `${mirror.run} ${mirror.branch} ${mirror.epoch} ${mirror.marks.length}`);
+  const ids = findings.flatMap(({ id, harm }) => (harm === 'starts' || harm === 'blocked' ? [] : id)).sort();
+  const situation = isSecret || ids.length === 0 || mirror.isCrowded ? '' : `${place} ${ids}`;
+  const isDue = useMirror('now', () => needsAnotherRound(session));
+  useEffect(() => {
+    const rounds = roundsOf(session);
+    rounds.readers++;
+    if (situation !== rounds.situation || rounds.isCutShort || (isDue && needsAnotherRound(session)))
+      void runRound(session, situation);
+    return () => void rounds.readers--;
+  }, [session, situation, isDue]);
+  return roundsOf(session).situation === situation ? prognoses : [];
+}
+
+function needsAnotherRound(session: Session): boolean {
+  const { now } = session.mirror;
+  const isRunningOut = ({ outlook }: Prognosis): boolean =>
+    timeOfOutlook(outlook) < now + (outlook.heals === 'no' ? LEAST_AHEAD_MS : 0) && outlook.heals !== 'pods';
+  return (
+    now > roundsOf(session).beganAt + AGAIN_AFTER_MS && diagnosisStore(session).getState().prognoses.some(isRunningOut)
+  );
+}
+
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+async function runRound(session: Session, situation: string): Promise<void> {
+  const { source, mirror, closed } = session;
+  const rounds = roundsOf(session);
+  const store = diagnosisStore(session);
+  const round = ++rounds.number;
+  if (situation !== rounds.situation) store.setState({ prognoses: [] });
+  Object.assign(rounds, { situation, beganAt: mirror.now, isCutShort: false });
+  if (situation === '') return;
+  await pause(SETTLE_MS);
+  while (round === rounds.number && !closed.aborted) {
+    rounds.isCutShort = rounds.readers === 0;
+    const answer = rounds.isCutShort ? null : await source.query({ ask: 'prognoses', round });
+    if (!answer || round !== rounds.number) return;
+    const { known, isDone } = answer;
+    const isNews = known.length > 0 && JSON.stringify(known) !== JSON.stringify(store.getState().prognoses);
+    if (isNews) store.setState({ prognoses: known });
+    if (isDone) return;
+    await pause(BREATH_MS);
+  }
+}

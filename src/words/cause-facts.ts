@@ -1,0 +1,102 @@
+import type { NodeRefusal } from './health-facts.ts';
+import type { Reported } from './workload-facts.ts';
+
+export type ProbeKind = 'readiness' | 'liveness' | 'startup';
+
+/**
+ * The causes that a diagnosis names, and its evidence. `app` is a kind with a name, such as `Deployment db`. Each `message`
+ * is in Kubernetes' own words.
+ */
+export interface CauseFacts {
+  'machine-off': { machine: string };
+  'machine-booting': { machine: string };
+  'agent-stopped': { agent: string; machine: string };
+  'kubelet-exits': { machine: string };
+  'kubelet-unheard': { machine: string };
+  'node-not-ready': { node: string; message: string };
+  'node-missing': { app: string; node: string };
+  'component-down': { component: string; machine: string };
+  'certificate-expired': { machine: string; until: string };
+  'component-has-no-pod': { component: string; isStatic: boolean };
+  'rules-frozen': { node: string };
+  'pods-seem-ready': object;
+  'pods-tolerate': { app: string; taint: string };
+  'volume-without-node': { claim: string; terms: string };
+  'volume-pinned': { claim: string; node: string };
+
+  'request-too-large': { app: string; resource: string; request: string; most: string };
+  'no-room': { app: string; resource: string; request: string; most: string };
+  'no-node-selected': { app: string; selector: string };
+  'no-node-affine': { app: string; terms: string };
+  'nodes-cordoned': { app: string; nodes: string; count: number };
+  'nodes-tainted': { app: string; nodes: string; count: number; taint: string };
+  'fits-nowhere': { app: string; refusals: readonly NodeRefusal[] };
+  'pod-gated': { app: string; gates: string };
+  'room-awaited': { app: string; node: string };
+
+  /** `key`: the object exists, and lacks this key. */
+  'reference-missing': { app: string; kind: string; name: string; key?: string };
+  'claim-ending': { app: string; claim: string };
+  'class-missing': { claim: string; storageClass: string };
+  'claim-without-volume': { claim: string; message: string };
+  'volume-released': { volume: string };
+  'mount-fails': { app: string; message: string };
+  'sandbox-fails': { app: string; message: string };
+
+  'image-unavailable': { app: string; image: string; why: 'invalid' | 'missing' | 'denied' | 'never' | 'other' };
+  'container-cannot-start': { app: string; container: string; message: string };
+  'container-exits': { app: string; container: string; exitCode: number; isRepeated: boolean };
+  'container-out-of-memory': { app: string; container: string; limit?: string };
+  /** `check` is the probe as it is written, such as `httpGet :80/healthz`. */
+  'probe-fails': { app: string; container: string; probe: ProbeKind; check: string };
+  'init-waits': { app: string; container: string };
+  'readiness-gate': { app: string; gate: string };
+  'pod-failed': { app: string; message: string };
+  'pod-outdated': { pod: string };
+  'pods-start': { app: string };
+  'pods-refused': { app: string; message: string };
+  'quota-reached': { app: string; quota: string; what: string; requested: string; used: string; limit: string };
+  'rollout-paused': { app: string };
+  'operator-held': { name: string };
+  'budget-blocks': { budget: string; rule: string; node: string };
+  'job-failed': { app: string };
+  'autoscaler-blind': { autoscaler: string; conditions: readonly Reported[] };
+
+  /** `near` is a workload that may have been meant, with its labels. */
+  'selector-matches-none': { service: string; selector: string; near?: string; labels?: string };
+  'scaled-to-zero': { app: string; service: string; isDaemonSet: boolean };
+  'service-without-endpoints': { service: string };
+  'port-name-missing': { service: string; port: string };
+  /** `pod` is named if other pods of the Service do listen there. */
+  'port-closed': {
+    service: string;
+    target: string;
+    open: string;
+    listens: 'elsewhere' | 'assumed' | 'local' | 'nowhere';
+    pod?: string;
+  };
+  'service-missing': { app: string; service: string; elsewhere?: string };
+  'service-lacks-port': { app: string; service: string; port: string; ports: string };
+  'policy-blocks': { policy: string; app?: string; service: string };
+  'policy-blocks-dns': { policy: string; app: string };
+  /** The reason follows as a detail. */
+  'call-impossible': { app: string; service: string };
+  'route-flawed': { route: string; kind?: string; name?: string; message?: string };
+  'no-address': { service: string; type: string };
+  'only-local-pods': { service: string; node: string };
+  'app-overloaded': { app: string; by: 'workers' | 'cpu_limit' | 'node_cpu'; limit?: string };
+  'requests-outlive-pod': { service: string };
+  'requests-get-error': { service: string; status: number };
+  'requests-fail': { service: string };
+  'requests-recover': { service: string };
+  'called-service-missing': { service: string };
+  'no-route': { machine: string; address: string };
+
+  'version-not-served': { kind: string; version: string; served: string };
+
+  'log-says': { line: string };
+  'kubernetes-says': { message: string };
+  'listens-on': { ports: string };
+  'needed-by': { app: string; service: string };
+  'cause-unknown': object;
+}
