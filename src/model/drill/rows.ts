@@ -1,4 +1,5 @@
 /** What one played failure has cost and why, and how such costs compare. */
+import type { FindingFact } from '../../words/facts.ts';
 import type { Act } from '../protocol/act.ts';
 import type { Run, RunInput } from '../runs/run.ts';
 import type { DrillFailure, FragilePlace, Unready } from './survey.ts';
@@ -33,6 +34,8 @@ export interface Cause {
     | 'failurePolicy';
   /** The status of a new pod that does not become ready, and the last warning about it. */
   readonly report?: string;
+  /** What the diagnosis says at the end of the run, where the drill has seen only a symptom. */
+  readonly diagnosis?: readonly FindingFact[];
   /** How long its pods stay on a dead node, unless that is the default. */
   readonly tolerationSeconds?: number;
   readonly why: /** All of its pods were on the nodes that failed. */

@@ -5,6 +5,7 @@ import type { DrillFailure, Survey, Unready } from '../../model/drill/survey.ts'
 import { unansweredOf } from '../../model/traffic/tallies.ts';
 import { Evidence } from './causes.ts';
 import type { Copy } from './copy.ts';
+import { withDiagnoses } from './diagnosed.ts';
 import { courseOf } from './failures.ts';
 import { newestBreaks, startUsers } from './traffic.ts';
 import { unreadyAmong } from './workloads.ts';
@@ -105,7 +106,7 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
     dataLost: evidence.dataLost(survey),
     down: evidence.downtimes(survey.standings),
     minorities: evidence.minorities(survey.standings),
-    causes: [...evidence.doubling(survey), ...evidence.causes(isUnfinished)],
+    causes: [...evidence.doubling(survey), ...withDiagnoses(cluster, evidence.causes(isUnfinished))],
     script: { inputs: shown, until, acts: course.acts },
   };
 }

@@ -2,9 +2,14 @@
 
 import type { Cause } from '../../model/drill/rows.ts';
 import type { FailureKind, Survey } from '../../model/drill/survey.ts';
+import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
+import { findingWordsIn } from '../../words/findings.ts';
+import { say as sayFact } from '../../words/index.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import { code, keysOf, quoted, TEXT } from './words.ts';
+
+const FINDING_WORDS = findingWordsIn(PAGE_TRANSLATION, sayFact);
 
 /** Workloads with the same cause share a sentence. What becomes of their pods comes after the causes. */
 export function reasonsOf({ standings }: Survey, causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {
@@ -25,10 +30,11 @@ const fateOf = (cause: Cause, kind: FailureKind): string[] =>
   [replacementOf(cause, kind) ?? [], cause.heldUp ? TEXT.heldUp(TEXT.holdup[cause.heldUp.by](1)) : []].flat();
 
 function replacementOf(
-  { fate, workload, why, field, tolerationSeconds, report }: Cause,
+  { fate, workload, why, field, tolerationSeconds, report, diagnosis }: Cause,
   kind: FailureKind,
 ): string | undefined {
   if (field) return TEXT.noNewPod(TEXT.field[field]);
+  if (diagnosis) return quoted(diagnosis.map(FINDING_WORDS.sentence).join(' '));
   if (report) return TEXT.reported(quoted(report));
   if (tolerationSeconds !== undefined) return TEXT.tolerated(code(`tolerationSeconds: ${tolerationSeconds}`));
   if (fate === undefined || (fate === 'restarted' && why !== 'all-pods-hit')) return undefined;

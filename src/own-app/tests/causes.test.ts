@@ -188,7 +188,7 @@ it('quotes the quota that holds a rollout, and advises one without an extra pod'
   const report = await drilled(app('web') + quota, { kinds: ['rollout'], entrances: [], skipsRemedies: true });
   expect(findingsOf(report, report.say)[0]).toMatchObject({
     title: 'Let a new pod of `web` start',
-    why: expect.arrayContaining([expect.stringContaining('exceeded quota: few')]),
+    why: expect.arrayContaining([expect.stringMatching(/ResourceQuota few limits .* Deployment web/)]),
     advice: expect.stringContaining('`maxSurge: 0`'),
   });
 });
