@@ -16,7 +16,7 @@ import { JOURNEYS } from './size-journeys.mjs';
 const BUDGETS = {
   'first visit': 1_130,
   lesson: 1_565,
-  'free play': 1_480,
+  'free play': 1_510,
   'embed before Play': 26,
   'embed played': 1_100,
   'figure before Play': 19,

@@ -19,6 +19,7 @@ export interface CauseFacts {
   'certificate-expired': { machine: string; until: string };
   'component-has-no-pod': { component: string; isStatic: boolean };
   'rules-frozen': { node: string };
+  'rules-edited': { node: string; service: string };
   'pods-seem-ready': object;
   'pods-tolerate': { app: string; taint: string };
   'volume-without-node': { claim: string; terms: string };
@@ -32,6 +33,7 @@ export interface CauseFacts {
   'nodes-tainted': { app: string; nodes: string; count: number; taint: string };
   'fits-nowhere': { app: string; refusals: readonly NodeRefusal[] };
   'pod-gated': { app: string; gates: string };
+  'scheduler-missing': { app: string; scheduler: string };
   'room-awaited': { app: string; node: string };
 
   /** `key`: the object exists, and lacks this key. */
@@ -41,7 +43,7 @@ export interface CauseFacts {
   'claim-without-volume': { claim: string; message: string };
   'volume-released': { volume: string };
   'mount-fails': { app: string; message: string };
-  'sandbox-fails': { app: string; message: string };
+  'setup-fails': { app: string; message: string };
 
   'image-unavailable': { app: string; image: string; why: 'invalid' | 'missing' | 'denied' | 'never' | 'other' };
   'container-cannot-start': { app: string; container: string; message: string };
@@ -53,6 +55,8 @@ export interface CauseFacts {
   'readiness-gate': { app: string; gate: string };
   'pod-failed': { app: string; message: string };
   'pod-outdated': { pod: string };
+  'name-taken': { app: string; pod: string };
+  'pod-stuck': { app: string; minutes: number };
   'pods-start': { app: string };
   'pods-refused': { app: string; message: string };
   'quota-reached': { app: string; quota: string; what: string; requested: string; used: string; limit: string };

@@ -1,11 +1,13 @@
 /** Why a workload's pods are not even created. */
-import type { ValidatingWebhookConfiguration } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
+import type { Pod, StatefulSet, ValidatingWebhookConfiguration } from '../../../model/api/generated/types.ts';
+import { isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
+import { selects } from '../../../model/api/selectors.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { type Cause, conditionOf, titleOf } from './cause.ts';
 import { whyNobodyLeads } from './components.ts';
 import type { Examination } from './examination.ts';
 import { missingIn } from './references.ts';
+import { deleting } from './repairs.ts';
 
 const QUOTA = /exceeded quota: ([^,]+), requested: ([^=]+)=([^,]+).*?, used: [^=]+=([^,]+).*?, limited: [^=]+=([^,]+)/;
 
@@ -18,7 +20,8 @@ export function whyPodsAreMissing(
   if (workload.kind === 'Pod') return undefined;
   if (exam.hasStopped('controllers')) return hasUnready ? undefined : whyNobodyLeads(exam, 'controllers');
   const message = refusalOf(exam, workload, hasUnready);
-  if (message === undefined) return undefined;
+  if (message === undefined)
+    return workload.kind === 'StatefulSet' ? whyNameIsTaken(exam, workload as StatefulSet) : undefined;
   const subject = keyIn(workload);
   const app = titleOf(subject);
   const [, quota, what = '', requested = '', used = '', limit = ''] = QUOTA.exec(message) ?? [];
@@ -30,6 +33,19 @@ export function whyPodsAreMissing(
   const fact = { say: 'pods-refused', app, message: message.replace(/^.*?pods "[^"]*" is forbidden: /, '') } as const;
   const service = serviceOfWebhook(exam, /failed calling webhook "([^"]+)"/.exec(message)?.[1]);
   return missingIn(message, subject) ?? { subject, fact, ...(service && { needs: { service } }) };
+}
+
+/** A pod that has lost its labels leaves its StatefulSet, and keeps its name. */
+function whyNameIsTaken(exam: Examination, set: StatefulSet): Cause | undefined {
+  const { metadata, spec } = set;
+  for (let i = 0; i < (spec.replicas ?? 1); i++) {
+    const name = `${metadata.name}-${(spec.ordinals?.start ?? 0) + i}`;
+    const subject = keyOf('Pod', metadata.namespace, name);
+    const pod = exam.object<Pod>(subject);
+    if (pod && !isBeingDeleted(pod) && !selects(spec.selector, pod.metadata.labels))
+      return { subject, fact: { say: 'name-taken', app: titleOf(keyIn(set)), pod: name }, repairs: [deleting(pod)] };
+  }
+  return undefined;
 }
 
 /** Only Deployments and ReplicaSets have a condition for it. The other controllers leave an event. */

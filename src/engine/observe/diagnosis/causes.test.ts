@@ -4,15 +4,15 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
 import { createCluster, type SimulatedCluster } from '../../index.ts';
 
-const deployment = (pod: object, replicas = 1): object => ({
+const deployment = (pod: object, replicas = 1, name = 'web'): object => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
-  metadata: { name: 'web' },
+  metadata: { name },
   spec: {
     replicas,
-    selector: { matchLabels: { app: 'web' } },
+    selector: { matchLabels: { app: name } },
     template: {
-      metadata: { labels: { app: 'web' } },
+      metadata: { labels: { app: name } },
       spec: { containers: [{ name: 'main', image: 'nginx' }], ...pod },
     },
   },
@@ -37,6 +37,36 @@ it('names the liveness probe that kills a container, at every moment of the loop
       expect.stringMatching(/liveness probe.*\/healthz/),
     ]);
   }
+});
+
+it.each([
+  ['a scheduler that does not exist', { schedulerName: 'custom' }, /schedulerName custom/],
+  ['a node that does not exist', { nodeName: 'kind-worker9' }, /node kind-worker9, which does not exist/],
+  [
+    'a hook that fails',
+    { containers: [{ name: 'main', image: 'nginx', lifecycle: { postStart: { exec: { command: ['false'] } } } }] },
+    /hook/i,
+  ],
+])('names %s', (_, pod, sentence) => {
+  expect(sentencesOf(running(deployment(pod)))).toEqual([expect.stringMatching(sentence)]);
+});
+
+it.each([
+  ['a pod that keeps the name of a member', 'kubectl label pod db-0 app=other --overwrite', /cannot create db-0/],
+  ['rules that somebody has flushed', 'docker exec kind-worker iptables -t nat -F KUBE-SERVICES', /has been edited/],
+  [
+    'a deleted kube-proxy, once for all nodes',
+    'kubectl delete daemonset kube-proxy -n kube-system',
+    /^kube-proxy is not/,
+  ],
+])('names %s', (_, command, sentence) => {
+  const service = { selector: { app: 'db' }, ports: [{ port: 80 }] };
+  const set = { ...deployment({}, 1, 'db'), kind: 'StatefulSet' };
+  const cluster = running([set, { apiVersion: 'v1', kind: 'Service', metadata: { name: 'db' }, spec: service }]);
+  cluster.ask({ to: 'Service/default/db', from: 'kind-worker' });
+  cluster.run(command);
+  cluster.advance(15_000);
+  expect(sentencesOf(cluster)).toEqual([expect.stringMatching(sentence)]);
 });
 
 it('names the version that serves a kind, until the refusal is dismissed', () => {

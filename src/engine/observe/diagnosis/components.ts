@@ -41,7 +41,11 @@ export function whyProcessIsDown(exam: Examination, address: string): Cause | un
   const own: Cause = { subject: address, fact: { say: 'component-down', component: name, machine }, ...endedBy(fault) };
   if (fault !== undefined) return whyMachineIsDown(exam, machine) ?? own;
   const other = whyAgentsAreDown(exam, machine) ?? whatItLacks(exam, address);
-  return other ? reachedThrough(other, address) : { ...own, details: evidenceOf(exam, component, machine) };
+  if (other) return reachedThrough(other, address);
+  const details = evidenceOf(exam, component, machine);
+  // A DaemonSet that is gone leaves every node without its pod.
+  const isGone = details[0]?.say === 'component-has-no-pod' && !(component in STATIC_PODS);
+  return { ...own, details, ...(isGone && { group: `no ${component}` }) };
 }
 
 function whatItLacks(exam: Examination, address: string): Cause | undefined {

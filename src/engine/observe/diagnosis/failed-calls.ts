@@ -19,7 +19,7 @@ import {
 import { whyNobodyLeads, whyProcessIsDown } from './components.ts';
 import { statusesOf, whyContainerEnded } from './containers.ts';
 import { type Endpoint, type Examination, readyIn } from './examination.ts';
-import { causeOfFault, faultBetween } from './faults.ts';
+import { causeOfFault, faultBetween, machineKey } from './faults.ts';
 import { whyRulesAreOld } from './infrastructure.ts';
 import { whyMachineIsDown } from './machines.ts';
 import { CLUSTER_DNS, missingService, whyServiceIsEmpty } from './services.ts';
@@ -41,7 +41,8 @@ const RECENT_MS = 15_000;
 export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readonly string[]): Cause[] {
   const { exam } = evidence;
   const { service, failure } = call;
-  const direct = failure && ofObstacle(evidence, call, failure, nodes);
+  const direct =
+    ofEditedRules(exam, [service, CLUSTER_DNS], nodes) ?? (failure && ofObstacle(evidence, call, failure, nodes));
   if (direct) return [direct];
   const ofService = ofCalled(evidence, call);
   if (ofService.length > 0) return ofService;
@@ -172,6 +173,16 @@ function ofCalled(
   const certain = ofCall.filter(({ needs }) => needs === undefined);
   const found = hasPods && certain.length > 0 ? certain : [...behind, ...certain];
   return found.length > 0 ? found : ofCall;
+}
+
+function ofEditedRules(exam: Examination, services: readonly string[], nodes: readonly string[]): Cause | undefined {
+  for (const node of nodes.filter((name) => exam.kernel.machines.has(name))) {
+    const lost = networkOf(exam.kernel, node).state?.editedRules?.lost ?? [];
+    const service = services.find((key) => lost.includes(key.replace('Service/', '')));
+    if (service)
+      return { subject: machineKey(exam, node), fact: { say: 'rules-edited', node, service: nameOf(service) } };
+  }
+  return undefined;
 }
 
 const addressesIn = (endpoints: readonly Endpoint[]): string =>

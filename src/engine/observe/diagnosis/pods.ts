@@ -19,6 +19,7 @@ import {
   whyContainerRestarts,
   whyImageIsMissing,
 } from './containers.ts';
+import { whyPodLingers } from './lingering.ts';
 import { quoteOfContainer } from './logs.ts';
 import { whyUnschedulable } from './placement.ts';
 import { missingIn, missingObject, whyClaimIsUnbound } from './references.ts';
@@ -85,7 +86,7 @@ function ofItsOwn(patient: Patient): Cause | undefined {
   const { exam, pod } = patient;
   if (pod.status?.phase === 'Failed') return whyItFailed(patient);
   const wait = hasCondition(pod, 'Ready') ? undefined : whyPodWaits(pod, exam);
-  const cause = (wait && ofWait(patient, wait)) ?? ofEndedContainer(patient) ?? ofSetup(patient);
+  const cause = (wait && ofWait(patient, wait)) ?? ofEndedContainer(patient) ?? whyPodLingers(patient);
   const mayDepend = cause && /^(container-exits|init-waits|probe-fails)$/.test(cause.fact.say);
   const needs = mayDepend ? failedCallOf(patient, cause) : undefined;
   return cause && needs ? { ...cause, needs } : cause;
@@ -155,19 +156,6 @@ function ofEndedContainer(patient: Patient): Cause | undefined {
     if (cause !== undefined) return cause;
   }
   return undefined;
-}
-
-function ofSetup({ exam, pod, workload }: Patient): Cause | undefined {
-  if (hasCondition(pod, 'Ready') || pod.spec.nodeName === undefined) return undefined;
-  const subject = keyIn(workload);
-  const app = titleOf(subject);
-  if (hasCondition(pod, 'ContainersReady')) {
-    const gate = pod.spec.readinessGates?.find(({ conditionType }) => !hasCondition(pod, conditionType));
-    return gate && { subject, fact: { say: 'readiness-gate', app, gate: gate.conditionType } };
-  }
-  const last = pod.status?.podIP ? undefined : exam.eventsOf(pod).at(-1);
-  if (last?.reason !== 'FailedCreatePodSandBox') return undefined;
-  return { subject, fact: { say: 'sandbox-fails', app, message: last.message ?? '' } };
 }
 
 function whyItFailed(patient: Patient): Cause | undefined {
