@@ -7,7 +7,6 @@ import { filled, type Lesson, type Stop } from '../src/model/lessons/lesson.ts';
 import { CURRENT_VERSION } from '../src/model/versions/releases.ts';
 import type { Size } from '../src/scene/kit/geometry.ts';
 import type { View } from '../src/scene/kit/scene.ts';
-import { framed } from '../src/scene/map/framed.ts';
 import { loadView } from '../src/scene/views.ts';
 import { guidanceAt, SCENARIO_LAYERS } from '../src/ui/pages/embed/guidance.ts';
 import { STILL_SIZES, type Still } from '../src/ui/pages/embed/picture.ts';
@@ -49,7 +48,7 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
 
 /** By the names of their files. The steps may come from a copy of this module that speaks another language. */
 export async function stillsOf(steps: ReturnType<typeof firstSteps>): Promise<[string, Still][]> {
-  const view = framed(await loadView('map'), 'map');
+  const view = await loadView('map');
   const said = (english = ''): string => PAGE_TRANSLATION.phrases[english] ?? english;
   return steps.flatMap(({ name, title, say, step, state, draw }) => {
     const { lead, rest } = step ? beatText(step.fact) : { lead: said(say), rest: '' };

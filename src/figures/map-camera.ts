@@ -19,8 +19,8 @@ import { WORDS } from '../scene/figure/text.ts';
 import { BAD, INK, SOFT } from '../scene/kit/colours.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import { Sheet } from '../scene/kit/sheet/sheet.ts';
-import { type CompactMap, compactMap } from '../scene/map/compact/index.ts';
-import type { CompactOptions, Remark } from '../scene/map/compact/options.ts';
+import type { Remark } from '../scene/map/contents/index.ts';
+import { type FigureMap, type FigureOptions, figureMap } from '../scene/map/figure.ts';
 import { isPart } from './chosen-fields.ts';
 import { objectsIn } from './files.ts';
 import {
@@ -41,8 +41,8 @@ export interface MapExposure extends Planning {
   readonly sight: FigureSight;
 }
 
-/** In pixels: for a row that comes later, or else for a line about a node. Beyond that, the rows get lower. */
-const HEADROOM = { row: 80, line: 20 };
+/** In pixels, for a row that comes later. */
+const HEADROOM = 120;
 const NO_CARDS: Plan = { parts: [], needs: [], joins: [] };
 /** Both the map and the cards have a margin, and one is enough between them. */
 const SHARED_MARGIN = 12;
@@ -79,17 +79,20 @@ export class MapCamera {
     const lacksRoom = plan?.map?.lacksRoom || hasPodWithoutRoom(state);
     const struck = [...new Set([...(plan?.map?.struck ?? []), ...struckControlPlanes(state)])];
     const options = { ...this.#options(state, focus, exposure, lacksRoom), struck };
-    const drawAt = (height?: number): CompactMap => compactMap(state, own, { width, height }, options);
+    const drawAt = (height?: number): FigureMap => figureMap(state, own, { width, height }, options);
     // Where no build has measured the film, its first frame decides.
     const estimate = (): number =>
-      (this.#estimates[layout] ??= drawAt().needs.height + (mayAddRows(this.#figure) ? HEADROOM.row : HEADROOM.line));
+      (this.#estimates[layout] ??= drawAt().scene.height + (mayAddRows(this.#figure) ? HEADROOM : 0));
     const measured = isFinal ? planned : undefined;
     const asked = paper.height && paper.height - below;
     const { scene, needs, gist } = drawAt(asked ?? measured ?? (isMeasuring ? undefined : estimate()));
     this.#order = scene.order;
     const heights = isFinal
       ? plan?.map?.heights
-      : { ...plan?.map?.heights, [layout]: Math.max(planned ?? 0, needs.height) };
+      : {
+          ...plan?.map?.heights,
+          [layout]: Math.max(planned ?? 0, isMeasuring && asked === undefined ? scene.height : drawAt().scene.height),
+        };
     const ids = new Set(scene.boxes.map(({ id }) => id));
     const cardBoxes = (cards?.boxes ?? []).map((box) => ({
       ...box,
@@ -106,9 +109,7 @@ export class MapCamera {
         ...(cards?.plan ?? NO_CARDS),
         map: {
           heights: heights ?? {},
-          nodeLines: needs.nodeLines,
-          versions: needs.versions,
-          reserved: { ...plan?.map?.reserved, [layout]: needs.reserved },
+          ...needs,
           ...(struck.length > 0 && { struck }),
           ...(lacksRoom && { lacksRoom }),
         },
@@ -119,13 +120,8 @@ export class MapCamera {
     };
   }
 
-  #options(
-    state: ClusterState,
-    focus: Focus,
-    { sight, plan, layout, paper }: MapExposure,
-    lacksRoom: boolean,
-  ): CompactOptions {
-    const { show, layers = [], interactive, text } = this.#figure;
+  #options(state: ClusterState, focus: Focus, { sight, plan, paper }: MapExposure, lacksRoom: boolean): FigureOptions {
+    const { show, layers = [], text } = this.#figure;
     const nodes = show.flatMap((part) => /^nodes?\/(.+)/.exec(part)?.[1] ?? []);
     const notes = Object.entries(sight.notes).filter(([name]) => !this.#cards.includes(name.toLowerCase()));
     const hasWorkloads = show.some((part) => /^pods\b/.test(part) || WORKLOADS.test(kindOfPart(part)));
@@ -133,8 +129,7 @@ export class MapCamera {
       show.includes('users') && !hasWorkloads ? sharesOfNodes({ ...sight, sheet: new Sheet(state, focus, false) }) : [];
     return {
       layers: lacksRoom && !/^layers *:/m.test(text) ? [...layers, 'capacity'] : layers,
-      reserved: plan?.map?.reserved?.[layout],
-      keepsSize: paper.height === undefined,
+      fillsHeight: paper.height !== undefined,
       nodes: nodes.length > 0 && !show.includes('nodes') ? nodes : undefined,
       agents: ['kubelet', ...componentsIn(this.#figure), ...(layers.includes('rules') ? ['kube-proxy'] : [])],
       shows: (key) => this.#shows(state, key),
@@ -149,9 +144,7 @@ export class MapCamera {
       nodeNotes: new Map(
         shares.map(([node, [words = '', ...rest]]) => [node, { words, short: rest.at(-1), colour: SOFT }]),
       ),
-      // The reader may pull a plug at any time.
-      nodeLines: plan?.map?.nodeLines ?? (interactive ? 1 : 0),
-      versions: plan?.map?.versions ?? {},
+      needs: { perNode: plan?.map?.perNode ?? {}, versions: plan?.map?.versions ?? {} },
     };
   }
 

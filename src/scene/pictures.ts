@@ -4,12 +4,12 @@ import type { View } from './kit/scene.ts';
 import { pictureView } from './kit/sheet/frame.ts';
 import type { Picture } from './kit/sheet/sheet.ts';
 
-const PICTURES = import.meta.glob<Picture>(['./close-ups/ideas/*/picture.ts', './map/plain/picture.ts'], {
+const PICTURES = import.meta.glob<Picture>(['./close-ups/ideas/*/picture.ts', './map/lesson/picture.ts'], {
   import: 'picture',
 });
 
 export function loadPicture(idea: IdeaName): Promise<Picture> {
-  const load = PICTURES[`./${idea === 'cluster' ? 'map/plain' : `close-ups/ideas/${idea}`}/picture.ts`];
+  const load = PICTURES[`./${idea === 'cluster' ? 'map/lesson' : `close-ups/ideas/${idea}`}/picture.ts`];
   if (load === undefined) throw new Error(`There is no picture "${idea}".`);
   return load();
 }

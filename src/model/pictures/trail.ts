@@ -25,4 +25,6 @@ export interface TrailEntry {
   readonly nodes: readonly string[];
   /** The real program that has asked for it, in place of a person. */
   readonly program?: string;
+  /** Who has asked for pods to be removed: a controller by its service account, or else a component. */
+  readonly remover?: string;
 }

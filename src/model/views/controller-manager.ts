@@ -45,6 +45,8 @@ export interface ControllerDetails {
   readonly next?: number | readonly (readonly [pod: string, eviction: unknown])[];
   /** Node lifecycle. */
   readonly nodes?: number;
+  /** For how long a node may be silent before it is marked as not ready. */
+  readonly graceMs?: number;
   readonly silent?: readonly string[];
   readonly waiting?: readonly string[];
   readonly zones?: Readonly<Record<string, { readonly state: string; readonly qps: number }>>;

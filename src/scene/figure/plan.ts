@@ -27,8 +27,8 @@ export interface Plan {
   /** Of a figure that is the map. Its `parts` are the cards below that. */
   readonly map?: {
     readonly heights: Readonly<Partial<Record<FigureLayout, number>>>;
-    readonly nodeLines: number;
-    readonly reserved?: Readonly<Partial<Record<FigureLayout, Readonly<Record<string, number>>>>>;
+    /** The most pods that each row has on one node. */
+    readonly perNode?: Readonly<Record<string, number>>;
     /** The nodes of the control plane that a fault hits at some time. */
     readonly struck?: readonly string[];
     /** At some time, a pod finds no node with enough CPU or memory. */

@@ -3,6 +3,8 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
 import type { LeftBySlides } from '../../model/protocol/detour.ts';
+import type { MessageView } from '../../model/protocol/frame.ts';
+import { isCommand } from '../../model/protocol/main-messages.ts';
 import type { Query } from '../../model/protocol/query.ts';
 import type { Selection } from '../../model/protocol/selection.ts';
 import type { Beat } from '../../model/protocol/story.ts';
@@ -22,8 +24,6 @@ export interface Focus {
   /** A lesson shows only these parts, and points at these. The names are those of docs/teachers/lessons.md. */
   readonly only?: readonly string[];
   readonly points?: readonly string[];
-  /** The map leaves these out although its layers have them: `system`, `entrances`, `workloads`, or an agent. */
-  readonly without?: readonly string[];
   /** Earlier commands are not shown: they have prepared an exercise, and would give it away. */
   readonly commandsFrom?: number;
   /** The controls that a lesson's stop names, also where it allows all others. */
@@ -162,6 +162,20 @@ export class Roles {
     return this.#ofStep?.concerned.has(id) === true || this.#isActing(id);
   }
 
+  /** Whether this is what the step changes, and not only an owner, a Service or a node of that. */
+  isSubject(key: string): boolean {
+    return this.#ofStep?.subjects.has(key) === true || this.#acting.has(key);
+  }
+
+  /** Whether the step writes its subjects to the API server. */
+  get writes(): boolean {
+    return (this.#ofStep?.written.size ?? 0) > 0;
+  }
+
+  get writesEndpoints(): boolean {
+    return this.#ofStep?.written.has('EndpointSlice') === true;
+  }
+
   /** The number of the sentence's line that is about a component. */
   numberOf(component: string): number | undefined {
     return (this.#hasNumbers && this.#numbered.indexOf(component) + 1) || undefined;
@@ -171,6 +185,9 @@ export class Roles {
 interface StepRoles {
   readonly acting: ReadonlySet<string>;
   readonly concerned: ReadonlySet<string>;
+  readonly subjects: ReadonlySet<string>;
+  /** The kinds of the objects that its messages write. */
+  readonly written: ReadonlySet<string>;
 }
 
 /** A step in a large cluster is about thousands of objects, and is drawn many times. */
@@ -186,7 +203,18 @@ function rolesIn(step: Step): StepRoles {
   }
   // The lanes already show which nodes and pods the requests reach.
   const objects = step.isOfRequests ? step.objects.filter((key) => !/^(Node|Pod)\//.test(key)) : step.objects;
-  const roles = { acting, concerned: new Set(objects.map((key) => key.replace(/^Node\/\//, 'node/'))) };
+  const kind = `${objects[0]?.split('/')[0]}/`;
+  const roles = {
+    acting,
+    concerned: new Set(objects.map((key) => key.replace(/^Node\/\//, 'node/'))),
+    subjects: new Set(objects.filter((key) => key.startsWith(kind))),
+    written: new Set(step.messages.filter(isCommand).flatMap(kindWritten)),
+  };
   stepRoles.set(step, roles);
   return roles;
+}
+
+function kindWritten({ fact }: MessageView): string[] {
+  if (fact?.say === 'binding-wanted') return ['Pod'];
+  return fact?.say === 'object-wanted' ? [fact.kind] : [];
 }

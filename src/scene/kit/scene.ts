@@ -67,6 +67,8 @@ export interface PipeBead {
   readonly points: readonly Point[];
   readonly radius: number;
   readonly colour: Colour;
+  /** It is a heartbeat instead, on its node's line to the API server. */
+  readonly isPulse?: boolean;
 }
 
 /** A new cluster in which a picture has something to show. */
@@ -125,7 +127,7 @@ export interface Box extends Rect {
   readonly arrival?: { readonly place: string; readonly via: readonly Point[] };
   /** It takes a new place at once, without gliding there. */
   readonly isFixed?: boolean;
-  /** It stays at the top of the stage while the rest scrolls under it. */
+  /** It stays at the foot of the stage while the rest scrolls under it. */
   readonly isPinned?: boolean;
   /** On the map: the keys of the pods that it shows or counts. */
   readonly pods?: readonly string[];

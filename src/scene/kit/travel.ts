@@ -5,6 +5,9 @@ import type { Box } from './scene.ts';
 /** More pods than this that move at once would only be a blur. */
 export const MOST_TRAVELLERS = 24;
 
+/** More requests than this on their way at once would be a stream, and not single requests. */
+export const MOST_BEADS = 8;
+
 export const travelMs = ({ length }: Pick<Path, 'length'>): number => Math.min(1100, 400 + length);
 
 /** A box that changes its place goes back along the way by which it came, and then out along the new one. */

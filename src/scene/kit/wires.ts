@@ -11,7 +11,7 @@ import type { IconName } from './drawing/icons.ts';
 import { centred, icon, SMALL, title } from './drawing/row.ts';
 import { boxesFor, type Step } from './focus.ts';
 import { type Point, point, rect, right } from './geometry.ts';
-import type { Box, Scene, Wire } from './scene.ts';
+import type { Box, Colour, Scene, Wire } from './scene.ts';
 import { TEXT } from './text.ts';
 
 /** A wire, and whether a message goes against its direction. */
@@ -31,7 +31,7 @@ export function router(wires: readonly Wire[]): (from: string, to: string) => Ro
   const shared = wires.filter(({ machines }) => machines !== undefined);
   const idsOf = (address: string): readonly string[] => {
     const wire = isNodeAgent(address) && shared.find(({ machines }) => machines?.includes(hostOf(address)));
-    return wire ? [wire.from] : boxesFor(address);
+    return wire ? [address, wire.from] : boxesFor(address);
   };
   return (from, to) => {
     for (const start of idsOf(from)) {
@@ -50,7 +50,12 @@ export function talkerOf({ from, to }: Pick<MessageView, 'from' | 'to'>): string
 }
 
 /** Draws the wires of the parts that act as thick arrows, pointing the way of their last write or else of their news. */
-export function withStep(wires: readonly Wire[], step: Step | undefined, numbered: readonly string[] = []): Wire[] {
+export function withStep(
+  wires: readonly Wire[],
+  step: Step | undefined,
+  numbered: readonly string[] = [],
+  hue?: Colour,
+): Wire[] {
   const route = router(wires);
   const told = new Map<Wire, Wire>();
   const weights = new Map<Wire, number>();
@@ -65,7 +70,7 @@ export function withStep(wires: readonly Wire[], step: Step | undefined, numbere
     weights.set(wire, weight);
     const isRefusal = message.failed === true && !message.label.startsWith('404');
     if (message.failed && !isRefusal) weights.set(wire, 0);
-    const colour = isRefusal ? BAD : hueOf(component);
+    const colour = isRefusal ? BAD : (hue ?? hueOf(component));
     const ends = isBack ? { start: 'arrow' as const, end: undefined } : { start: undefined, end: 'arrow' as const };
     told.set(wire, { ...wire, ...ends, colour, width: wire.width < 1.5 ? 2 : 3.5, isDashed: false });
   }

@@ -1,44 +1,67 @@
-/** Draws contents that have their places. */
+/** Draws the map onto a sheet. It does not know which page shows it. */
 
+import { withApps } from '../kit/sheet/shared-prefix.ts';
+import type { Sheet } from '../kit/sheet/sheet.ts';
+import { SMALL, withType } from '../kit/sheet/type.ts';
+import type { Contents } from './contents/index.ts';
 import { addAgents } from './drawing/agents.ts';
 import { addAlerts } from './drawing/alerts.ts';
-import { addBars } from './drawing/bars.ts';
+import { addApiServer } from './drawing/api-server.ts';
 import { addBeads } from './drawing/beads.ts';
 import { addCalls } from './drawing/calls.ts';
 import { addCapacity } from './drawing/capacity.ts';
-import { addShelf } from './drawing/chips.ts';
-import { addConnectors } from './drawing/connectors.ts';
+import { addChips } from './drawing/chips.ts';
 import { addControlPlane } from './drawing/control-plane.ts';
-import { addEmptyRow, addHeading, addRowGround } from './drawing/headings.ts';
-import { addHistory } from './drawing/history.ts';
+import { addHeadings } from './drawing/headings.ts';
 import { addNodes } from './drawing/nodes.ts';
-import { addPods, type PodPlace } from './drawing/pods.ts';
+import { addPipes } from './drawing/pipes.ts';
+import { addPods, placePods } from './drawing/pods.ts';
+import { addRemarks } from './drawing/remarks.ts';
 import { addRules } from './drawing/rules.ts';
 import type { MapDrawing } from './drawing/shared.ts';
-import { addStreet } from './drawing/street.ts';
+import { addTrail } from './drawing/trail.ts';
 import { addUsers } from './drawing/users.ts';
-export function drawMap(map: MapDrawing): ReadonlyMap<string, PodPlace> {
+import { addWay } from './drawing/way.ts';
+import { addWires } from './drawing/wires.ts';
+import { layoutOf } from './layout/index.ts';
+import type { Fit } from './layout/rows.ts';
+
+const FILLING: Fit = { isSnug: false, leastEmpty: 60 };
+
+/** The sheet gets higher if the contents need that. */
+export function drawMap(sheet: Sheet, contents: Contents, fit: Fit = FILLING): MapDrawing {
+  return withType(SMALL, () => {
+    const layout = layoutOf(sheet, contents, fit);
+    sheet.height = layout.height;
+    const drawn = { red: new Set<string>(), records: new Map(), spots: new Map() };
+    const map: MapDrawing = { sheet, contents, layout, drawn, ...placePods(sheet, contents, layout) };
+    withApps(
+      () => sheet.apps,
+      () => addParts(map),
+    );
+    return map;
+  });
+}
+
+function addParts(map: MapDrawing): void {
   const { contents, layout } = map;
-  const { layers } = contents;
-  for (const row of layout.rows) addRowGround(map, row);
   addNodes(map);
-  for (const row of layout.rows) addHeading(map, row);
-  addEmptyRow(map);
-  addAlerts(map);
-  const pods = addPods(map);
-  for (const row of layout.rows) addBars(map, row);
-  if (layers.has('capacity')) addCapacity(map);
-  const rules = layers.has('rules') && contents.service ? addRules(map, contents.service) : undefined;
-  addAgents(map);
-  if (layout.plane) addControlPlane(map, layout.plane);
-  addHistory(map);
-  addShelf(map);
-  if (layout.street) addStreet(map, layout.street);
-  if (layers.has('traffic')) {
-    if (contents.hasUsers) addUsers(map);
-    addCalls(map);
-    addConnectors(map);
-    addBeads(map, pods, rules);
+  if (layout.plane) {
+    addControlPlane(map, layout.plane);
+    addApiServer(map, layout.plane);
   }
-  return pods;
+  addHeadings(map);
+  addChips(map);
+  const ways = addWay(map);
+  const calls = addCalls(map);
+  addPipes(map, calls);
+  addPods(map);
+  addRules(map);
+  if (contents.parts.has('capacity')) addCapacity(map);
+  addAgents(map);
+  if (layout.plane) addWires(map, layout.plane);
+  addUsers(map);
+  addTrail(map, addAlerts(map));
+  addRemarks(map);
+  addBeads(map, ways, calls);
 }

@@ -1,58 +1,59 @@
-import { shownLayers } from '../../model/map-layers.ts';
-import { bottom, clamp } from '../kit/geometry.ts';
-import type { View } from '../kit/scene.ts';
-import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
-import { withApps } from '../kit/sheet/shared-prefix.ts';
-import { Sheet } from '../kit/sheet/sheet.ts';
-import { SMALL, withType } from '../kit/sheet/type.ts';
-import { contentsOf } from './contents/index.ts';
-import { drawMap } from './draw.ts';
-import { controlWires } from './drawing/control-wires.ts';
-import type { MapDrawing } from './drawing/shared.ts';
-import { comfortableSize, isNarrowSheet, layoutOf } from './layout.ts';
-import { tableOf } from './table.ts';
+/** The map as a view: it chooses a type size for its room, and the parts that its layers have. */
 
-/** The size of the smallest type, in pixels. Present mode enlarges the whole scene, so that 12 become 20. */
-const TYPE = { presented: 12, small: 14, least: 15, most: 21 };
-/** A phone is narrower than this, and a small iframe is lower. */
-const SMALL_ROOM = { width: 600, height: 480 };
+import { shownLayers } from '../../model/map-layers.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { Focus } from '../kit/focus.ts';
+import type { Size } from '../kit/geometry.ts';
+import type { Scene, View } from '../kit/scene.ts';
+import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
+import { Sheet } from '../kit/sheet/sheet.ts';
+import { SMALL } from '../kit/sheet/type.ts';
+import { contentsOf, type Wanted } from './contents/index.ts';
+import { drawMap } from './draw.ts';
+import type { MapDrawing } from './drawing/shared.ts';
+import { partsOfLayers } from './parts.ts';
+import { NARROW_SHEET, scaleFor, type TypeSizes, typeSizesFor } from './scale.ts';
+import { tableOf } from './table.ts';
 
 /** The map at one of its addresses. They differ in the layers that are on at first. */
 export const mapAt =
   (view: 'map' | 'machines'): View =>
-  (state, focus, size) => {
-    const { choices, only, story, guided } = focus;
-    const layers = new Set(shownLayers({ chosen: choices?.layers, only, view, story }));
-    const isSmall = size.width < SMALL_ROOM.width || size.height < SMALL_ROOM.height;
-    const least = guided?.isPresented ? TYPE.presented : isSmall ? TYPE.small : TYPE.least;
-    const sheet = new Sheet(state, focus, isNarrowSheet((size.width * SMALL) / least, layers.has('components')));
-    const contents = contentsOf(sheet, layers);
-    const wanted = comfortableSize(contents);
-    const fitting = Math.floor(SMALL * Math.min(size.width / wanted.width, size.height / wanted.height));
-    const scale = clamp(fitting, least, TYPE.most) / SMALL;
-    sheet.width = Math.floor(size.width / scale);
-    sheet.height = Math.floor(size.height / scale);
-    const layout = layoutOf(sheet, contents);
-    withType(SMALL, () =>
-      withApps(
-        () => sheet.apps,
-        () => draw({ sheet, contents, layout }),
-      ),
-    );
-    sheet.height = sheet.boxes.reduce((height, box) => Math.max(height, bottom(box) + 4), sheet.height);
-    const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, size, 0, scale);
-    return {
-      ...scene,
-      beads: live?.beads,
-      order: contents.order,
-      arrivals: contents.arrivals,
-      table: tableOf(sheet, contents, layout),
-    };
+  (state, focus, room) => {
+    const { choices, only, story, guided, hasDock } = focus;
+    const layers = shownLayers({ chosen: choices?.layers, only, view, story });
+    const parts = partsOfLayers(layers, only);
+    if (layers.length === 1 && !guided?.isInFrame) parts.add('street');
+    if (!guided || (guided.isBesideTask && !only)) parts.add('system');
+    if (guided?.isInFrame) parts.add('steppers');
+    if (hasDock || guided?.isBesideTask) parts.add('full-names');
+    // The users' corner offers to send them. Where nobody could, it would only say that there are none.
+    if (state.users.length === 0 && !(focus.hasControls && !guided?.isInFrame)) parts.delete('users');
+    const trailFrom = guided?.isPresented ? undefined : focus.commandsFrom;
+    return mapScene(state, focus, room, { parts, trailFrom }, typeSizesFor(focus, room));
   };
 
-function draw(map: MapDrawing): void {
-  const { sheet, layout } = map;
-  drawMap(map);
-  if (layout.plane) sheet.wires.push(...controlWires(map, layout.plane));
+export function mapScene(
+  state: ClusterState,
+  focus: Focus,
+  room: Size,
+  wanted: Wanted,
+  type: TypeSizes,
+  addMore?: (map: MapDrawing) => void,
+): Scene {
+  const sheet = new Sheet(state, focus, room.width / (type.least / SMALL) < NARROW_SHEET);
+  const contents = contentsOf(sheet, wanted);
+  const scale = scaleFor(room, type, { ...wanted, rows: contents.rows.length, nodes: contents.nodes.length });
+  sheet.width = Math.floor(room.width / scale);
+  sheet.height = Math.floor(room.height / scale);
+  const map = drawMap(sheet, contents);
+  addMore?.(map);
+  return sceneOfMap(map, room, scale);
+}
+
+export function sceneOfMap(map: MapDrawing, room: Size, scale: number): Scene {
+  const { sheet, contents, layout } = map;
   if (!sheet.focus.isLive) drawBeads(sheet);
+  const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, room, 0, scale);
+  const { order, arrivals } = contents;
+  return { ...scene, beads: live?.beads, order, arrivals, table: tableOf(sheet, contents, layout) };
 }

@@ -1,48 +1,47 @@
-/** The sizes that the layout and the drawing agree on, in the units of a sheet. */
+/** The sizes that the layout and the drawing agree on, in the units of a sheet. Its smallest type has 19 of them. */
 
+import { textWidth } from '../kit/drawing/measure.ts';
 import { bottom, type Rect, rect, right, type Size } from '../kit/geometry.ts';
+import { reworded } from '../kit/sheet/own-words.ts';
+import { SMALL } from '../kit/sheet/type.ts';
 
-export const MARGIN = 12;
 export const GAP = 8;
 /** The height of a line of text. */
-export const LINE = 23;
-/** React Flow's credit stands in the lower right corner. */
-export const CREDIT = 18;
+export const LINE = 24;
+/** A node's name plate. */
+export const PLATE = 52;
+/** A component, and the line in which it stands. */
+export const PART = 42;
+/** An object as the API server has it, and the line in which it stands. */
+export const RECORD = 34;
+export const RECORD_PITCH = 40;
+/** The line of a Service, and its pipe. */
+export const BAR_PITCH = 36;
+export const PIPE = 16;
+export const METERS = 84;
+export const STEPPER = 92;
+export const SWITCH = 34;
+/** What can be pressed is at least so large, which is 24 px beside the smallest type. */
+export const TARGET = 33;
 
-export const ALERT_INDENT = 34;
-export const ALERT_LINES = 3;
-export const USERS_HEIGHT = 90;
-export const NODE_HEAD = 46;
+export type Placed<T> = T & { readonly area: Rect };
 
-export const BAND = 30;
-export const BAR = { roomy: 34, thin: 25, line: 5 } as const;
-/** The width of a bar that is only a tab before its row's heading. */
-export const TAB_WIDTH = 46;
-export const ENTRANCE_PITCH = 30;
-export const CHIP_PITCH = 32;
-/** The strip in a heading for pods without a node. */
-export const WAITING_HEIGHT = 46;
+/** The width of words in the smallest type, as a figure's author may have reworded them. */
+export const widthOf = (words: string, isBold = false): number => textWidth(reworded(words), { size: SMALL, isBold });
 
-export const CARD_INDENT = 38;
-/** The wires of the nodes join this far below them, and rise this far from the control plane. */
-export const TRUNK = 17;
-export const RAIL = 9;
-
-export const METER_PITCH = 40;
-export const RULE_LINES = 4;
-export const AGENT_PITCH = 36;
-/** From this width of a column on, the kubelet and the runtime share a line. */
-export const AGENTS_SIDE_BY_SIDE = 162;
+/** The first of these wordings that fits, or else the last. */
+export const fitting = (width: number, wordings: readonly string[], isBold = false): string =>
+  wordings.find((words) => widthOf(words, isBold) <= width) ?? wordings.at(-1) ?? '';
 
 /** Puts things side by side from the room's upper left corner, in as many lines as they need. */
-export function flow<T>(all: readonly T[], room: Rect, sizeOf: (one: T) => Size): (T & { readonly area: Rect })[] {
+export function flow<T>(all: readonly T[], room: Rect, sizeOf: (one: T) => Size): Placed<T>[] {
   let { x, y } = room;
   let lineEnd = y;
   return all.map((one) => {
     const { width, height } = sizeOf(one);
     if (x > room.x && x + width > right(room)) {
       x = room.x;
-      y = lineEnd + 4;
+      y = lineEnd + RECORD_PITCH - RECORD;
     }
     const area = rect(x, y, Math.min(width, room.width), height);
     x = right(area) + 6;
@@ -50,3 +49,7 @@ export function flow<T>(all: readonly T[], room: Rect, sizeOf: (one: T) => Size)
     return { ...one, area };
   });
 }
+
+/** Where the lowest of some things ends, or else `least`. */
+export const endOf = (things: readonly { readonly area: Rect }[], least: number): number =>
+  Math.max(least, ...things.map(({ area }) => bottom(area)));

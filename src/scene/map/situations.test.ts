@@ -10,7 +10,7 @@ import { pictureView } from '../kit/sheet/frame.ts';
 import { anyFocus, anySize } from '../testing/clusters.ts';
 import { inEachLanguage } from '../testing/languages.ts';
 import { anySituation, momentsOf } from '../testing/situations.ts';
-import { picture } from './plain/picture.ts';
+import { picture } from './lesson/picture.ts';
 import { falseClaims, orderOf } from './test-claims.ts';
 
 /** `SCENE_CLUSTERS=100 SCENE_SEED=7` tries more, and `SCENE_MANIFESTS=FOLDER` tries other apps. */

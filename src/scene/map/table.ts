@@ -4,20 +4,21 @@ import { splitKey } from '../../model/objects/keys.ts';
 import { groupBy } from '../kit/group-by.ts';
 import type { SceneTable } from '../kit/scene.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
-import type { Contents } from './contents/index.ts';
+import { serviceLabel } from './contents/bars.ts';
+import type { Contents, ShownRow } from './contents/index.ts';
+import { columnLabel } from './contents/node-notes.ts';
 import { statusOf, titleOf } from './contents/notes.ts';
 import type { ShownPod } from './contents/pod-looks.ts';
-import { serviceLabel } from './drawing/bars.ts';
-import { columnLabel } from './drawing/nodes.ts';
-import type { Layout, PlacedRow } from './layout.ts';
+import type { Layout } from './layout/index.ts';
 import { SHARED, TEXT } from './text.ts';
 
 const MOST_LISTED = 6;
 
-export function tableOf({ state }: Sheet, contents: Contents, { columns, rows }: Layout): SceneTable {
-  const { calls, failures } = contents;
-  const cellsOf = (row: PlacedRow): string[] => {
-    const byNode = groupBy(row.shown, ({ pod }) => pod.spec.nodeName ?? '');
+export function tableOf({ state }: Sheet, contents: Contents, { columns }: Layout): SceneTable {
+  const { calls, failures, system } = contents;
+  const rows = system ? [...contents.rows, system] : contents.rows;
+  const cellsOf = (row: ShownRow): string[] => {
+    const byNode = groupBy(row.shown, ({ node }) => node ?? '');
     const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
     const notes = [statusOf(state, row), ...row.notes].map(({ words }) => words);
     if (called.length > 0) notes.push(TEXT.row.calls(called.join(', ')));
@@ -43,7 +44,10 @@ export function tableOf({ state }: Sheet, contents: Contents, { columns, rows }:
 }
 
 function podsText(pods: readonly ShownPod[]): string {
-  const stateOf = ({ word }: ShownPod): string => word ?? SHARED.pod.ready;
+  const stateOf = ({ word, tile, wait, eviction }: ShownPod): string => {
+    const state = word ?? (tile.state === 'gone' ? TEXT.causes['no-power'] : SHARED.pod.ready);
+    return [state, (eviction ?? wait)?.words].filter(Boolean).join(', ');
+  };
   if (pods.length <= MOST_LISTED) return pods.map((one) => `${one.pod.metadata.name}: ${stateOf(one)}`).join('; ');
   return [...groupBy(pods, stateOf)].map(([word, { length }]) => `${SHARED.pods(length)}: ${word}`).join('; ');
 }

@@ -13,7 +13,7 @@ import type { Box, Mark, Scene, View } from '../kit/scene.ts';
 import { box, glyph, placed } from '../kit/sheet/marks.ts';
 import { SMALL, text, widestOf } from '../kit/sheet/type.ts';
 import { isActive } from '../kit/sheet/workloads.ts';
-import { PLAIN } from './plain/text.ts';
+import { PLAIN } from './lesson/text.ts';
 
 const OUTLINE = { fill: mix(BRAND, 5), stroke: BRAND, strokeWidth: 2, isDashed: true };
 const FLAG = 'M6 21 L6 4 L18 4 L15 8.5 L18 13 L6 13';

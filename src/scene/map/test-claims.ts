@@ -1,19 +1,29 @@
 /** What must hold for the map of any cluster. The truth is read from the objects and from the rules that a node prints. */
-import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { objectsOf } from '../../model/protocol/cluster-state.ts';
-import { bottom, centre, type Rect, right } from '../kit/geometry.ts';
+import { pictureFlaws } from '../close-ups/ideas/testing/flaws.ts';
+import { BAD } from '../kit/colours.ts';
+import { bottom, centre, distanceTo, inset, type Point, pathOf, point, pointAt, type Rect, right } from '../kit/geometry.ts';
 import type { Box, Scene } from '../kit/scene.ts';
+import { DEAD_BAR } from '../kit/sheet/colours.ts';
+import { placed, pointsOfPath } from '../kit/sheet/marks.ts';
 import type { Watched } from '../testing/clusters.ts';
-import { flawsOf, textOf } from '../testing/flaws.ts';
+import { textOf, wireFlawsOf } from '../testing/flaws.ts';
+import { AMBER } from './drawing/shapes.ts';
 
 export const falseClaims = (scene: Scene, watched: Watched): string[] => [
-  ...flawsOf({ ...scene, boxes: scene.boxes.filter(({ id }) => id !== 'beads') }),
+  // The page has the map's sentence.
+  ...pictureFlaws(scene).filter((flaw) => !flaw.includes('no sentence')),
+  ...wireFlawsOf(scene),
   ...misplacedPods(scene, watched),
   ...wrongDrops(scene, watched),
   ...wrongRules(scene, watched),
   ...hiddenFaults(scene, watched),
+  ...unevenPods(scene),
+  ...strayBeads(scene),
+  ...unmarkedWaits(scene, watched),
 ];
 
 const named = ({ boxes }: Scene, prefix: string): Box[] => boxes.filter(({ id }) => id.startsWith(prefix));
@@ -37,40 +47,27 @@ function* misplacedPods(scene: Scene, { state }: Watched): Generator<string> {
     if (node && !isInHeading && !trays.some((tray) => isInColumn(box, tray))) yield `${key} is not on ${node}.`;
     const row = scene.boxes.find(({ id }) => id === `ground/${ownersOf(key).at(-1)}`);
     if (row && !isInRow(box, row)) yield `${key} is not in its owner's row.`;
-    const count = countedBy(box, scene);
-    if (count !== 1 && !textOf([box]).replace(/[,.]/g, '').includes(String(count)))
+    const count = box.pods?.length;
+    const said = box.id.startsWith('band/') ? `${textOf([box])} ${box.label}` : textOf([box]);
+    if (count !== 1 && !said.replace(/[,.]/g, '').includes(String(count)))
       yield `${box.id} does not say how many pods it stands for.`;
   }
 }
 
-const hasRedText = ({ marks }: Box): boolean =>
-  marks.some((mark) => mark.type === 'text' && mark.colour === 'var(--bad)');
-
-/** A band's heading that reports trouble speaks for its whole row. */
-function countedBy(box: Box, { boxes }: Scene): number {
-  const row = box.id.startsWith('band/') && hasRedText(box) && boxes.find(({ id }) => id === `ground/${box.id}`);
-  return (row ? boxes.filter((one) => isInRow(one, row)) : [box]).flatMap(({ pods = [] }) => pods).length;
-}
-
-/** A row's drops belong to the bar that they touch. Without any, one of its Services must have no ready pod in it. */
+/** Each pipe has a drop to exactly those pods of its row that are ready endpoints. */
 function* wrongDrops(scene: Scene, { state }: Watched): Generator<string> {
-  const drops = new Map(named(scene, 'drop/').map((drop) => [drop.id.slice('drop/'.length), drop]));
-  const bars = scene.boxes.filter(({ id, opens }) => id.startsWith('line/') || opens?.startsWith('idea/request/'));
-  let top = 0;
-  for (const row of named(scene, 'ground/')) {
-    const items = scene.boxes.filter((box) => box.pods && isInRow(box, row));
-    const dropped = items.flatMap(({ id, pods = [] }) => (drops.has(id) ? pods : []));
-    const drop = items.map(({ id }) => drops.get(id)).find(Boolean);
-    const own = bars.filter((bar) => (drop ? Math.abs(bottom(bar) - drop.y) < 4 : bar.y >= top && bar.y < bottom(row)));
-    top = bottom(row);
-    const agrees = ({ id }: Box): boolean => {
-      const { namespace, name } = splitKey(id.replace(/^line\/|#.*/g, ''));
-      const ready = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
-        .flatMap(({ endpoints }) => endpoints ?? [])
-        .flatMap(({ conditions, targetRef }) => (conditions?.ready ? `Pod/${namespace}/${targetRef?.name}` : []));
-      return items.every(({ pods = [] }) => pods.every((key) => ready.includes(key) === dropped.includes(key)));
-    };
-    if ((drop || own.length > 0) && !own.some(agrees)) yield `The drops of ${row.id} are not its ready endpoints.`;
+  for (const pipe of named(scene, 'pipe/')) {
+    const key = pipe.id.replace(/^pipe\/|#.*/g, '');
+    const { namespace, name } = splitKey(key);
+    const ready = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name))
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap(({ conditions, targetRef }) => (conditions?.ready ? `Pod/${namespace}/${targetRef?.name}` : []));
+    const row = named(scene, 'ground/').find((one) => isInRow(pipe, one));
+    const drops = named(scene, 'drop/').filter(({ aliases }) => aliases?.includes(`endpoints/${key}`));
+    for (const { id, pods = [] } of scene.boxes.filter((box) => row && isInRow(box, row))) {
+      const hasDrop = drops.some((drop) => drop.id.replace(/#.*/, '') === `drop/${id}`);
+      if (pods.some((pod) => ready.includes(pod) !== hasDrop)) yield `The drops of ${key} are not its ready endpoints.`;
+    }
   }
 }
 
@@ -92,11 +89,61 @@ function* wrongRules(scene: Scene, { cluster }: Watched): Generator<string> {
   }
 }
 
+/** A fault has words of its own, or what it has hit is red. */
 function* hiddenFaults({ boxes }: Scene, { state }: Watched): Generator<string> {
-  const isRed = (id: string): boolean => boxes.some((box) => box.id === id && hasRedText(box));
-  for (const { id, fault } of state.faults)
-    if (!isRed(fault.kind === 'node-power-off' ? `node/${fault.target}` : '') && !isRed(`fault/${id}`))
-      yield `The fault ${fault.kind} cannot be seen.`;
+  const red = boxes.filter(({ marks }) => [BAD, DEAD_BAR].some((colour) => JSON.stringify(marks).includes(colour)));
+  for (const { id, fault } of state.faults) {
+    const { kind, target } = fault;
+    const shows = (box: Box): boolean =>
+      [box.id, ...(box.aliases ?? [])].includes(`fault/${id}`) ||
+      (kind === 'node-power-off' && /^(node|plug)\//.test(box.id) && box.id.endsWith(`/${target}`)) ||
+      (kind.endsWith('-stop') && box.id.endsWith(`@${target}`)) ||
+      (kind === 'component-crash' && String(target).startsWith(box.id));
+    if (!red.some(shows)) yield `The fault ${kind} cannot be seen.`;
+  }
+}
+
+const tilesOf = (scene: Scene): Box[] => named(scene, 'Pod/').filter(({ pods }) => pods);
+
+function* unevenPods(scene: Scene): Generator<string> {
+  for (const row of named(scene, 'ground/')) {
+    const sizes = tilesOf(scene).flatMap((tile) => (isInRow(tile, row) ? Math.round(tile.width) : []));
+    if (Math.max(...sizes) - Math.min(...sizes) > 1) yield `The pods of ${row.id} differ in size.`;
+  }
+}
+
+/** A bead stays on what is drawn: pipes, rules and pods, or the lines to the API server. */
+function* strayBeads({ beads = [], boxes, wires }: Scene): Generator<string> {
+  const tracks = boxes.filter(({ id, pods }) => pods || /^(way|pipe|drop|stray|call|rules)\//.test(id));
+  const marks = tracks.flatMap((box) => box.marks.map((mark) => placed(mark, point(-box.x, -box.y), 1)));
+  const lines = marks.flatMap((mark) => (mark.type === 'path' ? [pointsOfPath(mark.d)] : []));
+  const areas = marks.flatMap((mark) => (mark.type === 'rect' ? inset(mark, -2) : []));
+  for (const { id, points, radius } of beads) {
+    const isOnTrack = (at: Point): boolean =>
+      areas.some((area) => at.x >= area.x && at.x <= right(area) && at.y >= area.y && at.y <= bottom(area)) ||
+      [...lines, ...wires.map((wire) => wire.points)].some((line) => distanceTo(line, at) <= radius);
+    const path = pathOf(points);
+    if (!Array.from({ length: 41 }, (_, i) => pointAt(path, i / 40)).every(isOnTrack))
+      yield `The bead ${id} leaves its track.`;
+  }
+}
+
+const hasRing = ({ marks }: Box): boolean => JSON.stringify(marks).includes(AMBER);
+
+/** While the control plane works, a pod that only tolerates its dead node for a while has a ring, or its row has. */
+function* unmarkedWaits(scene: Scene, { state }: Watched): Generator<string> {
+  if (state.faults.some(({ fault }) => fault.kind !== 'node-power-off' || !String(fault.target).includes('worker'))) return;
+  for (const tile of tilesOf(scene)) {
+    const { metadata, spec } = state.object<Pod>(tile.id) as Pod;
+    const taints = state.object<Node>(`Node//${spec.nodeName}`)?.spec?.taints ?? [];
+    const waits = spec.tolerations?.some(
+      ({ key, tolerationSeconds }) =>
+        tolerationSeconds !== undefined && taints.some((one) => one.key === key && one.effect === 'NoExecute'),
+    );
+    const row = named(scene, 'ground/').find((one) => isInRow(tile, one));
+    if (waits && !metadata.deletionTimestamp && !scene.boxes.some((box) => row && isInRow(box, row) && hasRing(box)))
+      yield `The wait for the eviction of ${tile.id} has no ring.`;
+  }
 }
 
 /** The ids of the rows from top to bottom, and those of the columns from left to right. */

@@ -15,6 +15,8 @@ export function flawsOf(scene: Scene): string[] {
   return [...boxFlaws(scene), ...textFlaws(texts, scene.boxes), ...wireFlaws(scene, texts)];
 }
 
+export const wireFlawsOf = (scene: Scene): string[] => [...wireFlaws(scene, scene.boxes.flatMap(textsIn))];
+
 /** All the text of a scene or of some of its boxes, for tests that ask what can be read. */
 export const textOf = (boxes: readonly Box[]): string =>
   boxes

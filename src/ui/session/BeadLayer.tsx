@@ -1,12 +1,11 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { pathOf } from '../../scene/kit/geometry.ts';
 import type { PipeBead } from '../../scene/kit/scene.ts';
-import { beadMs } from '../../scene/kit/travel.ts';
+import { beadMs, MOST_BEADS } from '../../scene/kit/travel.ts';
 import { prefersReducedMotion } from '../../worker/client.ts';
 import styles from './BeadLayer.module.css';
 import { useSession } from './context.ts';
 
-const MOST_RUNNING = 24;
 /** A scene brings several new requests at once. They set off as far apart as they were sent, but within this real time. */
 const SPREAD_MS = 400;
 /** Beads leave one place at least so many radii apart, so that they do not lie on each other. */
@@ -33,7 +32,7 @@ export function BeadLayer({ beads, stopsWithClock = false }: BeadLayerProps): Re
     const holder = layer.current;
     if (holder === null || prefersReducedMotion()) return;
     removeStrays(holder, beads);
-    const room = Math.min(MOST_RUNNING - holder.childElementCount, MOST_RUNNING / 4);
+    const room = Math.min(MOST_BEADS - holder.childElementCount, MOST_BEADS / 2);
     const starting = room > 0 ? fresh.sort((one, other) => one.sentAt - other.sentAt).slice(-room) : [];
     const first = Math.min(...starting.map(({ sentAt }) => sentAt));
     const now = performance.now();
@@ -88,11 +87,11 @@ function removeStrays(holder: HTMLElement, beads: readonly PipeBead[]): void {
 }
 
 function run(holder: HTMLElement, request: PipeBead, delay: number): void {
-  const { id, sentAt, points, radius, colour } = request;
+  const { id, sentAt, points, radius, colour, isPulse } = request;
   const { lengths, length } = pathOf(points);
   if (!(length > 0)) return;
   const bead = holder.appendChild(document.createElement('div'));
-  Object.assign(bead.dataset, { id, sentAt, end: endOf(request) });
+  Object.assign(bead.dataset, { id, sentAt, end: endOf(request) }, isPulse && { pulse: '' });
   Object.assign(bead.style, { width: `${2 * radius}px`, height: `${2 * radius}px`, background: colour });
   const frames = points.map(({ x, y }, i) => ({
     transform: `translate(${x - radius}px, ${y - radius}px)`,

@@ -15,25 +15,27 @@ import type { FlowNode } from './flow.ts';
 import { hasOwnTabStop, isShownBy, isWalkable, objectKeyOf, tabStopStore } from './keyboard.ts';
 
 /** One box of a scene. The stage listens to the clicks and keys of all of them. */
-export const BoxNode = memo(function BoxNode({ data: { box, way } }: NodeProps<FlowNode>): ReactNode {
+export const BoxNode = memo(function BoxNode({ data: { box, way, foot } }: NodeProps<FlowNode>): ReactNode {
   const picture = useRef<SVGSVGElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a way belongs to the box with which it came.
   useLayoutEffect(() => travel(picture.current?.parentElement, box, way), [way]);
   const stage = useStoreApi();
   useLayoutEffect(() => {
     const element = picture.current?.parentElement;
-    if (!box.isPinned || !element) return;
-    const keepAtTop = (): void => {
-      const [, y, zoom] = stage.getState().transform;
-      element.style.translate = `0 ${Math.max(0, -y / zoom)}px`;
+    if (foot === undefined || !element) return;
+    const keepAtFoot = (): void => {
+      const { transform, height } = stage.getState();
+      const [, y, zoom] = transform;
+      const hidden = foot - (height - y) / zoom;
+      element.style.translate = hidden > 2 && height > 0 ? `0 ${-hidden}px` : '';
     };
-    keepAtTop();
-    const stop = stage.subscribe(keepAtTop);
+    keepAtFoot();
+    const stop = stage.subscribe(keepAtFoot);
     return () => {
       stop();
       element.style.translate = '';
     };
-  }, [stage, box.isPinned]);
+  }, [stage, foot]);
   return (
     <>
       <svg ref={picture} className={styles.picture} width={box.width} height={box.height} aria-hidden="true">

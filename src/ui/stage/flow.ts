@@ -1,6 +1,6 @@
 /** Scenes as React Flow's nodes and edges. What did not change keeps its identity, so it is not rendered again. */
 import { type Edge, type Node, Position } from '@xyflow/react';
-import { type Point, pathOf } from '../../scene/kit/geometry.ts';
+import { bottom, type Point, pathOf } from '../../scene/kit/geometry.ts';
 import type { Box, Layer, Scene, Wire } from '../../scene/kit/scene.ts';
 import { MOST_TRAVELLERS, travelMs, wayOf } from '../../scene/kit/travel.ts';
 
@@ -10,6 +10,8 @@ export type FlowNode = Node<{
   readonly way?: readonly Point[];
   /** The real time at which its last journey ends. */
   readonly arrivesAt: number;
+  /** For a pinned box: where the lowest of them ends. */
+  readonly foot?: number;
 }>;
 export type FlowEdge = Edge<{ readonly wire: Wire }>;
 
@@ -114,6 +116,7 @@ export class FlowElements {
     const isCrowded = succession !== 'view' && (isBusy || moved.length > MOST_GLIDING);
     const isRearranged = moved.some(({ box, old }) => old !== undefined && box.layer === 'frame');
     const jumps = ({ layer }: Box): boolean => (isRearranged ? moved.length > MOST_GLIDING_TOGETHER : layer === 'item');
+    const foot = Math.max(0, ...boxes.filter(({ isPinned }) => isPinned).map(bottom));
     let travellers = 0;
     return changed.map(({ box, old }) => {
       const possible = succession === 'next' && !isBusy ? wayOf(old?.box, box) : undefined;
@@ -134,7 +137,7 @@ export class FlowElements {
         zIndex: DEPTHS[isTravelling ? 'traveller' : layer] + (box.isPinned ? DEPTHS.traveller : 0),
         style: isAtOnce ? AT_ONCE : undefined,
         ...(box.connectsFrom !== undefined && { className: 'nopan' }),
-        data: { box, way, arrivesAt },
+        data: { box, way, arrivesAt, ...(box.isPinned && { foot }) },
       };
       return [`box ${id}`, { weight: marks.length + (old ? 1 : 3), apply: () => this.#nodes.set(id, element) }];
     });

@@ -25,11 +25,11 @@ export function useCamera(scene: Scene, scale: number): Camera {
   const wanted = useStore(session.camera, (state) => state.wanted);
   const isMoved = useStore(session.camera, (state) => state.shown !== undefined);
   const { width, height } = scene;
-  // Pinned boxes cover the top of the stage.
-  const covered = Math.max(0, ...scene.boxes.filter(({ isPinned }) => isPinned).map(bottom));
-  const active = scene.boxes.filter(({ isActive }) => isActive);
+  // Pinned boxes cover the foot of the stage.
+  const covered = height - Math.min(height, ...scene.boxes.filter(({ isPinned }) => isPinned).map(({ y }) => y));
+  const active = scene.boxes.filter(({ isActive, isPinned }) => isActive && !isPinned);
   const [top, end] =
-    active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)) - covered, Math.max(...active.map(bottom))];
+    active.length === 0 ? [0, 0] : [Math.min(...active.map(({ y }) => y)), Math.max(...active.map(bottom)) + covered];
   const left = active.length === 0 ? 0 : Math.min(...active.map(({ x }) => x));
   const far = active.length === 0 ? 0 : Math.max(...active.map(right));
   useEffect(() => {
@@ -67,7 +67,7 @@ export function useCamera(scene: Scene, scale: number): Camera {
       } = stage.getState();
       const to = {
         x: offsetFor(x, area.x, right(area), zoom, wide, width),
-        y: offsetFor(y, area.y - covered, bottom(area), zoom, high, height),
+        y: offsetFor(y, area.y, bottom(area) + covered, zoom, high, height),
         zoom,
       };
       if (to.x === x && to.y === y) return;

@@ -137,5 +137,5 @@ export interface Controller<State extends object = object> {
   timer?(state: State, name: string, context: ControllerContext): void;
   answered?(state: State, tag: Progress, answer: Answer, context: ControllerContext): void;
   /** Small, bounded, for the inspector. */
-  view?(state: State, informers: ClientState['informers']): ControllerDetails;
+  view?(state: State, informers: ClientState['informers'], config: ControllerManagerConfig): ControllerDetails;
 }

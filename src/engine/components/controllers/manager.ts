@@ -53,7 +53,7 @@ function view(registry: ControllerRegistry, { manager }: ControllerManagerState)
         failing: own.queue.failures.size,
         syncs: own.syncs,
         lastSync: own.lastSync,
-        ...awake(controller).view?.(own.own, manager.client.informers),
+        ...awake(controller).view?.(own.own, manager.client.informers, manager.config),
       };
     }),
   };

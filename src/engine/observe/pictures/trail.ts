@@ -3,11 +3,12 @@
 import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { componentOf, programAt } from '../../../model/machines/address.ts';
-import { isSystemKey, keyOf } from '../../../model/objects/keys.ts';
+import { isSystemKey, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import { actorOf } from '../narrate/speakers.ts';
 import { splitPath } from '../path.ts';
 import type { Inspected } from './inspected.ts';
 import { recentMessages, recentWrites, type Write } from './writes.ts';
@@ -29,7 +30,9 @@ const ONE_OUTAGE_MS = 60_000;
 export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt }: QuestionOf<'trail'>): TrailEntry[] {
   const requests = requestsOfPeople(kernel);
   const changes = recentWrites(kernel, '/registry/').flatMap((write) => changeOf(write, requests) ?? []);
-  if (outageAt !== undefined) return merged(ofOutage(changes.filter(({ at }) => at >= outageAt)));
+  const entriesOf = (chain: readonly Change[]): TrailEntry[] =>
+    merged(chain).map((entry) => withRemover(kernel, entry));
+  if (outageAt !== undefined) return entriesOf(ofOutage(changes.filter(({ at }) => at >= outageAt)));
   const cuts = inputs.faults.filter((one) => /power|partition/.test(one.fault.kind) && one.since <= kernel.now);
   const start = Math.max(
     notBefore,
@@ -38,7 +41,19 @@ export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt
     startOfLast(changes, /back/, ONE_OUTAGE_MS),
     ...cuts.map((one) => one.since),
   );
-  return merged(withoutEarlierPods(withoutOtherJobs(changes.filter(({ at }) => at >= start))));
+  return entriesOf(withoutEarlierPods(withoutOtherJobs(changes.filter(({ at }) => at >= start))));
+}
+
+/** Many controllers delete pods, and only the request says which one it was. */
+function withRemover(kernel: Kernel, entry: TrailEntry): TrailEntry {
+  if (entry.what !== 'removed') return entry;
+  const { namespace, name } = splitKey(entry.key);
+  for (const { body, from, sentAt } of recentMessages(kernel)) {
+    if (body.type !== 'apiRequest' || body.method !== 'DELETE' || sentAt > entry.at) continue;
+    if (body.path.split('?')[0]?.endsWith(`/${namespace}/pods/${name}`))
+      return { ...entry, remover: actorOf(body.user) ?? componentOf(from) };
+  }
+  return entry;
 }
 
 /** A chain that creates pods follows those, and not others that an earlier change has left on their way. */

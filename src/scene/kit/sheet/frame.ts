@@ -4,7 +4,7 @@ import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';
 import type { Action, Box, Scene, View } from '../scene.ts';
-import { beadMs } from '../travel.ts';
+import { beadMs, MOST_BEADS } from '../travel.ts';
 import { button } from './controls.ts';
 import { cropOf } from './crop.ts';
 import { GLYPHS } from './glyphs.ts';
@@ -66,7 +66,7 @@ export const pictureView =
         own,
       ),
     );
-    addRelief(sheet);
+    if (!picture.isFlat) addRelief(sheet);
     if (!focus.isLive) drawBeads(sheet);
     const crop = guided && !own && sheet.lack === undefined ? cropOf(sheet, guided.crop) : undefined;
     const inner =
@@ -179,12 +179,12 @@ function drawLack(sheet: Sheet, id: string, sentence: string, { examples: [examp
 
 /** A still picture shows each bead where it is at the cluster's time. */
 export function drawBeads(sheet: Sheet): void {
-  const marks = sheet.beads.map(({ sentAt, points, radius, colour }) => {
+  const marks = sheet.beads.flatMap(({ sentAt, points, radius, colour }) => {
     const way = pathOf(points);
     const share = (sheet.state.now - sentAt) / beadMs(way.length / radius);
-    return share > 0 && share < 1 && disc(pointAt(way, share), radius, { fill: colour, stroke: ON_APP });
+    return share > 0 && share < 1 ? disc(pointAt(way, share), radius, { fill: colour, stroke: ON_APP }) : [];
   });
-  sheet.lines('beads', marks);
+  sheet.lines('beads', marks.slice(0, MOST_BEADS));
 }
 
 export function sceneOf(

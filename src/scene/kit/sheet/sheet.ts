@@ -18,6 +18,8 @@ export interface Picture {
   draw(sheet: Sheet): void;
   /** The size of its sheet, if that follows the shape of the room. */
   sizeIn?(room: Size, sheet: Sheet): Size;
+  /** Its things cast no shadows. */
+  readonly isFlat?: boolean;
   /** Comes first, and says whether it has drawn the end of a subject that no longer exists. */
   drawGone?(sheet: Sheet): boolean;
   /** The speed at which its idea can be watched. */

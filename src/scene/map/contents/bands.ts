@@ -3,35 +3,35 @@
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Parts } from '../parts.ts';
 import type { Row } from './rows.ts';
 
 /** Bands are open until they have this many rows together. A larger namespace is divided into several. */
 const MOST_OPEN_ROWS = 40;
 
 /** The rows that are drawn, with the bands' headings among them. A band that has one of the `wanted` rows is open. */
-export function inBands(sheet: Sheet, rows: readonly Row[], wanted: readonly Row[]): Row[] {
+export function inBands(sheet: Sheet, parts: Parts, rows: readonly Row[], wanted: readonly Row[]): Row[] {
   const sortKey = ({ isSystem, namespace }: Row): string => (isSystem ? '~' : namespace === 'default' ? '' : namespace);
   const namespaces = [...groupBy(rows, sortKey)].sort(([one], [other]) => (one < other ? -1 : 1));
-  const needsNoHeading = rows.every(({ isSystem, namespace }) => isSystem || namespace === 'default');
+  const own = namespaces.filter(([key]) => key !== '~');
+  const isAlone = own.length === 1 && (own[0]?.[0] === '' || !parts.has('system'));
+  const needsNoHeading = isAlone || !parts.has('workloads');
+  const showsSystem = sheet.choice('system') === 'shown';
   const shown: Row[] = [];
   let open = 0;
   for (const [, all] of namespaces)
     for (const [page, members] of groupBy(all, (row) => Math.floor(all.indexOf(row) / MOST_OPEN_ROWS))) {
       const [first] = members;
-      // Beside a task, the system has only the rows that the lesson asks for.
-      if (first.isSystem && sheet.focus.guided?.isBesideTask && sheet.focus.only && !sheet.choice('system')) {
+      if (first.isSystem && !parts.has('system') && !showsSystem) {
         shown.push(...members.filter((row) => wanted.includes(row)));
         continue;
       }
       const id = `band/${first.isSystem ? '' : first.namespace}/${page}`;
       const fits = !first.isSystem && open + members.length <= MOST_OPEN_ROWS;
-      const choice = sheet.choice(id) ?? (first.isSystem && sheet.choice('system') === 'shown' ? 'open' : undefined);
+      const choice = sheet.choice(id) ?? (first.isSystem && showsSystem ? 'open' : undefined);
       const isOpen = choice === undefined ? fits || members.some((row) => wanted.includes(row)) : choice === 'open';
       const band: Row = { ...first, id, type: 'band', colour: SYSTEM_COLOUR, apps: [], pods: [], services: [] };
       if (fits) open += members.length;
-      if (first.isSystem && sheet.focus.without?.includes('system')) continue;
-      // On a projector, the teacher's apps need the room.
-      if (!isOpen && first.isSystem && shown.length > 0 && sheet.focus.guided?.isPresented) continue;
       if (!isOpen) shown.push({ ...band, folded: members, pods: members.flatMap(({ pods }) => pods) });
       else if (needsNoHeading && fits) shown.push(...members);
       else shown.push(band, ...members);

@@ -1,4 +1,4 @@
-/** Every object that has no place of its own is a chip: on the row that it affects, or else on the shelf. */
+/** Every object that has no place of its own is a chip: in the row that it affects, or else on the shelf. */
 
 import type { PersistentVolume, PersistentVolumeClaim, RoleBinding } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
@@ -8,9 +8,13 @@ import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/
 import { selectsLabels } from '../../../model/objects/relations.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { virtualTime } from '../../kit/api-time.ts';
-import { type App, templateOf } from '../../kit/apps.ts';
+import { type App, byAge, templateOf } from '../../kit/apps.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
+import type { Parts } from '../parts.ts';
 import { TEXT } from '../text.ts';
+import type { Entrance } from './entrances.ts';
+import type { Wanted } from './index.ts';
 import type { Row } from './rows.ts';
 
 export interface Chip {
@@ -20,18 +24,28 @@ export interface Chip {
   readonly status?: string;
   readonly isBad: boolean;
   readonly isStorage: boolean;
+  /** Where it stands for an entrance, which may be a part of a Service. */
+  readonly entrance?: Entrance;
 }
 
 /** These have their own place on the map, or only record what happens to other objects. */
 const NO_CHIPS = new Set([
   ...WORKLOAD_KINDS,
-  ...'Pod Node Event Endpoints EndpointSlice ControllerRevision CSINode IPAddress VolumeAttachment'.split(' '),
+  ...'Pod Node Service Event Endpoints EndpointSlice ControllerRevision CSINode IPAddress VolumeAttachment'.split(' '),
 ]);
 const STORAGE = ['PersistentVolumeClaim', 'PersistentVolume', 'ConfigMap', 'Secret'];
 const IN_EVERY_NAMESPACE = /^(ServiceAccount\/.*\/default|ConfigMap\/.*\/kube-root-ca\.crt)$/;
 
-/** What people have added to the cluster, apart from workloads. */
-export function otherObjects(state: ClusterState): KubernetesObject[] {
+/** What people have added to the cluster, apart from what has a place of its own. */
+export function otherObjects(
+  state: ClusterState,
+  rows: readonly Row[],
+  entrances: readonly Entrance[],
+): KubernetesObject[] {
+  const drawn = new Set([
+    ...rows.flatMap(({ id, namespace }) => [id, `Namespace//${namespace}`]),
+    ...entrances.map(({ key }) => key),
+  ]);
   const firstActAt = Math.floor((state.marks[0]?.at ?? Infinity) / 1000) * 1000;
   const isAdded = (object: KubernetesObject): boolean => {
     const { namespace, creationTimestamp, annotations } = object.metadata;
@@ -44,11 +58,63 @@ export function otherObjects(state: ClusterState): KubernetesObject[] {
     .kinds()
     .filter((kind) => !NO_CHIPS.has(kind))
     .flatMap((kind) => objectsOf(state, state.keysOfKind(kind)))
-    .filter(isAdded);
+    .filter((object) => !drawn.has(keyIn(object)) && isAdded(object));
+}
+
+/** The objects that affect a row, and those of its `entrances` that are not on the users' way. */
+export function chipsOf(
+  state: ClusterState,
+  { parts, shows = () => true }: Wanted,
+  row: Row,
+  others: readonly KubernetesObject[],
+  entrances: readonly Entrance[],
+): Chip[] {
+  const isShown = ({ isNodePort }: Entrance): boolean =>
+    parts.has('entrances') || (parts.has('all-objects') && !isNodePort);
+  const keys = parts.has('objects') ? affecting(state, row, others).filter(shows) : [];
+  const chips = [...entrances.filter(isShown).map(entranceChip), ...keys.map((key) => chipOf(state, key))];
+  // That an object is missing would be a cause.
+  return parts.has('causes') ? chips : chips.filter(({ key }) => state.object(key)).map(silent);
+}
+
+export const entranceChip = (entrance: Entrance): Chip => ({
+  key: entrance.key,
+  kind: entrance.kind,
+  name: entrance.words,
+  status: entrance.problem,
+  isBad: entrance.problem !== undefined,
+  isStorage: false,
+  entrance,
+});
+
+export function silent({ status: _status, entrance, ...chip }: Chip): Chip {
+  return { ...chip, isBad: false, entrance: entrance && { ...entrance, problem: undefined, health: undefined } };
+}
+
+/** The objects that affect no row, newest first. While a volume is bound, its claim stands for it. */
+export function shelfOf(
+  { state, focus }: Sheet,
+  parts: Parts,
+  others: readonly KubernetesObject[],
+  rows: readonly { readonly chips: readonly Chip[] }[],
+): Chip[] {
+  const inRows = new Set(rows.flatMap(({ chips }) => chips.map(({ key }) => key)));
+  const isBound = (object: KubernetesObject): boolean =>
+    object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Bound';
+  // A detour leaves out what the slides have put there, until it changes or is in trouble.
+  const left = focus.guided?.leftBySlides?.etcdRevision ?? -1;
+  const isSelected = (key: string): boolean => focus.selection?.type === 'object' && focus.selection.key === key;
+  return others
+    .filter((object) => !isBound(object) && !inRows.has(keyIn(object)))
+    .sort(byAge)
+    .reverse()
+    .map((object) => ({ chip: chipOf(state, keyIn(object)), revision: Number(object.metadata.resourceVersion) }))
+    .filter(({ chip, revision }) => !(revision <= left) || chip.isBad || isSelected(chip.key))
+    .map(({ chip }) => (parts.has('causes') ? chip : silent(chip)));
 }
 
 /** The keys of the objects that select, scale or are used by a row's pods. One that they need may be missing. */
-export function affecting(state: ClusterState, row: Row, others: readonly KubernetesObject[]): string[] {
+function affecting(state: ClusterState, row: Row, others: readonly KubernetesObject[]): string[] {
   const keyTo = ({ kind, namespace, name }: Reference): string => keyOf(kind, namespace, name);
   const users = row.apps.flatMap(({ object, sample }) =>
     object.kind === 'StatefulSet' ? [object, ...sample] : object,
@@ -81,7 +147,7 @@ function outsideVolumeOf(state: ClusterState, claim: string): string[] {
   return name ? [keyOf('PersistentVolume', '', name)] : [];
 }
 
-export function chipOf(state: ClusterState, key: string): Chip {
+function chipOf(state: ClusterState, key: string): Chip {
   const { kind, name } = splitKey(key);
   const object = state.object(key);
   const hasStatus = object !== undefined && isBuiltIn(object) && kind !== 'NetworkPolicy';

@@ -1,7 +1,7 @@
-import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Parts } from '../parts.ts';
 import type { Row } from './rows.ts';
 
 export interface Column {
@@ -12,14 +12,13 @@ export interface Column {
   readonly zone?: string;
 }
 
-/** The workers, and any other node that has one of the reader's pods or is `also` needed. */
-export function nodesOf(sheet: Sheet, rows: readonly Row[], also: string | undefined): string[] {
+/** The workers, and any other node that has one of the reader's pods or is asked for. */
+export function nodesOf(sheet: Sheet, parts: Parts, rows: readonly Row[]): string[] {
   const { state, focus } = sheet;
   const isAskedFor = (name: string): boolean =>
     state.machine(name)?.role === 'control-plane' &&
-    (showsPart(focus.only, 'control-planes') || focus.only?.includes(`node/${name}`) === true);
+    (parts.has('control-planes') || focus.only?.includes(`node/${name}`) === true);
   const wanted = new Set([...workersOf(sheet), ...state.machineNames().filter(isAskedFor)]);
-  if (also !== undefined && state.object(`Node//${also}`)) wanted.add(also);
   for (const { isSystem, type, pods } of rows)
     for (const { spec } of pods) {
       const isOnlyCounted = isSystem && type === 'band' && state.machine(spec.nodeName ?? '')?.role === 'control-plane';

@@ -1,12 +1,9 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { isLeader, viewOf } from '../../../model/views/components.ts';
-import { brokenText } from '../../../words/first-words.ts';
 import { COMPONENTS as TRAITS } from '../../kit/components.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';
 import { SHARED, TEXT } from '../text.ts';
-import type { Column } from './columns.ts';
 
 export const COMPONENTS = ['controller-manager', 'scheduler', 'cloud-controller-manager', 'apiserver', 'etcd'] as const;
 
@@ -38,41 +35,4 @@ export function isStoppedComponent(state: ClusterState, { metadata, spec }: Pod)
   if (metadata.namespace !== 'kube-system') return false;
   const component = COMPONENTS.find((one) => metadata.name === `${TRAITS[one]?.pod}-${spec.nodeName}`);
   return component !== undefined && state.component(`${component}@${spec.nodeName}`)?.running === false;
-}
-
-export interface Alert {
-  readonly id: string;
-  readonly words: string;
-  /** The id of the fault that a click heals. */
-  readonly fault?: string;
-}
-
-/** Whatever is broken and would not be seen otherwise, with these columns and with or without the components. */
-export function alertsOf(
-  state: ClusterState,
-  columns: readonly Column[],
-  showsComponents: boolean,
-  faultsOfSlides: readonly string[] = [],
-): Alert[] {
-  const faults = state.faults
-    .filter(({ fault }) => !(fault.kind === 'node-power-off' && columns.some(({ node }) => node === fault.target)))
-    .map((one) => ({
-      id: `fault/${one.id}`,
-      words: faultsOfSlides.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
-      fault: one.id,
-    }));
-  const hasOwnAlert = (component: Component): boolean =>
-    replicasOf(state, component).every(({ address }) =>
-      state.faults.some(
-        ({ fault }) => fault.kind === 'component-crash' && (fault.target === address || fault.target === component),
-      ),
-    );
-  const down = showsComponents
-    ? []
-    : COMPONENTS.filter((component) => outageOf(state, component) && !hasOwnAlert(component));
-  const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
-    id: `outage/${components[0]}`,
-    words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,
-  }));
-  return [...faults, ...outages];
 }

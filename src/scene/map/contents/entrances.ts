@@ -21,6 +21,7 @@ export interface Entrance {
   /** How many nodes pass a load balancer's health checks. */
   readonly health?: string;
   readonly problem?: string;
+  readonly isNodePort?: boolean;
 }
 
 export function entrancesOf(state: ClusterState): Entrance[] {
@@ -76,7 +77,7 @@ function ownEntrance(state: ClusterState, service: Service): Entrance | undefine
   const { type, ports = [] } = service.spec;
   const entrance = { key: keyIn(service), service: keyIn(service), kind: TEXT.nodePort };
   const nodePorts = ports.flatMap(({ nodePort }) => nodePort ?? []).join(', ');
-  if (type === 'NodePort') return { ...entrance, words: nodePorts };
+  if (type === 'NodePort') return { ...entrance, words: nodePorts, isNodePort: true };
   if (type !== 'LoadBalancer') return undefined;
   const { ip, hostname } = service.status?.loadBalancer?.ingress?.[0] ?? {};
   const address = ip ?? hostname;
@@ -91,3 +92,5 @@ function ownEntrance(state: ClusterState, service: Service): Entrance | undefine
     problem,
   };
 }
+
+export const entranceId = ({ key, service }: Entrance): string => `entrance/${key}/${service}`;

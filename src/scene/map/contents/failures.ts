@@ -5,7 +5,6 @@ import type { PastRequest } from '../../../model/pictures/past.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
-import { isGood } from '../../../model/traffic/served.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { resultOf, serviceOf } from '../../kit/sheet/traffic.ts';
@@ -34,12 +33,6 @@ export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<
     if (place !== undefined) failures.set(place, causeOf(request));
   }
   return failures;
-}
-
-/** While only some of the users' requests fail: the keys of the pods that have answered the others. */
-export function stillAnswering({ now }: ClusterState, requests: readonly PastRequest[]): Set<string | undefined> {
-  const latest = requests.filter(({ sentAt, sender }) => now - sentAt <= SHOWN_MS && !sender.startsWith('Pod/'));
-  return new Set(latest.every(isGood) ? [] : latest.filter(isGood).map(({ pod }) => pod));
 }
 
 /** A pod is not to blame when it is another node that is off or cut off. */

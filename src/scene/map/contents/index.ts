@@ -1,47 +1,56 @@
 /** All that the map shows of a cluster, before anything has a place. */
 
-import type { PersistentVolume, Pod, Service } from '../../../model/api/generated/types.ts';
-import type { KubernetesObject } from '../../../model/api/object.ts';
-import { showsPart } from '../../../model/lessons/shown-parts.ts';
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { hostOf } from '../../../model/machines/address.ts';
-import type { MapLayer } from '../../../model/map-layers.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { byAge } from '../../kit/apps.ts';
 import { BAD, WARN } from '../../kit/colours.ts';
-import { Evictions } from '../../kit/evictions.ts';
 import { Roles } from '../../kit/focus.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { nodeStatus } from '../../kit/status.ts';
+import { AGENTS, type Parts } from '../parts.ts';
 import { inBands } from './bands.ts';
-import { affecting, type Chip, chipOf, otherObjects } from './chips.ts';
+import { type Bar, barsOf, hasRules } from './bars.ts';
+import { type Chip, chipsOf, otherObjects, shelfOf } from './chips.ts';
 import { nodesOf } from './columns.ts';
-import { crashNotes } from './crashes.ts';
-import { type Entrance, entrancesOf } from './entrances.ts';
-import { failuresOf, stillAnswering } from './failures.ts';
-import { missingCallNotes, type Note, notesOf } from './notes.ts';
+import { entrancesOf } from './entrances.ts';
+import { failuresOf } from './failures.ts';
+import { type Note, notesOf } from './notes.ts';
 import { byArrival, type Call, callsAmong, enteredFirst, inOrder, settledOrder } from './order.ts';
-import { forProjector, type Plane, planeOf } from './parts.ts';
+import { type Plane, planeOf } from './plane.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
+import { type TrailStep, trailOf } from './trail.ts';
 import { upgradeTargetOf } from './versions.ts';
+import { Waits } from './waits.ts';
+import { type Way, wayOf } from './way.ts';
+
+/** What is asked of the map. */
+export interface Wanted {
+  readonly parts: Parts;
+  /** Whether an object may have a row, a pipe or a record. By default, all may. */
+  shows?(key: string): boolean;
+  /** The columns. By default they are the workers, and any other node that has one of the reader's pods. */
+  readonly nodes?: readonly string[];
+  /** Pods that are drawn as if the scheduler had not placed them yet. */
+  readonly unplaced?: readonly string[];
+  /** Nothing that was written before this time is in the trail. */
+  readonly trailFrom?: number;
+}
 
 export interface Contents {
-  /** See ../plain/picture.ts. */
-  readonly isPlain: boolean;
-  /** See ../compact/index.ts. */
-  readonly isCompact?: boolean;
-  readonly nodeNotes?: ReadonlyMap<string, Note>;
-  readonly hasPlugs: boolean;
-  readonly layers: ReadonlySet<MapLayer>;
+  readonly parts: Parts;
   readonly roles: Roles;
+  readonly waits: Waits;
   readonly rows: readonly ShownRow[];
+  /** The folded row of the system's pods, which is a button on the shelf. */
+  readonly system?: ShownRow;
   readonly order: readonly string[];
-  readonly arrivals?: readonly string[];
+  readonly arrivals: readonly string[];
   readonly nodes: readonly string[];
   /** The nodes that should not be folded, the most important first. */
   readonly important: readonly string[];
@@ -49,20 +58,22 @@ export interface Contents {
   readonly upgradeTarget?: string;
   readonly plane?: Plane;
   readonly agents: readonly string[];
-  /** Whether the users' corner is drawn. */
-  readonly hasUsers: boolean;
   readonly calls: readonly Call[];
+  /** The objects that affect no row. */
   readonly shelf: readonly Chip[];
-  /** The Service whose rules are shown. */
+  /** The Service whose rule is spelled out. */
   readonly service: Service | undefined;
   readonly users: UsersView | undefined;
+  /** Absent if the users are not drawn. */
+  readonly way?: Way;
   /** The latest requests of users and of pods, oldest first. */
   readonly requests: readonly PastRequest[];
   readonly failures: ReadonlyMap<string, string>;
+  readonly trail: readonly TrailStep[];
+  readonly annotations?: Annotations;
 }
 
 export interface ShownRow extends Row {
-  readonly hasHeading: boolean;
   readonly shown: readonly ShownPod[];
   readonly bars: readonly Bar[];
   readonly notes: readonly Note[];
@@ -70,147 +81,141 @@ export interface ShownRow extends Row {
   readonly isSelected: boolean;
   /** The story's sentence is about it. */
   readonly isNamed: boolean;
+  /** The sentence is about another row, and nothing is wrong with this one. */
+  readonly stepsBack: boolean;
+  /** Its pods are sized so that this many fit on one node, whatever happens to be there now. */
+  readonly leastPerNode?: number;
 }
 
-export interface Bar {
-  /** A Service over several rows has a bar in each. The first has the Service's key. */
+/** The words that the author of a figure adds. */
+export interface Annotations {
+  /** By the id of their row. */
+  readonly remarks: ReadonlyMap<string, readonly Remark[]>;
+  readonly footnotes: readonly Remark[];
+  /** The counter and the clock. */
+  readonly readings: readonly Remark[];
+  /** What a node says while nothing is wrong with it. */
+  readonly nodeNotes: ReadonlyMap<string, Note>;
+}
+
+export interface Remark extends Note {
   readonly id: string;
-  readonly key: string;
-  readonly service: Service;
-  /** Of a row's Services, only one has drops. */
-  readonly isOpen: boolean;
-  readonly entrances: readonly Entrance[];
 }
 
 /** The nodes of so small a workload are worth keeping open. */
-export const FEW_PODS = 10;
+const FEW_PODS = 10;
 const DNS = 'Service/kube-system/kube-dns';
 const MOST_REQUESTS = 40;
 /** The first objects of a step say what it is about. */
-export const MOST_NAMED = 40;
+const MOST_NAMED = 40;
 
-export function contentsOf(sheet: Sheet, layers: ReadonlySet<MapLayer>): Contents {
+export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const { state, focus } = sheet;
+  const { parts, shows = () => true } = wanted;
   const selected = focus.selection?.type === 'object' ? [focus.selection.key] : [];
   const named = [...(focus.points ?? []), ...(focus.step?.objects.slice(0, MOST_NAMED) ?? [])];
-  const unordered = byArrival(rowsOf(sheet), focus.arrivals);
-  const allCalls = callsAmong(sheet, unordered);
+  const unordered = byArrival(rowsOf(sheet, shows), focus.arrivals);
+  const allCalls = parts.has('calls') ? callsAmong(sheet, unordered) : [];
   const calls = allCalls.filter(({ service }) => state.object(service));
-  const unanswerable = layers.has('traffic') ? allCalls.filter(({ service }) => !state.object(service)) : [];
-  const all = inOrder(
-    focus.figure ? enteredFirst(sheet, unordered) : unordered,
-    calls.filter(({ isLasting }) => isLasting),
-    focus.order,
-  );
-  const selectedRows = selected.flatMap((key) => rowWith(sheet, all, key) ?? []);
-  const namedRows = named.flatMap((key) => rowWith(sheet, all, key) ?? []).filter(({ isSystem }) => !isSystem);
-  const askedFor = (focus.only ?? []).flatMap((part) => rowWith(sheet, all, part === 'dns' ? DNS : part) ?? []);
-  const rows = inBands(sheet, all, [...selectedRows, ...askedFor]);
+  const lasting = (parts.has('calls') ? calls : callsAmong(sheet, unordered)).filter(({ isLasting }) => isLasting);
+  const all = inOrder(enteredFirst(sheet, unordered), lasting, focus.order);
+  const rowsWith = (keys: readonly string[]): Row[] => keys.flatMap((key) => rowWith(sheet, all, key) ?? []);
+  const selectedRows = rowsWith(selected);
+  const namedRows = rowsWith(named).filter(({ isSystem }) => !isSystem);
+  const askedFor = rowsWith((focus.only ?? []).map((part) => (part === 'dns' ? DNS : part)));
+  const rows = inBands(sheet, parts, all, [...selectedRows, ...askedFor]);
 
   const users = mainUsers(state.users);
-  const requests = (layers.has('traffic') && sheet.ask('requests', { most: MOST_REQUESTS, withCalls: true })) || [];
+  const hasTraffic = state.users.length > 0 && (parts.has('users') || parts.has('calls'));
+  const requests = (hasTraffic && sheet.ask('requests', { most: MOST_REQUESTS, withCalls: parts.has('calls') })) || [];
   const failures = failuresOf(sheet, requests);
-  const answering = stillAnswering(state, requests);
-  const usersFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
-  const servicesOf = (some: readonly Row[]): string[] =>
-    usersFirst(some.flatMap(({ services }) => services.map(keyIn)));
-  const wanted = [
-    ...selected,
-    ...servicesOf(selectedRows),
-    ...usersFirst(named),
-    ...servicesOf(namedRows),
-    ...servicesOf(rows),
-  ];
-  const services = objectsOf<Service>(
-    state,
-    wanted.filter((key) => key.startsWith('Service/')),
-  );
+  const entrances = entrancesOf(state).filter(({ key, service }) => state.object(service) && shows(key));
+  const way = wayOf(sheet, parts, entrances, requests);
+  const services = servicesByImportance(state, users, [selected, named], [selectedRows, namedRows, rows]);
+  const others = parts.has('objects') ? otherObjects(state, all, entrances).filter((one) => shows(keyIn(one))) : [];
+  const waits = new Waits(sheet);
+  const shownRows = rows.map((row): ShownRow => {
+    const bars = barsOf(state, row, rows, services).filter(
+      ({ key }) => parts.has('services') || way?.services.includes(key),
+    );
+    const shown = shownPods(sheet, wanted, row, { failures, waits });
+    const isNamed = namedRows.includes(row);
+    const hasFault = shown.some(({ tone }) => tone === BAD) || bars.some(({ key }) => failures.has(key));
+    const isOwn = ({ id, key }: Bar): boolean => id === key;
+    const offWay = entrances.filter(
+      (one) => !way?.entrances.includes(one) && bars.some((bar) => isOwn(bar) && bar.key === one.service),
+    );
+    return {
+      ...row,
+      bars,
+      shown,
+      notes: parts.has('causes') ? notesOf(sheet, row, allCalls) : [],
+      chips: chipsOf(state, wanted, row, others, offWay),
+      isSelected: selectedRows.includes(row),
+      isNamed,
+      stepsBack: namedRows.length > 0 && !isNamed && !hasFault,
+    };
+  });
 
-  const hasBars = layers.has('traffic') || layers.has('rules');
-  const hasEntrances = layers.has('traffic') && !focus.without?.includes('entrances');
-  const entrances = hasEntrances ? entrancesOf(state).filter(({ service }) => state.object(service)) : [];
-  const drawn = new Set([
-    ...all.flatMap(({ id, namespace }) => [id, `Namespace//${namespace}`]),
-    ...entrances.map(({ key }) => key),
-    ...(hasBars ? state.keysOfKind('Service') : []),
-  ]);
-  const others = otherObjects(state).filter((object) => !drawn.has(keyIn(object)));
-  const evictions = new Evictions(state);
-  const shownRows = rows
-    .filter(({ type }) => hasBars || type !== 'service')
-    .map((row): ShownRow => {
-      const bars = hasBars ? barsOf(row, rows, services, entrances) : [];
-      return {
-        ...row,
-        hasHeading: row.type !== 'service' && !focus.without?.includes('workloads'),
-        bars,
-        shown: shownPods(sheet, row, bars.find(({ isOpen }) => isOpen)?.key, failures, answering),
-        notes: [...crashNotes(sheet, row), ...notesOf(state, row, evictions), ...missingCallNotes(row, unanswerable)],
-        chips: affecting(state, row, others).map((key) => chipOf(state, key)),
-        isSelected: selectedRows.includes(row),
-        isNamed: namedRows.includes(row),
-      };
-    });
-
-  const entry = layers.has('rules') && users?.isAsking ? entryOf(state, users) : undefined;
+  const system = shownRows.find(({ isSystem, folded }) => isSystem && folded);
+  const nodes = wanted.nodes?.filter((node) => state.machine(node)) ?? nodesOf(sheet, parts, rows);
   const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
-  const hasComponent = (part: string): boolean =>
-    layers.has('components') && showsPart(focus.only, part) && !focus.without?.includes(part);
-  const nodes = nodesOf(sheet, rows, entry);
-  const plane = hasComponent('apiserver') ? planeOf(sheet, nodes) : undefined;
+  const entries = (way?.nodes ?? []).slice(0, 1).map((node) => `Node//${node}`);
+  const agents = AGENTS.filter((agent) => parts.has(agent));
   return {
-    isPlain: false,
-    hasPlugs: true,
-    layers,
+    parts,
     roles: new Roles(focus),
-    rows: shownRows,
+    waits,
+    rows: shownRows.filter((row) => row !== system && hasSomethingToShow(row, parts)),
+    system,
     order: settledOrder(all, state.now),
     arrivals: unordered.map(({ id }) => id),
     nodes,
-    important: importantNodes(state, nodes, selected, [`Node//${entry}`, ...named, ...firstPods]),
+    important: importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
     upgradeTarget: upgradeTargetOf(state),
-    plane: plane && focus.guided?.isPresented && !focus.only ? forProjector(sheet, plane) : plane,
-    agents: ['kube-proxy', 'kubelet', 'containerd', 'cni']
-      .filter(hasComponent)
-      // The users imply kube-proxy only together with its rules.
-      .filter((agent) => agent !== 'kube-proxy' || layers.has('rules') || (focus.only?.includes(agent) ?? true)),
-    hasUsers:
-      layers.has('traffic') &&
-      showsPart(focus.only, 'users') &&
-      (users !== undefined || (sheet.canAct && !focus.guided?.isInFrame)),
+    plane: parts.has('apiserver') ? planeOf(sheet, parts) : undefined,
+    agents,
     calls,
-    shelf: shelfOf(state, others, shownRows).filter((chip) => selected.includes(chip.key) || !isLeftOver(sheet, chip)),
+    shelf: shelfOf(sheet, parts, others, shownRows),
     service: services.find((service) => selected.includes(keyIn(service)) || hasRules(service)),
     users,
+    way,
     requests,
     failures,
+    trail: parts.has('trail') && parts.has('apiserver') ? trailOf(sheet, wanted, nodes, waits) : [],
   };
 }
 
-/** A headless Service and an ExternalName are only names in DNS. */
-export const hasRules = ({ spec }: Service): boolean => Boolean(spec.clusterIP) && spec.clusterIP !== 'None';
-
-export function barsOf(
-  row: Row,
-  rows: readonly Row[],
-  wanted: readonly Service[],
-  entrances: readonly Entrance[],
-): Bar[] {
-  const open = wanted.find((service) => row.services.includes(service));
-  return row.services.map((service) => {
-    const key = keyIn(service);
-    const isFirst = rows.find(({ services }) => services.includes(service))?.id === row.id;
-    return {
-      id: isFirst ? key : `${key}#${row.id}`,
-      key,
-      service,
-      isOpen: service === open,
-      entrances: isFirst ? entrances.filter((one) => one.service === key) : [],
-    };
-  });
+function hasSomethingToShow({ type, pods }: ShownRow, parts: Parts): boolean {
+  if (type === 'service') return parts.has('services');
+  return parts.has('workloads') || pods.length > 0 || (type !== 'band' && parts.has('services'));
 }
 
-export function importantNodes(
+/** The selected ones, then those that the step names, and then all others. Among equals, that of the users comes first. */
+function servicesByImportance(
+  state: ClusterState,
+  users: UsersView | undefined,
+  [selected, named]: readonly [readonly string[], readonly string[]],
+  [ofSelected, ofNamed, all]: readonly [readonly Row[], readonly Row[], readonly Row[]],
+): Service[] {
+  const usersFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
+  const servicesOf = (rows: readonly Row[]): string[] =>
+    usersFirst(rows.flatMap(({ services }) => services.map(keyIn)));
+  const keys = [
+    ...selected,
+    ...servicesOf(ofSelected),
+    ...usersFirst(named),
+    ...servicesOf(ofNamed),
+    ...servicesOf(all),
+  ];
+  const drawn = new Set(servicesOf(all));
+  return objectsOf<Service>(
+    state,
+    keys.filter((key) => drawn.has(key)),
+  );
+}
+
+function importantNodes(
   state: ClusterState,
   nodes: readonly string[],
   selected: readonly string[],
@@ -226,21 +231,4 @@ export function importantNodes(
     ...(byStatus.get(WARN) ?? []),
     ...named.map(nodeOf),
   ];
-}
-
-/** A detour leaves out what the slides have put on the shelf, until it changes or is in trouble. */
-function isLeftOver({ state, focus }: Sheet, { key, isBad }: Chip): boolean {
-  const left = focus.guided?.leftBySlides;
-  return left !== undefined && !isBad && Number(state.object(key)?.metadata.resourceVersion) <= left.etcdRevision;
-}
-
-/** While a volume is bound, its claim stands for it. */
-export function shelfOf(state: ClusterState, others: readonly KubernetesObject[], rows: readonly ShownRow[]): Chip[] {
-  const onRows = new Set(rows.flatMap(({ chips }) => chips.map(({ key }) => key)));
-  return others
-    .filter((object) => !(object.kind === 'PersistentVolume' && (object as PersistentVolume).status?.phase === 'Bound'))
-    .sort(byAge)
-    .map(keyIn)
-    .filter((key) => !onRows.has(key))
-    .map((key) => chipOf(state, key));
 }

@@ -1,37 +1,32 @@
-/** How each pod of a row looks, and what is written beside it. */
+/** How each pod of a row looks on its node, and what is written beside it. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
-import { endpointsOf } from '../../../model/traffic/requests.ts';
-import { BAD, GOOD, mix, SOFT, WARN } from '../../kit/colours.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import { BAD, mix, SOFT, WARN } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Colour } from '../../kit/scene.ts';
-import { doing, remove } from '../../kit/sheet/acts.ts';
-import { type Tile, tileOf } from '../../kit/sheet/pods.ts';
+import { shortPodName, type Tile, tileOf } from '../../kit/sheet/pods.ts';
 import { isWaiting, takesRoom } from '../../kit/sheet/scheduling.ts';
-import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
-import { TEXT as KIT } from '../../kit/sheet/text.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Parts } from '../parts.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { isStoppedComponent } from './components.ts';
 import { unreportedCrashes } from './crashes.ts';
+import type { Wanted } from './index.ts';
 import type { Row } from './rows.ts';
 import { whyWaiting } from './verdicts.ts';
-
-/** One or two lines. */
-export type PodName = readonly [string, string?];
+import type { Wait, Waits } from './waits.ts';
 
 export interface ShownPod {
   readonly key: string;
   readonly pod: Pod;
+  /** A pod without one is only a record. */
+  readonly node: string | undefined;
   readonly tile: Tile;
-  /** From the longest to the shortest, where it is not simply known by the end of its name. */
-  readonly names?: readonly PodName[];
-  /** What a click does instead of selecting it. */
-  readonly control?: BoxOptions;
   /** Its revision, during a rollout. */
   readonly tag?: string;
   /** Any state but ready. */
@@ -39,68 +34,84 @@ export interface ShownPod {
   readonly tone: Colour;
   /** Requests fail there. */
   readonly isFailing: boolean;
-  /** It is a ready endpoint of the row's open Service. */
-  readonly isEndpoint: boolean;
+  /** What its kubelet waits for. */
+  readonly wait?: Wait;
+  readonly eviction?: Wait;
 }
 
-/** The keys of a Service's ready endpoints. */
-export function readyPods(state: ClusterState, service: string | undefined): Set<string | undefined> {
-  const endpoints = service === undefined ? [] : endpointsOf(state, service);
-  return new Set(endpoints.filter(({ isReady }) => isReady).map(({ pod }) => pod));
-}
+type Look = Pick<ShownPod, 'word' | 'tone'>;
+
+const OLD_SHADE = '#ffffff';
 
 export function shownPods(
   sheet: Sheet,
+  { parts, unplaced = [] }: Wanted,
   row: Row,
-  service: string | undefined,
-  failures: ReadonlyMap<string, string>,
-  answering: ReadonlySet<string | undefined>,
+  { failures, waits }: { readonly failures: ReadonlyMap<string, string>; readonly waits: Waits },
 ): ShownPod[] {
-  const ready = readyPods(sheet.state, service);
+  const hasCauses = parts.has('causes');
   // Pods of one controller wait for the same reason, and there may be thousands of them.
   const ownerOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid ?? pod.metadata.uid;
-  const waiting = groupBy(row.pods.filter(isWaiting), ownerOf);
+  const waiting = groupBy(hasCauses ? row.pods.filter(isWaiting) : [], ownerOf);
   const reasons = new Map([...waiting].map(([owner, [first]]) => [owner, whyWaiting(sheet, first)]));
   const hasCrashed = unreportedCrashes(sheet);
-  const whyDown = (pod: Pod): string | undefined =>
-    isStoppedComponent(sheet.state, pod) ? SHARED.notRunning : hasCrashed(pod) ? TEXT.pod.crashed : undefined;
+  const whyDown = (pod: Pod): string | undefined => {
+    if (isStoppedComponent(sheet.state, pod)) return SHARED.notRunning;
+    return hasCrashed(pod) ? TEXT.pod.crashed : undefined;
+  };
   return row.pods.map((pod) => {
     const key = keyIn(pod);
-    const seen = tileOf(sheet, pod);
-    const down = seen.state === 'ready' ? whyDown(pod) : undefined;
-    const tile: Tile = down ? { ...seen, state: 'failing' } : seen;
+    const node = unplaced.includes(key) ? undefined : pod.spec.nodeName || undefined;
+    const failure = failures.get(key);
+    let tile = tileOnNode(sheet, pod);
+    let look = lookOf(sheet, parts, pod, tile);
+    const down = tile.state === 'ready' ? whyDown(pod) : undefined;
+    if (node === undefined && takesRoom(pod))
+      look = { word: reasons.get(ownerOf(pod)) ?? SHARED.pod.noNode, tone: WARN };
+    else if (down !== undefined) {
+      tile = { ...tile, state: 'failing' };
+      look = { word: down, tone: BAD };
+    } else if (failure !== undefined && tile.state === 'ready' && sheet.ask('isLoading', { pod: key })) {
+      // It has no probe, so it counts as ready while its program is still starting.
+      tile = { ...tile, state: 'starting' };
+      look = { word: TEXT.pod.loading, tone: BAD };
+    } else if (failure !== undefined && hasCauses && look.tone !== BAD) look = { word: failure, tone: BAD };
     const revision = sheet.apps.revisionOf(pod);
     const age = revision ? (sheet.apps.ofPod(pod)?.revisions.indexOf(revision) ?? 0) : 0;
-    const failure = failures.get(key);
-    const placed = down ? { word: down, tone: BAD } : stateOf(sheet, pod, tile);
-    const usual = isWaiting(pod) ? { word: reasons.get(ownerOf(pod)), tone: WARN } : placed;
-    const own = usual.word === undefined && answering.has(key) ? { word: TEXT.pod.answers, tone: GOOD } : usual;
     return {
       key,
       pod,
-      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(25, 65 - 20 * age), OLD_SHADE) },
+      node,
+      tile: age === 0 ? tile : { ...tile, colour: mix(tile.colour, Math.max(20, 60 - 20 * age), OLD_SHADE) },
       tag: revision?.tag,
-      word: own.tone === BAD ? own.word : (failure ?? own.word),
-      tone: failure === undefined ? own.tone : BAD,
+      ...look,
       isFailing: failure !== undefined,
-      isEndpoint: ready.has(key),
-      control: sheet.isAskedFor(key) ? deletionOf(pod) : undefined,
+      wait: row.folded ? undefined : waits.ofPod(pod),
+      eviction: row.folded ? undefined : waits.evictionOf(pod),
     };
   });
 }
 
-export function deletionOf(pod: Pod): BoxOptions | undefined {
-  if (pod.metadata.deletionTimestamp) return undefined;
-  const label = KIT.deletePod(pod.metadata.name);
-  return { action: doing(remove(keyIn(pod)), 'delete'), label, tooltip: label };
+/** The right side of the map is what really runs. A pod is only an outline there until its kubelet has begun with it. */
+function tileOnNode(sheet: Sheet, pod: Pod): Tile {
+  const tile = tileOf(sheet, pod);
+  if (tile.state !== 'starting' && tile.state !== 'unknown') return tile;
+  const kubelet = viewOf(sheet.state.component(`kubelet@${pod.spec.nodeName}`), 'kubelet');
+  if (kubelet === undefined || kubelet.pods.length < kubelet.podCount) return tile;
+  const own = `${pod.metadata.namespace}/${pod.metadata.name}`;
+  const { containers = [] } = kubelet.pods.find(({ key }) => key === own) ?? {};
+  if (containers.length === 0)
+    return kubelet.pulls.some((one) => one.pod === own) ? tile : { ...tile, state: 'pending' };
+  // The API server has lost touch with the node, but the node knows.
+  const runs = tile.state === 'unknown' && containers.every(({ state }) => /running/i.test(state));
+  return runs ? { ...tile, state: 'ready' } : tile;
 }
 
-const OLD_SHADE = '#ffffff';
-
-function stateOf({ state }: Sheet, pod: Pod, tile: Tile): Pick<ShownPod, 'word' | 'tone'> {
+function lookOf({ state }: Sheet, parts: Parts, pod: Pod, tile: Tile): Look {
   const { text: status, look } = podState(pod);
   if (pod.metadata.deletionTimestamp !== undefined) return { word: 'Terminating', tone: SOFT };
-  if (takesRoom(pod) && isOff(state, pod.spec.nodeName)) return { word: TEXT.causes['no-power'], tone: BAD };
+  // The red plate below it says why.
+  if (takesRoom(pod) && isOff(state, pod.spec.nodeName)) return { tone: parts.has('causes') ? BAD : SOFT };
   switch (tile.state) {
     case 'ready':
       return { tone: SOFT };
@@ -110,13 +121,18 @@ function stateOf({ state }: Sheet, pod: Pod, tile: Tile): Pick<ShownPod, 'word' 
       return { word: TEXT.pod.unknown, tone: WARN };
     case 'unready':
       return { word: TEXT.pod.notReady, tone: WARN };
-    default:
-      return {
-        word:
-          status === 'Pending' || look === 'succeeded' || look === 'failed' || status.startsWith('Init:')
-            ? status
-            : TEXT.pod.starting,
-        tone: SOFT,
-      };
+    default: {
+      const isPrinted = status === 'Pending' || look === 'succeeded' || look === 'failed' || status.startsWith('Init:');
+      return { word: isPrinted ? status : TEXT.pod.starting, tone: SOFT };
+    }
   }
+}
+
+/** From the longest to the shortest. A shorter form shows where it was cut, because it would not work in a command. */
+export function namesOf(sheet: Sheet, parts: Parts, { key, pod }: ShownPod): string[] {
+  if (sheet.choice('names') === 'plain') return ['Pod'];
+  const { name } = pod.metadata;
+  const end = shortPodName(key);
+  const short = end === name ? name : `${sheet.apps.ofPod(pod)?.object.metadata.name ?? ''}${end}`;
+  return parts.has('full-names') ? [`Pod ${name}`, name, `Pod ${short}`, short, end] : [short, end];
 }

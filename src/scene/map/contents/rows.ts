@@ -29,8 +29,8 @@ export interface Row {
 }
 
 /** Oldest first. */
-export function rowsOf({ state, apps }: Sheet): Row[] {
-  const services = objectsOf<Service>(state, state.keysOfKind('Service')).sort(byAge);
+export function rowsOf({ state, apps }: Sheet, shows: (key: string) => boolean): Row[] {
+  const services = objectsOf<Service>(state, state.keysOfKind('Service').filter(shows)).sort(byAge);
   const groups = groupBy(apps.all, (app) => {
     const owner = topOwnerOf(state, app.object);
     if (owner.kind !== 'Pod') return keyIn(owner);
@@ -58,7 +58,8 @@ export function rowsOf({ state, apps }: Sheet): Row[] {
     };
   });
   const placed = new Set(rows.flatMap((row) => row.services));
-  return [...rows, ...services.filter((service) => !placed.has(service)).map(rowOfService)];
+  const alone = services.filter((service) => !placed.has(service)).map(rowOfService);
+  return [...rows.filter(({ object }) => shows(keyIn(object))), ...alone];
 }
 
 /** The limit ends a circle of owner references. */
@@ -100,3 +101,5 @@ export function rowWith({ apps }: Sheet, rows: readonly Row[], key: string): Row
 }
 
 export const hasService = ({ services }: Row, key: string): boolean => services.some((one) => keyIn(one) === key);
+
+export const hasPods = ({ type }: Row): boolean => type === 'owner' || type === 'bare-pods';

@@ -6,6 +6,7 @@ import { becauseOf } from '../../../model/machines/node-refusals.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podSurroundingsIn, whyPodWaits } from '../../../model/pods/why-pod-waits.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { BAD, BRAND, SOFT } from '../../kit/colours.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -27,17 +28,27 @@ export function judgedPod({ state, focus: { step, selection } }: Sheet): Pod | u
   return state.object<Pod>(selected ?? (placed.length === 1 ? placed : state.unboundPods())[0] ?? '');
 }
 
-export type Verdict = Pick<Note, 'words' | 'short'>;
-
-export function verdictOn(pod: Pod, decision: SchedulingDecision, { node, nodes }: Column): Verdict | undefined {
+/** What the scheduler has made of one column. A score is only ranked, because its number would read as a percentage. */
+export function verdictOn(pod: Pod, decision: SchedulingDecision, { node, nodes }: Column): Note | undefined {
   const judged = decision.nodes.filter((one) => nodes.includes(one.node));
   if (judged[0] === undefined) return undefined;
-  const name = shortPodName(keyIn(pod));
-  if (nodes.includes(decision.node ?? ''))
-    return { words: TEXT.verdicts.chosenFor(name), short: TEXT.verdicts.gets(name) };
-  if (node === undefined) return { words: TEXT.verdicts.fitsOn(judged.filter(({ filter }) => filter.ok).length) };
+  const fitting = decision.nodes.filter(({ filter }) => filter.ok);
+  const best = fitting.find((one) => one.node === decision.node)?.total;
+  const equals = fitting.filter(({ total }) => total === best).length;
+  if (nodes.includes(decision.node ?? '')) {
+    const why = fitting.length === 1 ? 'only' : equals > 1 ? 'drawn' : 'best';
+    return { words: TEXT.verdicts[why], short: TEXT.verdicts.gets(shortPodName(keyIn(pod))), colour: BRAND };
+  }
+  if (node === undefined)
+    return { words: TEXT.verdicts.fitsOn(judged.filter(({ filter }) => filter.ok).length), colour: SOFT };
   const refusal = refusalOf(judged[0]);
-  return refusal === undefined ? { words: TEXT.verdicts.fits } : { words: refusal, short: TEXT.verdicts.refused };
+  if (refusal !== undefined) return { words: refusal, short: TEXT.verdicts.refused, colour: BAD };
+  if (decision.node === undefined) return { words: TEXT.verdicts.fits, colour: SOFT };
+  return {
+    words: TEXT.verdicts[judged[0].total === best ? 'equal' : 'lower'],
+    short: TEXT.verdicts.fits,
+    colour: SOFT,
+  };
 }
 
 function refusalOf({ filter }: NodeDecision): string | undefined {

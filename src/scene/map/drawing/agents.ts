@@ -1,87 +1,81 @@
 /** The programs at the foot of each node. */
 
 import { viewOf } from '../../../model/views/components.ts';
-import { hueOf } from '../../kit/colours.ts';
-import { wrap } from '../../kit/drawing/measure.ts';
-import { centre, columns, inset, type Rect, rect } from '../../kit/geometry.ts';
-import { box, faded } from '../../kit/sheet/marks.ts';
-import { partColours } from '../../kit/sheet/shapes.ts';
-import { SMALL, text } from '../../kit/sheet/type.ts';
+import type { IconName } from '../../kit/drawing/icons.ts';
+import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { icon } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
 import { isBooting } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
-import { PLAIN } from '../plain/text.ts';
-import { SHARED, TEXT } from '../text.ts';
-import { namePlate } from './name-plate.ts';
-import { type MapDrawing, partOf, stepsBack } from './shared.ts';
+import { AGENTS_GAP, AGENTS_INSET, agentName, agentWidth } from '../layout/agents.ts';
+import type { PlacedColumn } from '../layout/index.ts';
+import { SHARED } from '../text.ts';
+import { type PartMode, partShape } from './shapes.ts';
+import type { MapDrawing } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
-const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
+const ICONS: Readonly<Record<string, IconName>> = {
+  'kube-proxy': 'filter',
+  kubelet: 'kubelet',
+  containerd: 'containerd',
+  cni: 'cni',
+};
 
 export function addAgents(map: MapDrawing): void {
-  const { sheet, layout } = map;
-  const pitch = (layout.agents.height - 4) / layout.agentLines.length;
-  for (const { node = '', area } of layout.columns) {
-    if (!sheet.state.machine(node)) continue;
-    const { x, y, width } = inset(partOf(area, layout.agents), -3, 0);
-    for (const [i, agents] of layout.agentLines.entries()) {
-      const cells = columns(rect(x, y + 2 + i * pitch, width, pitch - 5), agents.length, 4);
-      for (const [n, agent] of agents.entries()) addAgent(map, agent, node, cells[n] as Rect);
+  for (const column of map.layout.columns)
+    for (const [agent, area] of agentAreas(map, column)) addAgent(map, agent, column.node ?? '', area);
+}
+
+/** Each line's agents share its width in proportion to their names. A folded column has none. */
+export function agentAreas({ sheet, contents, layout }: MapDrawing, { node, area }: PlacedColumn): Map<string, Rect> {
+  const areas = new Map<string, Rect>();
+  if (node === undefined || !sheet.state.machine(node)) return areas;
+  const { lines, lineHeight, areIcons, y: top } = layout.agents;
+  for (const { agents, y } of lines) {
+    const widths = agents.map((agent) => (areIcons ? 1 : agentWidth(sheet, contents, agent)));
+    const needed = widths.reduce((sum, width) => sum + width, 0);
+    const gaps = AGENTS_GAP * (agents.length - 1);
+    const whole = area.width - 2 * AGENTS_INSET - gaps;
+    const room = areIcons ? whole : Math.min(whole, needed + 60 * agents.length);
+    let x = centre(area).x - (room + gaps) / 2;
+    for (const [i, agent] of agents.entries()) {
+      const own = rect(x, top + y, (room * (widths[i] as number)) / needed, lineHeight);
+      areas.set(agent, own);
+      x = right(own) + AGENTS_GAP;
     }
   }
+  return areas;
+}
+
+export function agentMode({ sheet: { state, focus }, contents }: MapDrawing, agent: string, node: string): PartMode {
+  if (isOff(state, node) || isBooting(state, node)) return 'dark';
+  // The network plugin is no daemon. It is out of action while it lacks its configuration.
+  const lacksNetwork = viewOf(state.component(`containerd@${node}`), 'containerd')?.network === 'not ready';
+  if (!state.machine(node)?.running.includes(agent) || (agent === 'cni' && lacksNetwork)) return 'down';
+  return contents.roles.agentActs(`${agent}@${node}`, focus) ? 'acting' : 'idle';
 }
 
 function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): void {
-  const { sheet, contents } = map;
+  const { sheet, layout, drawn } = map;
   const address = `${agent}@${node}`;
-  // The network plugin is no daemon. It has no switch, and is out of action while it lacks its configuration.
-  const isPlugin = agent === 'cni';
-  const isDown =
-    !sheet.state.machine(node)?.running.includes(agent) ||
-    (isPlugin && viewOf(sheet.state.component(`containerd@${node}`), 'containerd')?.network === 'not ready');
-  const acts = contents.roles.agentActs(address, sheet.focus);
-  // On a node without power, a newcomer needs no further alarms. On one that is booting, nothing is wrong.
-  const isDark = (contents.isPlain && isOff(sheet.state, node)) || isBooting(sheet.state, node);
-  const mode = isDown && !isDark ? 'down' : acts && !isDark ? 'acting' : 'idle';
-  const { ink, paint } = partColours(hueOf(agent), mode);
-  const term = isPlugin ? 'CNI' : agent;
-  const name = NAMES[agent] ?? agent;
-  const job = mode === 'down' ? PLAIN.down : jobOf(map, agent, node);
-  const lines = area.height > 76 ? 2 : area.height > 54 ? 1 : 0;
-  const says =
-    wrap(job ?? '', { size: SMALL }, area.width - 4, 3)
-      .slice(0, lines)
-      .join(' ') === job
-      ? job
-      : undefined;
-  const switched = { id: address, name: SHARED.on(term, node), address };
-  const plate = isPlugin || contents.isPlain ? area : addSwitch(sheet, switched, area);
-  const drawing = [
-    box(area, { radius: 10, ...paint, strokeWidth: isDown ? 1.5 : 2, isDashed: isDown }),
-    contents.isPlain
-      ? namePlate(sheet, area, { id: address, name, says, mode }, true)
-      : text(centre(plate), name, { width: plate.width, isBold: plate.width > 84, colour: ink }),
-  ];
-  sheet.add(address, faded(drawing, isDark || (mode === 'idle' && stepsBack(map))), {
+  const mode = agentMode(map, agent, node);
+  const { ground, ink } = partShape(area, mode);
+  const term = agent === 'cni' ? 'CNI' : agent;
+  const name = SHARED.on(term, node);
+  const plate = agent === 'cni' ? area : addSwitch(sheet, { id: address, name, address }, area);
+  const title = layout.agents.areIcons
+    ? icon(centre(area), ICONS[agent] as IconName, 22, ink)
+    : text(centre(plate), agentName(agent), { width: plate.width - 2, colour: ink, isName: true });
+  if (mode === 'down') drawn.red.add(address);
+  drawn.spots.set(address, point(right(area) - 4, area.y - 3));
+  const runs = mode !== 'down' && sheet.state.machine(node)?.running.includes(agent);
+  sheet.add(address, [ground, title], {
     area,
     term,
     glides: true,
-    label: `${SHARED.on(term, node)}, ${isDown ? SHARED.down : SHARED.running}`,
+    label: `${name}, ${runs ? SHARED.running : SHARED.down}`,
     selects: { type: 'component', address },
     opens: `node/${node}`,
-    isActive: acts,
+    isActive: mode === 'acting',
   });
 }
-
-/** One node's agents say what they do, and so does any kubelet that is waiting for an image. */
-function jobOf({ sheet: { state }, layout }: MapDrawing, agent: string, node: string): string | undefined {
-  if (agent === 'kubelet' && viewOf(state.component(`kubelet@${node}`), 'kubelet')?.pulls.length) return PLAIN.pulls;
-  const explained = layout.columns.findLast((column) => column.node !== undefined && !isOff(state, column.node));
-  const { cards = [] } = layout.plane ?? {};
-  const isAlone = layout.agentLines.length === 1;
-  // A long trail of cards has the words that the jobs would take.
-  if (node !== explained?.node || (cards.length > 3 && !isAlone)) return undefined;
-  if (agent !== 'kubelet' || !isAlone) return JOBS[agent];
-  return layout.plane?.spokes.some(({ id }) => id === 'scheduler') ? PLAIN.likeDocker : PLAIN.reports;
-}
-
-const JOBS: Readonly<Partial<Record<string, string>>> = PLAIN.jobs;

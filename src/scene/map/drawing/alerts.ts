@@ -1,35 +1,90 @@
-/** What is broken and has no red place of its own stands above the nodes. A click heals a fault. */
+/** What is broken and has no red place of its own stands in the corner above the nodes. */
 
-import { BAD, BAD_SURFACE } from '../../kit/colours.ts';
-import { centre, point } from '../../kit/geometry.ts';
+import { BAD, BAD_SURFACE, INVERSE } from '../../kit/colours.ts';
+import { wrap } from '../../kit/drawing/measure.ts';
+import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, glyph } from '../../kit/sheet/marks.ts';
-import { text } from '../../kit/sheet/type.ts';
-import { ALERT_INDENT, GAP, LINE } from '../measures.ts';
-import { SHARED } from '../text.ts';
-import type { MapDrawing } from './shared.ts';
+import { box, disc, glyph } from '../../kit/sheet/marks.ts';
+import { SMALL, text } from '../../kit/sheet/type.ts';
+import { type Alert, alertsOf } from '../contents/alerts.ts';
+import { GAP, LINE, RECORD, TARGET, widthOf } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { addButton, type MapDrawing } from './shared.ts';
 
-export function addAlerts({ sheet, layout }: MapDrawing): void {
-  for (const { id, words, fault, area } of layout.alerts) {
-    const { y } = centre(area);
-    const label = fault !== undefined && sheet.offers(id) ? SHARED.heal(words) : words;
-    const drawing = [
-      box(area, { radius: 10, fill: BAD_SURFACE, stroke: BAD, strokeWidth: 1.5 }),
-      glyph(point(area.x + 18, y), GLYPHS.zap, 20, BAD),
-      text(point(area.x + ALERT_INDENT, y), words, {
-        width: area.width - ALERT_INDENT - GAP,
-        lines: Math.floor(area.height / LINE),
-        align: 'start',
-        isBold: true,
-        colour: BAD,
-      }),
-    ];
-    sheet.add(id, drawing, {
-      area,
-      label,
-      tooltip: label,
-      isPinned: !layout.street,
-      action: { do: 'heal', id: fault },
-    });
+const INDENT = 34;
+const LEAST_WIDTH = 230;
+
+/** Returns what is left of the corner. Those for which it has no room are counted on a badge. */
+export function addAlerts(map: MapDrawing): Rect {
+  const { sheet, contents, layout, drawn } = map;
+  const { corner } = layout.top;
+  const alerts = contents.parts.has('causes') ? alertsOf(sheet, (id) => drawn.red.has(id)) : [];
+  let { y } = corner;
+  let shown = 0;
+  const badge = rect(
+    corner.width >= RECORD ? right(corner) - RECORD : sheet.width - RECORD - 6,
+    corner.y,
+    RECORD,
+    RECORD,
+  );
+  const width = corner.width - (alerts.length > 1 ? RECORD + 4 : 0);
+  for (const alert of width < LEAST_WIDTH ? [] : alerts) {
+    const lines = Math.min(2, Math.floor((bottom(corner) - y - (RECORD - LINE)) / LINE));
+    if (lines < 1) break;
+    y = bottom(addAlert(map, alert, rect(corner.x, y, width, lines * LINE))) + 4;
+    shown++;
   }
+  const rest = alerts.slice(shown);
+  if (rest.length === 0) return { ...corner, y, height: bottom(corner) - y };
+  const words = rest.map((alert) => alert.words).join('\n');
+  const [only, other] = rest;
+  const heals = rest.some(({ fault }) => fault !== undefined) && sheet.offers('fault/more');
+  const sign = other
+    ? text(centre(badge), String(rest.length), { width: RECORD, isBold: true, colour: INVERSE })
+    : glyph(centre(badge), GLYPHS.zap, 20, INVERSE);
+  sheet.add('fault/more', [disc(centre(badge), RECORD / 2, { fill: BAD }), sign], {
+    layer: 'control',
+    aliases: rest.map(({ id }) => id),
+    label: other ? TEXT.moreFaults(rest.length) : only?.words,
+    tooltip: words,
+    // Without an id, the reader chooses what to repair.
+    action: heals ? { do: 'heal' } : undefined,
+  });
+  return { ...corner, y, width: Math.max(0, corner.width - RECORD - 4), height: bottom(corner) - y };
+}
+
+/** Only its button repairs the fault, so that a stray click does not. */
+function addAlert({ sheet }: MapDrawing, { id, words, fault }: Alert, room: Rect): Rect {
+  const hasButton = fault !== undefined && sheet.offers(`repair/${fault}`);
+  const button = hasButton ? widthOf(TEXT.repair) + 20 : 0;
+  const most = room.width - INDENT - GAP - button - 4;
+  const lines = wrap(words, { size: SMALL }, most, room.height / LINE);
+  const width = Math.max(...lines.map((one) => widthOf(one)));
+  const area = rect(room.x, room.y, INDENT + width + GAP + button + 4, lines.length * LINE + RECORD - LINE);
+  const { y } = centre(area);
+  const drawing = [
+    box(area, { radius: 10, fill: BAD_SURFACE, stroke: BAD, strokeWidth: 1.5 }),
+    glyph(point(area.x + 18, y), GLYPHS.zap, 20, BAD),
+    lines.map((one, i) =>
+      text(point(area.x + INDENT, y + (i - (lines.length - 1) / 2) * LINE), one, {
+        width: width + 1,
+        align: 'start',
+        colour: BAD,
+        isName: true,
+      }),
+    ),
+  ];
+  sheet.add(id, drawing, {
+    area,
+    handle: rect(0, 0, area.width - button - 4, area.height),
+    label: words,
+    tooltip: words,
+  });
+  if (hasButton)
+    addButton(sheet, `repair/${fault}`, rect(right(area) - button - 2, y - TARGET / 2, button, TARGET), TEXT.repair, {
+      label: SHARED.heal(words),
+      action: { do: 'heal', id: fault },
+      glides: false,
+    });
+  return area;
 }

@@ -1,98 +1,68 @@
-/** Each bead is one real request. */
+/** Each bead is one real request on the pipes that it has taken, and each pulse one heartbeat on its node's line. */
 
-import { keyIn } from '../../../model/objects/keys.ts';
+import type { Lease } from '../../../model/api/generated/types.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { entryOf } from '../../../model/traffic/requests.ts';
-import { BAD, BRAND, INK, mix } from '../../kit/colours.ts';
+import { virtualTime } from '../../kit/api-time.ts';
+import { BAD, BRAND } from '../../kit/colours.ts';
 import { centre, type Point, point } from '../../kit/geometry.ts';
-import type { Wire } from '../../kit/scene.ts';
-import { line } from '../../kit/sheet/marks.ts';
-import { type Column, isOff } from '../contents/columns.ts';
 import { firstNodeOf } from '../contents/failures.ts';
-import type { Bar } from '../contents/index.ts';
-import type { Layout, Placed } from '../layout.ts';
-import { GAP, LINE } from '../measures.ts';
-import { barEdge } from './bars.ts';
-import type { PodPlace } from './pods.ts';
-import type { RulePlaces } from './rules.ts';
+import type { PlacedBar } from '../layout/rows.ts';
+import type { CallTracks } from './calls.ts';
+import { dropX, hasDrop } from './pipes.ts';
 import type { MapDrawing } from './shared.ts';
+import type { WayIn } from './way.ts';
 
 /** One request can lead to a dozen calls, whose beads would crowd out the users' own. */
-const MOST_CALLS = 4;
+const MOST_CALLS = 3;
+const MOST_REQUESTS = 12;
 
-/**
- * With the rules in sight a request takes its real way: through the rule on its first node, and from there straight to
- * the pod. Otherwise it runs along its Service's bar.
- */
-export function addBeads(map: MapDrawing, pods: ReadonlyMap<string, PodPlace>, rules: RulePlaces | undefined): void {
+export function addBeads(map: MapDrawing, ways: readonly WayIn[], calls: CallTracks): void {
   const { sheet, contents } = map;
-  if (rules && contents.hasUsers) addWayIn(map);
-  let calls = 0;
+  const counts = { calls: 0, requests: 0 };
   for (const request of contents.requests.toReversed()) {
-    const sender = pods.get(request.sender);
-    const target = pods.get(request.pod ?? '');
-    if (request.sender.startsWith('Pod/') && sender === undefined) continue;
-    const way = rules ? throughRule(map, request, sender, target, rules) : alongBar(map, request, sender, target);
-    if (way !== undefined && (sender ? contents.isCompact || calls++ < MOST_CALLS : contents.hasUsers)) {
-      const colour = request.end === 'answered' ? (target?.row.colour ?? BRAND) : BAD;
-      sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points: way, colour, radius: 7 });
-    }
+    const isCall = request.sender.startsWith('Pod/');
+    const points = isCall ? callTrack(map, request, calls) : usersTrack(map, request, ways);
+    if (points === undefined || (isCall ? counts.calls++ >= MOST_CALLS : counts.requests++ >= MOST_REQUESTS)) continue;
+    const colour = request.end === 'answered' ? (map.places.get(request.pod ?? '')?.row.colour ?? BRAND) : BAD;
+    sheet.beads.push({ id: String(request.id), sentAt: request.sentAt, points, colour, radius: 8 });
   }
+  if (sheet.focus.isLive && !sheet.focus.figure) addHeartbeats(map);
 }
 
-/** Requests pass down the gap beside a column to reach its rules. */
-const gapBeside = ({ area }: Placed<Column>): number => area.x - GAP / 2;
-
-const fromUsers = ({ users, headEnd }: Layout): Point => point(users.x + 4, headEnd + 6);
-
-/** From the users to the rules of the node at which they enter. */
-function addWayIn({ sheet, contents: { users, service }, layout }: MapDrawing): void {
-  const column = layout.columns.find(({ nodes }) => nodes.includes(entryOf(sheet.state, users) ?? ''));
-  const isShown =
-    users?.isAsking && service && users.service === keyIn(service) && !users.spec.from?.startsWith('Pod/');
-  if (!isShown || column === undefined || isOff(sheet.state, column.node)) return;
-  const start = fromUsers(layout);
-  const x = gapBeside(column);
-  const y = layout.rules.y + 19;
-  const points = [start, point(x, start.y), point(x, y), point(x + 10, y)];
-  sheet.backdrop(
-    'users/way-in',
-    line(points, { stroke: mix(sheet.apps.of(users.service)?.colour ?? BRAND, 75, INK), strokeWidth: 3, radius: 8 }),
-  );
+/** From a place on a Service's pipe to the pod that was to answer. Without a drop, the request ends on the pipe. */
+function toPod({ places }: MapDrawing, { pod = '' }: PastRequest, bar: PlacedBar): Point[] | undefined {
+  const place = places.get(pod);
+  if (place === undefined || !place.row.bars.includes(bar) || !hasDrop(bar, place.item)) return undefined;
+  const x = dropX(place.row, bar, place.item);
+  return [point(x, bar.y), point(x, centre(place.item.area).y)];
 }
 
-function throughRule(
-  { sheet, contents, layout }: MapDrawing,
-  request: PastRequest,
-  sender: PodPlace | undefined,
-  target: PodPlace | undefined,
-  rules: RulePlaces,
-): Point[] | undefined {
-  const node = firstNodeOf(sheet.state, request) ?? '';
-  const column = layout.columns.find(({ nodes }) => nodes.includes(node));
-  if (column === undefined || contents.service === undefined || request.service !== keyIn(contents.service))
-    return undefined;
-  const rule = rules.get(`${node} ${request.endpoint}`) ?? point(column.area.x + 6, layout.rules.y + LINE);
-  const start = sender ? centre(sender.tile) : fromUsers(layout);
-  const way = [start, point(gapBeside(column), start.y), point(gapBeside(column), rule.y), rule];
-  // In a still picture, a bead in mid-air would mean nothing.
-  return target && sheet.focus.isLive ? [...way, centre(target.tile)] : way;
+function usersTrack(map: MapDrawing, request: PastRequest, ways: readonly WayIn[]): readonly Point[] | undefined {
+  const node = firstNodeOf(map.sheet.state, request) ?? '';
+  const own = ways.filter(({ landing: { column } }) => column === undefined || column.nodes.includes(node));
+  for (const { bar, points } of own) {
+    const rest = bar && toPod(map, request, bar);
+    if (rest) return [...points, ...rest];
+  }
+  // An answered request whose pod is gone has no track any more.
+  if (request.end === 'answered') return undefined;
+  return (own.find(({ bar }) => bar?.key === request.service) ?? own.at(-1))?.points;
 }
 
-function alongBar(
-  map: MapDrawing,
-  request: PastRequest,
-  sender: PodPlace | undefined,
-  target: PodPlace | undefined,
-): Point[] | undefined {
-  const { sheet, layout } = map;
-  const bars = target?.row.bars ?? layout.rows.flatMap((row) => row.bars).filter(({ key }) => key === request.service);
-  const wireTo = ({ id }: Bar): Wire | undefined =>
-    sheet.wires.find((wire) => wire.id === `${sender?.row.id ?? 'users'} ${id}`);
-  const wire = bars.map(wireTo).find(Boolean);
-  const open = bars.find(({ isOpen }) => isOpen);
-  if (wire === undefined) return undefined;
-  if (target === undefined || open === undefined) return [...wire.points];
-  const y = barEdge(map, open.area);
-  return [...wire.points, point(open.area.x, y), point(centre(target.tile).x, y), centre(target.tile)];
+function callTrack(map: MapDrawing, request: PastRequest, calls: CallTracks): readonly Point[] | undefined {
+  const sender = map.places.get(request.sender);
+  const track = sender && calls.get(`${sender.row.id} ${sender.column.id} ${request.service}`);
+  const bar = map.layout.rows.flatMap(({ bars }) => bars).find(({ id }) => id === request.service);
+  if (sender === undefined || track?.[0] === undefined || bar === undefined) return undefined;
+  const start = point(Math.min(track[0].x, centre(sender.item.area).x), track[0].y);
+  const rest = toPod(map, request, bar);
+  return rest || request.end !== 'answered' ? [start, ...track.slice(1), ...(rest ?? [])] : undefined;
+}
+
+function addHeartbeats({ sheet }: MapDrawing): void {
+  for (const { machines: [node, other] = [], points, isDashed } of sheet.wires) {
+    const sentAt = virtualTime(sheet.state.object<Lease>(`Lease/kube-node-lease/${node}`)?.spec?.renewTime);
+    if (sentAt === undefined || other !== undefined || isDashed) continue;
+    sheet.beads.push({ id: `heartbeat ${node} ${sentAt}`, sentAt, points, colour: BRAND, radius: 5.5, isPulse: true });
+  }
 }

@@ -1,42 +1,70 @@
-import { BAD, INK, mix } from '../../kit/colours.ts';
-import { centre, point } from '../../kit/geometry.ts';
-import { lanesOf } from '../contents/lanes.ts';
-import { titleOf } from '../contents/notes.ts';
-import type { PlacedRow } from '../layout.ts';
-import { TEXT } from '../text.ts';
+/** A call goes from the pod to its own node's rule for the Service that it calls. */
+
+import { centre, type Point, point } from '../../kit/geometry.ts';
+import { line } from '../../kit/sheet/marks.ts';
+import { isOff } from '../contents/columns.ts';
+import type { Cell } from '../layout/cells.ts';
+import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { isDrawn } from './pipes.ts';
+import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
 import type { MapDrawing } from './shared.ts';
 
-export function addCalls({ sheet, contents, layout }: MapDrawing): void {
-  const { rows } = layout;
-  let lanes = lanesOf(rows, contents.calls, ({ heading }) => layout.hasGutter || heading.onBar !== undefined);
-  const { first, pitch } = layout.lanes ?? { first: sheet.by(18, 11), pitch: sheet.by(10, 6) };
-  if (layout.lanes === undefined && lanes.length > sheet.by(3, 2)) {
-    const all = lanes.flat();
-    const main =
-      rows.find(({ isSelected }) => isSelected) ??
-      rows.find(({ bars }) => bars.some(({ service }) => service === contents.service));
-    lanes = [all.filter(({ from }) => from === main), all.filter(({ row }) => row === main)];
+/** The rest of a call's way from the height of its pod on, by the ids of the calling row, its column and the Service. */
+export type CallTracks = ReadonlyMap<string, readonly Point[]>;
+
+/** With more calls than this, those that pass other rows are drawn only for the row in focus. */
+const FEW_CALLS = 6;
+
+export function addCalls(map: MapDrawing): CallTracks {
+  const { sheet, contents, layout } = map;
+  const tracks = new Map<string, readonly Point[]>();
+  const bars = layout.rows.flatMap((row) => row.bars.map((bar) => ({ row, bar })));
+  for (const { from: caller, service, isFailing } of contents.calls) {
+    const from = layout.rows.find(({ id }) => id === caller.id);
+    const { row, bar } = bars.find((one) => one.bar.id === service) ?? {};
+    if (from === undefined || row === undefined || bar === undefined || !isDrawn(map, row, bar)) continue;
+    // On a phone, a heading stands between a row and the next one's pipe.
+    const isCrossed = layout.side === 'none' && row.heading !== undefined && sheet.focus.figure === undefined;
+    const isNext =
+      layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
+    const isInFocus = from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || isFailing;
+    if (!isInFocus && (from.isThin || isCrossed || (!isNext && contents.calls.length > FEW_CALLS))) continue;
+    const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
+    const colour = isFailing && contents.parts.has('causes') ? FAILING_PIPE : hue;
+    const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);
+    for (const cell of map.cells.get(from.id) ?? []) {
+      const points = trackOf(map, from, cell, bar, lane);
+      if (points === undefined) continue;
+      const id = `${from.id} ${cell.column.id} ${service}`;
+      tracks.set(id, points);
+      sheet.lines(
+        `call/${id}`,
+        line(points, { stroke: colour, strokeWidth: from.isThin || lane ? 6 : 10, radius: 16 }),
+      );
+    }
   }
-  const arrows = lanes.flatMap((own, lane) => own.map((arrow) => ({ ...arrow, lane })));
-  // Where arrows share a stretch, a failing one lies on top.
-  arrows.sort((one, other) => Number(one.isFailing) - Number(other.isFailing));
-  for (const { from, to, isFailing, lane } of arrows) {
-    const x = to.area.x - first - pitch * lane;
-    const y = centre(to.area).y + (sheet.wires.some((wire) => wire.from === 'users' && wire.to === to.id) ? -10 : 0);
-    sheet.wires.push({
-      id: `${from.id} ${to.id}`,
-      from: from.heading.hasTab || from.heading.onBar ? `ground/${from.id}` : from.id,
-      to: to.id,
-      points: [point(from.area.x, startOfCalls(from)), point(x, startOfCalls(from)), point(x, y), point(to.area.x, y)],
-      colour: isFailing ? BAD : mix(from.colour, 45, INK),
-      width: 2.5,
-      isDashed: isFailing,
-      start: 'plug',
-      end: 'arrow',
-      tooltip: `${titleOf(from)[1]} ${TEXT.row.calls(to.service.metadata.name)}`,
-    });
-  }
+  return tracks;
 }
 
-export const startOfCalls = ({ heading, cells }: PlacedRow): number =>
-  heading.onBar ? cells.y + 16 : heading.area.y + (heading.hasTab ? 20 : 16);
+/** One that has to pass other rows runs in a lane at the node's left edge. */
+function trackOf(
+  { sheet }: MapDrawing,
+  from: PlacedRow,
+  { column, items }: Cell,
+  bar: PlacedBar,
+  lane: number | undefined,
+): Point[] | undefined {
+  const running = items.filter(({ pods }) =>
+    pods.some(({ tile }) => tile.state === 'ready' || tile.state === 'unready'),
+  );
+  const [first] = running;
+  if (first === undefined || column.nodes.every((node) => isOff(sheet.state, node))) return undefined;
+  const y = centre(first.area).y + (from.isThin ? 0 : 0.2 * first.area.height);
+  const start = point(
+    Math.max(...running.filter(({ area }) => area.y === first.area.y).map(({ area }) => centre(area).x)),
+    y,
+  );
+  if (lane === undefined) return [start, point(column.ruleX, y), point(column.ruleX, bar.y)];
+  const x = column.area.x + lane;
+  return [start, point(x, y), point(x, bar.y), point(column.ruleX, bar.y)];
+}

@@ -2,17 +2,18 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR, WARN } from '../../kit/colours.ts';
+import { OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { point, type Rect, rect } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { amountIn, parseAmount, type Resource } from '../../kit/sheet/amounts.ts';
-import { box, type Drawing, shifted } from '../../kit/sheet/marks.ts';
+import { box, type Drawing } from '../../kit/sheet/marks.ts';
 import { takesRoom } from '../../kit/sheet/scheduling.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
-import { LINE, METER_PITCH } from '../measures.ts';
+import { taintsOf } from '../contents/node-notes.ts';
+import { fitting, GAP, LINE, METERS } from '../measures.ts';
 import { TEXT } from '../text.ts';
-import { fitting, type MapDrawing, noteText, partOf, selecting } from './shared.ts';
+import { type MapDrawing, selecting } from './shared.ts';
 
 const UNITS = { cpu: 1000, memory: 2 ** 30 };
 
@@ -25,23 +26,15 @@ export function addCapacity({ sheet, layout }: MapDrawing): void {
       column.nodes.map((name) => `Node//${name}`),
     );
     if (nodes.length === 0) continue;
-    const area = partOf(column.area, layout.capacity);
+    const area = rect(column.area.x + GAP + 4, layout.capacity.y, column.area.width - 2 * GAP - 8, METERS);
     const pods = column.nodes.flatMap((name) => byNode.get(name) ?? []).filter(takesRoom);
     const meters = (['cpu', 'memory'] as const).map((resource, i) =>
-      meter(sheet, resource, nodes, pods, { ...area, y: area.y + i * METER_PITCH }),
+      meter(sheet, resource, nodes, pods, { ...area, y: area.y + (i * METERS) / 2 }),
     );
-    const taints = [
-      ...new Set(nodes.flatMap(({ spec }) => spec?.taints ?? []).map(({ key }) => key.replace(/.*\//, ''))),
-    ];
-    const tainted = taints.length === 0 ? '' : TEXT.capacity.taints(taints.length, taints.join(', '));
-    const short = taints.length > 1 ? TEXT.capacity.taintCount(taints.length) : undefined;
-    const label = [...meters.map(({ words }) => words), tainted].filter(Boolean).join(', ');
+    const label = [...meters.map(({ words }) => words), taintsOf(nodes)?.words].filter(Boolean).join(', ');
     sheet.add(
       `capacity/${column.id}`,
-      [
-        meters.map(({ drawing }) => drawing),
-        noteText(shifted(area, 2, 2 * METER_PITCH + 12), { words: tainted, short, colour: WARN }, area.width - 2),
-      ],
+      meters.map(({ drawing }) => drawing),
       {
         area,
         glides: true,
@@ -62,7 +55,7 @@ function meter(
   { x, y, width }: Rect,
 ): { readonly words: string; readonly drawing: Drawing } {
   const total = nodes.reduce((sum, { status }) => sum + parseAmount(resource, status?.allocatable?.[resource]), 0);
-  const track = rect(x + 2, y + LINE + 1, width - 4, 13);
+  const track = rect(x + 2, y + LINE + 1, width - 4, 11);
   const lengthOf = (amount: number): number => track.width * Math.min(1, amount / (total || 1));
   const byColour = [...groupBy(pods, (pod) => sheet.apps.ofPod(pod)?.colour ?? SYSTEM_COLOUR)];
   let requested = 0;
@@ -78,7 +71,8 @@ function meter(
   const amounts = TEXT.capacity[resource](inUnits(requested), inUnits(total));
   const words = TEXT.capacity.requested(amounts);
   const drawing = [
-    text(point(track.x, y + 12), fitting(track.width, words, amounts), {
+    text(point(track.x, y + 12), fitting(track.width, [words, amounts]), {
+      isName: true,
       width: track.width,
       align: 'start',
       colour: SOFT,

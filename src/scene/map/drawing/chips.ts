@@ -1,34 +1,58 @@
-import { splitKey } from '../../../model/objects/keys.ts';
-import { BAD, BAD_SURFACE, BRAND, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { shorten, textWidth } from '../../kit/drawing/measure.ts';
-import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { MANILA } from '../../kit/sheet/colours.ts';
-import { box, shifted } from '../../kit/sheet/marks.ts';
-import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
-import type { Chip } from '../contents/chips.ts';
-import { chipSize } from '../heading-layout.ts';
-import { CHIP_PITCH, flow, GAP } from '../measures.ts';
-import { TEXT } from '../text.ts';
-import { addButton, type MapDrawing, noteText, selecting } from './shared.ts';
+/** The objects that have no shape of their own: in their rows, on the users' way, and on the shelf. */
 
-export function addChip({ sheet, contents }: MapDrawing, id: string, chip: Chip, area: Rect): void {
-  const { key, kind, name, status = '', isBad, isStorage } = chip;
+import { splitKey } from '../../../model/objects/keys.ts';
+import { BAD, BAD_SURFACE, BRAND, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { shorten } from '../../kit/drawing/measure.ts';
+import { centre, point, type Rect, right } from '../../kit/geometry.ts';
+import { box, icon } from '../../kit/sheet/marks.ts';
+import type { BoxOptions } from '../../kit/sheet/sheet.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import type { Chip } from '../contents/chips.ts';
+import { type Entrance, entranceId } from '../contents/entrances.ts';
+import type { ShownRow } from '../contents/index.ts';
+import { chipsOnShelf, pagerOf } from '../layout/shelf.ts';
+import { GAP, type Placed, widthOf } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { isSelected, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+
+export function addChips(map: MapDrawing): void {
+  const { layout } = map;
+  const ids = new Set<string>();
+  const add = (chip: Placed<Chip>, place: string): void => {
+    const id = chip.entrance ? entranceId(chip.entrance) : chip.key;
+    // An object that affects several rows stands in each of them.
+    addChip(map, ids.has(id) ? `${id}#${place}` : id, chip);
+    ids.add(id);
+  };
+  for (const chip of layout.top.entrances) add(chip, 'way');
+  for (const row of layout.rows) for (const chip of row.chips) add(chip, row.id);
+  for (const chip of addShelf(map)) add(chip, 'shelf');
+}
+
+function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Placed<Chip>): void {
+  const { key, kind, name, status = '', isBad, entrance, area } = chip;
   const { y } = centre(area);
-  const isNamed = contents.roles.concerns(key);
-  const taken = status === '' ? 0 : Math.min(area.width * 0.6, widestOf([status]) + GAP);
-  const width = area.width - taken - 16;
+  const isNamed = entrance?.key !== entrance?.service || !entrance ? contents.roles.concerns(key) : false;
+  const taken = status === '' ? 0 : Math.min(area.width * 0.6, widthOf(status, true) + GAP);
+  const width = area.width - taken - 18;
   // On a chip the kind says more than the end of the name does.
-  const short = shorten(name, { size: SMALL, isBold: true }, width - textWidth(`${kind} `, { size: SMALL }) - 2);
+  const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2);
+  const isWhole = short === name;
   const drawing = [
     box(area, {
-      radius: 7,
-      fill: isBad ? BAD_SURFACE : isStorage ? mix(MANILA, 18) : SURFACE,
+      radius: 8,
+      fill: isBad ? BAD_SURFACE : SURFACE,
       stroke: isBad ? BAD : isNamed ? BRAND : OUTLINE,
-      strokeWidth: isNamed ? 3 : 1.5,
+      strokeWidth: isNamed || isBad ? 2.5 : 1.4,
     }),
-    named(point(area.x + GAP, y), short && kind, short || kind, { width, size: SMALL, align: 'start' }),
+    named(point(area.x + 10, y), isWhole || (short && !entrance) ? kind : '', entrance ? name : short || kind, {
+      width,
+      size: SMALL,
+      align: 'start',
+    }),
     noteText(point(right(area) - GAP, y), { words: status, colour: isBad ? BAD : SOFT }, taken - GAP, 'end'),
   ];
+  if (entrance === undefined) drawn.spots.set(key, point(right(area) + 2, area.y + 7));
   const label = [`${splitKey(key).kind} ${name}`, status].filter(Boolean).join(', ');
   sheet.add(id, drawing, {
     area,
@@ -38,30 +62,76 @@ export function addChip({ sheet, contents }: MapDrawing, id: string, chip: Chip,
     aliases: ['lists/others'],
     selects: selecting(key),
     isActive: isNamed,
+    ...(entrance && entranceOptions(entrance)),
   });
 }
 
-const BUTTON_WIDTH = 170;
-const MOST_UNFOLDED = 120;
+function entranceOptions({ key, service, kind, words, problem, health }: Entrance): BoxOptions {
+  const title = key === service ? kind : `${kind} ${splitKey(key).name}`;
+  const label = [title, words, problem ?? health].filter(Boolean).join(', ');
+  return {
+    label,
+    tooltip: label,
+    aliases: kind === SHARED.balancer.title ? ['cloud/balancer'] : [],
+    opens: `idea/${key === service ? 'entrances' : 'routes'}/${key}`,
+  };
+}
 
-/** One line with the newest objects, which unfolds. */
-export function addShelf(map: MapDrawing): void {
+/** Returns the chips that it shows. Those for which a row has no room come first while that row is selected or named. */
+function addShelf(map: MapDrawing): Placed<Chip>[] {
   const { sheet, contents, layout } = map;
-  const isOpen = sheet.choice('shelf') === 'open';
-  const room = { ...layout.shelf, width: layout.shelf.width - BUTTON_WIDTH - GAP };
-  const all = flow(contents.shelf.toReversed().slice(0, MOST_UNFOLDED), room, chipSize);
-  const shown = all.filter(({ area }) => isOpen || area.y === room.y);
-  for (const chip of shown) addChip(map, chip.key, chip, chip.area);
-  const left = contents.shelf.length - shown.length;
-  if (all.every(({ area }) => area.y === room.y)) return;
-  const area = rect(right(room) + GAP, room.y, BUTTON_WIDTH, CHIP_PITCH - 4);
-  addButton(sheet, 'shelf', area, isOpen ? TEXT.shelf.fewer : TEXT.shelf.more(left), {
-    aliases: ['lists/pager'],
-    action: { do: 'choose', name: 'shelf', value: isOpen ? 'folded' : 'open' },
+  const { shelf } = layout;
+  if (shelf.height === 0) return [];
+  const lowered = (area: Rect): Rect => ({ ...area, y: area.y + shelf.y + 2 });
+  if (contents.system && shelf.system) addSystem(map, contents.system, lowered(shelf.system));
+  const hidden = layout.rows.flatMap((row) =>
+    row.related.filter((chip) => !row.chips.some(({ key }) => key === chip.key)).map((chip) => ({ chip, row })),
+  );
+  const matters = ({ chip, row }: (typeof hidden)[number]): boolean =>
+    chip.isBad || row.isSelected || isSelected(sheet, chip.key) || contents.roles.concerns(chip.key);
+  const chipsOf = (some: typeof hidden): Chip[] => some.map(({ chip }) => chip);
+  const all = shelf.isFixed ? contents.shelf : [...contents.shelf, ...chipsOf(hidden)];
+  const wanted = shelf.isOpen ? all : [...chipsOf(hidden.filter(matters)), ...contents.shelf];
+  const more = new Set(all.map(({ key }) => key)).size;
+  const shown = chipsOnShelf(shelf, wanted, more > wanted.length);
+  const left = more - new Set(shown.map(({ key }) => key)).size;
+  if (!shelf.isFixed && (shelf.isOpen || left > 0)) {
+    const area = lowered(pagerOf(shelf));
+    const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.more(left);
+    sheet.add('shelf', [noteText(rightOf(area), { words, colour: SOFT }, area.width, 'end')], {
+      area,
+      layer: 'control',
+      label: words,
+      aliases: ['lists/pager'],
+      action: { do: 'choose', name: 'shelf', value: shelf.isOpen ? 'folded' : 'open' },
+    });
+  }
+  return shown.map((chip) => ({ ...chip, area: lowered(chip.area) }));
+}
+
+/** It turns red while one of the system's pods is in trouble. */
+function addSystem({ sheet }: MapDrawing, { id, shown }: ShownRow, area: Rect): void {
+  const troubled = shown.filter(({ tone, word }) => tone === BAD && word !== undefined).length;
+  const colour = troubled > 0 ? BAD : SOFT;
+  const { y } = centre(area);
+  const drawing = [
+    text(point(right(area) - 22, y), TEXT.systemPods, {
+      width: area.width - 22,
+      align: 'end',
+      colour,
+      isBold: troubled > 0,
+    }),
+    icon(point(right(area) - 9, y), troubled > 0 ? 'warning' : 'next', 18, colour),
+  ];
+  const count = troubled > 0 ? TEXT.pod.troubled(troubled, shown.length) : SHARED.pods(shown.length);
+  const label = TEXT.unfold(TEXT.systemPods, count);
+  sheet.add(id, drawing, {
+    area,
+    layer: 'control',
+    label,
+    tooltip: label,
+    aliases: ['lists/system'],
+    pods: shown.map(({ key }) => key),
+    action: { do: 'choose', name: id, value: 'open' },
   });
-  if (isOpen && left > 0)
-    sheet.add(
-      'shelf/rest',
-      text(shifted(centre(area), 0, CHIP_PITCH), TEXT.shelf.more(left), { width: area.width, colour: SOFT }),
-    );
 }

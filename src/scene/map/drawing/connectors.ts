@@ -2,55 +2,51 @@
 
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { BRAND, SURFACE } from '../../kit/colours.ts';
-import { type Point, point } from '../../kit/geometry.ts';
+import { centre, type Point, point } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { around, disc, glyph } from '../../kit/sheet/marks.ts';
-import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { titleOf } from '../contents/notes.ts';
-import type { Row } from '../contents/rows.ts';
-import type { PlacedRow } from '../layout.ts';
+import type { PlacedRow } from '../layout/rows.ts';
+import { TARGET } from '../measures.ts';
 import { TEXT } from '../text.ts';
-import { startOfCalls } from './calls.ts';
 import type { MapDrawing } from './shared.ts';
 
 /** In the place of a workload's key. */
 export const USERS = 'users';
 
-export const canConnect = ({ sheet, contents }: MapDrawing): boolean => !contents.isPlain && sheet.offers('connect');
+export const canConnect = ({ sheet, contents }: MapDrawing): boolean =>
+  contents.parts.has('calls') && sheet.offers('connect');
 
 /** The key of a row's workload, if it keeps running and so can call and be called. */
-export function connectable(map: MapDrawing, { id, type, isSystem, object }: Row): string | undefined {
+export function connectable(map: MapDrawing, { id, type, isSystem, object }: PlacedRow): string | undefined {
   const { pods } = traitsOf(object.kind);
-  return canConnect(map) && type === 'owner' && !isSystem && (pods === 'replicas' || pods === 'per-node')
-    ? id
-    : undefined;
+  const keepsRunning = pods === 'replicas' || pods === 'per-node';
+  return canConnect(map) && type === 'owner' && !isSystem && keepsRunning ? id : undefined;
 }
 
-export function addConnectors(map: MapDrawing): void {
-  const { contents, layout } = map;
-  const rows = layout.rows.filter((row) => connectable(map, row));
-  if (rows.length > 0 && contents.hasUsers && !layout.street && layout.hasGutter)
-    addConnector(map, USERS, point(layout.users.x + 4, layout.users.y + 90), TEXT.connect.users, { isPinned: true });
-  // Thin rows have no room, and are dragged by their headings.
-  if (rows.length < 2 || layout.isThin) return;
-  for (const row of rows) addConnector(map, row.id, placeOf(row), TEXT.connect.workload(titleOf(row)[1]));
+/** A selected workload has one, at the start of its pods. */
+export function addConnector(map: MapDrawing, row: PlacedRow): void {
+  if (!connectable(map, row) || map.layout.rows.filter((one) => connectable(map, one)).length < 2) return;
+  const at = point(row.cells.x + 2, centre(row.cells).y);
+  addHandle(map, row.id, at, TEXT.connect.workload(titleOf(row)[1]));
 }
 
-const placeOf = (row: PlacedRow): Point => point(row.area.x - 6, startOfCalls(row));
+/** The users have one until they call something, and while they are selected. */
+export function addUsersConnector(map: MapDrawing, at: Point): void {
+  if (map.layout.rows.some((row) => connectable(map, row))) addHandle(map, USERS, at, TEXT.connect.users);
+}
 
-function addConnector({ sheet }: MapDrawing, from: string, at: Point, label: string, options?: BoxOptions): void {
+function addHandle({ sheet }: MapDrawing, from: string, at: Point, label: string): void {
   const drawing = [
-    disc(at, 11, { fill: SURFACE, stroke: BRAND, strokeWidth: 2 }),
-    glyph(at, GLYPHS.plus, 15, BRAND, 3),
+    disc(at, 12, { fill: SURFACE, stroke: BRAND, strokeWidth: 2 }),
+    glyph(at, GLYPHS.plus, 16, BRAND, 3),
   ];
   sheet.add(`connect/${from}`, drawing, {
-    area: around(at, 32),
+    area: around(at, TARGET),
     layer: 'control',
-    glides: true,
     label,
     tooltip: label,
     connectsFrom: from,
     action: { do: 'connect', from },
-    ...options,
   });
 }

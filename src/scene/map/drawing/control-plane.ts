@@ -1,154 +1,186 @@
-/** The control plane, its clients, and the cards in the API server. */
+/** The machines of the control plane, and what stands around the API server. */
 
-import { componentOf } from '../../../model/machines/address.ts';
+import { programAt } from '../../../model/machines/address.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
 import { roleOf } from '../../kit/cards/part.ts';
-import { BAD, BAD_SURFACE, FAINT, GROUND_CONTROL, hueOf, mix, OUTLINE, SURFACE } from '../../kit/colours.ts';
-import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
+import { BAD, BAD_SURFACE, FAINT, GOOD, INK, SOFT, SURFACE } from '../../kit/colours.ts';
+import { centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { TRAY } from '../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, faded, glyph, shifted } from '../../kit/sheet/marks.ts';
-import { partColours } from '../../kit/sheet/shapes.ts';
-import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { text, widestOf } from '../../kit/sheet/type.ts';
+import { box, disc, glyph, icon } from '../../kit/sheet/marks.ts';
+import { PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
+import { text } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
-import type { Card } from '../contents/cards.ts';
 import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
 import { spokenVersions, versionNotes } from '../contents/versions.ts';
-import { GAP } from '../measures.ts';
-import { PLAIN } from '../plain/text.ts';
-import { heightOf, PART_HEIGHT, type PlacedPart, type PlaneLayout } from '../plane-layout.ts';
+import type { PlacedMember, PlaneLayout } from '../layout/plane.ts';
+import { fitting, GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { addCard } from './cards.ts';
-import { namePlate } from './name-plate.ts';
-import { addPlug, barColour, machineBar, showsSharedVersion } from './nodes.ts';
-import { type MapDrawing, selecting, stepsBack } from './shared.ts';
+import { addPlug, plateShape } from './nodes.ts';
+import { partShape } from './shapes.ts';
+import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { addSwitch } from './switches.ts';
 
-export function addControlPlane(map: MapDrawing, plane: PlaneLayout): void {
-  const { sheet, contents } = map;
-  const { cards, apiserver } = plane;
-  // A newcomer hears of the control plane once it is complete.
-  if (!contents.isPlain || plane.spokes.some(({ id }) => id === 'etcd')) addGround(sheet, plane);
-  for (const { name, area } of plane.machines) addMachine(map, name, area, plane.machines.length);
-  for (const one of [apiserver, ...plane.spokes, ...plane.outside]) addPart(map, one);
-  for (const card of cards) addCard(sheet, card, card === cards.at(-1) && isNews(map, card));
-  if (cards.length > 0 || contents.isPlain) return;
-  const { area } = apiserver;
-  const at = shifted(centre(area), 0, heightOf(apiserver) / 2);
-  sheet.add('no-cards', text(at, TEXT.cards.none, { width: area.width - 20, lines: 2, colour: FAINT }));
+export function addControlPlane(map: MapDrawing, { grounds, plates, members }: PlaneLayout): void {
+  const { sheet } = map;
+  const isDead = plates.length > 0 && plates.every(({ name }) => isOff(sheet.state, name));
+  const trays = grounds.map((area) => box(area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY }));
+  sheet.backdrop('control-plane', trays);
+  for (const { name, area } of plates) addMachine(map, name, area, plates.length);
+  for (const member of members) {
+    const isClient = map.layout.side === 'plane' && (member.id === 'kubectl' || programAt(member.id));
+    if (isClient) addClient(map, member);
+    else addMember(map, member);
+  }
 }
 
-const NEWS_MS = 30_000;
-
-const isNews = ({ sheet, contents }: MapDrawing, { entry }: Card): boolean =>
-  entry !== undefined && (contents.isPlain || sheet.state.now - entry.at < NEWS_MS);
-
-function addGround(sheet: Sheet, { grounds, title }: PlaneLayout): void {
-  const colour = hueOf('apiserver');
-  const machines = sheet.state.machineNames().filter((name) => sheet.state.machine(name)?.role === 'control-plane');
-  const words = machines.length > 1 ? PLAIN.controlPlanes(machines.length) : PLAIN.controlPlane;
-  sheet.backdrop('control-plane', [
-    grounds.map((area) => box(inset(area, -1.5), { radius: 17, fill: mix(colour, 35, OUTLINE) })),
-    grounds.map((area) => box(area, { radius: 16, fill: mix(colour, 5, GROUND_CONTROL) })),
-    title &&
-      text(point(title.x + 6, centre(title).y), words, { width: title.width, align: 'start', colour, isBold: true }),
-  ]);
-}
-
-function addMachine(map: MapDrawing, name: string | undefined, area: Rect, among: number): void {
-  const { sheet, layout, contents } = map;
+function addMachine(map: MapDrawing, name: string, area: Rect, among: number): void {
+  const { sheet, layout, contents, drawn } = map;
   const { state } = sheet;
-  const title = name !== undefined && among > 1 ? shortHost(name) : SHARED.controlPlane.title;
-  const fill = barColour(state, name);
+  const { role } = state.machine(name) ?? {};
+  const isDead = isOff(state, name);
   // A machine that is a column has its plug there.
-  if (name === undefined || layout.columns.some(({ node }) => node === name)) {
-    sheet.add(`machine/${name ?? ''}`, machineBar(area, '', title, fill, false), { area });
+  const isColumn = layout.columns.some(({ node }) => node === name);
+  const hasPlug = !isColumn && addPlug(map, name, area);
+  const width = area.width - 16 - (hasPlug ? PLUG_WIDTH + 4 : GAP);
+  const own = shortHost(name);
+  const alone = role === 'outside' ? TEXT.plane.hosted : SHARED.controlPlane.title;
+  const number = /\d*$/.exec(own)?.[0] || '1';
+  const title = among > 1 ? fitting(width, [own, own.replace('-plane', ''), number], true) : alone;
+  const { word, colour } = nodeStatus(state, name);
+  const showsVersion = contents.upgradeTarget !== undefined || isSelected(sheet, `Node//${name}`);
+  const version = showsVersion ? versionNotes(state, [name], undefined)[0]?.short : undefined;
+  const says = isDead ? TEXT.node.isOff : colour === FAINT ? version : word;
+  const drawing = plateShape(area, ['', title], { isDead, width, says });
+  if (isColumn) {
+    sheet.add(`machine/${name}`, drawing, { area });
     return;
   }
-  const { role } = state.machine(name) ?? {};
-  const shown = role === 'outside' && among === 1 ? TEXT.plane.hosted : title;
-  const { word, colour } = nodeStatus(state, name);
-  const hasPlug = addPlug(map, name, area);
-  // A machine without power is red, and has its plug pulled.
-  const saysStatus = colour !== FAINT && !isOff(state, name);
-  const isNeeded = contents.upgradeTarget !== undefined;
-  const [version] = isNeeded || showsSharedVersion(map) ? versionNotes(state, [name], undefined) : [];
-  const bar = saysStatus
-    ? machineBar(area, shown, word, fill, hasPlug)
-    : machineBar(area, '', shown, fill, hasPlug, version && { words: version.short ?? version.words, isNeeded });
-  sheet.add(`node/${name}`, bar, {
+  if (isDead) drawn.red.add(`node/${name}`);
+  drawn.spots.set(`node/${name}`, point(area.x + 4, area.y + 2));
+  sheet.add(`node/${name}`, drawing, {
     area,
-    layer: 'card',
+    handle: rect(0, 0, area.width - (hasPlug ? PLUG_WIDTH : 0), area.height),
+    isPinned: layout.side === 'plane',
     label: [nodeLabel(state, name), ...spokenVersions(state, [name], contents.upgradeTarget)].join(', '),
     selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
     opens: role === 'control-plane' ? `node/${name}` : undefined,
   });
 }
 
-function addPart({ sheet, contents }: MapDrawing, shown: PlacedPart): void {
-  const { id, name, says, area, replicas, copies = 1, options } = shown;
+/** A person or a program outside the cluster is no component, and has no box. */
+function addClient(map: MapDrawing, member: PlacedMember): void {
+  const { sheet, contents, drawn } = map;
+  const { id, name, area, options } = member;
+  const { y } = centre(area);
+  const sign = point(right(area) - 15, y);
   const acts = contents.roles.acts(id);
-  const isPerson = contents.isPlain && shown.icon === 'terminal';
-  const isBoard = id === 'apiserver';
-  // The API server is never filled, as its cards lie on it.
-  const mode = shown.mode === 'idle' && acts && !isBoard && !isPerson ? 'acting' : shown.mode;
-  const hue = hueOf(componentOf(id));
-  const { paint } = partColours(hue, mode);
-  const usual = says === undefined ? PART_HEIGHT.named : PART_HEIGHT.described;
-  const height = contents.isPlain ? area.height : usual;
-  const whole = shown.nameArea ?? { ...area, height };
-  const [process] = COMPONENTS.some((one) => one === id) ? replicasOf(sheet.state, id) : [];
-  const hasSwitch = process !== undefined && replicas.length === 0 && !contents.isPlain;
-  const plate = hasSwitch ? addSwitch(sheet, { id, name, address: process.address }, whole) : whole;
-  const drawing = [
-    [2, 1].map(
-      (i) =>
-        i < copies &&
-        box({ ...area, ...shifted(area, 3 * i, -2 * i) }, { fill: SURFACE, stroke: hue, strokeWidth: 1.5 }),
-    ),
-    // The reader is no program, and gets no box.
-    !isPerson &&
-      box(area, {
-        radius: 12,
-        ...paint,
-        ...(mode === 'idle' && !isBoard && { fill: mix(hue, 7) }),
-        strokeWidth: acts ? 4 : 2.5,
-      }),
-    namePlate(sheet, plate, { ...shown, mode }, contents.isPlain),
-  ];
-  sheet.add(id, faded(drawing, mode === 'idle' && !acts && stepsBack({ sheet, contents })), {
-    ...options,
-    area,
-    handle: rect(0, 0, area.width, height - 2),
-    layer: isBoard && contents.isPlain ? 'frame' : 'card',
-    isActive: acts,
+  const { ground, ink } = partShape(rect(sign.x - 14, y - 14, 28, 28), acts ? 'acting' : 'idle');
+  const words = text(point(right(area) - 38, y), name, {
+    width: area.width - 38,
+    align: 'end',
+    isBold: true,
+    isName: true,
   });
-  const strip = rect(area.x + GAP, area.y + height - 2, area.width - 2 * GAP, 26);
-  addReplicas(sheet, id === 'etcd' ? SHARED.etcd.member : name, replicas, strip);
+  drawn.spots.set(id, point(area.x - 16, y));
+  sheet.add(id, [ground, icon(sign, member.icon, 20, ink), words], { ...options, area, isActive: acts });
 }
 
-function addReplicas(sheet: Sheet, name: string, replicas: readonly ComponentView[], strip: Rect): void {
-  for (const [i, area] of columns(strip, replicas.length, 4).entries()) {
+function addMember(map: MapDrawing, member: PlacedMember): void {
+  const { sheet, contents, drawn } = map;
+  const { id, name, says = [], area, strip, hasIcon, replicas, options } = member;
+  const acts = member.mode === 'idle' && contents.roles.acts(id);
+  const mode = acts ? 'acting' : member.mode;
+  const { ground, ink, accent } = partShape(area, mode);
+  const isStripBelow = strip !== undefined && strip.y > area.y + GAP;
+  const line = rect(
+    area.x,
+    area.y,
+    strip && !isStripBelow ? strip.x - area.x : area.width,
+    isStripBelow ? strip.y - area.y + 4 : area.height,
+  );
+  const [process] = COMPONENTS.some((one) => one === id) ? replicasOf(sheet.state, id) : [];
+  const plate =
+    process && replicas.length === 0 ? addSwitch(sheet, { id, name, address: process.address }, line) : line;
+  const { y } = centre(plate);
+  const start = plate.x + (hasIcon ? 41 : 11);
+  const room = right(plate) - start - (hasIcon ? 6 : 11);
+  const left = room - widthOf(name, true) - GAP;
+  const remark = says.find((words) => widthOf(words, mode === 'down') <= left);
+  const title = { width: room + 8, isBold: true, colour: ink, isName: true };
+  const drawing = [
+    ground,
+    hasIcon && icon(name === '' ? centre(area) : point(plate.x + 23, y), member.icon, 24, accent),
+    hasIcon || remark
+      ? text(point(start, y), name, { ...title, align: 'start' })
+      : text(point(centre(plate).x, y), name, title),
+    remark !== undefined &&
+      (acts
+        ? text(point(start + room - left, y), remark, { width: left, align: 'start', colour: ink })
+        : noteText(point(start + room - left, y), { words: remark, colour: mode === 'down' ? BAD : SOFT }, left)),
+  ];
+  if (mode === 'down') drawn.red.add(id);
+  drawn.spots.set(id, point(right(area) - 6, area.y - 2));
+  sheet.add(id, drawing, {
+    ...options,
+    area,
+    handle: rect(0, 0, line.width, line.height - (strip ? 4 : 0)),
+    isActive: acts,
+  });
+  if (strip) addReplicas(map, id === 'etcd' ? SHARED.etcd.member : (member.names[0] ?? ''), replicas, strip);
+}
+
+/** Each has a sign, in the order of the machines: a crown for the leader, a tick for the others, or a cross. */
+export function addReplicas(map: MapDrawing, name: string, replicas: readonly ComponentView[], strip: Rect): void {
+  const { sheet, layout, drawn } = map;
+  for (const [i, area] of columns(strip, replicas.length, 2).entries()) {
     const replica = replicas[i] as ComponentView;
-    const { address, component, host, running } = replica;
-    const colour = running ? hueOf(component) : BAD;
-    const role = roleOf(replica);
-    const sign = !running ? GLYPHS.x : isLeader(replica) ? GLYPHS.crown : GLYPHS.check;
-    const plate = addSwitch(sheet, { id: address, name: SHARED.on(name, host), address }, area);
-    const drawing = [
-      box(area, {
-        radius: 7,
-        fill: running ? SURFACE : BAD_SURFACE,
-        stroke: colour,
-        strokeWidth: isLeader(replica) ? 2.5 : 1,
-      }),
-      widestOf([role]) < plate.width
-        ? text(centre(plate), role, { width: plate.width, colour })
-        : glyph(centre(plate), sign, 18, colour),
+    const { address, host, running } = replica;
+    const hasPlate = [...(layout.plane?.plates ?? []), ...layout.columns.map(({ node }) => ({ name: node }))].some(
+      (one) => one.name === host,
+    );
+    const switched = addSwitch(sheet, { id: address, name: SHARED.on(name, host), address }, area);
+    const plate = switched === area && !hasPlate ? addMemberPlug(map, host, area) : switched;
+    const sign = running ? (isLeader(replica) ? GLYPHS.crown : GLYPHS.check) : GLYPHS.x;
+    const colour = running ? (isLeader(replica) ? INK : GOOD) : BAD;
+    const drawing = plate.width >= 18 && [
+      disc(centre(plate), 12, { fill: running ? SURFACE : BAD_SURFACE }),
+      glyph(centre(plate), sign, 18, colour, running ? 2.2 : 3),
     ];
-    const label = `${SHARED.on(name, host)}, ${role}`;
-    sheet.add(address, drawing, { area, label, tooltip: label, selects: { type: 'component', address } });
+    if (!running) drawn.red.add(address);
+    const label = `${SHARED.on(name, host)}, ${roleOf(replica)}`;
+    sheet.add(address, drawing, {
+      area: plate,
+      layer: 'control',
+      label,
+      tooltip: label,
+      selects: { type: 'component', address },
+    });
   }
+}
+
+/** Returns what is left of the member's place. */
+function addMemberPlug({ sheet, drawn }: MapDrawing, machine: string, place: Rect): Rect {
+  if (!sheet.offers(`plug/${machine}`) || place.width < 50) return place;
+  const isDead = isOff(sheet.state, machine);
+  const area = rect(right(place) - 31, centre(place).y - 16, 31, 32);
+  const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
+  if (isDead) drawn.red.add(`plug/${machine}`);
+  sheet.add(
+    `plug/${machine}`,
+    [
+      disc(centre(area), 13, { fill: isDead ? BAD : INK }),
+      glyph(centre(area), isDead ? GLYPHS.unplug : GLYPHS.plug, 17, SURFACE),
+    ],
+    {
+      area,
+      layer: 'control',
+      label,
+      tooltip: label,
+      action: { do: 'power', machine, isOn: isDead },
+    },
+  );
+  return { ...place, width: place.width - area.width };
 }

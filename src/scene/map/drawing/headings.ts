@@ -1,198 +1,270 @@
-/** A row's ground, which runs across all nodes, and its heading. */
+/** A row's name and status, and the records of its pods. */
 
 import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
-import { BAD, CANVAS, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, glyph, icon, shifted } from '../../kit/sheet/marks.ts';
-import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
-import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
+import { BAD, CANVAS, FAINT, INK, mix, ON_APP, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { centre, columns, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { boundsOf, box, icon } from '../../kit/sheet/marks.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { podLabel } from '../../kit/status.ts';
 import { summaryOf } from '../../kit/summaries.ts';
+import { serviceLabel } from '../contents/bars.ts';
 import { type Note, statusOf, titleOf } from '../contents/notes.ts';
-import type { Row } from '../contents/rows.ts';
-import { HEADING_INDENT, type Heading } from '../heading-layout.ts';
-import type { PlacedRow } from '../layout.ts';
-import { isCountedInHeading } from '../layout.ts';
-import { GAP, LINE } from '../measures.ts';
-import { PLAIN } from '../plain/text.ts';
+import type { ShownPod } from '../contents/pod-looks.ts';
+import { type ApiRecord, podRecords } from '../contents/records.ts';
+import type { Heading, PlacedRow } from '../layout/rows.ts';
+import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { addChip } from './chips.ts';
-import { connectable } from './connectors.ts';
-import { addButton, fitting, type MapDrawing, noteText, selecting } from './shared.ts';
+import { addConnector, connectable } from './connectors.ts';
+import { addRecords } from './records.ts';
+import { hueIn } from './shapes.ts';
+import { addButton, isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 
-export function addRowGround(map: MapDrawing, row: PlacedRow): void {
-  const { sheet, contents } = map;
-  if (!row.hasHeading) return;
-  const stepsBack = !row.isNamed && contents.rows.some(({ isNamed }) => isNamed);
-  const fill = contents.isCompact ? undefined : mix(row.colour, stepsBack ? 7 : 20, 'transparent');
-  sheet.backdrop(`ground/${row.id}`, box(row.area, { fill, isSmooth: true }), {
-    glides: true,
-    connectsTo: connectable(map, row),
-  });
-}
+const TAB = 34;
+/** More rows than this are striped, which leads the eye from a name to its pods. */
+const FEW_ROWS = 4;
 
-export function addHeading(map: MapDrawing, row: PlacedRow): void {
-  if (!row.hasHeading) return;
-  const { sheet } = map;
-  const { area, chips, waiting, scaling, stepper, onBar } = row.heading;
-  // Across the columns, neither a heading nor the pods that wait in it may seem to be on a node.
-  const paint = waiting
-    ? { fill: SURFACE, stroke: SOFT, strokeWidth: 1.5, isDashed: true }
-    : { fill: mix(row.colour, 22, CANVAS) };
-  if (!map.layout.hasGutter && area.height > 0)
-    sheet.add(`heading/${row.id}`, box(area, { radius: 8, ...paint }), {
-      // Requests pass behind it.
-      layer: 'item',
-      glides: true,
-    });
-  if (row.type === 'band') addBandTitle(map, row);
-  else if (row.heading.onBar) addTitleOnBar(map, row, row.heading.onBar);
-  else addTitle(map, row);
-  for (const chip of chips) {
-    const isFirst = sheet.boxes.every(({ id }) => id !== chip.key);
-    addChip(map, isFirst ? chip.key : `${chip.key}#${row.id}`, chip, within(area, chip.area));
+export function addHeadings(map: MapDrawing): void {
+  const { sheet, layout, contents } = map;
+  for (const [i, row] of layout.rows.entries()) {
+    const stripe =
+      (row.isThin || layout.rows.length > FEW_ROWS) && i % 2 === 0 ? mix(SURFACE, 55, 'transparent') : undefined;
+    const area = row.area;
+    sheet.backdrop(
+      `ground/${row.id}`,
+      box({ ...row.cells, y: area.y, height: area.height }, { radius: 0, fill: stripe }),
+      {
+        area,
+        glides: true,
+        connectsTo: connectable(map, row),
+      },
+    );
+    if (row.heading === undefined) addWaiting(map, row);
+    else if (row.type === 'band') addBand(map, row, row.heading.title);
+    else addHeading(map, row, row.heading);
   }
-  if (scaling !== undefined) addScaling(sheet, row, rect(area.x + scaling.x, area.y + scaling.y + 2, 120, 36));
-  if (stepper) {
-    const y = onBar ? row.area.y : area.y - 5;
-    addScaling(sheet, row, rect(right(area) - stepper, y, stepper, 34));
+  if (layout.rows.length === 0 && contents.parts.has('system')) {
+    const { grid } = layout;
+    const words = text(centre(grid), TEXT.row.none, { width: grid.width - 32, lines: 2, colour: SOFT });
+    sheet.add('no-rows', [box(inset(boundsOf(words), -16, -10), { fill: CANVAS }), words]);
   }
 }
 
-export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, ...shifted(outer, inner.x, inner.y) });
-
-function addTitle(map: MapDrawing, row: PlacedRow): void {
-  const { sheet, contents } = map;
-  const { area, isOneLine, notes, chips, waiting, scaling } = row.heading;
+function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
+  const { sheet, layout, drawn } = map;
+  const { title, status: own, records, stepper } = heading;
+  const isInline = layout.side === 'none';
+  const hasAllRecords = layout.side === 'plane' && records !== undefined;
+  const listed = hasAllRecords ? row.shown : row.shown.filter(({ node }) => node === undefined);
+  const tab = row.isThin && !isInline ? addTab(map, row, title) : 0;
+  const line = inset({ ...title, x: title.x + tab, width: title.width - tab }, isInline ? 10 : 0, 0);
+  const statusLine = own ?? line;
+  let end = stepper ? stepper.x - GAP : right(statusLine);
   const [kind, name] = titleOf(row);
-  const status = (contents.isPlain && wishOf(sheet, row)) || statusOf(sheet.state, row);
-  const width = area.width - HEADING_INDENT - 6 - (row.heading.stepper ?? 0);
-  const first = shifted(area, HEADING_INDENT, isOneLine ? 13 : 18);
-  const second = shifted(first, 0, isOneLine ? 0 : LINE + 2);
-  const hidden = contents.isCompact ? 0 : row.chips.length - chips.length;
-  const clip = hidden > 0 ? 24 : 0;
-  const words = fitting(
-    width - clip - (isOneLine ? widestOf([row.heading.hasTab ? name : `${kind} ${name}`]) + GAP : 0),
-    status.words,
-    status.short,
-  );
-  const taken = isOneLine ? Math.min(width / 2, widestOf([words])) : width - clip;
+  const nameWidth = Math.min(widthOf(name, true), 0.5 * line.width);
+  if (listed.length > 0) {
+    const start = own ? own.x : line.x + nameWidth + GAP;
+    const room = records ?? rect(start, centre(statusLine).y - RECORD / 2, end - start, RECORD);
+    const taken = addPodRecords(map, row, listed, room, records ? 'start' : 'end');
+    if (records === undefined) end -= taken + GAP;
+  }
+  const { status, note } = wordsOf(map, row, hasAllRecords, end - (own ? own.x : line.x + nameWidth + GAP));
+  const isBrief = row.isThin && !isInline;
+  const least = own
+    ? 0
+    : Math.min(noteWidth({ ...(note ?? status), words: (note ?? status).short ?? '' }, 140), 0.4 * line.width);
+  const colours = { colour: row.stepsBack ? SOFT : INK, kindColour: row.stepsBack ? FAINT : SOFT };
+  const titleRoom = (own ? right(line) : end - least - GAP) - line.x;
+  const words = named(leftOf(line), isBrief ? '' : kind, name, {
+    ...colours,
+    width: Math.max(nameWidth, titleRoom),
+    size: SMALL,
+    align: 'start',
+  });
+  const after = own ? own.x : right(boundsOf(words)) + GAP;
+  const { y } = centre(statusLine);
+  // A note takes the status' place where both do not fit.
+  const noteRoom = note ? noteWidth(note, end - after) : 0;
+  const left = end - after - (note ? noteRoom + 2 * GAP : 0);
+  const showsStatus = widthOf(note ? status.words : (status.short ?? status.words), status.colour !== SOFT) <= left;
+  const isRightAligned = isBrief && note === undefined;
   const drawing = [
-    named(first, row.heading.hasTab ? '' : kind, name, {
-      width: isOneLine ? width - taken - clip - GAP : width,
-      size: isOneLine ? SMALL : 20,
-      align: 'start',
-    }),
-    noteText(shifted(second, isOneLine ? width - clip : 0), { ...status, words }, taken, isOneLine ? 'end' : 'start'),
-    hidden > 0 && glyph(shifted(second, width - 9), GLYPHS.paperclip, 16, SOFT),
-    notes.map((note, i) => noteText(shifted(second, 0, (i + 1) * LINE), note, width)),
+    isInline && box(title, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
+    words,
+    showsStatus && noteText(point(isRightAligned ? end : after, y), status, left, isRightAligned ? 'end' : 'start'),
+    note && noteText(point(end, y), note, noteRoom, 'end'),
   ];
-  const height = (waiting ?? chips[0]?.area ?? scaling)?.y ?? area.height;
-  sheet.add(row.id, drawing, { ...titleOptions(map, row, status), area: { ...area, height } });
-}
-
-function addTitleOnBar(map: MapDrawing, row: PlacedRow, { width, kind }: NonNullable<Heading['onBar']>): void {
-  const { sheet } = map;
-  const bar = row.bars[0]?.area ?? row.area;
-  const area = { ...bar, x: right(bar) - width, width };
-  const { y } = centre(area);
-  const status = statusOf(sheet.state, row);
-  const room = width - 2 * HEADING_INDENT - (row.heading.stepper ?? 0);
-  const drawing = [
-    box(area, { radius: 17, fill: SURFACE, stroke: SOFT, strokeWidth: 1.5 }),
-    text(point(area.x + HEADING_INDENT, y), kind, { width: room, align: 'start', colour: SOFT }),
-    noteText(point(area.x + HEADING_INDENT + room, y), { ...status, words: status.short }, room + 1, 'end'),
-  ];
-  sheet.add(row.id, drawing, { ...titleOptions(map, row, status), area });
-  const { area: below, notes } = row.heading;
-  const lines = notes.map((note, i) =>
-    noteText(shifted(below, HEADING_INDENT, 12 + i * LINE), note, below.width - 2 * HEADING_INDENT),
-  );
-  sheet.add(`notes/${row.id}`, lines, { glides: true });
-}
-
-function titleOptions(map: MapDrawing, row: PlacedRow, status: Note): BoxOptions {
-  const { notes, chips } = row.heading;
-  const hidden = row.chips.length - chips.length;
-  const spoken = [SHARED.named(...titleOf(row), row.namespace).trim(), status.words, ...notes.map((one) => one.words)];
-  if (hidden > 0) spoken.push(TEXT.row.moreObjects(hidden));
-  return {
+  const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
+  for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
+  if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
+  const area = isInline
+    ? title
+    : rect(
+        line.x,
+        title.y,
+        (own ? right(line) : Math.max(end, after - GAP)) - line.x,
+        title.height + (own?.height ?? 0),
+      );
+  drawn.spots.set(row.id, point(line.x - 14, centre(title).y));
+  sheet.add(row.id, drawing, {
+    area,
     glides: true,
     label: spoken.join(', '),
     tooltip: spoken.join('\n'),
     selects: selecting(keyIn(row.object)),
     opens: closeUpOf(row),
     // On a phone a heading spans the map, which a finger on it has to scroll.
-    connectsFrom: map.layout.hasGutter || row.heading.onBar ? connectable(map, row) : undefined,
+    connectsFrom: isInline ? undefined : connectable(map, row),
     aliases: ['lists/workloads'],
     isActive: row.isNamed,
+  });
+  if (stepper) addStepper(map, row, stepper);
+  if (isSelected(sheet, row.id)) addConnector(map, row);
+}
+
+/** Beside its pods' records, a workload says what it wants. Without them, it says how many are ready. */
+function wordsOf(
+  { sheet, contents, cells }: MapDrawing,
+  row: PlacedRow,
+  hasRecords: boolean,
+  room: number,
+): { status: Note; note?: Note } {
+  const { replicas } = summaryOf(sheet.state, row.object) ?? {};
+  const saysWanted = replicas !== undefined && row.type === 'owner' && (hasRecords || !contents.parts.has('causes'));
+  const usual = saysWanted
+    ? { words: TEXT.row.wants(replicas), short: TEXT.row.wantsShort(replicas), colour: SOFT }
+    : statusOf(sheet.state, row);
+  const eviction = hasRecords || contents.plane ? row.shown.find((pod) => pod.eviction)?.eviction : undefined;
+  const run = contents.waits.nextRunOf(row.object);
+  const wait = eviction ?? run;
+  const waiting = wait && { ...wait, colour: WARN, share: hasRecords && eviction ? undefined : wait.share };
+  const failing = hasRecords ? undefined : row.shown.find(({ tone, word }) => tone === BAD && word)?.word;
+  // Where the pods have no room for their own words, the row says what is wrong with them.
+  const needed = widthOf(failing ?? '', true);
+  const isCramped = cells.get(row.id)?.some(({ items }) => items.some(({ caption }) => (caption?.width ?? 0) < needed));
+  const isUnsaid = failing !== undefined && isCramped && needed <= room;
+  return { status: usual, note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : undefined) };
+}
+
+function addPodRecords(
+  map: MapDrawing,
+  row: PlacedRow,
+  pods: PlacedRow['shown'],
+  room: Rect,
+  align: 'start' | 'end',
+): number {
+  const { sheet, contents } = map;
+  const byKey = new Map(pods.map((pod) => [pod.key, pod]));
+  const optionsOf = ({ keys, words }: ApiRecord) => {
+    const [first, ...others] = keys.flatMap((key) => byKey.get(key) ?? []);
+    // A pod that has a node is chosen there.
+    if (first === undefined || first.node !== undefined)
+      return { tooltip: others.length > 0 ? undefined : first?.pod.metadata.name };
+    const spoken =
+      others.length > 0 ? SHARED.pod.counted(keys.length, titleOf(row)[1]) : podLabel(sheet.state, first.pod);
+    const word = first.word ?? words;
+    const label = spoken.includes(word) ? spoken : `${spoken}, ${word}`;
+    return {
+      layer: 'control' as const,
+      label,
+      tooltip: label,
+      pods: keys,
+      aliases: others.length > 0 ? ['waiting'] : [first.key, `lists/${first.key}`, 'waiting'],
+      selects: selecting(others.length > 0 ? keyIn(row.object) : first.key),
+      opens: others.length > 0 ? undefined : `idea/pod/${first.key}`,
+      isActive: keys.some((key) => contents.roles.concerns(key)),
+    };
   };
+  const place = ({ node }: ShownPod): number =>
+    node === undefined ? Number.MAX_SAFE_INTEGER : contents.nodes.indexOf(node);
+  const inOrder = pods.toSorted((one, other) => place(one) - place(other));
+  const listings = podRecords(row.id, inOrder, ({ key }) => contents.roles.concerns(key));
+  return addRecords(map, listings, room, { stepsBack: row.stepsBack, align, optionsOf });
 }
 
-function wishOf({ state }: Sheet, { object }: Row): ReturnType<typeof statusOf> | undefined {
-  const { replicas } = summaryOf(state, object) ?? {};
-  return replicas === undefined
-    ? undefined
-    : { words: PLAIN.wants(replicas), short: PLAIN.wants(replicas), colour: INK };
+/** Without headings, pods that have no node wait in the API server, or else at the end of their row. */
+function addWaiting(map: MapDrawing, row: PlacedRow): void {
+  const { layout } = map;
+  const pods = row.shown.filter(({ node }) => node === undefined);
+  if (pods.length === 0) return;
+  const header = layout.side === 'plane' ? layout.plane?.header : undefined;
+  const room = header
+    ? rect(header.x, row.cells.y + 2, header.width, RECORD)
+    : rect(row.cells.x + GAP, row.area.y + 2, row.cells.width - 2 * GAP, RECORD);
+  addPodRecords(map, row, pods, room, header ? 'start' : 'end');
 }
 
-function closeUpOf({ id, type, object, apps }: Row): string | undefined {
+/** A thin row's colour, which stands for its Service if it has one. Returns its width. */
+function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Rect): number {
+  const bars = contents.parts.has('services') ? row.bars.filter(({ isThin }) => isThin) : [];
+  const fill = hueIn(row, row.colour);
+  const { y } = centre(line);
+  if (bars.length === 0)
+    sheet.add(
+      `tab/${row.id}`,
+      box(rect(line.x + 5, y - 8, 16, 16), { radius: 5, fill, stroke: ON_APP, strokeWidth: 1.2 }),
+      { glides: true },
+    );
+  for (const [i, { id, key, service }] of bars.entries()) {
+    const area = rect(line.x + i * TAB - 2, y - 16, TAB - 3, 32);
+    const label = serviceLabel(sheet.state, service, contents.failures);
+    const isBad = contents.parts.has('causes') && contents.failures.has(key);
+    const drawing = [
+      box(inset(area, 0, 5), { radius: 11, fill, stroke: isBad ? BAD : undefined, strokeWidth: 3 }),
+      icon(centre(area), 'service', 18, ON_APP),
+    ];
+    sheet.add(id, drawing, {
+      area,
+      glides: true,
+      label,
+      tooltip: label,
+      selects: selecting(key),
+      opens: `idea/request/${key}`,
+      aliases: ['lists/services'],
+    });
+  }
+  return Math.max(1, bars.length) * TAB + 2;
+}
+
+function closeUpOf({ id, type, object, apps }: PlacedRow): string | undefined {
   if (type !== 'owner') return undefined;
   if (traitsOf(object.kind).pods === 'to-completion') return `idea/jobs/${id}`;
   if (object.kind === 'Deployment' && apps[0]?.revisions.length) return `idea/rollout/${id}`;
   return isBuiltIn(object) ? `idea/owners/${id}` : `idea/replicas/${id}`;
 }
 
-function addBandTitle({ sheet, contents, layout }: MapDrawing, row: PlacedRow): void {
-  const { id, folded, heading, pods } = row;
+/** The heading of a namespace, which folds its rows. */
+function addBand({ sheet, layout }: MapDrawing, row: PlacedRow, line: Rect): void {
+  const { id, folded, pods } = row;
   const [kind, name] = titleOf(row);
-  const area = { ...heading.area, height: LINE + 2 };
-  const { y } = centre(area);
-  const nodes = new Set(
-    isCountedInHeading(row, layout.hasGutter) ? [] : layout.columns.flatMap((column) => column.nodes),
-  );
-  const elsewhere = row.shown.filter(({ pod: { spec } }) => spec.nodeName && !nodes.has(spec.nodeName));
-  const room = area.width - widestOf([name]) - 48;
-  const unhealthy = row.shown.filter(({ tone }) => tone === BAD);
-  // Trouble that no column shows is told here, where a count reads as that of the whole row.
-  const troubled = elsewhere.some(({ tone }) => tone === BAD) ? unhealthy.length : 0;
-  const count =
-    troubled > 0
-      ? fitting(room, TEXT.pod.troubled(troubled, pods.length), TEXT.pod.troubledShort(troubled, pods.length))
-      : elsewhere.length > 0
-        ? fitting(room, sheet.by(TEXT.elsewhere, SHARED.pods)(elsewhere.length), `+${elsewhere.length}`)
-        : '';
-  const width = area.width - widestOf([count]) - 48;
+  const nodes = new Set(layout.columns.flatMap((column) => column.nodes));
+  const elsewhere = row.shown.filter(({ node }) => !nodes.has(node ?? ''));
+  const count: Note = { words: elsewhere.length > 0 ? `+${elsewhere.length}` : '', colour: SOFT };
   const drawing = [
-    !contents.isCompact && icon(point(area.x + 18, y), folded ? 'next' : 'down', 18, SOFT),
-    named(point(area.x + (contents.isCompact ? HEADING_INDENT : 34), y), kind, name, {
-      width,
+    layout.side === 'none' && box(line, { radius: 10, fill: CANVAS }),
+    icon(point(line.x + 12, centre(line).y), folded ? 'next' : 'down', 18, SOFT),
+    named(point(line.x + 28, centre(line).y), kind, name, {
+      width: line.width - 80,
       size: SMALL,
       align: 'start',
       colour: row.isSystem ? SOFT : INK,
     }),
-    text(point(right(area) - 6, y), count, {
-      width: area.width,
-      align: 'end',
-      colour: troubled > 0 ? BAD : SOFT,
-    }),
+    noteText(rightOf(inset(line, 6, 0)), count, 46, 'end'),
   ];
   const title = `${kind} ${name}`.trim();
   sheet.add(id, drawing, {
-    area,
+    area: line,
     glides: true,
     label: folded ? TEXT.unfold(title, SHARED.pods(pods.length)) : TEXT.fold(title),
-    aliases: row.isSystem ? ['lists/system'] : [],
+    aliases: row.isSystem ? ['lists/system'] : [`Namespace//${row.namespace}`],
     pods: elsewhere.map(({ key }) => key),
-    action: { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
-    ...(contents.isCompact && { label: title, action: undefined }),
+    action: sheet.focus.figure ? undefined : { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
   });
 }
 
-function addScaling(sheet: Sheet, { id: key, object }: Row, area: Rect): void {
-  const [minus, plus] = columns(area, 2, GAP) as [Rect, Rect];
+function addStepper({ sheet }: MapDrawing, { id: key, object }: PlacedRow, area: Rect): void {
+  const [minus, plus] = columns(area, 2, 6) as [Rect, Rect];
   const { replicas = 0 } = summaryOf(sheet.state, object) ?? {};
   const { name } = object.metadata;
   if (replicas > 0)
@@ -204,16 +276,4 @@ function addScaling(sheet: Sheet, { id: key, object }: Row, area: Rect): void {
     label: SHARED.lists.scaleUp(name),
     action: { do: 'scale', key, replicas, by: 1 },
   });
-}
-
-/** The place of the first workload, in a cluster that has none. */
-export function addEmptyRow({ sheet, contents, layout: { rows, headEnd } }: MapDrawing): void {
-  const [first] = rows;
-  if (contents.isPlain || first === undefined || rows.some(({ isSystem }) => !isSystem)) return;
-  const area = { ...first.area, y: headEnd + 2, height: first.area.y - headEnd - GAP };
-  const drawing = [
-    box(area, { fill: mix(CANVAS, 70, 'transparent'), stroke: OUTLINE, strokeWidth: 1.5, isDashed: true }),
-    text(centre(area), TEXT.row.none, { width: area.width - 16, colour: SOFT }),
-  ];
-  sheet.add('no-rows', drawing, { layer: 'card' });
 }

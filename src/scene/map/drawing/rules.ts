@@ -1,157 +1,191 @@
-/** Each node's own rules for the Service in focus, with the lines that have just changed. */
+/** Each node's rule for each Service has a dot for each pod that it leads to. One of them is spelled out. */
 
-import type { Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import type { EndpointRule } from '../../../model/protocol/node-details.ts';
-import { endpointsOf } from '../../../model/traffic/requests.ts';
-import type { UsersView } from '../../../model/views/users.ts';
-import { BAD, FAINT, INK, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { textWidth } from '../../kit/drawing/measure.ts';
-import { inset, type Point, point, rect } from '../../kit/geometry.ts';
-import { SERVICE } from '../../kit/sheet/colours.ts';
-import { boundsOf, box, type Drawing, line, shifted } from '../../kit/sheet/marks.ts';
-import { fewOf } from '../../kit/sheet/pods.ts';
-import { named, SMALL, text, widestOf } from '../../kit/sheet/type.ts';
-import { isOff } from '../contents/columns.ts';
-import type { Note } from '../contents/notes.ts';
-import { LINE } from '../measures.ts';
+import { ageText } from '../../kit/api-time.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, INK, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { bottom, centre, overlaps, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Action, Colour } from '../../kit/scene.ts';
+import { SHADOW } from '../../kit/sheet/colours.ts';
+import { GLYPHS } from '../../kit/sheet/glyphs.ts';
+import { around, boundsOf, box, type Drawing, glyph, line, ornament, shifted } from '../../kit/sheet/marks.ts';
+import { named, SMALL, text } from '../../kit/sheet/type.ts';
+import { modeOn, type NodeRule, type RuleLine, ruleOn, spelledOut } from '../contents/node-rules.ts';
+import type { PlacedColumn } from '../layout/index.ts';
+import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { fitting, LINE, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { fitting, type MapDrawing, partOf } from './shared.ts';
+import { agentMode } from './agents.ts';
+import { hasRuleDots, ruleReach } from './pipes.ts';
+import { ACTING_SURFACE, endpointDot, hueIn } from './shapes.ts';
+import { isSelected, type MapDrawing } from './shared.ts';
 
-/** The beginning of each rule's line, by its node and its endpoint's address with a space between them. */
-export type RulePlaces = ReadonlyMap<string, Point>;
+const DOT_PITCH = 17;
+const HEIGHT = 30;
+const MOST_SPOKEN = 6;
+const LEAST_FOR_MODE = 90;
 
-interface RuleLine extends Note {
-  readonly address?: string;
-  readonly change?: 'added' | 'removed';
+export function addRules(map: MapDrawing): void {
+  const { sheet, contents, layout } = map;
+  const columns = [layout.annex ?? [], layout.columns].flat();
+  const opened = layout.top.rule && openedRule(map, columns);
+  for (const row of layout.rows)
+    for (const bar of row.bars.filter((one) => hasRuleDots(map, one)))
+      for (const column of columns) {
+        const rule = column.node === undefined ? undefined : ruleOn(sheet.state, column.node, bar.service);
+        const isOpen = bar.service === contents.service && column === opened?.column;
+        if (rule) addDots(map, row, bar, column, rule, isOpen);
+      }
+  if (opened && layout.top.rule) addCard(map, opened.rule, opened.column, layout.top.rule);
 }
 
-/** A change is pointed out for this long. */
-const FRESH_MS = 15_000;
-
-/** All lines of a node are written alike, in the longest of these forms that fits. */
-const FORMS: readonly ((share: string, ip: string) => string)[] = [
-  (share, ip) => `${share} → ${ip}`,
-  (share, ip) => `${share} ${ip}`,
-  (_share, ip) => `→ ${ip}`,
-];
-
-export function addRules(map: MapDrawing, service: Service): RulePlaces {
-  const { sheet, layout } = map;
-  const places = new Map<string, Point>();
-  const hasOthers = layout.rows.some(({ services }) => services.some((one) => one !== service));
-  const port = portAmongSeveral(service, map.contents.users);
-  const { name, namespace } = service.metadata;
-  const hasNamesake = sheet.state
-    .keysOfKind('Service')
-    .some((key) => key !== keyIn(service) && key.endsWith(`/${name}`));
-  const title = `${hasNamesake ? `${namespace}/` : ''}${name}${port ? `:${port.port}` : ''}`;
-  for (const { node, area: column } of layout.columns) {
-    if (node === undefined || !sheet.state.machine(node)?.powered) continue;
-    const area = inset(partOf(column, layout.rules), 0, 3);
-    const width = area.width - 14;
-    const mode = sheet.questions.ask({ ask: 'nodeDetails', node })?.mode ?? 'iptables';
-    const lines = linesOf(map, node, service, port, width);
-    const lineAt = (i: number): Point => shifted(area, 7, 16 + (i + 1) * LINE);
-    for (const [i, { address }] of lines.entries()) places.set(`${node} ${address}`, point(area.x, lineAt(i).y));
-    const current = lines.filter(({ change }) => change !== 'removed').map(({ words }) => words);
-    // Until kube-proxy has written a rule, nothing on the node says which mode it uses.
-    const isEmpty = lines[0]?.words === TEXT.rules.none;
-    const kind = isEmpty ? '' : fitting(width - widestOf([title]), TEXT.rules.of(mode), `${mode}:`);
-    const bothFit = widestOf([`${kind} ${title}`]) <= width;
-    sheet.add(
-      `rules/${node}`,
-      [
-        box(area, { radius: 9, fill: SURFACE, stroke: OUTLINE, strokeWidth: 1.5 }),
-        named(lineAt(-1), bothFit ? kind : '', bothFit || hasOthers || hasNamesake ? title : mode, {
-          width,
-          size: SMALL,
-          align: 'start',
-          kindColour: SERVICE,
-        }),
-        lines.map((one, i) => ruleLine(lineAt(i), one, width)),
-      ],
-      {
-        area,
-        layer: 'card',
-        glides: true,
-        label: TEXT.rules.label(mode, node, title, current.join(', ')),
-        action: { do: 'show-rules', node, service: `${namespace}/${name}` },
-      },
-    );
-  }
-  return places;
-}
-
-/** Each port has rules of its own. The map shows those of the port that the users call, or else of the first. */
-function portAmongSeveral(service: Service, users: UsersView | undefined): ServicePort | undefined {
-  const { ports = [] } = service.spec;
-  if (ports.length < 2) return undefined;
-  const called = users?.service === keyIn(service) ? /:([\w-]+)/.exec(users.spec.to)?.[1] : undefined;
-  const isCalled = ({ name, port, nodePort }: ServicePort): boolean =>
-    [name, port, nodePort].some((one) => one?.toString() === called);
-  return (called === undefined ? undefined : ports.find(isCalled)) ?? ports[0];
-}
-
-function ruleLine(at: Point, { words, colour, change }: RuleLine, width: number): Drawing {
-  const marks = text(at, words, { width, colour, align: 'start' });
-  return [
-    change === 'added' && box(rect(at.x - 4, at.y - 11, width + 8, 22), { radius: 5, fill: mix(SERVICE, 18) }),
-    marks,
-    change === 'removed' && line([at, shifted(at, boundsOf(marks).width)], { stroke: SERVICE, strokeWidth: 2 }),
-  ];
-}
-
-function linesOf(
-  { sheet, layout, contents: { users } }: MapDrawing,
-  node: string,
-  service: Service,
-  port: ServicePort | undefined,
-  width: number,
-): RuleLine[] {
-  const { state } = sheet;
-  const key = keyIn(service);
-  const trees = sheet.questions.ask({ ask: 'serviceRules', node, service: key.slice('Service/'.length) });
-  if (trees === undefined) return [];
-  // A node that has not heard of a change may know the port by another name.
-  const tree = trees.find(({ entries }) => !port || entries.some(({ address }) => address.endsWith(`:${port.port}`)));
-  if (tree === undefined) return [{ words: TEXT.rules.none, colour: SOFT }];
-  const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
-  const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
-  const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
-  const freshFrom = Math.max(state.now - FRESH_MS, sheet.focus.commandsFrom ?? 0);
-  const earlier = (tree.changedAt ?? -Infinity) > freshFrom ? before : endpoints;
-  const now = new Set(endpoints.map(({ address }) => address));
-  const then = new Set(earlier.map(({ address }) => address));
-  const listed = new Set(
-    endpointsOf(state, key).flatMap(({ ip, isReady, pod }) => (isReady && (!pod || state.object(pod)) ? ip : [])),
-  );
-  const most = Math.floor(layout.rules.height / LINE) - 1;
-  const removed = earlier.filter(({ address }) => !now.has(address));
-  // Removed lines never push out all of those that are in force.
-  const all = [...endpoints, ...removed.slice(0, Math.max(1, most - now.size - 1))].sort((one, other) =>
-    one.address < other.address ? -1 : 1,
-  );
-  const ipOf = ({ address }: EndpointRule): string => address.slice(0, address.lastIndexOf(':'));
-  const isStale = (rule: EndpointRule): boolean => isOff(state, rule.node) || !listed.has(ipOf(rule));
-  const room = most - (all.length > most || now.size === 0 ? 1 : 0);
-  const shown = fewOf(all, room, (rule) => isStale(rule) || now.has(rule.address) !== then.has(rule.address));
-  const shareOf = ({ address }: EndpointRule): string => {
-    const percent = 100 / (now.has(address) ? now : then).size;
-    return TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
-  };
-  const form = FORMS.find((one) =>
-    shown.every((rule) => textWidth(one(shareOf(rule), ipOf(rule)), { size: SMALL }) <= width),
-  );
-  const lines = shown.map((rule): RuleLine => {
-    const { address } = rule;
-    const words = form?.(shareOf(rule), ipOf(rule)) ?? ipOf(rule);
-    if (!now.has(address)) return { words, colour: FAINT, change: 'removed' };
-    return { words, address, colour: isStale(rule) ? BAD : INK, change: then.has(address) ? undefined : 'added' };
+/** That of the selected node, or one that is out of date, or else that of the node at which the users enter. */
+function openedRule(
+  { sheet, contents }: MapDrawing,
+  columns: readonly PlacedColumn[],
+): { rule: NodeRule; column: PlacedColumn } | undefined {
+  const { service, way } = contents;
+  const rules = columns.flatMap((column) => {
+    const rule = service && column.node !== undefined && ruleOn(sheet.state, column.node, service);
+    return rule ? { rule, column } : [];
   });
-  const more = now.size - lines.filter(({ address }) => address).length;
-  if (more > 0) lines.push({ words: TEXT.rules.more(more), colour: SOFT });
-  const refusal = tree.entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP')?.jump;
-  if (now.size === 0) lines.push({ words: refusal ?? SHARED.lists.noEndpoints, colour: BAD });
-  return lines;
+  return (
+    rules.find(({ rule }) => isSelected(sheet, `Node//${rule.node}`)) ??
+    rules.find(({ rule }) => rule.staleSince !== undefined) ??
+    rules.find(({ rule }) => way?.nodes.includes(rule.node) && !way.isBalanced) ??
+    rules.at(-1)
+  );
+}
+
+const showing = ({ node }: NodeRule, key: string): Action => ({
+  do: 'show-rules',
+  node,
+  service: key.slice('Service/'.length),
+});
+
+function addDots(
+  map: MapDrawing,
+  row: PlacedRow,
+  bar: PlacedBar,
+  column: PlacedColumn,
+  rule: NodeRule,
+  isOpen: boolean,
+): void {
+  const { sheet, contents } = map;
+  const { node, targets, staleSince } = rule;
+  const isInFocus = bar.service === contents.service;
+  const isStale = staleSince !== undefined;
+  const isWritten = isInFocus && agentMode(map, 'kube-proxy', node) === 'acting';
+  const count = targets?.length ?? 0;
+  const hasDots = count > 0 && count * DOT_PITCH + 18 <= 2 * ruleReach(column.area.width);
+  const at = point(column.ruleX, bar.y);
+  const area = around(at, Math.max(38, hasDots ? count * DOT_PITCH + 18 : widthOf(String(count)) + 20), HEIGHT);
+  const usual = {
+    fill: SURFACE,
+    stroke: isOpen ? INK : row.stepsBack ? FAINT : SOFT,
+    strokeWidth: isOpen ? 2.5 : 1.5,
+    isDashed: targets === undefined,
+  };
+  const written = { fill: ACTING_SURFACE, stroke: BRAND, strokeWidth: 3.5 };
+  const paint = isStale ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 3 } : isWritten ? written : usual;
+  const hasWrong = targets?.some(({ isWrong }) => isWrong);
+  const dots = hasDots
+    ? targets?.map(({ isWrong }, i) =>
+        endpointDot(
+          shifted(at, (i - (count - 1) / 2) * DOT_PITCH),
+          isWrong ? { fill: BAD, stroke: BAD } : { fill: hueIn(row, row.colour) },
+        ),
+      )
+    : count > 0 && text(at, String(count), { width: area.width, colour: hasWrong ? BAD : INK });
+  const drawing = [
+    box(area, { radius: 15, isSmooth: true, ...paint }),
+    dots,
+    targets?.length === 0 && glyph(at, GLYPHS.ban, 18, SOFT),
+  ];
+  addMode(map, row, bar, column);
+  const ips = (targets ?? []).slice(0, MOST_SPOKEN).map(({ ip }) => ip);
+  if (count > MOST_SPOKEN) ips.push(TEXT.rules.more(count - MOST_SPOKEN));
+  const lines = targets === undefined ? TEXT.rules.none : ips.join(', ') || SHARED.lists.noEndpoints;
+  const spoken = TEXT.rules.label(modeOn(sheet.state, node) || 'kube-proxy', node, bar.service.metadata.name, lines);
+  const label = isStale ? `${spoken}; ${TEXT.rules.stale(ageText(sheet.state.now, staleSince))}` : spoken;
+  const id = isInFocus && bar.id === bar.key ? `rules/${node}` : `rules/${node}/${bar.id}`;
+  // Its area has one size, so that it stays in its place when a dot comes or goes.
+  const whole = around(at, 2 * ruleReach(column.area.width), TARGET);
+  sheet.add(id, drawing, { area: whole, glides: true, label, tooltip: label, action: showing(rule, bar.key) });
+}
+
+/** Each node's first rule says what it is, where that has room beside the pods. */
+function addMode({ sheet, layout, cells }: MapDrawing, row: PlacedRow, bar: PlacedBar, column: PlacedColumn): void {
+  const mode = modeOn(sheet.state, column.node ?? '');
+  const isFirst = row === layout.rows.find(({ bars }) => bars.length > 0) && bar === row.bars.at(-1);
+  if (!mode || !isFirst || row.cells.height < LEAST_FOR_MODE) return;
+  const at = point(Math.max(column.ruleX, column.area.x + 6 + widthOf(mode) / 2), bar.y + HEIGHT - 2);
+  const words = text(at, mode, { width: widthOf(mode), colour: SOFT, isName: true });
+  const items = cells.get(row.id)?.find((cell) => cell.column === column)?.items ?? [];
+  if (!items.some(({ area }) => overlaps(area, boundsOf(words))))
+    sheet.add(`mode/${column.id}`, words, { glides: true });
+}
+
+function addCard(map: MapDrawing, rule: NodeRule, column: PlacedColumn, room: Rect): void {
+  const { sheet, contents, layout } = map;
+  const { service, users } = contents;
+  if (service === undefined) return;
+  const { node, staleSince } = rule;
+  const isStale = staleSince !== undefined;
+  const most = Math.floor((room.height - 16) / LINE) - 1 - Number(isStale);
+  const { title, lines } = spelledOut(sheet, rule, service, users, most);
+  const count = Math.max(1, lines.length) + Number(isStale);
+  const height = (count + 1) * LINE + 18;
+  const area = { ...room, y: bottom(room) - height, height };
+  const width = area.width - 26;
+  const lineAt = (i: number) => point(area.x + 14, area.y + 20 + i * LINE + (i > 0 ? 3 : 0));
+  const mode = modeOn(sheet.state, node) || TEXT.rules.title;
+  const row = layout.rows.find(({ services }) => services.includes(service));
+  const bar = row?.bars.find((one) => one.service === service);
+  const isFirst = bar !== undefined && bar === layout.rows[0]?.bars[0] && hasRuleDots(map, bar);
+  // Where no line leads to its rule, it has to say which Service it is about.
+  const name = isFirst && title === service.metadata.name ? shortHost(node) : `${shortHost(node)} · ${title}`;
+  const stale = isStale && fitting(width, [TEXT.rules.stale(ageText(sheet.state.now, staleSince)), TEXT.row.old], true);
+  const drawing = [
+    ornament(box({ ...area, y: area.y + 4 }, { fill: SHADOW })),
+    box(area, { fill: SURFACE, stroke: isStale ? BAD : OUTLINE, strokeWidth: isStale ? 2.5 : 1.4 }),
+    named(lineAt(0), TEXT.rules.on(mode), name, { width, size: SMALL, align: 'start' }),
+    lines.map((one, i) => ruleLine(lineAt(i + 1), one, width, row?.colour ?? BRAND)),
+    stale !== false && text(lineAt(count), stale, { width, align: 'start', isBold: true, colour: BAD, isName: true }),
+  ];
+  const current = lines.filter(({ state }) => state !== 'removed').map(({ wordings }) => wordings[0]);
+  sheet.add('rule-card', drawing, {
+    area,
+    aliases: [`rules/${node}`],
+    label: TEXT.rules.spelled(shortHost(node), title, current.join(', ')),
+    action: showing(rule, keyIn(service)),
+  });
+  if (!isFirst) return;
+  const side = Math.sign(centre(area).x - column.ruleX) || 1;
+  const end = point(column.ruleX + side * 22, bar.y - HEIGHT / 2);
+  const start = point(Math.max(area.x + 24, Math.min(right(area) - 24, end.x)), bottom(area));
+  const y = column.area.y - 5;
+  sheet.lines(
+    'rule-card/line',
+    line([start, point(start.x, y), point(end.x, y), end], { stroke: SOFT, strokeWidth: 1.5, radius: 10 }),
+  );
+}
+
+function ruleLine(at: { x: number; y: number }, { wordings, state }: RuleLine, width: number, colour: Colour): Drawing {
+  const hasDot = state !== 'remark' && state !== 'refusal';
+  const start = shifted(at, hasDot ? 20 : 0);
+  const room = width - (hasDot ? 20 : 0);
+  const inks = { right: INK, wrong: BAD, added: BRAND, removed: FAINT, remark: SOFT, refusal: BAD };
+  const words = text(start, fitting(room, wordings), {
+    width: room,
+    colour: inks[state],
+    align: 'start',
+    isName: true,
+  });
+  const dots = { wrong: { fill: BAD, stroke: BAD }, removed: { fill: SURFACE, stroke: OUTLINE } };
+  return [
+    hasDot && endpointDot(shifted(at, 6), state === 'wrong' || state === 'removed' ? dots[state] : { fill: colour }),
+    state === 'removed' && box(rect(start.x, at.y - 1, boundsOf(words).width, 1.6), { radius: 0, fill: FAINT }),
+    words,
+  ];
 }

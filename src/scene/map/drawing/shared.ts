@@ -1,48 +1,88 @@
 /** What all parts of the map's drawing use. */
 
 import type { Selection } from '../../../model/protocol/selection.ts';
-import { BRAND, SOFT, SURFACE } from '../../kit/colours.ts';
-import { centre, type Point, type Rect, rect } from '../../kit/geometry.ts';
+import { BAD, BRAND, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
-import { type TextOptions, text, widestOf } from '../../kit/sheet/type.ts';
+import { type TextOptions, text } from '../../kit/sheet/type.ts';
 import type { Contents } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
-import type { Layout } from '../layout.ts';
-import { GAP } from '../measures.ts';
+import type { Cell, Item } from '../layout/cells.ts';
+import type { Layout, PlacedColumn } from '../layout/index.ts';
+import type { PlacedRow } from '../layout/rows.ts';
+import { fitting, GAP, widthOf } from '../measures.ts';
+import { ring } from './shapes.ts';
 
 export interface MapDrawing {
   readonly sheet: Sheet;
   readonly contents: Contents;
   readonly layout: Layout;
+  /** By the id of their row. */
+  readonly cells: ReadonlyMap<string, readonly Cell[]>;
+  /** Where each pod that has a node is drawn or counted, by its key. */
+  readonly places: ReadonlyMap<string, PodPlace>;
+  /** The parts that are drawn first note here what the later ones need to know. */
+  readonly drawn: {
+    /** The ids of the boxes that show that something is wrong with them. */
+    readonly red: Set<string>;
+    /** The records in the API server, by the keys of their objects. */
+    readonly records: Map<string, Rect>;
+    /** Where the number of a step stands, by the id of who has acted or the key of what has changed. */
+    readonly spots: Map<string, Point>;
+  };
+}
+
+export interface PodPlace {
+  readonly item: Item;
+  readonly row: PlacedRow;
+  readonly column: PlacedColumn;
 }
 
 export const selecting = (key: string): Selection => ({ type: 'object', key });
 
-/** The first of these wordings that fits, or else the last. */
-export const fitting = (width: number, ...wordings: readonly string[]): string =>
-  wordings.find((words) => widestOf([words]) <= width) ?? wordings.at(-1) ?? '';
+export const isSelected = ({ focus: { selection } }: Sheet, key: string): boolean =>
+  selection?.type === 'object' && selection.key === key;
 
-/** A note that is red or amber is bold too. */
-export const noteText = (
+const RECOGNIZABLE = 130;
+const RING = 26;
+
+/** Its longest wording that fits, with a ring if it is a wait. What is not grey is bold too. A grey one is never cut. */
+export function noteText(
   at: Point,
-  { words, short = words, colour }: Note,
+  { words, short = words, colour, share }: Note,
   width: number,
   align: TextOptions['align'] = 'start',
-): Drawing => text(at, fitting(width, words, short), { width, colour, align, isBold: colour !== SOFT });
+): Drawing {
+  const isBold = colour !== SOFT;
+  const indent = share === undefined ? 0 : RING;
+  const shown = fitting(width - indent, [words, short], isBold);
+  const own = Math.min(width - indent, widthOf(shown, isBold));
+  const kept = own / widthOf(shown, isBold);
+  // Only trouble is worth saying in part, and only while enough of it is left to recognize it.
+  if (kept < (colour === BAD || colour === WARN ? 0.7 : 1) && !(own > RECOGNIZABLE && isBold)) return [];
+  const x = at.x - (own + indent) * { start: 0, middle: 0.5, end: 1 }[align];
+  return [
+    share !== undefined && ring(point(x + 10, at.y), share),
+    text(point(x + indent, at.y), shown, { width: own, colour, align: 'start', isBold, isName: true }),
+  ];
+}
 
-/** A column's part of a strip that runs across the map. */
-export const partOf = (column: Rect, strip: Rect): Rect => rect(column.x + 6, strip.y, column.width - 12, strip.height);
+/** The width that `noteText` takes. */
+export function noteWidth({ words, short = words, colour, share }: Note, most: number): number {
+  const indent = share === undefined ? 0 : RING;
+  return Math.min(most, indent + widthOf(fitting(most - indent, [words, short], colour !== SOFT), colour !== SOFT));
+}
 
+export const leftOf = (line: Rect): Point => point(line.x, centre(line).y);
+export const rightOf = (line: Rect): Point => point(right(line), centre(line).y);
+
+/** A quiet button. One that only folds or unfolds works wherever the map is shown. */
 export function addButton(sheet: Sheet, id: string, area: Rect, words: string, options: BoxOptions): void {
   if (options.action?.do !== 'choose' && !sheet.offers(id)) return;
   const drawing = [
-    box(area, { radius: 9, fill: SURFACE, stroke: BRAND, strokeWidth: 1.5 }),
-    text(centre(area), words, { width: area.width - GAP, isBold: true, colour: BRAND }),
+    box(area, { radius: 9, fill: SURFACE, stroke: BRAND, strokeWidth: 1.2 }),
+    text(centre(area), words, { width: area.width - GAP, colour: BRAND, isName: true }),
   ];
   sheet.add(id, drawing, { area, layer: 'control', label: words, glides: true, ...options });
 }
-
-/** While a lesson points at something on the plain map, the other components fade. */
-export const stepsBack = ({ sheet, contents }: Omit<MapDrawing, 'layout'>): boolean =>
-  contents.isPlain && Boolean(sheet.focus.points?.length);

@@ -8,9 +8,9 @@ import { centre, type Rect, rect, right } from '../../kit/geometry.ts';
 import { doing } from '../../kit/sheet/acts.ts';
 import { disc, icon } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { SWITCH } from '../measures.ts';
 import { TEXT } from '../text.ts';
 
-const SIZE = 34;
 const PREFIX = 'switch/';
 
 const ON_NODES: Readonly<Partial<Record<string, Fault['kind']>>> = {
@@ -34,22 +34,13 @@ export function addSwitch(sheet: Sheet, { id, name, address }: Switched, plate: 
   const isOn = active.length === 0;
   const acts: Act[] = isOn ? [{ act: 'inject', fault: stop }] : active.map((one) => ({ act: 'heal', id: one.id }));
   const label = isOn ? TEXT.plane.switchOff(name) : TEXT.plane.switchOn(name);
-  const area = rect(right(plate) - SIZE, centre(plate).y - SIZE / 2, SIZE, SIZE);
+  const area = rect(right(plate) - SWITCH, centre(plate).y - SWITCH / 2, SWITCH, SWITCH);
   const drawing = [
     disc(centre(area), 13, isOn ? { fill: INK } : { fill: SURFACE, stroke: BAD, strokeWidth: 2 }),
     icon(centre(area), 'power', 18, isOn ? SURFACE : BAD),
   ];
   sheet.add(PREFIX + id, drawing, { area, layer: 'control', label, tooltip: label, action: doing(acts) });
-  return { ...plate, width: plate.width - SIZE + 6 };
-}
-
-/** Whether one of the lesson's switches shows this fault, which then needs no alert. */
-export function isOnSwitch(sheet: Sheet, faultId: string | undefined): boolean {
-  const { kind, target } = sheet.state.faults.find(({ id }) => id === faultId)?.fault ?? {};
-  if (typeof target !== 'string') return false;
-  const agents = Object.keys(ON_NODES).filter((agent) => ON_NODES[agent] === kind);
-  const ids = kind === 'component-crash' ? [target, componentOf(target)] : agents.map((agent) => `${agent}@${target}`);
-  return ids.some((id) => sheet.isAskedFor(PREFIX + id));
+  return { ...plate, width: plate.width - SWITCH + 6 };
 }
 
 function faultFor(address: string): Fault {

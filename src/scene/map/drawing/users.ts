@@ -1,167 +1,160 @@
-/** The users' corner: how they fare, and the pipe by which they reach their Service. */
+/** The users, and how they fare. */
 
 import { isGood } from '../../../model/traffic/served.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import type { UsersView } from '../../../model/views/users.ts';
 import { saysOf } from '../../kit/cards/users.ts';
-import { BAD, GOOD, INK, mix, SOFT } from '../../kit/colours.ts';
-import { bottom, centre, type Point, point, rect, right } from '../../kit/geometry.ts';
-import type { Action, Wire } from '../../kit/scene.ts';
+import { BAD, BRAND, GOOD, SOFT } from '../../kit/colours.ts';
+import { point, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Action } from '../../kit/scene.ts';
 import { customers } from '../../kit/sheet/customers.ts';
-import { faded, line, shifted } from '../../kit/sheet/marks.ts';
-import { shopfrontOf } from '../../kit/sheet/shopfront.ts';
-import { text, widestOf } from '../../kit/sheet/type.ts';
+import { faded, shifted } from '../../kit/sheet/marks.ts';
+import type { BoxOptions } from '../../kit/sheet/sheet.ts';
+import { type Shopfront, shopfrontOf, verdict, verdictText } from '../../kit/sheet/shopfront.ts';
+import { SMALL, text } from '../../kit/sheet/type.ts';
+import { hasRules } from '../contents/bars.ts';
 import { causeOf } from '../contents/failures.ts';
-import { hasRules } from '../contents/index.ts';
 import type { Note } from '../contents/notes.ts';
-import { GAP, LINE, MARGIN } from '../measures.ts';
+import { PEOPLE_WIDTH } from '../layout/top.ts';
+import { LINE, RECORD, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { entranceArea, entranceId } from './bars.ts';
-import { canConnect, USERS } from './connectors.ts';
-import { addButton, type MapDrawing, noteText } from './shared.ts';
+import { addUsersConnector, canConnect, USERS } from './connectors.ts';
+import { addButton, isSelected, leftOf, type MapDrawing, noteText } from './shared.ts';
+import { addStreet } from './street.ts';
 
-const FACES_WIDTH = 116;
+interface Control {
+  readonly words: string;
+  readonly options: BoxOptions & { readonly action: Action };
+}
 
 export function addUsers(map: MapDrawing): void {
   const { sheet, contents, layout } = map;
-  const { users } = contents;
-  const area = layout.users;
+  const { street, users: place, exit } = layout.top;
   const front = shopfrontOf(sheet);
+  const hasFigures = contents.parts.has('causes');
+  const notes = notesOf(map, front);
+  const control = hasFigures ? controlOf(map, (front?.percent ?? 100) < 100) : undefined;
+  const options: BoxOptions = {
+    label: hasFigures || front === undefined ? labelOf(map, front, notes) : verdictText(front),
+    selects: hasFigures ? { type: 'ghost', component: 'users' } : undefined,
+    connectsFrom: canConnect(map) ? USERS : undefined,
+  };
+  if (street) {
+    addStreet(map, street, front, options);
+    const width = control ? widthOf(control.words) + 24 : 0;
+    if (control)
+      addButton(
+        sheet,
+        'users/button',
+        rect(right(street) - width - 12, street.y + 10, width, RECORD),
+        control.words,
+        control.options,
+      );
+    return;
+  }
+  if (place === undefined) return;
+  const { area, scale } = place;
+  const x = area.x + PEOPLE_WIDTH * scale + 12;
+  const width = right(area) - x;
+  const { selection } = sheet.focus;
+  const isChosen = selection?.type === 'ghost' && selection.component === 'users';
+  const lines = Math.floor(area.height / LINE);
+  const hasControl =
+    control !== undefined && (notes.length < lines || isChosen || control.options.action.do !== 'follow');
+  const shown = notes.slice(0, lines - Number(hasControl));
+  const top = area.y + 13 + (lines > 2 && shown.length + Number(hasControl) < 3 ? 8 : 0);
+  const words =
+    hasFigures || front === undefined
+      ? shown.map((note, i) => noteText(point(x, top + i * LINE), note, width))
+      : verdict(point(x, area.y + 26), front, { width, size: SMALL + 2, align: 'start' });
+  const people = customers(
+    point(area.x + (PEOPLE_WIDTH * scale) / 2, area.y + 31 * scale + 1),
+    Math.min(front?.percent ?? 100, front?.pleased ?? 100),
+    0.94 * scale,
+  );
+  const controlY = top + shown.length * LINE;
+  sheet.add('users', [faded(people, front === undefined), words], {
+    ...options,
+    tooltip: options.label,
+    area,
+    handle: rect(0, 0, hasControl ? x - area.x - 6 : area.width, area.height),
+    glides: true,
+  });
+  if (hasControl) addLink(map, control, rect(x, controlY - 15, width, 31));
+  if (canConnect(map) && (isChosen || !contents.users?.isAsking)) addUsersConnector(map, shifted(exit, 0, 16));
+}
+
+function addLink({ sheet }: MapDrawing, { words, options }: Control, line: Rect): void {
+  const marks = text(leftOf(line), words, { width: line.width, align: 'start', colour: BRAND, isName: true });
+  const area = { ...line, y: line.y + 4, height: line.height - 4, width: Math.min(line.width, widthOf(words) + 4) };
+  sheet.add('users/button', marks, {
+    area: { ...area, height: TARGET },
+    layer: 'control',
+    glides: true,
+    label: words,
+    ...options,
+  });
+}
+
+/** The share that is served, and one more line. The cause is said only if no pod or Service says it. */
+function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[] {
+  const { users, failures } = contents;
   const percent = front?.percent ?? 100;
   const isBad = percent < 100;
-  const failed = isBad ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const lost = users ? unansweredOf(users.total) : 0;
   const hasRecovered = lost > 0 && !isBad;
   const share = TEXT.users.served(percent);
-  const isKeptWaiting =
-    users?.inFlight.some(({ end }) => end === 'lost') || (users?.spec.waits && users.total.sent === 0);
+  // A request whose packet was lost may still get through, and then the count falls.
+  const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
+  const isKeptWaiting = isUndecided || (users?.spec.waits && users.total.sent === 0);
   const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
   const title: Note = front
     ? { words: hasRecovered ? TEXT.users.servedNow(percent) : share, short: share, colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
-  const cause = failed && { words: causeOf(failed), colour: BAD };
-  // A request whose packet was lost may still get through, and then the count falls.
-  const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
+  const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const earlier = isUndecided ? TEXT.users.lostOrWaiting : TEXT.users.lostEarlier;
-  const total = lost > 0 ? { words: (hasRecovered ? earlier : TEXT.users.lost)(lost), colour: SOFT } : undefined;
-  const control = controlOf(map, isBad);
-  const isInside = !contents.isCompact && users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
-  const origin = isInside ? { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT } : undefined;
-  const notes = [title, cause, total, origin].flatMap((note) => note ?? []);
-  const room = area.width - FACES_WIDTH - GAP;
-  const buttonWidth = control ? Math.min(sheet.by(room, room / 2), widestOf([control.words]) + 20) : 0;
-  const width = room - sheet.by(0, buttonWidth + 4);
-  const start = shifted(area, layout.street ? 66 : FACES_WIDTH + GAP, 13);
-  const drawing = [
-    !layout.street &&
-      faded(
-        customers(shifted(area, FACES_WIDTH / 2, 26), Math.min(percent, front?.pleased ?? 100), 0.72),
-        front === undefined,
-      ),
-    notes
-      .slice(0, control || sheet.isNarrow ? 2 : 3)
-      .map((note, i) => noteText(shifted(start, 0, i * LINE), note, width)),
-    !sheet.isNarrow &&
-      !layout.street &&
-      text(shifted(area, FACES_WIDTH / 2, 64), SHARED.users.title, { width: FACES_WIDTH, colour: SOFT }),
-  ];
-  const label = [
-    `${SHARED.users.title}:`,
-    users ? saysOf(users, undefined) : title.words,
-    front && SHARED.users.share(percent),
-    cause?.words,
-  ]
-    .filter(Boolean)
-    .join(' ');
-  const hasCustomers = layout.street !== undefined && front !== undefined;
-  sheet.add(hasCustomers ? 'users/figures' : 'users', drawing, {
-    area,
-    label,
-    tooltip: label,
-    handle: rect(0, 0, FACES_WIDTH + width, 50),
-    isPinned: !layout.street,
-    glides: true,
-    selects: { type: 'ghost', component: 'users' },
-    connectsFrom: canConnect(map) ? USERS : undefined,
-  });
-  if (control) {
-    const place = sheet.by(
-      rect(start.x, area.y + 52, buttonWidth, 34),
-      rect(right(area) - buttonWidth, area.y + 6, buttonWidth, 38),
-    );
-    addButton(sheet, 'users/button', place, control.words, {
-      label: isBad && control.action.do === 'follow' ? SHARED.users.followFailed : control.words,
-      action: control.action,
-      isPinned: !layout.street,
-    });
-  }
-  const pipes = pipesOf(map);
-  sheet.wires.push(...pipes);
-  // The pinned head covers the beginning of the pipes.
-  for (const { points, colour, width: strokeWidth } of layout.street || contents.isCompact ? [] : pipes.slice(-1)) {
-    const top = points[0] as Point;
-    const stub = line([top, point(top.x, layout.headEnd)], { stroke: colour, strokeWidth });
-    sheet.add('users/pipe', stub, { layer: 'card', isPinned: true });
-  }
+  const total = {
+    words: (hasRecovered ? earlier : TEXT.users.lost)(lost),
+    short: SHARED.users.failed(lost),
+    colour: SOFT,
+  };
+  const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
+  const origin = { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT };
+  const second = [failed && { words: causeOf(failed), colour: BAD }, lost > 0 && total, isInside && origin].find(
+    Boolean,
+  );
+  return second ? [title, second] : [title];
+}
+
+function labelOf({ contents: { users } }: MapDrawing, front: Shopfront | undefined, [title]: readonly Note[]): string {
+  const failed = (front?.percent ?? 100) < 100 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
+  const fare = [users ? saysOf(users, undefined) : title?.words, front && SHARED.users.share(front.percent)];
+  return [`${SHARED.users.title}:`, ...fare, failed && causeOf(failed)].filter(Boolean).join(' ');
 }
 
 /** The one button sends the users to a Service, or follows one of their requests. */
-function controlOf({ sheet, contents }: MapDrawing, isBad: boolean): { words: string; action: Action } | undefined {
+function controlOf({ sheet, contents }: MapDrawing, isBad: boolean): Control | undefined {
   if (!sheet.offers('users/button')) return undefined;
   const { users, rows } = contents;
-  const { selection } = sheet.focus;
-  const bars = rows.filter(({ isSystem }) => !isSystem).flatMap((row) => row.bars);
-  const selected = bars.find(({ key }) => selection?.type === 'object' && selection.key === key);
+  const own = rows.filter(({ isSystem }) => !isSystem);
+  const bars = own.flatMap((row) => row.bars);
+  const sending = (words: string, service: string): Control => ({
+    words,
+    options: { action: { do: 'send-requests', service } },
+  });
+  const selected = bars.find(({ key }) => isSelected(sheet, key));
   if (selected && !(users?.isAsking && users.service === selected.key))
-    return {
-      words: SHARED.users.sendTo(selected.service.metadata.name),
-      action: { do: 'send-requests', service: selected.key },
-    };
-  if (users?.isAsking)
-    return users.total.sent === 0
-      ? undefined
-      : { words: SHARED.users.followOne, action: { do: 'follow', users: users.name, isBad } };
-  const entrances = bars.flatMap((bar) => bar.entrances).filter(({ problem }) => !problem);
+    return sending(SHARED.users.sendTo(selected.service.metadata.name), selected.key);
+  if (users?.isAsking) {
+    if (users.total.sent === 0) return undefined;
+    const label = isBad ? SHARED.users.followFailed : SHARED.users.followOne;
+    return { words: SHARED.users.followOne, options: { label, action: { do: 'follow', users: users.name, isBad } } };
+  }
+  const entrances = own.flatMap(({ chips }) =>
+    chips.flatMap(({ entrance }) => (entrance && !entrance.problem ? entrance : [])),
+  );
   const service =
     entrances.find(({ kind }) => kind === 'Ingress')?.key ??
     entrances[0]?.service ??
     bars.find((bar) => hasRules(bar.service))?.key;
-  return service === undefined ? undefined : { words: SHARED.users.send, action: { do: 'send-requests', service } };
-}
-
-/** Requests that a pod sends are calls, and start at its row. */
-function pipesOf({ sheet, contents, layout }: MapDrawing): Wire[] {
-  const pipes: Wire[] = [];
-  const askers = sheet.state.users.filter(({ isAsking, spec }) => isAsking && !spec.from?.startsWith('Pod/'));
-  const x = sheet.by(MARGIN + 4, 9);
-  for (const row of layout.rows)
-    for (const bar of row.bars) {
-      const isReached = ({ name }: UsersView): boolean =>
-        contents.requests.some(({ users, pod }) => users === name && row.shown.some(({ key }) => key === pod));
-      const routed = bar.entrances.findIndex(({ key }) =>
-        askers.some((one) => one.route === key && (isReached(one) || one.failure)),
-      );
-      const direct = askers.find(({ service }) => service === bar.key);
-      if (routed < 0 && direct === undefined) continue;
-      const isOutside = (direct?.spec.from ?? 'outside') === 'outside';
-      const index =
-        routed >= 0
-          ? routed - Number(bar.entrances[routed - 1]?.kind === 'Gateway')
-          : bar.entrances.findIndex(({ key }) => isOutside && key === bar.key);
-      const entrance = bar.entrances[index];
-      const { y } = centre(entrance ? entranceArea(row, bar, index) : bar.area);
-      pipes.push({
-        id: `users ${bar.id}`,
-        from: 'users',
-        to: entrance ? entranceId(entrance) : bar.id,
-        points: [
-          point(x, layout.street && shopfrontOf(sheet) ? bottom(layout.street) - GAP : layout.users.y + 52),
-          point(x, y),
-          point(bar.area.x, y),
-        ],
-        colour: mix(row.colour, 75, INK),
-        width: sheet.by(9, 6),
-      });
-    }
-  return pipes;
+  return service === undefined ? undefined : sending(SHARED.users.send, service);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Act } from '../../../model/protocol/act.ts';
 import { pullingPlug, VISIT_SETUP } from '../../../model/runs/first-visit.ts';
-import { SHOP } from '../../../scene/map/plain/examples.ts';
+import { SHOP } from '../../../scene/map/lesson/examples.ts';
 import { isOnlyDemo } from './present-cluster.ts';
 
 const visit = VISIT_SETUP.map(([act]) => act);

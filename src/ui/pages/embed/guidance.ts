@@ -2,7 +2,7 @@
 import type { Stop } from '../../../model/lessons/lesson.ts';
 import type { Guidance } from '../../../scene/kit/focus.ts';
 
-const CONTROLS = ['plug/*', 'scale-up/*', 'scale-down/*', 'fault/*'];
+const CONTROLS = ['plug/*', 'scale-up/*', 'scale-down/*', 'fault/*', 'repair/*'];
 
 /** These scenarios are about the components, which the map otherwise leaves out in a small frame. */
 export const SCENARIO_LAYERS: Readonly<Partial<Record<string, string>>> = {

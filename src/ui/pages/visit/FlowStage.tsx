@@ -8,7 +8,6 @@ import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
 import { Flow } from '../../stage/Flow.tsx';
 import { mapView } from './map-view.ts';
-import { openingView } from './opening-view.ts';
 import { isOnMap, planOf } from './steps.ts';
 import { type Controls, descriptionOf, Targets } from './Targets.tsx';
 import type { Tour, TourState } from './tour.ts';
@@ -75,11 +74,11 @@ function outlinedAt({ step, trail, detour }: TourState): readonly string[] | und
 
 function sceneAt(state: TourState, ...given: Parameters<View>): VisitScene {
   const { step, detour } = state;
-  const { live, beads = live?.beads, ...scene } = (isOnMap(step) ? mapView(state) : openingView(step))(...given);
+  const scene = mapView(state)(...given);
   const isStill = isOnMap(step) && planOf(step).to === undefined && detour === undefined;
   return {
     ...scene,
-    beads: isStill ? [] : beads,
+    beads: isStill ? [] : scene.beads,
     targets: scene.boxes,
     boxes: scene.boxes.map(({ label: _label, action: _action, selects: _selects, opens: _opens, ...box }) => box),
     wires: scene.wires.map(({ link: _link, action: _action, ...wire }) => wire),

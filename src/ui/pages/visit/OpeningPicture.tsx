@@ -10,7 +10,7 @@ import { Shapes } from '../../kit/Shapes.tsx';
 import { BeadLayer } from '../../session/BeadLayer.tsx';
 import { useSession } from '../../session/context.ts';
 import { useAnswers } from '../../session/use-answers.ts';
-import { openingView } from './opening-view.ts';
+import { mapView } from './map-view.ts';
 import type { Step } from './steps.ts';
 import { type Controls, descriptionOf, Targets } from './Targets.tsx';
 import styles from './visit.module.css';
@@ -25,8 +25,8 @@ export function OpeningPicture({ step, room, ...controls }: OpeningPictureProps)
   const position = useStore(mirror.store);
   const [answers, setAnswers] = useState<Answers>();
   // The customers never stop, so their requests arrive just after each frame. The frame is drawn once, together with them.
-  const scene = useMemo(() => openingView(step)(mirror, { answers }, room), [mirror, step, answers, room]);
-  const { width, height, boxes, wires, queries = [], live } = scene;
+  const scene = useMemo(() => mapView({ step })(mirror, { answers }, room), [mirror, step, answers, room]);
+  const { width, height, boxes, wires, queries = [], beads = [] } = scene;
   useAnswers(queries, position, setAnswers);
   const isMoving = useStore(playback, ({ playing }) => playing);
   const of = (...layers: readonly Layer[]): ReactNode =>
@@ -42,7 +42,7 @@ export function OpeningPicture({ step, room, ...controls }: OpeningPictureProps)
         ))}
         {of('card')}
       </svg>
-      {isMoving && <BeadLayer beads={live?.beads ?? []} />}
+      {isMoving && <BeadLayer beads={beads} />}
       <svg width={width} height={height} role="img" aria-label={descriptionOf(boxes)}>
         {of('item', 'control')}
       </svg>

@@ -47,4 +47,6 @@ export function Targets({
 }
 
 export const descriptionOf = (boxes: readonly Box[]): string =>
-  TEXT.picture(boxes.flatMap(({ id, label }) => (/^(users|node\/|card\/|rules\/)/.test(id) && label) || []).join('. '));
+  TEXT.picture(
+    boxes.flatMap(({ id, label }) => (/^(users|node\/|trail\/|rule-card)/.test(id) && label) || []).join('. '),
+  );

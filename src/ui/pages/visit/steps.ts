@@ -1,6 +1,6 @@
-/** The steps of the first visit. After the opening, each adds at most one layer or part to the map. */
-import type { MapLayer } from '../../../model/map-layers.ts';
+/** The steps of the first visit. After the opening, each adds one thing to the map. */
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import type { Part, Parts } from '../../../scene/map/parts.ts';
 
 /** So many milliseconds after the cut, or after the first write of a kind. */
 export type Moment = readonly [after: 'cut' | TrailEntry['what'], ms: number];
@@ -11,8 +11,7 @@ export interface StepPlan {
   readonly to?: Moment;
   /** It runs in fast-forward, and the next step follows by itself. */
   readonly speed?: number;
-  readonly layer?: MapLayer;
-  readonly adds?: readonly string[];
+  readonly adds?: readonly Part[];
   /** The component that is lit, and the ids of the boxes that are outlined. */
   readonly actor?: string;
   readonly outlines?: readonly string[];
@@ -23,14 +22,14 @@ const UNNOTICED = { from: ['cut', 6_000], to: ['silent', -3_000] } as const;
 const REROUTED: Moment = ['endpoints', 13_000];
 
 const PLANS = {
-  start: { from: ['cut', 0] },
+  start: { from: ['cut', 0], adds: ['users', 'street'] },
   cut: { from: ['cut', 3_000], to: ['cut', 25_000] },
   noticing: { from: ['cut', 3_000], speed: 12 },
   noticed: { from: REROUTED, to: ['silent', 90_000] },
-  service: { ...UNNOTICED, layer: 'traffic', outlines: ['Service/*'] },
-  rules: { ...UNNOTICED, layer: 'rules', outlines: ['rules/*'] },
-  board: { from: ['silent', 0], layer: 'components', adds: ['apiserver'], outlines: ['apiserver'] },
-  missed: { from: ['silent', 0], adds: ['controller-manager'], actor: 'controller-manager' },
+  service: { ...UNNOTICED, adds: ['services'], outlines: ['Service/*'] },
+  rules: { ...UNNOTICED, adds: ['rule-dots', 'rules'], outlines: ['rules/*'] },
+  board: { from: ['silent', 0], adds: ['apiserver', 'workloads'], outlines: ['apiserver'] },
+  missed: { from: ['silent', 0], adds: ['controller-manager', 'trail'], actor: 'controller-manager' },
   endpoint: { from: ['endpoints', 0], actor: 'controller-manager', outlines: ['Service/*'] },
   routed: {
     from: ['endpoints', 1_500],
@@ -39,7 +38,7 @@ const PLANS = {
     actor: 'kube-proxy',
     outlines: ['rules/*'],
   },
-  wanted: { from: ['endpoints', 16_000], to: ['silent', 90_000], adds: ['workloads'], outlines: ['Deployment/*'] },
+  wanted: { from: ['endpoints', 16_000], to: ['silent', 90_000], outlines: ['Deployment/*'] },
   replacing: { from: ['endpoints', 16_000], to: ['silent', 285_000], speed: 50, outlines: ['Deployment/*'] },
   created: { from: ['created', 1], actor: 'controller-manager' },
   placed: { from: ['placed', 1], adds: ['scheduler'], actor: 'scheduler' },
@@ -60,12 +59,8 @@ const upTo = (step: Step): Step[] => STEPS.slice(0, STEPS.indexOf(step) + 1);
 /** The step itself, or the one at which its fast-forward began. */
 export const stopOf = (step: Step): Step => upTo(step).findLast((one) => !isFast(one)) ?? 'start';
 
-export const layersAt = (step: Step): MapLayer[] => upTo(step).flatMap((one) => planOf(one).layer ?? []);
-export const isOnMap = (step: Step): boolean => layersAt(step).length > 0;
-
 /** The parts that have been introduced at a step. */
-export const partsAt = (step: Step): string[] => [
-  'workers',
-  'users',
-  ...upTo(step).flatMap((one) => planOf(one).adds ?? []),
-];
+export const partsAt = (step: Step): Parts => new Set(upTo(step).flatMap((one) => planOf(one).adds ?? []));
+
+/** The opening is over, and the tour has begun to name what is inside. */
+export const isOnMap = (step: Step): boolean => partsAt(step).has('services');

@@ -3,6 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { record } from '../../../headless/record-visit.ts';
 import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
 import { countEndpoints } from '../../../model/traffic/requests.ts';
+import { COMPONENT_PARTS } from '../../../scene/map/parts.ts';
 import { Stepper } from '../../../stepping/stepper.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
@@ -13,7 +14,7 @@ import type { Session } from '../../session/session.ts';
 import { detourNarrationOf } from './detour-narration.ts';
 import { narrationOf } from './narration.ts';
 import { outageOf } from './outage.ts';
-import { isFast, layersAt, partsAt, planOf, STEPS, STOPS, type Step, stopOf } from './steps.ts';
+import { isFast, partsAt, planOf, STEPS, STOPS, type Step, stopOf } from './steps.ts';
 import { type Bookmark, Tour } from './tour.ts';
 import { turnAt } from './turns.ts';
 
@@ -126,10 +127,10 @@ async function expectTrueWords(tour: Tour): Promise<void> {
 
 const pass = (ms: number): Promise<void> => new Stepper(live).passTo(live.mirror.now + ms);
 
-it('adds one layer or part at a time, until the last step shows the rest', () => {
+it('adds one component at a time, until the last step shows the rest', () => {
+  const componentsAt = (step: Step) => COMPONENT_PARTS.filter((part) => partsAt(step).has(part)).length;
   for (const [i, step] of STEPS.slice(1, -1).entries())
-    for (const shownAt of [layersAt, partsAt])
-      expect(shownAt(step).length - shownAt(STEPS[i] as Step).length).toBeLessThan(2);
+    expect(componentsAt(step) - componentsAt(STEPS[i] as Step)).toBeLessThan(2);
 });
 
 it.each([1, 2, 3])(

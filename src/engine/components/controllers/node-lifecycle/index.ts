@@ -98,8 +98,9 @@ export const nodeLifecycleController: Controller<NodeLifecycleState> = {
     const node = answer.body as Node;
     return settle(state, node, context);
   },
-  view: (state) => ({
+  view: (state, _informers, { graceMs = GRACE_MS }) => ({
     nodes: state.nodes.size,
+    graceMs,
     silent: [...state.silent.keys()].slice(0, 20),
     waiting: [...state.waiting.keys()].slice(0, 20),
     zones: Object.fromEntries(

@@ -176,9 +176,9 @@ export class Reader {
   }
 }
 
-const STATE_FILES = import.meta.glob<States>(['../*/test-states.ts', '../../../map/plain/test-states.ts'], {
+const STATE_FILES = import.meta.glob<States>(['../*/test-states.ts', '../../../map/lesson/test-states.ts'], {
   import: 'STATES',
 });
 
 export const statesOf = (idea: IdeaName): Promise<States> | undefined =>
-  STATE_FILES[`../${idea === 'cluster' ? '../../map/plain' : idea}/test-states.ts`]?.();
+  STATE_FILES[`../${idea === 'cluster' ? '../../map/lesson' : idea}/test-states.ts`]?.();

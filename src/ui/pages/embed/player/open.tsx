@@ -1,6 +1,5 @@
 import { createRoot } from 'react-dom/client';
 import type { Outcome } from '../../../../model/protocol/act.ts';
-import { framed } from '../../../../scene/map/framed.ts';
 import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct } from '../../../../worker/run-file.ts';
 import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
@@ -34,7 +33,7 @@ export const openPlayer: OpenPlayer = async (opening) => {
   // An embed reads and stores no preferences: it is as its address says.
   preferences.setState({ showMinimap: false, telling: options.level });
   const session = createSession(createWorkerSource());
-  session.view.setState({ address: options.view, adapt: framed });
+  session.view.setState({ address: options.view });
   setChoice(session, 'layers', layersOf(options));
   const stopReporting = reportProgress(session, opening.progress);
   // The poster stays until the diagram can take its place.

@@ -4,7 +4,6 @@ import { viewFor } from '../../../../model/view-addresses.ts';
 import { askedScene } from '../../../../scene/kit/answered.ts';
 import type { Size } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
-import { framed } from '../../../../scene/map/framed.ts';
 import { loadView } from '../../../../scene/views.ts';
 import type { Session } from '../../../session/session.ts';
 import { STILL_SIZES, type Still } from '../picture.ts';
@@ -20,7 +19,7 @@ export async function sceneNow({ mirror, source, story, view, direction }: Sessi
   const { address, choices, guided } = view.getState();
   const focus = { hasControls: false, step: story.getState().beat, only: direction.getState().only, choices, guided };
   const drawn = viewFor(address, mirror);
-  return askedScene((query) => source.query(query), framed(await loadView(drawn), drawn), mirror, focus, size);
+  return askedScene((query) => source.query(query), await loadView(drawn), mirror, focus, size);
 }
 
 /** What the stage shows just now, with its scene in both layouts. */

@@ -1,0 +1,56 @@
+/** What is broken, and would not be seen otherwise. */
+
+import { componentOf } from '../../../model/machines/address.ts';
+import type { ActiveFault } from '../../../model/protocol/faults.ts';
+import { brokenText } from '../../../words/first-words.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { replicasOf } from '../../kit/status.ts';
+import { TEXT } from '../text.ts';
+import { COMPONENT_NAMES, COMPONENTS, type Component, outageOf } from './components.ts';
+
+export interface Alert {
+  readonly id: string;
+  readonly words: string;
+  /** The id of the fault that its button heals. */
+  readonly fault?: string;
+}
+
+const AGENTS_OF_FAULTS: Readonly<Partial<Record<string, string>>> = {
+  'kubelet-stop': 'kubelet',
+  'runtime-stop': 'containerd',
+  'kube-proxy-stop': 'kube-proxy',
+};
+
+/** The ids of the boxes that turn red during a fault, if they are drawn. */
+function placesOf({ fault: { kind, target } }: ActiveFault): string[] {
+  if (typeof target !== 'string') return [];
+  if (kind === 'node-power-off') return [`node/${target}`, `plug/${target}`];
+  const agent = AGENTS_OF_FAULTS[kind];
+  if (agent !== undefined) return [`${agent}@${target}`];
+  return kind === 'component-crash' ? [target, componentOf(target)] : [];
+}
+
+/** `isRed` says whether the box with an id is drawn, and shows that something is wrong with it. */
+export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean): Alert[] {
+  const ofSlides = focus.guided?.leftBySlides?.faults ?? [];
+  const faults = state.faults
+    .filter((one) => one.since > state.now || !placesOf(one).some(isRed))
+    .map((one) => ({
+      id: `fault/${one.id}`,
+      words: ofSlides.includes(one.id) ? TEXT.ofSlides(brokenText(one)) : brokenText(one),
+      fault: one.id,
+    }));
+  const hasOwnAlert = (component: Component): boolean =>
+    replicasOf(state, component).every(({ address }) =>
+      state.faults.some(
+        ({ fault }) => fault.kind === 'component-crash' && (fault.target === address || fault.target === component),
+      ),
+    );
+  const down = COMPONENTS.filter((one) => outageOf(state, one) && !isRed(one) && !hasOwnAlert(one));
+  const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
+    id: `outage/${components[0]}`,
+    words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,
+  }));
+  return [...faults, ...outages];
+}

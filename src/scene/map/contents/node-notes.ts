@@ -1,0 +1,98 @@
+/** What is written at the foot of a node. */
+
+import type { Node } from '../../../model/api/generated/types.ts';
+import { LINK_FAULTS } from '../../../model/machines/links.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { BAD, FAINT, SOFT, WARN } from '../../kit/colours.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import { verdictOnNode } from '../../kit/node-verdicts.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
+import { SHARED, TEXT } from '../text.ts';
+import type { Column } from './columns.ts';
+import type { Contents } from './index.ts';
+import type { Note } from './notes.ts';
+import { spokenVersions, versionNotes } from './versions.ts';
+
+const STOPPABLE = ['kubelet', 'containerd', 'kube-proxy'] as const;
+
+/** The most important first. `hasRecords` says that the API server's own view of the nodes is drawn. */
+export function nodeNotesOf(sheet: Sheet, contents: Contents, column: Column, hasRecords: boolean): Note[] {
+  const { state, focus } = sheet;
+  const { node = '', nodes, zone } = column;
+  const notes = contents.parts.has('causes') ? troublesOf(state, contents, column, hasRecords) : [];
+  const tainted =
+    contents.parts.has('capacity') &&
+    taintsOf(
+      objectsOf(
+        state,
+        nodes.map((one) => `Node//${one}`),
+      ),
+    );
+  const isRepeated = ({ words }: Note): boolean => words === SHARED.node.tainted;
+  if (tainted) notes.splice(0, Infinity, ...notes.filter((note) => !isRepeated(note)), tainted);
+  const own = contents.annotations?.nodeNotes.get(node);
+  if (own !== undefined) notes.push(own);
+  const keptBy = verdictOnNode(foremost(replicasOf(state, 'cluster-autoscaler')), node)?.pod;
+  if (keptBy !== undefined && contents.parts.has('causes'))
+    notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
+  const isSelected = focus.selection?.type === 'object' && focus.selection.key === `Node//${node}`;
+  if (contents.upgradeTarget || isSelected) notes.push(...versionNotes(state, nodes, contents.upgradeTarget));
+  if (column.node === undefined && nodes.length <= 2)
+    notes.push(...nodes.map((one) => ({ words: shortHost(one), colour: SOFT })));
+  const hasZones = contents.nodes.some((other) => state.machine(other)?.zone !== zone);
+  if (zone !== undefined && (hasZones || isSelected)) notes.push({ words: zone, colour: SOFT });
+  return notes;
+}
+
+function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Column, hasRecords: boolean): Note[] {
+  if (node === undefined) return foldedTroubles(state, nodes);
+  const machine = state.machine(node);
+  if (machine === undefined) return [{ words: TEXT.node.missing, colour: BAD }];
+  const notes: Note[] = [];
+  const ofNetwork = state.faults.flatMap(({ fault }) =>
+    machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault.kind : [],
+  );
+  if (ofNetwork.includes('partition')) notes.push({ words: TEXT.causes['wire-cut'], colour: BAD });
+  else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
+  const isUp = machine.powered && !isBooting(state, node);
+  const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
+  if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
+  const silence = contents.waits.silenceOf(node);
+  if (silence && !hasRecords) notes.push({ ...silence, colour: WARN });
+  const { word, colour, isReady } = nodeStatus(state, node);
+  const isRegistered = state.object(`Node//${node}`) !== undefined;
+  if (isRegistered && !isReady && !isBooting(state, node)) {
+    if (!hasRecords) notes.push({ words: 'NotReady', colour: BAD });
+  } else if (colour !== FAINT && (machine.powered || !isRegistered)) notes.push({ words: word, colour });
+  return notes;
+}
+
+export function taintsOf(nodes: readonly Node[]): Note | undefined {
+  const keys = [...new Set(nodes.flatMap(({ spec }) => spec?.taints ?? []).map(({ key }) => key.replace(/.*\//, '')))];
+  if (keys.length === 0) return undefined;
+  const short = keys.length > 1 ? TEXT.capacity.taintCount(keys.length) : undefined;
+  return { words: TEXT.capacity.taints(keys.length, keys.join(', ')), short, colour: WARN };
+}
+
+function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
+  const statuses = nodes.map((one) => nodeStatus(state, one)).filter(({ colour }) => colour !== FAINT);
+  return [...groupBy(statuses, ({ word }) => word)].map(([word, all]) => ({
+    words: `${word}: ${all.length}`,
+    colour: all[0].colour,
+  }));
+}
+
+/** Without the system's pods, a screen reader hears of as many pods as are drawn. */
+export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone }: Column): string {
+  const versions = spokenVersions(state, nodes, contents.upgradeTarget);
+  if (node === undefined) {
+    const troubles = foldedTroubles(state, nodes).map(({ words }) => words);
+    return [TEXT.node.folded(nodes.length), zone, ...troubles, ...versions].filter(Boolean).join(', ');
+  }
+  const drawn = contents.parts.has('system')
+    ? undefined
+    : contents.rows.reduce((sum, { shown }) => sum + shown.filter((pod) => pod.node === node).length, 0);
+  return [nodeLabel(state, node, drawn), ...versions].join(', ');
+}

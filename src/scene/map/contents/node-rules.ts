@@ -1,0 +1,146 @@
+/** Where each node's own rules send the connections to a Service, and whether the API server would agree. */
+
+import type { EndpointSlice, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import { isCut } from '../../../model/machines/links.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import type { UsersView } from '../../../model/views/users.ts';
+import { virtualTime } from '../../kit/api-time.ts';
+import { fewOf } from '../../kit/sheet/pods.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { replicasOf } from '../../kit/status.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
+
+export interface Target {
+  readonly ip: string;
+  /** Its node is off, or it is no endpoint any more. */
+  readonly isWrong: boolean;
+}
+
+export interface NodeRule {
+  readonly node: string;
+  /** Undefined if the node has no rule for the Service. */
+  readonly targets: readonly Target[] | undefined;
+  /** It has differed from the EndpointSlices for longer than kube-proxy needs, and was last written at this time. */
+  readonly staleSince?: number;
+}
+
+/** kube-proxy follows a change within a second or two, and the API's times are whole seconds. */
+const SYNC_MS = 5_000;
+/** A change is pointed out for this long. */
+const FRESH_MS = 15_000;
+
+/** Whether a node's agents can reach no API server. */
+export function isCutOff(state: ClusterState, node: string): boolean {
+  if (!state.faults.some(({ fault }) => fault.kind === 'partition')) return false;
+  const balancers = replicasOf(state, 'load-balancer');
+  const servers = balancers.length > 0 ? balancers : replicasOf(state, 'apiserver');
+  const isLost = (address: string): boolean => state.faults.some((one) => isCut(one, `kubelet@${node}`, address));
+  return servers.length > 0 && servers.every(({ address }) => isLost(address));
+}
+
+/** Undefined for a node without power. */
+export function ruleOn(state: ClusterState, node: string, service: Service): NodeRule | undefined {
+  const machine = viewOf(state.component(`machine@${node}`), 'machine');
+  if (machine === undefined || isOff(state, node)) return undefined;
+  const { namespace = '', name } = service.metadata;
+  const ips = machine.endpoints?.[`${namespace}/${name}`];
+  const endpoints = new Map(endpointsOf(state, keyIn(service)).map((one) => [one.ip, one]));
+  const ready = [...endpoints.values()].filter(({ isReady }) => isReady);
+  const targets = ips?.toSorted().map((ip) => {
+    const endpoint = endpoints.get(ip);
+    // Without a ready endpoint, kube-proxy falls back on those that are terminating.
+    const isListed = endpoint !== undefined && (endpoint.isReady || ready.length === 0);
+    return { ip, isWrong: !isListed || isOff(state, endpoint.node) };
+  });
+  const has = new Set(ips);
+  // A traffic policy or a topology hint lets a node leave out endpoints on purpose.
+  const mayLeaveOut = service.spec.internalTrafficPolicy === 'Local' || service.spec.trafficDistribution !== undefined;
+  const hasExtra = ips?.some((ip) => !endpoints.has(ip) || (!endpoints.get(ip)?.isReady && ready.length > 0));
+  const differs = hasExtra || (!mayLeaveOut && ready.some(({ ip }) => !has.has(ip)));
+  const isDeaf = !state.machine(node)?.running.includes('kube-proxy') || isCutOff(state, node);
+  const changedAt = lastChangeOf(state, service);
+  const isLate = changedAt !== undefined && changedAt > machine.packetFilterAt && state.now - changedAt > SYNC_MS;
+  const isStale = differs && (isDeaf || isLate) && machine.endpoints !== undefined;
+  return { node, targets, staleSince: isStale ? machine.packetFilterAt : undefined };
+}
+
+function lastChangeOf(state: ClusterState, { metadata: { namespace = '', name } }: Service): number | undefined {
+  const times = objectsOf<EndpointSlice>(state, state.slicesOfService(namespace, name)).flatMap(
+    ({ metadata }) => virtualTime(metadata.annotations?.['endpoints.kubernetes.io/last-change-trigger-time']) ?? [],
+  );
+  return times.length > 0 ? Math.max(...times) : undefined;
+}
+
+/** `iptables` or `nftables`. */
+export const modeOn = (state: ClusterState, node: string): string =>
+  viewOf(state.component(`kube-proxy@${node}`), 'kube-proxy')?.mode ?? '';
+
+export interface RuleLine {
+  /** From the longest to the shortest. */
+  readonly wordings: readonly string[];
+  readonly state: 'right' | 'wrong' | 'added' | 'removed' | 'remark' | 'refusal';
+}
+
+export interface SpelledRule {
+  /** The Service's name, and its port if it has several. */
+  readonly title: string;
+  readonly lines: readonly RuleLine[];
+}
+
+/** A node's rule in at most so many lines. Those that are wrong or have just changed are among them. */
+export function spelledOut(
+  sheet: Sheet,
+  { node, targets = [] }: NodeRule,
+  service: Service,
+  users: UsersView | undefined,
+  most: number,
+): SpelledRule {
+  const key = keyIn(service);
+  const port = portAmongSeveral(service, users);
+  const title = service.metadata.name + (port ? `:${port.port}` : '');
+  const trees = sheet.questions.ask({ ask: 'serviceRules', node, service: key.slice('Service/'.length) });
+  if (trees === undefined) return { title, lines: [] };
+  // A node that has not heard of a change may know the port by another name.
+  const tree = trees.find(({ entries }) => !port || entries.some(({ address }) => address.endsWith(`:${port.port}`)));
+  if (tree === undefined) return { title, lines: [{ wordings: [TEXT.rules.none], state: 'remark' }] };
+  const isFromOutside = users?.service === key && (users.spec.from ?? 'outside') === 'outside';
+  const isLocal = (isFromOutside ? service.spec.externalTrafficPolicy : service.spec.internalTrafficPolicy) === 'Local';
+  const { endpoints = [], before = endpoints } = tree.pickers.find((one) => one.isLocal === isLocal) ?? {};
+  const freshFrom = Math.max(sheet.state.now - FRESH_MS, sheet.focus.commandsFrom ?? 0);
+  const ipOf = ({ address }: { readonly address: string }): string => address.slice(0, address.lastIndexOf(':'));
+  const now = endpoints.map(ipOf);
+  const then = (tree.changedAt ?? -Infinity) > freshFrom ? before.map(ipOf) : now;
+  const stateOf = (ip: string): RuleLine['state'] => {
+    if (!now.includes(ip)) return 'removed';
+    if (targets.find((one) => one.ip === ip)?.isWrong) return 'wrong';
+    return then.includes(ip) ? 'right' : 'added';
+  };
+  // Removed lines never push out all of those that are in force.
+  const removed = then.filter((ip) => !now.includes(ip)).slice(0, Math.max(1, most - now.length - 1));
+  const all = [...now, ...removed].sort();
+  const shown = fewOf(all, all.length > most || now.length === 0 ? most - 1 : most, (ip) => stateOf(ip) !== 'right');
+  const lines = shown.map((ip): RuleLine => {
+    const percent = 100 / (now.includes(ip) ? now : then).length;
+    const share = TEXT.percent(percent < 1 ? Number(percent.toPrecision(1)) : Math.round(percent));
+    return { wordings: [`${share} → ${ip}`, `${share} ${ip}`, ip], state: stateOf(ip) };
+  });
+  const more = now.filter((ip) => !shown.includes(ip)).length;
+  if (more > 0) lines.push({ wordings: [TEXT.rules.more(more)], state: 'remark' });
+  const refusal = tree.entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP')?.jump;
+  if (now.length === 0) lines.push({ wordings: [refusal ?? SHARED.lists.noEndpoints], state: 'refusal' });
+  return { title, lines };
+}
+
+/** Each port has rules of its own. The map shows those of the port that the users call, or else of the first. */
+function portAmongSeveral(service: Service, users: UsersView | undefined): ServicePort | undefined {
+  const { ports = [] } = service.spec;
+  if (ports.length < 2) return undefined;
+  const called = users?.service === keyIn(service) ? /:([\w-]+)/.exec(users.spec.to)?.[1] : undefined;
+  const isCalled = ({ name, port, nodePort }: ServicePort): boolean =>
+    [name, port, nodePort].some((one) => one?.toString() === called);
+  return (called === undefined ? undefined : ports.find(isCalled)) ?? ports[0];
+}

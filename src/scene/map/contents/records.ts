@@ -1,0 +1,125 @@
+/** Pods and nodes as the API server has them, which may differ from what really runs. */
+
+import type { Node } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { readyOf } from '../../kit/apps.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import { SHARED, TEXT } from '../text.ts';
+import type { ShownPod } from './pod-looks.ts';
+import type { Waits } from './waits.ts';
+
+export interface ApiRecord {
+  readonly id: string;
+  readonly words: string;
+  readonly state: 'good' | 'waits' | 'bad' | 'leaving';
+  /** How much of a wait has passed. */
+  readonly share?: number;
+  /** The keys of the objects that it stands for. */
+  readonly keys: readonly string[];
+  /** During a rollout, each revision begins a line. */
+  readonly tag?: string;
+}
+
+interface Status extends Pick<ApiRecord, 'state' | 'share'> {
+  readonly word: string;
+}
+
+function statusOf({ pod, node, word, wait, eviction }: ShownPod): Status {
+  const { look, text } = podState(pod);
+  if (pod.metadata.deletionTimestamp) return { word: 'Terminating', state: 'leaving' };
+  if (look === 'succeeded') return { word: text, state: 'good' };
+  if (node === undefined) return { word: word ?? SHARED.pod.noNode, state: look === 'failed' ? 'bad' : 'waits' };
+  if (eviction) return { word: TEXT.pod.notReady, state: 'waits', share: eviction.share };
+  if (look === 'running') return { word: TEXT.pod.ready, state: 'good' };
+  if (look === 'crash-loop' || look === 'failed') return { word: text, state: 'bad' };
+  const isStarting = look === 'pending' || look === 'starting' || look === 'pulling';
+  return { word: isStarting ? TEXT.pod.starting : TEXT.pod.notReady, state: 'waits', share: wait?.share };
+}
+
+/** More pods than this are always counted. */
+const MOST_LISTED = 9;
+
+/**
+ * The ways to list a row's pods, from the most detailed to the briefest: one by one with their nodes, then only those
+ * that are in trouble or that `matter`, and then all counted by their state.
+ */
+export function* podRecords(
+  row: string,
+  pods: readonly ShownPod[],
+  matters: (pod: ShownPod) => boolean,
+): Generator<ApiRecord[]> {
+  const all = pods.map((pod) => ({ pod, ...statusOf(pod) }));
+  type Listed = (typeof all)[number];
+  const single = ({ pod: { key, node }, word, state, share }: Listed, isBrief: boolean): ApiRecord => {
+    const host = node && shortHost(node);
+    const words = host === undefined ? word : isBrief ? host : TEXT.pod.on(host);
+    return { id: `record/${key}`, words, state, share, keys: [key] };
+  };
+  const counted = (some: readonly Listed[], idOf: (one: Listed) => string, isBrief = false): ApiRecord[] =>
+    [...groupBy(some, idOf)].map(([id, group]) => {
+      const [{ pod, word, state, share }] = group;
+      const { length } = group;
+      const what = pod.node === undefined && (length > 1 || isBrief) ? 'Pending' : word;
+      const words = isBrief ? String(length) : `${length} ${what}`;
+      const keys = group.map((one) => one.pod.key);
+      return { id: `records/${row}/${id}`, words, state, share, keys, tag: id.startsWith('/') ? undefined : pod.tag };
+    });
+  const isRollout = pods.some(({ tag }) => tag !== undefined);
+  const byWord = ({ pod, word }: Listed): string => `${pod.tag ?? ''}/${word}`;
+  const isFinished = ({ pod }: Listed): boolean => pod.tile.state === 'done';
+  const listing = (isSingle: (one: Listed) => boolean, isBrief: boolean): ApiRecord[] => [
+    ...counted(
+      all.filter((one) => !isSingle(one)),
+      byWord,
+    ),
+    ...all.filter(isSingle).map((one) => single(one, isBrief)),
+  ];
+  if (!isRollout && all.filter((one) => !isFinished(one)).length <= MOST_LISTED)
+    for (const isBrief of [false, true]) yield listing((one) => !isFinished(one), isBrief);
+  const isApart = (one: Listed): boolean => one.state !== 'good' || (matters(one.pod) && !isFinished(one));
+  if (!isRollout && all.filter(isApart).length <= MOST_LISTED) yield listing(isApart, false);
+  yield counted(all, byWord);
+  yield counted(all, ({ pod, state }) => `${pod.tag ?? ''}/${state}/${pod.node === undefined}`, true);
+  yield counted(all, ({ pod, state }) => `/${state}/${pod.node === undefined}`, true);
+}
+
+function nodeStatusOf(state: ClusterState, waits: Waits, name: string): Status | undefined {
+  const node = state.object<Node>(`Node//${name}`);
+  if (node === undefined) return undefined;
+  if (readyOf(node) !== 'True') return { word: 'NotReady', state: 'bad' };
+  const silence = waits.silenceOf(name);
+  if (silence) return { word: TEXT.node.silent, state: 'waits', share: silence.share };
+  return node.spec?.unschedulable ? { word: SHARED.node.cordoned, state: 'waits' } : { word: 'Ready', state: 'good' };
+}
+
+/** The same for nodes. */
+export function* nodeRecords(state: ClusterState, waits: Waits, nodes: readonly string[]): Generator<ApiRecord[]> {
+  const all = nodes.flatMap((name) => {
+    const status = nodeStatusOf(state, waits, name);
+    return status ? { key: `Node//${name}`, name, ...status } : [];
+  });
+  type Listed = (typeof all)[number];
+  const single = ({ key, name, state: is, share }: Listed): ApiRecord => ({
+    id: `record/${key}`,
+    words: shortHost(name),
+    state: is,
+    share,
+    keys: [key],
+  });
+  const counted = (some: readonly Listed[], isBrief: boolean): ApiRecord[] =>
+    [...groupBy(some, ({ word }) => word)].map(([word, group]) => ({
+      id: `records/nodes/${word}`,
+      words: isBrief ? String(group.length) : `${group.length} ${word}`,
+      state: group[0].state,
+      share: group[0].share,
+      keys: group.map(({ key }) => key),
+    }));
+  if (all.length <= MOST_LISTED) yield all.map(single);
+  const troubled = all.filter((one) => one.state !== 'good');
+  const well = all.filter((one) => one.state === 'good');
+  if (troubled.length <= MOST_LISTED) yield [...counted(well, false), ...troubled.map(single)];
+  yield counted(all, false);
+  yield counted(all, true);
+}

@@ -1,0 +1,147 @@
+/** What Kubernetes is waiting for, and how much of that time has passed. Each wait is drawn as a ring on its owner. */
+
+import type { CronJob, Node, Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
+import { podState } from '../../../model/pods/pod-status.ts';
+import { viewOf } from '../../../model/views/components.ts';
+import type { ControllerView } from '../../../model/views/controller-manager.ts';
+import { virtualTime } from '../../kit/api-time.ts';
+import { readyOf } from '../../kit/apps.ts';
+import { Evictions } from '../../kit/evictions.ts';
+import { clamp } from '../../kit/geometry.ts';
+import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../kit/heartbeats.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { foremost, replicasOf } from '../../kit/status.ts';
+import { TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
+import { outageOf } from './components.ts';
+import { isCutOff } from './node-rules.ts';
+
+export interface Wait {
+  readonly of: 'silence' | 'eviction' | 'back-off' | 'probe' | 'pull' | 'stop' | 'run';
+  readonly words: string;
+  /** For where the words do not fit. */
+  readonly short: string;
+  /** From 0 to 1. */
+  readonly share: number;
+}
+
+/** The kubelet is asked about the back-off of so many pods. */
+const MOST_ASKED = 12;
+const NOT_READY_TAINTS = ['node.kubernetes.io/unreachable', 'node.kubernetes.io/not-ready'];
+const DEFAULT_PROBE_SECONDS = 10;
+
+export class Waits {
+  readonly #sheet: Sheet;
+  readonly #evictions: Evictions;
+  /** Empty while the controllers cannot work, and so wait for nothing. */
+  readonly #controllers: readonly ControllerView[];
+  #asked = 0;
+
+  constructor(sheet: Sheet) {
+    const { state } = sheet;
+    const works = !outageOf(state, 'controller-manager') && !outageOf(state, 'apiserver');
+    const manager = viewOf(foremost(replicasOf(state, 'controller-manager')), 'controller-manager');
+    this.#sheet = sheet;
+    this.#evictions = new Evictions(state);
+    this.#controllers = works ? (manager?.controllers ?? []) : [];
+  }
+
+  /** While a node that still counts as ready sends no heartbeats. */
+  silenceOf(node: string): (Wait & { readonly seconds: number; readonly most: number }) | undefined {
+    const { state } = this.#sheet;
+    const graceMs = this.#controllers.find((one) => one.graceMs)?.graceMs;
+    const since = secondsSinceHeartbeat(state, node);
+    if (graceMs === undefined || since === undefined) return undefined;
+    const isMute = state.machine(node)?.running.includes('kubelet') === false || isCutOff(state, node);
+    if (readyOf(state.object<Node>(`Node//${node}`)) !== 'True' || !(isMute || since > OVERDUE_SECONDS))
+      return undefined;
+    const most = Math.round(graceMs / 1000);
+    // The controller looks every few seconds, so it may notice a little later.
+    const seconds = Math.min(since, most);
+    const words = TEXT.waits.silence(seconds, most);
+    return { of: 'silence', words, short: TEXT.waits.seconds(seconds, most), share: seconds / most, seconds, most };
+  }
+
+  /** While a pod tolerates the taint of a node that is not ready. */
+  evictionOf({ metadata, spec }: Pod): Wait | undefined {
+    const name = spec.nodeName ?? '';
+    if (metadata.deletionTimestamp || this.#controllers.length === 0) return undefined;
+    const firstAt = this.#evictions.nextAt([{ name }]);
+    if (firstAt === undefined) return undefined;
+    const taints = this.#sheet.state.object<Node>(`Node//${name}`)?.spec?.taints ?? [];
+    const taint = taints.find(({ key, effect }) => effect === 'NoExecute' && NOT_READY_TAINTS.includes(key));
+    const seconds = spec.tolerations?.find(({ key }) => key === taint?.key)?.tolerationSeconds;
+    const addedAt = virtualTime(taint?.timeAdded);
+    if (seconds === undefined || addedAt === undefined) return undefined;
+    // The controller's own time is exact, but only for the first pod that goes. It starts anew after a restart.
+    return this.#until('eviction', Math.max(firstAt, addedAt + 1000 * seconds), 1000 * seconds);
+  }
+
+  /** What the kubelet waits for, before the pod can run or go. */
+  ofPod(pod: Pod): Wait | undefined {
+    const { state } = this.#sheet;
+    const { metadata, spec } = pod;
+    const { look } = podState(pod);
+    if (look === 'running' || look === 'succeeded' || !spec.nodeName || isOff(state, spec.nodeName)) return undefined;
+    const kubelet = viewOf(state.component(`kubelet@${spec.nodeName}`), 'kubelet');
+    if (kubelet === undefined) return undefined;
+    const key = `${metadata.namespace}/${metadata.name}`;
+    const killAt = virtualTime(metadata.deletionTimestamp);
+    if (killAt !== undefined)
+      return killAt > state.now
+        ? this.#until('stop', killAt, 1000 * (metadata.deletionGracePeriodSeconds ?? 30))
+        : undefined;
+    const pull = kubelet.pulls.find((one) => one.pod === key && one.totalBytes > 0);
+    if (pull) return { of: 'pull', words: TEXT.waits.pull, short: '', share: pull.doneBytes / pull.totalBytes };
+    if (look === 'crash-loop' || look === 'failed') return this.#backOff(key, spec.nodeName);
+    const probe = kubelet.probes.find((one) => one.pod === key && one.type !== 'liveness' && one.result !== 'success');
+    return probe && this.#nextProbe(pod, probe);
+  }
+
+  nextRunOf(object: KubernetesObject): Wait | undefined {
+    if (object.kind !== 'CronJob') return undefined;
+    const { metadata, spec, status } = object as CronJob;
+    const at = this.#controllers.find(({ nextRuns }) => nextRuns)?.nextRuns?.[`${metadata.namespace}/${metadata.name}`];
+    const since = virtualTime(status?.lastScheduleTime ?? metadata.creationTimestamp) ?? 0;
+    return at === undefined || spec.suspend ? undefined : this.#until('run', at, at - since);
+  }
+
+  #backOff(pod: string, node: string): Wait | undefined {
+    if (this.#asked++ >= MOST_ASKED) return undefined;
+    const { questions, state } = this.#sheet;
+    const containers = Object.values(questions.ask({ ask: 'podDetails', pod, node })?.containers ?? {});
+    const backOff = containers.find((one) => one?.backOff && one.backOff.endsAt > state.now)?.backOff;
+    return backOff && this.#until('back-off', backOff.endsAt, backOff.delayMs);
+  }
+
+  #nextProbe(
+    { spec, status }: Pod,
+    { container, type, probedAt, last }: { container: string; type: string; probedAt: number; last: string },
+  ): Wait | undefined {
+    const own = spec.containers.find(({ name }) => name === container);
+    const probe = type === 'startup' ? own?.startupProbe : own?.readinessProbe;
+    const running = status?.containerStatuses?.find(({ name }) => name === container)?.state?.running;
+    const startedAt = virtualTime(running?.startedAt);
+    if (probe === undefined || startedAt === undefined) return undefined;
+    const { now } = this.#sheet.state;
+    const delayMs = 1000 * (probe.initialDelaySeconds ?? 0);
+    if (startedAt + delayMs > now) return this.#until('probe', startedAt + delayMs, delayMs);
+    const periodMs = 1000 * (probe.periodSeconds ?? DEFAULT_PROBE_SECONDS);
+    const since = last === '' ? startedAt : probedAt;
+    return { of: 'probe', words: TEXT.waits.forProbe, short: '', share: ((now - since) % periodMs) / periodMs };
+  }
+
+  #until(of: 'eviction' | 'back-off' | 'probe' | 'stop' | 'run', at: number, wholeMs: number): Wait {
+    const leftMs = Math.max(0, at - this.#sheet.state.now);
+    const short = clockText(Math.ceil(leftMs / 1000));
+    return { of, words: TEXT.waits[of](short), short, share: clamp(1 - leftMs / (wholeMs || 1), 0, 1) };
+  }
+}
+
+/** `4:59`, or `3:04:59`. */
+export function clockText(seconds: number): string {
+  const padded = (count: number): string => String(count % 60).padStart(2, '0');
+  const minutes = Math.floor(seconds / 60);
+  return `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${padded(minutes)}`}:${padded(seconds)}`;
+}

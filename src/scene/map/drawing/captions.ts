@@ -1,0 +1,90 @@
+/** The words at the pods: a name, and below it a state, an address or a version. */
+
+import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
+import { bottom, centre, point, type Rect, right } from '../../kit/geometry.ts';
+import { shifted } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
+import { type Note, titleOf } from '../contents/notes.ts';
+import { namesOf, type ShownPod } from '../contents/pod-looks.ts';
+import type { Wait } from '../contents/waits.ts';
+import type { Cell, Item } from '../layout/cells.ts';
+import type { PlacedRow } from '../layout/rows.ts';
+import { LINE, widthOf } from '../measures.ts';
+import { type MapDrawing, noteText } from './shared.ts';
+
+const PITCH = LINE - 2;
+const LEAST_FOR_TAG = 52;
+
+export const fitsOnTile = (tag: string | undefined, size: number): boolean =>
+  tag !== undefined && size >= LEAST_FOR_TAG && widthOf(tag, true) <= size - 6;
+
+/** Where the control plane is drawn, it is the one that waits for an eviction. Only a workload gains by one. */
+export const waitOn = ({ contents }: MapDrawing, { wait, eviction }: ShownPod): Wait | undefined =>
+  wait ?? (contents.plane || !contents.parts.has('workloads') ? undefined : eviction);
+
+/** Its ring is on its tile. */
+function stateOf(map: MapDrawing, pod: ShownPod): Note | undefined {
+  const wait = waitOn(map, pod);
+  const { word, tone } = pod;
+  if (wait === undefined) return word === undefined ? undefined : { words: word, colour: tone };
+  if (tone === BAD && word) return { words: `${word} · ${wait.short || wait.words}`, short: word, colour: BAD };
+  return { words: wait.words, short: wait.short || word, colour: WARN };
+}
+
+const linesIn = ({ height }: Rect): number => Math.max(1, Math.floor(height / PITCH));
+
+/** If one pod's state does not fit below it, the worst state of all takes the last line of the whole cell. */
+export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, summary }: Cell): void {
+  const states = items.map(({ pods }) => stateOf(map, pods[0]));
+  const isCramped = items.some(({ caption }, i) => {
+    const state = states[i];
+    return state && widthOf(state.short ?? state.words, state.colour !== SOFT) > (caption?.width ?? 0);
+  });
+  // A harmless state is said only if all of them are in it.
+  const shared = states.every((state) => state?.words === states[0]?.words) ? states[0] : undefined;
+  const worst = [BAD, WARN].map((colour) => states.find((state) => state?.colour === colour)).find(Boolean) ?? shared;
+  const isSummed = isCramped && summary !== undefined && worst !== undefined;
+  for (const [i, item] of items.entries()) {
+    const lines = item.caption ? linesIn(item.caption) - Number(isSummed) : 0;
+    if (item.caption && lines > 0)
+      addCaption(
+        map,
+        row,
+        item,
+        { ...item.caption, height: isSummed ? PITCH : item.caption.height },
+        isSummed ? undefined : states[i],
+      );
+  }
+  if (!isSummed) return;
+  const isBelow = items.every(({ area }) => bottom(area) <= summary.y);
+  const at = isBelow ? point(centre(summary).x, bottom(summary) - LINE / 2) : point(summary.x, centre(summary).y);
+  map.sheet.add(`word/${row.id}/${column.id}`, noteText(at, worst, summary.width, isBelow ? 'middle' : 'start'));
+}
+
+function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, state: Note | undefined): void {
+  const { sheet, contents } = map;
+  const {
+    id,
+    pods: [pod],
+    area,
+    isCount,
+  } = item;
+  const isBeside = room.x >= right(area);
+  const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words) <= room.width;
+  const names = row.isThin ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
+  const name = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
+  const hasAddress = contents.parts.has('rules') && row.services.some((service) => service === contents.service);
+  const address = hasAddress && !isCount ? pod.pod.status?.podIP : undefined;
+  const detail = [address, fitsOnTile(pod.tag, area.width) ? undefined : pod.tag].find(fits);
+  const second = state ?? (detail === undefined ? undefined : { words: detail, colour: pod.isFailing ? BAD : SOFT });
+  const showsName = name !== undefined && (second === undefined || linesIn(room) > 1);
+  const above = showsName && second ? PITCH / 2 : 0;
+  const at = isBeside ? point(room.x, centre(room).y - above) : point(centre(room).x, room.y + 12);
+  const align = isBeside ? 'start' : 'middle';
+  const colour = row.stepsBack || row.isThin ? SOFT : INK;
+  const drawing = [
+    showsName && text(at, name, { width: room.width, align, isName: true, colour }),
+    second && noteText(shifted(at, 0, showsName ? PITCH : 0), second, room.width, align),
+  ];
+  sheet.add(`word/${id}`, drawing, { glides: true });
+}

@@ -1,0 +1,215 @@
+/** A Service is a pipe through all nodes, with its sign on it and a drop to each ready endpoint. */
+
+import { countEndpoints } from '../../../model/traffic/requests.ts';
+import { BAD, BAD_SURFACE, BRAND, CANVAS, mix, ON_APP, SOFT } from '../../kit/colours.ts';
+import { centre, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Colour } from '../../kit/scene.ts';
+import { around, box, line, ornament } from '../../kit/sheet/marks.ts';
+import { cross } from '../../kit/sheet/shapes.ts';
+import { SMALL, text } from '../../kit/sheet/type.ts';
+import { isStarting } from '../../kit/trouble.ts';
+import { hasRules, missedLabels, serviceLabel } from '../contents/bars.ts';
+import { isOff } from '../contents/columns.ts';
+import type { Item } from '../layout/cells.ts';
+import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
+import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
+
+/** Half the width of the widest rule on a node of this width. */
+export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 46 : 36);
+
+export const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? 7 : PIPE);
+
+export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Point[]>): void {
+  for (const row of map.layout.rows)
+    for (const bar of row.bars) {
+      if (!isDrawn(map, row, bar)) continue;
+      const sign = bar.isThin || !map.contents.parts.has('services') ? undefined : addSign(map, row, bar);
+      const callers = [...calls].flatMap(([id, points]) => (id.endsWith(` ${bar.id}`) ? points.slice(-1) : []));
+      addPipe(map, row, bar, sign ? [...callers, centre(sign)] : callers, sign !== undefined);
+    }
+}
+
+/** Among many rows, a pipe appears for the selection and for what that calls. */
+export function isDrawn({ sheet, contents, layout }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
+  if (!bar.isThin || row.isSelected || contents.way?.services.includes(bar.key)) return true;
+  if (isSelected(sheet, bar.key) || contents.failures.has(bar.key)) return true;
+  return contents.calls.some(
+    ({ from, service }) => service === bar.key && layout.rows.find(({ id }) => id === from.id)?.isSelected,
+  );
+}
+
+/** Where a Service's drop meets a pod. Those of several Services stand side by side. */
+export function dropX({ bars }: PlacedRow, bar: PlacedBar, { area }: Item): number {
+  const place = bars.indexOf(bar) - (bars.length - 1) / 2;
+  return centre(area).x + place * Math.min(PIPE, area.width / (bars.length + 0.6));
+}
+
+/** A pod that is no endpoint any more has a drop for as long as old rules send requests to it. */
+export const hasDrop = (bar: PlacedBar, { pods }: Item): boolean =>
+  pods.some(({ key, isFailing }) => bar.ready.has(key) || (isFailing && bar.isMain));
+
+/** It reaches all its drops and rules, and the places in `passes`. */
+function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readonly Point[], hasSign: boolean): void {
+  const { sheet, contents, layout } = map;
+  const colour = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
+  const items = (map.cells.get(row.id) ?? []).flatMap((cell) => cell.items).filter((item) => hasDrop(bar, item));
+  const width = pipeWidth(bar);
+  const isEntered = contents.way?.services.includes(bar.id) === true;
+  const rules = hasRuleDots(map, bar) ? [layout.annex ?? [], layout.columns].flat().map(({ ruleX }) => ruleX) : [];
+  const stops = [
+    ...items.map((item) => dropX(row, bar, item)),
+    ...rules,
+    ...(isEntered ? layout.top.landings.map(({ x }) => x) : []),
+    ...passes.map(({ x }) => x),
+  ];
+  if (stops.length === 0) return;
+  const from = Math.min(...stops) - width / 2;
+  const area = rect(from, bar.y - width / 2, Math.max(...stops) + width / 2 - from, width);
+  const level = [point(area.x + width / 2, bar.y), point(right(area) - width / 2, bar.y)];
+  // A Service is only the rules on each node, so it does nothing on one that is off.
+  const veils = layout.columns
+    .filter(
+      ({ nodes, area: tray }) =>
+        nodes.every((node) => isOff(sheet.state, node)) && tray.x < right(area) && right(tray) > area.x,
+    )
+    .map(({ area: tray }) => {
+      const x = Math.max(tray.x, area.x);
+      return box(rect(x, area.y, Math.min(right(tray), right(area)) - x, width), {
+        radius: 0,
+        fill: mix(BAD_SURFACE, 55, 'transparent'),
+      });
+    });
+  const body = hasRules(bar.service)
+    ? box(area, { radius: width / 2, fill: colour, isSmooth: true })
+    : line(level, { stroke: colour, strokeWidth: width / 2, isDashed: true });
+  sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
+  for (const item of items) addDrop(map, row, bar, item, colour);
+  const isDeadEnd = isEntered && items.length === 0 && !hasSign && (contents.users?.served?.percent ?? 100) < 100;
+  if (isDeadEnd) sheet.add(`lost/${bar.id}`, cross(point(layout.top.landings[0]?.x ?? area.x, bar.y), 17));
+}
+
+export const hasRuleDots = ({ layout }: MapDrawing, bar: PlacedBar): boolean =>
+  layout.hasRuleDots && !bar.isThin && hasRules(bar.service);
+
+function addDrop({ sheet }: MapDrawing, row: PlacedRow, bar: PlacedBar, item: Item, colour: Colour): void {
+  const width = clamp(item.area.height / (2.6 + row.bars.length), 4, pipeWidth(bar) + (bar.isThin ? 1 : 0));
+  const x = dropX(row, bar, item);
+  const area = rect(x - width / 2, bar.y - Math.min(width, pipeWidth(bar)) / 2, width, 0);
+  const whole = { ...area, height: centre(item.area).y - area.y };
+  const isFailing = item.pods.some((pod) => pod.isFailing || (pod.tone === BAD && isOff(sheet.state, pod.node)));
+  const tip = bar.y + PIPE / 2 + Math.min(8, (item.area.y - bar.y - PIPE / 2) / 2);
+  const hasArrow = width > 11 && item.area.y - bar.y > 24 && row.bars.length === 1;
+  const drawing = [
+    box(whole, { radius: width / 2, fill: isFailing ? FAILING_PIPE : colour, isSmooth: true }),
+    hasArrow &&
+      ornament(
+        line([point(x - 4, tip - 3), point(x, tip + 2), point(x + 4, tip - 3)], {
+          radius: 0,
+          stroke: mix(ON_APP, 55, 'transparent'),
+          strokeWidth: 1.8,
+        }),
+      ),
+  ];
+  const isListed = item.pods.some(({ key }) => bar.ready.has(key));
+  const id = `${isListed ? 'drop' : 'stray'}/${item.id}${bar === row.bars[0] ? '' : `#${bar.key}`}`;
+  sheet.add(id, drawing, { area: whole, layer: 'card', glides: true, aliases: [`endpoints/${bar.key}`] });
+}
+
+/** The free stretch of a pipe for its sign, and the place in it at which that ends or has its middle. */
+function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect; x: number; align: number } {
+  const { layout } = map;
+  const [first, second] = layout.columns;
+  const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
+  if (first === undefined) return { room: strip, x: centre(strip).x, align: 0.5 };
+  if (!hasRuleDots(map, bar)) {
+    const x = second ? (right(first.area) + second.area.x) / 2 : right(first.area) - 90;
+    return { room: strip, x, align: 0.5 };
+  }
+  const reach = ruleReach(first.area.width) + 4;
+  const end = second ? second.ruleX - reach : right(strip);
+  const room = { ...strip, x: first.ruleX + reach, width: end - first.ruleX - reach };
+  return { room, x: end - (room.width > 300 ? 14 : 0), align: 1 };
+}
+
+type SignForm = readonly [before: string, name: string, after?: string];
+
+function addSign(map: MapDrawing, row: PlacedRow, bar: PlacedBar): Rect {
+  const { sheet, contents, layout } = map;
+  const { state } = sheet;
+  const { id, key, service } = bar;
+  const { name } = service.metadata;
+  const { ready, all } = countEndpoints(state, key);
+  const hasCauses = contents.parts.has('causes');
+  const isEmpty = ready === 0 && !service.spec.externalName && !isStarting(sheet, row.apps[0]);
+  const emptiness = all === 0 ? SHARED.lists.noEndpoints : TEXT.service.noneReady;
+  const trouble = hasCauses ? (contents.failures.get(key) ?? (isEmpty ? emptiness : undefined)) : undefined;
+  const address = contents.parts.has('rules') && service === contents.service ? service.spec.clusterIP : undefined;
+  const kind = service.spec.clusterIP === 'None' ? SHARED.lists.headless : undefined;
+  const detail = trouble ?? (service.spec.externalName && `→ ${service.spec.externalName}`) ?? kind ?? address;
+  const { room, x, align } = signRoom(map, row, bar);
+  const forms: SignForm[] = [
+    ['Service ', name, detail],
+    trouble ? ['', name, trouble] : ['Service ', name],
+    ['', name],
+  ];
+  const widthIn = ([before, own, after]: SignForm): number =>
+    widthOf(before) + widthOf(own, true) + (after ? widthOf(after) + GAP : 0) + 26;
+  // The API server's record says that it is a Service, so its address need not cover the first node's drops.
+  const drops = map.cells.get(row.id)?.find(({ column }) => column === layout.columns[0])?.items ?? [];
+  const clear = right(room) - Math.max(room.x, ...drops.map((item) => dropX(row, bar, item) + PIPE / 2));
+  if (detail !== undefined && detail === address && layout.side === 'plane' && widthIn(forms[0] as SignForm) > clear)
+    forms.unshift(['', name, detail]);
+  const form = forms.find((one) => widthIn(one) <= room.width) ?? (['', name] as const);
+  const width = Math.min(room.width, widthIn(form));
+  const area = { ...room, x: clamp(x - align * width, room.x, right(room) - width), width };
+  const isNamed = layout.side !== 'plane' && contents.roles.concerns(key);
+  const ink = trouble ? BAD : ON_APP;
+  const [before, , after] = form;
+  const start = area.x + Math.min(13, (width - widthOf(name, true)) / 2 > 4 ? 13 : 5);
+  const style = { size: SMALL, align: 'start', colour: ink, isName: true } as const;
+  const drawing = [
+    isNamed && box(inset(area, -4), { radius: 19, stroke: BRAND, strokeWidth: 3 }),
+    box(area, {
+      radius: 15,
+      ...(trouble
+        ? { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2 }
+        : { fill: mix(hueIn(row, row.colour), 68, '#ffffff') }),
+    }),
+    text(point(start, bar.y), before.trim(), { ...style, width }),
+    text(point(start + widthOf(before), bar.y), name, {
+      ...style,
+      width: width - 2 * (start - area.x) - widthOf(before) + 2,
+      isBold: true,
+    }),
+    after !== undefined && text(point(right(area) - 13, bar.y), after, { ...style, width, align: 'end' }),
+  ];
+  const spoken = hasCauses ? serviceLabel(state, service, contents.failures) : `Service ${name}`;
+  const label = id === key ? spoken : TEXT.service.continued(spoken);
+  sheet.add(id, drawing, {
+    area,
+    aliases: ['lists/services'],
+    glides: true,
+    label,
+    tooltip: label,
+    selects: selecting(key),
+    opens: `idea/request/${key}`,
+    isActive: contents.roles.concerns(key),
+  });
+  if (row.type === 'service' && hasCauses && all === 0) {
+    const words = fitting(row.cells.width - 2 * GAP, missedLabels(sheet.apps, service));
+    const half = Math.min(widthOf(words), row.cells.width - 2 * GAP) / 2;
+    const at = point(
+      clamp(centre(area).x, row.cells.x + GAP + half, right(row.cells) - GAP - half),
+      centre(row.cells).y - 2,
+    );
+    const ground = words !== '' && box(around(at, 2 * half + GAP, LINE), { radius: 8, fill: CANVAS });
+    sheet.add(`why/${id}`, [ground, noteText(at, { words, colour: SOFT }, 2 * half, 'middle')], {
+      glides: true,
+      label: words || undefined,
+    });
+  }
+  return area;
+}

@@ -1,0 +1,84 @@
+/** The map's own shapes. Apps have hues, blue means that Kubernetes acts now, amber waits, and red is wrong. */
+
+import {
+  BAD,
+  BAD_SURFACE,
+  BRAND,
+  CANVAS,
+  FAINT,
+  INK,
+  mix,
+  ON_APP,
+  ON_BRAND,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+  SYSTEM_COLOUR,
+} from '../../kit/colours.ts';
+import { inset, type Point, point, type Rect } from '../../kit/geometry.ts';
+import type { Colour, Paint } from '../../kit/scene.ts';
+import { NODE_BAR, ON_NODE_BAR } from '../../kit/sheet/colours.ts';
+import { box, type Drawing, disc, line } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
+
+export const AMBER = '#f0a92b';
+/** A line to the API server on which nothing happens. */
+export const IDLE_WIRE = mix(BRAND, 50, CANVAS);
+export const ACTING_SURFACE = mix(BRAND, 11);
+
+/** What the sentence does not name loses most of its hue, and none of its weight. */
+export const hueIn = ({ stepsBack }: { readonly stepsBack: boolean }, colour: Colour): Colour =>
+  stepsBack ? mix(colour, 38, SYSTEM_COLOUR) : colour;
+
+export const pipeOf = (colour: Colour): Colour => mix(colour, 68, CANVAS);
+export const FAILING_PIPE = mix(BAD, 48, CANVAS);
+
+/** A ring fills in so many steps, so that it is not drawn again at every frame. */
+const RING_STEPS = 24;
+
+/** A wait, with so much of its time gone. */
+export function ring(at: Point, share: number, radius = 8): Drawing {
+  const strokeWidth = 0.56 * radius;
+  const arc = Array.from({ length: Math.max(1, Math.round(share * RING_STEPS)) + 1 }, (_, i) => {
+    const angle = (2 * Math.PI * i) / RING_STEPS;
+    const [x, y] = [Math.sin(angle), -Math.cos(angle)].map((side) => Math.round(10 * radius * side) / 10);
+    return point(at.x + (x as number), at.y + (y as number));
+  });
+  return [
+    disc(at, radius, { stroke: mix(AMBER, 30), strokeWidth }),
+    line(arc, { radius: 0, stroke: AMBER, strokeWidth }),
+  ];
+}
+
+export const NUMBER_RADIUS = 13;
+
+/** The number of a step in the trail. */
+export const numberBadge = (at: Point, number: number, isNow: boolean): Drawing => [
+  disc(at, NUMBER_RADIUS, { fill: isNow ? BRAND : NODE_BAR, stroke: SURFACE, strokeWidth: 2 }),
+  text(at, String(number), { width: 26, isBold: true, colour: isNow ? ON_BRAND : ON_NODE_BAR }),
+];
+
+/** A pod as a Service or a rule knows it. */
+export const endpointDot = (at: Point, paint: Paint): Drawing =>
+  disc(at, 6, { stroke: ON_APP, strokeWidth: 1.2, ...paint });
+
+/** `dark` is on a machine that is off or still booting, and `absent` is not installed. */
+export type PartMode = 'idle' | 'acting' | 'down' | 'dark' | 'absent';
+
+const PARTS: Readonly<Record<PartMode, Paint & { readonly ink: Colour; readonly accent: Colour }>> = {
+  idle: { fill: SURFACE, stroke: OUTLINE, ink: INK, accent: BRAND },
+  acting: { fill: BRAND, stroke: BRAND, ink: ON_BRAND, accent: ON_BRAND },
+  down: { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2.5, ink: BAD, accent: BAD },
+  dark: { stroke: OUTLINE, isDashed: true, ink: FAINT, accent: FAINT },
+  absent: { fill: SURFACE, stroke: OUTLINE, isDashed: true, ink: SOFT, accent: SOFT },
+};
+
+/** A component is quiet, unless it acts or is down. */
+export function partShape(area: Rect, mode: PartMode): { ground: Drawing; ink: Colour; accent: Colour } {
+  const { ink, accent, ...paint } = PARTS[mode];
+  const ground = [
+    mode === 'acting' && box(inset(area, -5), { radius: 16, fill: mix(BRAND, 22, 'transparent') }),
+    box(area, { radius: 11, strokeWidth: 1.6, ...paint }),
+  ];
+  return { ground, ink, accent };
+}

@@ -1,0 +1,122 @@
+/** The last steps of the story stand in a corner. The same numbers stand on who has acted, and on what has changed. */
+
+import { BRAND, INK, SOFT } from '../../kit/colours.ts';
+import { centre, point, type Rect, rect } from '../../kit/geometry.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import { shifted } from '../../kit/sheet/marks.ts';
+import { text } from '../../kit/sheet/type.ts';
+import type { TrailStep } from '../contents/trail.ts';
+import { fitting, GAP, LINE, widthOf } from '../measures.ts';
+import { NUMBER_RADIUS, numberBadge } from './shapes.ts';
+import type { MapDrawing } from './shared.ts';
+
+const MOST = 3;
+const MOST_OF_WHOLE = 6;
+const INDENT = 34;
+const HEIGHT = 2 * LINE + 1;
+const LEAST_WIDTH = 215;
+
+export function addTrail(map: MapDrawing, corner: Rect): void {
+  const { contents, layout } = map;
+  const { trail, parts } = contents;
+  const last = trail.at(-1);
+  if (last === undefined) return;
+  const isNow = (step: TrailStep): boolean => step === last && isCurrent(map, step);
+  const news = layout.plane?.news;
+  const placed = news ? [] : placeSteps(trail.slice(-(parts.has('whole-trail') ? MOST_OF_WHOLE : MOST)), corner);
+  for (const { step, area } of placed) addStep(map, step, area, isNow(step));
+  if (news) addLine(map, last, news, isNow(last));
+  addNumbers(map, news ? [last] : placed.map(({ step }) => step), isNow);
+}
+
+/** During a story, the last step is blue only if it is the one that the sentence tells. */
+const isCurrent = ({ sheet, contents }: MapDrawing, { actors }: TrailStep): boolean =>
+  sheet.focus.step === undefined || actors.some((id) => contents.roles.agentActs(id, sheet.focus));
+
+const widthFor = ({ who, wordings }: TrailStep): number =>
+  INDENT + Math.max(widthOf(who, true), widthOf(wordings[0] ?? ''));
+
+/** In one line if all fit there, and otherwise in columns. The oldest give way. */
+function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailStep; area: Rect }[] {
+  const lines = Math.floor((corner.height + 2) / HEIGHT);
+  if (lines < 1 || corner.width < LEAST_WIDTH) return [];
+  const fits = (some: readonly TrailStep[], perColumn: number): boolean =>
+    [...groupBy(some, (step) => Math.floor(some.indexOf(step) / perColumn)).values()].reduce(
+      (sum, column) => sum + Math.max(...column.map(widthFor)) + 3 * GAP,
+      -3 * GAP,
+    ) <= corner.width;
+  const from = steps.findIndex((_, i) => steps.length - i <= lines || fits(steps.slice(i), lines));
+  const shown = steps.slice(from);
+  let { x } = corner;
+  return [...groupBy(shown, (step) => Math.floor(shown.indexOf(step) / lines)).values()].flatMap((column) => {
+    const width = Math.min(corner.width, Math.max(...column.map(widthFor)));
+    const left = x;
+    x += width + 3 * GAP;
+    return column.map((step, i) => ({ step, area: rect(left, corner.y + i * HEIGHT, width, HEIGHT - 2) }));
+  });
+}
+
+const labelOf = ({ number, who, wordings }: TrailStep): string => `${number}. ${who} ${wordings[0]}`;
+
+function addStep({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: boolean): void {
+  const at = point(area.x + INDENT, area.y + 13);
+  const style = { width: area.width - INDENT, align: 'start', isName: true } as const;
+  const drawing = [
+    numberBadge(point(area.x + NUMBER_RADIUS, at.y), step.number, isNow),
+    text(at, step.who, { ...style, isBold: true, colour: isNow ? BRAND : INK }),
+    text(shifted(at, 0, LINE - 2), fitting(style.width, step.wordings), { ...style, colour: SOFT }),
+  ];
+  sheet.add(`trail/${step.number}`, drawing, {
+    area,
+    glides: true,
+    aliases: [`card/${step.number}`],
+    label: labelOf(step),
+  });
+}
+
+/** Below the nodes, the API server has one line for the latest step. */
+function addLine({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: boolean): void {
+  const { y } = centre(area);
+  const who = Math.min(widthOf(step.who, true), 0.55 * area.width);
+  const rest = area.width - INDENT - who - GAP;
+  const drawing = [
+    numberBadge(point(area.x + NUMBER_RADIUS, y), step.number, isNow),
+    text(point(area.x + INDENT, y), step.who, {
+      width: who,
+      align: 'start',
+      isBold: true,
+      isName: true,
+      colour: isNow ? BRAND : INK,
+    }),
+    text(point(area.x + INDENT + who + GAP, y), fitting(rest, step.wordings), {
+      width: rest,
+      align: 'start',
+      isName: true,
+      colour: SOFT,
+    }),
+  ];
+  sheet.add(`trail/${step.number}`, drawing, { area, aliases: [`card/${step.number}`], label: labelOf(step) });
+}
+
+/** A component has the numbers of its last two steps, and a record that of its last. */
+function addNumbers(
+  { sheet, drawn }: MapDrawing,
+  steps: readonly TrailStep[],
+  isNow: (step: TrailStep) => boolean,
+): void {
+  const ofActors = steps.flatMap((step) =>
+    step.actors.map((id) => ({ id, step, most: id.includes('@') || id === 'kubectl' ? 1 : 2 })),
+  );
+  const ofChanges = steps.flatMap((step) => (step.changed ? { id: step.changed, step, most: 1 } : []));
+  const spotted = [...ofActors, ...ofChanges].flatMap((one) => {
+    const spot = drawn.spots.get(one.id);
+    return spot ? { ...one, spot } : [];
+  });
+  for (const [, all] of groupBy(spotted, ({ spot }) => `${spot.x} ${spot.y}`)) {
+    const shown = all.slice(-all[0].most);
+    for (const [i, { id, step, spot }] of shown.entries()) {
+      const at = shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1));
+      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.number, isNow(step)), { layer: 'control' });
+    }
+  }
+}

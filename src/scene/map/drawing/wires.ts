@@ -1,0 +1,122 @@
+/** The blue lines. Every component has one to the API server, and the kubelet one to its runtime. */
+
+import { programAt } from '../../../model/machines/address.ts';
+import { isBetween, linkBetween } from '../../../model/machines/links.ts';
+import { BAD, BRAND, WARN } from '../../kit/colours.ts';
+import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
+import type { Wire } from '../../kit/scene.ts';
+import { GLYPHS } from '../../kit/sheet/glyphs.ts';
+import { arrow } from '../../kit/sheet/marks.ts';
+import { badge } from '../../kit/sheet/shapes.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { replicasOf } from '../../kit/status.ts';
+import { withStep } from '../../kit/wires.ts';
+import { isOff } from '../contents/columns.ts';
+import { isCutOff } from '../contents/node-rules.ts';
+import type { PlacedColumn } from '../layout/index.ts';
+import type { PlaneLayout } from '../layout/plane.ts';
+import { agentAreas, agentMode } from './agents.ts';
+import { hasRuleDots, ruleReach } from './pipes.ts';
+import { IDLE_WIRE } from './shapes.ts';
+import type { MapDrawing } from './shared.ts';
+
+export function addWires(map: MapDrawing, plane: PlaneLayout): void {
+  const { sheet, layout } = map;
+  const { step, numbered } = sheet.focus;
+  const all = [...memberWires(sheet, plane), ...layout.columns.flatMap((column) => nodeWires(map, plane, column))];
+  const wires = withStep(all, step, numbered, BRAND).map((wire) => withFault(sheet, wire));
+  // Whole wires lie on top, so that the shared line stays whole while anything uses it.
+  sheet.wires.push(...wires.filter(({ isDashed }) => isDashed), ...wires.filter(({ isDashed }) => !isDashed));
+  for (const column of layout.columns) {
+    addCut(map, column);
+    addWriting(map, column);
+  }
+}
+
+function withFault({ state }: Sheet, wire: Wire): Wire {
+  const { link, machines } = wire;
+  const kinds = state.faults.filter((one) => link && isBetween(one, link)).map(({ fault }) => fault.kind);
+  const isDead = machines?.every((node) => isOff(state, node));
+  if (kinds.length === 0 && !isDead) return wire;
+  const colour = isDead || kinds.includes('partition') ? BAD : WARN;
+  const { start: _start, end: _end, ...plain } = wire;
+  return { ...plain, colour, width: 2.2, isDashed: true };
+}
+
+function wireOf({ state }: Sheet, from: string, points: readonly Point[], side = from, to = 'apiserver'): Wire {
+  // Whatever runs outside the control plane reaches it through its load balancer, if it has one.
+  const balancer = side === 'kubectl' || side !== from ? replicasOf(state, 'load-balancer')[0] : undefined;
+  const link = programAt(from) ? undefined : linkBetween(side, balancer?.address ?? to, state.addresses());
+  return { id: `${from} ${to}`, from, to, points, link, carries: 'control', colour: IDLE_WIRE, width: 2.2 };
+}
+
+function memberWires(sheet: Sheet, { members }: PlaneLayout): Wire[] {
+  return members.flatMap(({ id, icon, mode, wire }) => {
+    if (wire === undefined || mode === 'absent') return [];
+    const isCloud = icon === 'cloud' && id.includes('@');
+    return isCloud ? wireOf(sheet, 'cloud-controller-manager', wire, undefined, id) : wireOf(sheet, id, wire);
+  });
+}
+
+function nodeWires(map: MapDrawing, plane: PlaneLayout, column: PlacedColumn): Wire[] {
+  const { sheet, layout } = map;
+  const { id, node, nodes, plate } = column;
+  const server = plane.apiserver.area;
+  const y = busY(map, plane);
+  const edge = (layout.columns[0]?.area.x ?? server.x) - 9;
+  const inlet = Math.min(y, bottom(server) - 12);
+  const riser = inlet < y ? [point(edge - 4, y), point(edge - 4, inlet)] : [];
+  const rest =
+    layout.side === 'plane'
+      ? [...riser, point(right(server), inlet)]
+      : [point(edge, y), point(edge, centre(plane.header).y), point(server.x, centre(plane.header).y)];
+  const toServer = (from: string, area: Rect): Wire => {
+    const start = point(centre(area).x, area.y > y ? area.y : bottom(area));
+    const own = [start, point(start.x, y)] as const;
+    return { ...wireOf(sheet, from, [...own, ...rest], id), own };
+  };
+  const areas = agentAreas(map, column);
+  const [kubelet, proxy, runtime] = ['kubelet', 'kube-proxy', 'containerd'].map((agent) => areas.get(agent));
+  const wires: Wire[] = [{ ...toServer(kubelet ? `kubelet@${node}` : id, kubelet ?? plate), machines: nodes }];
+  // Without a kubelet to end at, the node's own line would run through its other agents.
+  if (kubelet === undefined && areas.size > 0) wires.length = 0;
+  if (proxy && !isOff(sheet.state, node)) wires.push(toServer(`kube-proxy@${node}`, proxy));
+  if (kubelet && runtime && !isOff(sheet.state, node)) {
+    const points =
+      kubelet.y === runtime.y
+        ? [point(right(kubelet), centre(kubelet).y), point(runtime.x, centre(kubelet).y)]
+        : [point(centre(kubelet).x, kubelet.y), point(centre(kubelet).x, bottom(runtime))];
+    const [from, to] = [`kubelet@${node}`, `containerd@${node}`];
+    if (kubelet.y >= runtime.y)
+      wires.push({ id: `${from} ${to}`, from, to, points, carries: 'control', colour: IDLE_WIRE, width: 2.2 });
+  }
+  return wires;
+}
+
+function busY({ layout }: MapDrawing, { apiserver }: PlaneLayout): number {
+  const y = layout.agents.y + layout.agents.busY;
+  return layout.side === 'plane' && layout.agents.lines.length <= 1 ? Math.min(y, bottom(apiserver.area) - 12) : y;
+}
+
+/** A node that is cut off has a pair of scissors on its line. Its pods run on. */
+function addCut(map: MapDrawing, { id, node }: PlacedColumn): void {
+  const { sheet } = map;
+  const [, at] = sheet.wires.find(({ machines }) => machines?.[0] === node)?.own ?? [];
+  if (node !== undefined && at !== undefined && !isOff(sheet.state, node) && isCutOff(sheet.state, node))
+    sheet.add(`cut/${id}`, badge(at, GLYPHS.scissors, BAD, 13));
+}
+
+/** While kube-proxy acts, an arrow leads from it up to the rule that it writes. */
+function addWriting(map: MapDrawing, column: PlacedColumn): void {
+  const { sheet, contents, layout } = map;
+  const proxy = agentAreas(map, column).get('kube-proxy');
+  const bar = layout.rows.flatMap(({ bars }) => bars).find(({ service }) => service === contents.service);
+  if (!proxy || !bar || !hasRuleDots(map, bar) || agentMode(map, 'kube-proxy', column.node ?? '') !== 'acting') return;
+  const x = column.area.x + 3;
+  const tip = Math.max(x + 14, column.ruleX - ruleReach(column.area.width) + 8);
+  const { y } = centre(proxy);
+  sheet.lines(
+    `writes/${column.id}`,
+    arrow([point(proxy.x, y), point(x, y), point(x, bar.y), point(tip, bar.y)], BRAND, 3.5),
+  );
+}

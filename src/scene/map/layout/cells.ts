@@ -1,0 +1,177 @@
+/** The pods of a row on their nodes. All have one size: tiles, then small tiles, then dots, and then counts. */
+
+import { BAD, SOFT } from '../../kit/colours.ts';
+import { clamp, type Rect, rect, right } from '../../kit/geometry.ts';
+import { groupBy } from '../../kit/group-by.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { summaryOf } from '../../kit/summaries.ts';
+import type { ShownPod } from '../contents/pod-looks.ts';
+import { GAP, LINE, widthOf } from '../measures.ts';
+import type { PlacedColumn } from './index.ts';
+import type { PlacedRow } from './rows.ts';
+
+/** One pod, or several in the same state. */
+export interface Item {
+  readonly id: string;
+  readonly pods: readonly [ShownPod, ...ShownPod[]];
+  readonly isCount: boolean;
+  readonly area: Rect;
+  /** The room for its own words, beside it or below it. */
+  readonly caption?: Rect;
+}
+
+export interface Cell {
+  readonly column: PlacedColumn;
+  readonly items: readonly Item[];
+  /** Where its pods have no room for words of their own, the room for one remark about all of them. */
+  readonly summary?: Rect;
+}
+
+export interface CellRoom {
+  /** A node's rules or the calls to them take its left side. */
+  readonly isIndented: boolean;
+  /** So much of each node's right side is kept free. */
+  readonly reserved: number;
+}
+
+type Group = Item['pods'];
+
+const SIZES = { largest: 124, least: 44, small: 30, thin: 34, dot: 16 };
+const MOST_DOTS = 24;
+/** A name beside a tile needs this much. */
+const CAPTION = 104;
+const WIDEST_PITCH = 132;
+
+export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedColumn[], given: CellRoom): Cell[] {
+  const columnOf = new Map(columns.flatMap((column) => column.nodes.map((node) => [node, column] as const)));
+  const byColumn = groupBy(row.shown, ({ node }) => columnOf.get(node ?? ''));
+  const roomIn = ({ area, ruleX }: PlacedColumn): Rect => {
+    const x = given.isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + GAP;
+    return rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
+  };
+  const groups = new Map(columns.map((column) => [column, withFinishedFolded(byColumn.get(column) ?? [])]));
+  const open = columns.filter(({ node }) => node !== undefined);
+  const fullest = Math.max(0, ...open.map((column) => groups.get(column)?.length ?? 0));
+  const nodes = columns.reduce((sum, column) => sum + column.nodes.length, 0);
+  const usual = usualPerNode(sheet, row, nodes);
+  const size = columns[0] && sizeFor(row, roomIn(columns[0]), usual, fullest);
+  return columns.flatMap((column) => {
+    const own = groups.get(column) ?? [];
+    if (own.length === 0) return [];
+    const room = roomIn(column);
+    const id = `${row.id}/${column.id}`;
+    const isCounted = size === undefined || column.node === undefined;
+    return { column, ...(isCounted ? counted(id, own.flat(), row, room) : tiled(id, own, row, room, size, given)) };
+  });
+}
+
+/** Enough for the pods of a failed node, or for the surge of a rollout. */
+function usualPerNode({ state }: Sheet, { object, leastPerNode = 0 }: PlacedRow, nodes: number): number {
+  const { replicas = 1 } = summaryOf(state, object) ?? {};
+  return Math.max(2, leastPerNode, Math.ceil(replicas / Math.max(1, nodes - 1)));
+}
+
+const dropOf = ({ cells, isThin, bars }: PlacedRow): number => {
+  if (isThin) return 6;
+  return Math.round(clamp(0.12 * cells.height, bars.length > 0 ? 10 : 4, 24));
+};
+
+const perLine = (room: Rect, size: number): number =>
+  Math.max(1, Math.floor((room.width + gapFor(size)) / (size + gapFor(size))));
+const gapFor = (size: number): number => (size < SIZES.least ? 4 : GAP);
+
+/** Undefined if the pods have to be counted. */
+function sizeFor(row: PlacedRow, room: Rect, usual: number, fullest: number): number | undefined {
+  const height = room.height - dropOf(row) - 2;
+  const byHeight = row.isThin
+    ? Math.min(SIZES.thin, height)
+    : clamp(0.6 * room.height, Math.min(SIZES.least, height), SIZES.largest);
+  const byWidth = (room.width + GAP) / usual - GAP;
+  const own = Math.floor(Math.min(byHeight, Math.max(byWidth, SIZES.least)));
+  const count = Math.max(usual, fullest);
+  const fits = (size: number): boolean => perLine(room, size) * Math.floor((height + 4) / (size + 4)) >= count;
+  const sizes = [own, Math.min(own, SIZES.least), Math.min(own, SIZES.small), SIZES.dot];
+  return count > MOST_DOTS ? undefined : sizes.find(fits);
+}
+
+function withFinishedFolded(pods: readonly ShownPod[]): Group[] {
+  const [first, ...finished] = pods.filter(({ tile }) => tile.state === 'done');
+  const others = pods.filter(({ tile }) => tile.state !== 'done').map((pod): Group => [pod]);
+  return first ? [[first, ...finished], ...others] : others;
+}
+
+function tiled(
+  id: string,
+  groups: readonly Group[],
+  row: PlacedRow,
+  room: Rect,
+  size: number,
+  { isIndented }: CellRoom,
+): Omit<Cell, 'column'> {
+  const top = room.y + (row.isThin ? Math.max(dropOf(row), (room.height - size) / 2) : dropOf(row));
+  const across = Math.min(groups.length, perLine(room, size));
+  const lines = Math.ceil(groups.length / across);
+  const end = top + lines * (size + 4) - 4;
+  const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
+  const below = (x: number, width: number): Rect => rect(x, end + 3, width, linesBelow * (LINE - 1));
+  const itemAt = (pods: Group, x: number, y: number, caption?: Rect): Item => ({
+    id: pods.length === 1 ? pods[0].key : `pods/${id}/done`,
+    pods,
+    isCount: pods.length > 1,
+    area: rect(x, y, size, size),
+    caption,
+  });
+  const [only, other] = groups as readonly [Group, Group?];
+  const start = row.isThin
+    ? room.x + (isIndented ? 40 : 24)
+    : room.x + Math.min(0.16 * room.width, isIndented ? 60 : 40);
+  const beside = rect(start + size + 10, top, right(room) - start - size - 10, size);
+  const areNamesBeside = linesBelow < 2 && beside.width >= CAPTION;
+  if (other === undefined && areNamesBeside) return { items: [itemAt(only, start, top, beside)] };
+  const pitch =
+    size < SIZES.least || linesBelow === 0 || lines > 1
+      ? size + gapFor(size)
+      : Math.max(size + GAP, Math.min(room.width / across, Math.max(WIDEST_PITCH, size + 16)));
+  const centred = room.x + (room.width - (across - 1) * pitch - size) / 2;
+  // The first pod stays in its place when a second one comes, as far as that has room.
+  const left = row.isThin || areNamesBeside ? Math.min(start, centred + (row.isThin ? centred - room.x : 0)) : centred;
+  const hasCaptions = lines === 1 && linesBelow > 0 && (across === 1 || pitch >= 66);
+  const captionWidth = across === 1 ? room.width : Math.min(pitch - 4, size + 2 * (left - room.x) + GAP);
+  const items = groups.map((pods, i) => {
+    const x = left + (i % across) * pitch;
+    const caption = hasCaptions ? below(x + (size - captionWidth) / 2, captionWidth) : undefined;
+    return itemAt(pods, x, top + Math.floor(i / across) * (size + 4), caption);
+  });
+  const after = left + (across - 1) * pitch + size + 10;
+  return { items, summary: linesBelow > 0 ? below(room.x, room.width) : rect(after, top, right(room) - after, size) };
+}
+
+/** Pods in trouble stay apart, and so do endpoints from the others. */
+function counted(id: string, pods: readonly ShownPod[], row: PlacedRow, room: Rect): Omit<Cell, 'column'> {
+  const height = Math.min(SIZES.least, room.height - dropOf(row) - 2);
+  const endpointsOf = ({ key }: ShownPod): string => row.bars.map(({ ready }) => Number(ready.has(key))).join('');
+  const severity = ({ tone }: ShownPod): number => (tone === BAD ? 2 : Number(tone !== SOFT));
+  const widthFor = ({ length }: Group): number => Math.max(height, widthOf(String(length), true) + 14);
+  const total = (groups: readonly (readonly [string, Group])[]): number =>
+    groups.reduce((sum, [, group]) => sum + widthFor(group) + 6, -6);
+  const worstFirst = pods.toSorted((one, other) => severity(other) - severity(one));
+  const ways = [
+    (pod: ShownPod) => `${endpointsOf(pod)} ${pod.tag ?? ''} ${pod.tile.state} ${pod.isFailing}`,
+    (pod: ShownPod) => `${endpointsOf(pod)} ${severity(pod) === 2}`,
+    endpointsOf,
+  ].map((keyOf) => [...groupBy(worstFirst, keyOf)].sort(([one], [other]) => (one < other ? 1 : -1)));
+  const groups = ways.find((one) => total(one) <= room.width) ?? (ways.at(-1) as (typeof ways)[number]);
+  const y = room.y + dropOf(row);
+  let x =
+    room.x + Math.max(0, row.isThin ? Math.min(40, room.width - total(groups)) : (room.width - total(groups)) / 2);
+  const items = groups.map(([key, group]): Item => {
+    const area = rect(x, y, widthFor(group), height);
+    x = right(area) + 6;
+    return { id: `pods/${id}/${key}`, pods: group, isCount: true, area };
+  });
+  const hasLine = room.y + room.height - y - height >= LINE - 1;
+  return {
+    items,
+    summary: hasLine ? rect(room.x, y + height + 3, room.width, LINE - 1) : rect(x + 4, y, right(room) - x - 4, height),
+  };
+}

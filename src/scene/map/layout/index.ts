@@ -1,0 +1,180 @@
+/**
+ * Where everything on the map stands, in the units of its sheet. It follows the room, the parts and the cluster's
+ * structure, and never the status of anything.
+ */
+
+import { bottom, clamp, columns, type Rect, rect, right } from '../../kit/geometry.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { type Column, columnsOf, isOff } from '../contents/columns.ts';
+import type { Contents, Remark } from '../contents/index.ts';
+import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
+import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
+import { heightAbove, heightBelow, type PlaneLayout, planeBelow, planeBeside, roomBelowRows } from './plane.ts';
+import { placeRemarks } from './remarks.ts';
+import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
+import { placeShelf, type ShelfLayout } from './shelf.ts';
+import { type Top, topHeightOf, topOf } from './top.ts';
+
+export interface Layout {
+  /** What stands to the left of the nodes: the API server's records, the rows' names, or nothing. */
+  readonly side: Side['kind'];
+  readonly columns: readonly PlacedColumn[];
+  /** The machine of the control plane at which the users enter, where that is drawn beside the nodes. */
+  readonly annex?: PlacedColumn;
+  readonly hasRuleDots: boolean;
+  readonly rows: readonly PlacedRow[];
+  /** The part of the nodes that is for the rows. */
+  readonly grid: Rect;
+  readonly top: Top;
+  /** The strips at the foot of the nodes. That of a part which is not shown has no height. */
+  readonly notes: Rect;
+  readonly capacity: Rect;
+  readonly agents: AgentsLayout;
+  readonly plane?: PlaneLayout;
+  readonly shelf: ShelfLayout;
+  readonly footnotes: readonly Placed<Remark>[];
+  readonly height: number;
+}
+
+export interface PlacedColumn extends Column {
+  readonly area: Rect;
+  readonly plate: Rect;
+  /** The middle of its rules. */
+  readonly ruleX: number;
+}
+
+const MOST_COLUMNS = 6;
+const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, alone: 700 };
+const PLANE = { least: 380, most: 560 };
+const GUTTER = { least: 250, most: 340, ofList: 440 };
+const ANNEX = 104;
+/** React Flow's credit stands below the last plate. */
+const CREDIT = 20;
+/** Below this height, everything above and below the rows is as low as it can be. */
+const LOW_SHEET = 640;
+
+/** With `fit.isSnug`, the sheet's height is only the least that the map takes. */
+export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
+  const { parts, plane } = contents;
+  const isLow = !fit.isSnug && sheet.height < LOW_SHEET;
+  const margin = sheet.width > 1300 ? 24 : 12;
+  const side = sideOf(sheet, contents, margin);
+  const isBeside = side.kind === 'plane';
+  const gap = clamp(Math.round(sheet.width / 100), 8, 18);
+  const end = sheet.width - margin;
+  const start = side.kind === 'none' ? margin + 4 : side.x + side.width + (isBeside ? 2 * gap + 8 : gap);
+
+  const widthFor = (count: number): number => (end - start + gap) / clamp(count, 1, 4) - gap;
+  const hasRuleDots =
+    parts.has('rule-dots') && (parts.has('rules') || widthFor(contents.nodes.length) >= COLUMN.withDots);
+  const entry = entryBesideNodes(sheet, contents, hasRuleDots);
+  const annexWidth = entry !== undefined && isBeside && plane?.machines.includes(entry) ? ANNEX : 0;
+  const nodes = entry === undefined || annexWidth > 0 ? contents.nodes : [entry, ...contents.nodes];
+  const across = rect(start + annexWidth, 0, end - start - annexWidth, 0);
+  const most = clamp(Math.floor((across.width + gap) / (COLUMN.least + gap)), across.width < 420 ? 2 : 3, MOST_COLUMNS);
+  const shown = columnsOf(sheet, nodes, contents.important, most);
+  const span = shown.length === 1 ? alone(across, side) : across;
+  const columnWidth = (span.width + gap) / Math.max(1, shown.length) - gap;
+
+  // A phone has no room for several rows and all of the architecture.
+  const isTight = side.kind === 'none' && plane !== undefined && !fit.isSnug && (isLow || contents.rows.length > 1);
+  const agents = agentsLayoutOf(sheet, contents, columnWidth, { isTight, hasBus: plane !== undefined });
+  const notesHeight = parts.has('causes') || contents.annotations ? LINE + 6 : 0;
+  const metersHeight = parts.has('capacity') ? METERS : 0;
+  const shelfRoom = side.kind === 'none' ? span : side.inner;
+  const shelf = placeShelf(sheet, contents, shelfRoom, fit);
+  const inSide = side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -PLATE);
+  const foot = Math.max(notesHeight + metersHeight + agents.height + 4, inSide);
+  const planeHeight = plane && !isBeside ? heightBelow(isTight) : 0;
+  const notesAt = (y: number): Placed<Remark>[] =>
+    placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
+  const below = planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), 0) + CREDIT;
+
+  const rowsRoom = { side, span, fit };
+  const spare = sheet.height - below - PLATE - foot - rowsHeight(sheet, contents, rowsRoom);
+  const topHeight = topHeightOf(sheet, contents, { isLow, spare, isSnug: fit.isSnug });
+  const trayTop = Math.max(topHeight.height, isBeside && plane ? heightAbove(sheet, plane, side.width, isLow) : 0);
+  const free = sheet.height - below - PLATE - foot - trayTop - GAP;
+  const rows = placeRows(sheet, contents, rowsRoom, trayTop + GAP, free);
+  const rowsEnd = endOf(rows, trayTop + GAP + Math.max(free, rows.length === 0 ? fit.leastEmpty : 0));
+  const plateY = rowsEnd + foot;
+
+  const place = (column: Column, area: Rect): PlacedColumn => ({
+    ...column,
+    area,
+    plate: { ...area, y: plateY, height: PLATE },
+    ruleX: area.x + (area.width >= COLUMN.wide ? 70 : 48),
+  });
+  const trays = columns(rect(span.x, trayTop, span.width, plateY + PLATE - trayTop), shown.length, gap);
+  const placed = shown.map((column, i) => place(column, trays[i] as Rect));
+  const annexArea = rect(side.x + side.width, trayTop, annexWidth, plateY + PLATE - trayTop);
+  const annex =
+    entry !== undefined && annexWidth > 0
+      ? place({ id: `node/${entry}`, nodes: [entry], node: entry }, annexArea)
+      : undefined;
+  const placedAgents = { ...agents, y: plateY - agents.height };
+  const capacity = { ...span, y: placedAgents.y - metersHeight, height: metersHeight };
+  const frame = rect(side.x, trayTop, side.width, plateY + PLATE - trayTop);
+  const planeRoom = rect(span.x, plateY + PLATE, span.width, planeHeight);
+  const placedPlane =
+    plane &&
+    (isBeside ? planeBeside(sheet, plane, frame, { isLow, annexWidth }) : planeBelow(sheet, plane, planeRoom, isTight));
+  const shelfY = shelfTop(side, placedPlane, bottom(planeRoom), shelf.height);
+  const topRoom = rect(isBeside ? start : margin, 0, end - (isBeside ? start : margin), trayTop);
+  return {
+    side: side.kind,
+    columns: placed,
+    annex,
+    hasRuleDots,
+    rows,
+    grid: { ...span, y: trayTop, height: rowsEnd - trayTop },
+    top: topOf(sheet, contents, topRoom, { ...topHeight, isLow, columns: placed, annex, hasRuleDots }),
+    notes: { ...span, y: capacity.y - notesHeight, height: notesHeight },
+    capacity,
+    agents: placedAgents,
+    plane: placedPlane,
+    shelf: { ...shelf, y: shelfY },
+    footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + PLATE) + GAP),
+    height: plateY + PLATE + below,
+  };
+}
+
+function sideOf({ width }: Sheet, { plane, parts, nodes, rows }: Contents, x: number): Side {
+  const left = width - 2 * x - clamp(nodes.length, 2, 3) * COLUMN.beside;
+  if (plane && left >= PLANE.least + 24) {
+    const own = Math.round(clamp(0.2 * width + 195, PLANE.least, Math.min(PLANE.most, left - 24)));
+    return { kind: 'plane', x, width: own, inner: rect(x + 28, 0, own - 56, 0) };
+  }
+  // In a list, a name and its status share one line.
+  const [share, most] = rows.length > MOST_ROOMY ? [0.26, GUTTER.ofList] : [0.2, GUTTER.most];
+  const own = Math.round(clamp(share * width, GUTTER.least, most));
+  const hasGutter = !plane && parts.has('workloads') && left >= own + 40;
+  return hasGutter
+    ? { kind: 'gutter', x, width: own, inner: rect(x, 0, own - GAP, 0) }
+    : { kind: 'none', x, width: 0, inner: rect(x, 0, 0, 0) };
+}
+
+/** A single node does not fill a wide room. */
+function alone(across: Rect, { kind }: Side): Rect {
+  const width = Math.min(across.width, COLUMN.alone);
+  return { ...across, x: kind === 'none' ? (across.x + right(across) - width) / 2 : across.x, width };
+}
+
+/** The machine at which the users enter, if it has no pod to show. It is drawn with their entrance, or if it fails them. */
+function entryBesideNodes(
+  { state }: Sheet,
+  { way, nodes, users, parts }: Contents,
+  hasRuleDots: boolean,
+): string | undefined {
+  const [entry] = way === undefined || way.isBalanced ? [] : way.nodes;
+  if (entry === undefined || nodes.includes(entry) || state.object(`Node//${entry}`) === undefined) return undefined;
+  return (hasRuleDots && parts.has('entrances')) || (isOff(state, entry) && users?.spec.via === entry)
+    ? entry
+    : undefined;
+}
+
+/** In the API server it stands above the nodes' records, in a gutter at the foot, and otherwise below everything. */
+function shelfTop({ kind }: Side, plane: PlaneLayout | undefined, end: number, height: number): number {
+  if (kind === 'none') return end + GAP;
+  return (plane?.nodes?.y ?? end) - height;
+}

@@ -1,0 +1,83 @@
+/** One line for the objects that have no row, or no room in theirs. It unfolds. */
+
+import { type Rect, rect, right, type Size } from '../../kit/geometry.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Chip } from '../contents/chips.ts';
+import type { Contents, ShownRow } from '../contents/index.ts';
+import { endOf, flow, GAP, type Placed, RECORD, RECORD_PITCH, widthOf } from '../measures.ts';
+import { TEXT } from '../text.ts';
+import type { Fit } from './rows.ts';
+
+export interface ShelfLayout {
+  readonly y: number;
+  readonly height: number;
+  /** From the shelf's own top. */
+  readonly room: Rect;
+  /** It shows all objects, in as many lines as they need. */
+  readonly isOpen: boolean;
+  /** Nobody could unfold it, so it is always open. */
+  readonly isFixed: boolean;
+  /** The button that unfolds the system's pods. */
+  readonly system?: Rect;
+}
+
+/** A row shows so many of its chips, and the shelf has the others. */
+const FEW_CHIPS = 2;
+const FEW_STORAGE_CHIPS = 4;
+const MOST_UNFOLDED = 60;
+const PAGER = 120;
+
+export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 'status'>): Size => ({
+  width: widthOf(`${kind} `) + widthOf(name, true) + (status ? widthOf(status, true) + GAP : 0) + 22,
+  height: RECORD,
+});
+
+/** Those that a row shows. They depend on no selection, so that nothing moves from under the pointer. */
+export function usualChips({ parts }: Contents, { chips }: ShownRow): readonly Chip[] {
+  if (parts.has('all-objects')) return chips;
+  const usual = [
+    ...chips.filter(({ isStorage }) => !isStorage).slice(0, FEW_CHIPS),
+    ...chips.filter(({ isStorage }) => isStorage && parts.has('storage')).slice(0, FEW_STORAGE_CHIPS),
+  ];
+  return chips.filter((chip) => chip.isBad || usual.includes(chip));
+}
+
+export function placeShelf(sheet: Sheet, contents: Contents, room: Rect, { isSnug }: Fit): ShelfLayout {
+  const { shelf, system, parts, rows } = contents;
+  const isFixed = isSnug || parts.has('all-objects');
+  const isOpen = isFixed || sheet.choice('shelf') === 'open';
+  const width = widthOf(TEXT.systemPods) + 44;
+  const layout = {
+    y: 0,
+    room: { ...room, y: 0 },
+    isOpen,
+    isFixed,
+    system: system && rect(right(room) - width, 0, width, RECORD),
+  };
+  const all = isFixed ? shelf : [...shelf, ...rows.flatMap(({ chips }) => chips)];
+  const lines = isOpen ? chipsOnShelf(layout, all) : [];
+  const hasLine = system !== undefined || shelf.length > 0 || (isOpen && lines.length > 0);
+  return { ...layout, height: hasLine ? endOf(lines, RECORD) + RECORD_PITCH - RECORD : 0 };
+}
+
+/** The place of the button that folds and unfolds it. */
+export const pagerOf = ({ room, system }: Pick<ShelfLayout, 'room' | 'system'>): Rect =>
+  rect((system?.x ?? right(room)) - PAGER - 4, 0, PAGER, RECORD);
+
+/** While it is folded, those that fit before its buttons. Unfolded, they begin below the buttons. */
+export function chipsOnShelf(
+  shelf: Omit<ShelfLayout, 'y' | 'height'>,
+  chips: readonly Chip[],
+  hasMore = false,
+): Placed<Chip>[] {
+  const { room, isOpen, isFixed, system } = shelf;
+  const distinct = [...new Map(chips.map((chip) => [`${chip.key} ${chip.entrance?.service}`, chip])).values()];
+  if (isOpen)
+    return flow(distinct.slice(0, MOST_UNFOLDED), { ...room, y: isFixed && !system ? 0 : RECORD_PITCH }, chipSize);
+  const inOneLine = (end: number): Placed<Chip>[] =>
+    flow(distinct, { ...room, width: end - room.x - 4 }, chipSize).filter(
+      (chip) => chip.area.y === room.y && chip.area.width >= Math.min(140, chipSize(chip).width),
+    );
+  const whole = inOneLine(system?.x ?? right(room));
+  return whole.length === distinct.length && !hasMore ? whole : inOneLine(pagerOf(shelf).x);
+}

@@ -1,0 +1,94 @@
+/** The parts that a lesson, a figure or an example wants in `idea/cluster`. They never include the causes of faults. */
+
+import type { Pod } from '../../../model/api/generated/types.ts';
+import { isAddOn } from '../../../model/apps/add-ons.ts';
+import { componentOf } from '../../../model/machines/address.ts';
+import { isGateway } from '../../../model/network/gateways.ts';
+import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import type { Wanted } from '../contents/index.ts';
+import { COMPONENT_PARTS, type Part, type Parts } from '../parts.ts';
+
+const partOf = (name: string): string => componentOf(name).replace('cloud-controller-manager', 'cloud');
+
+const namesIn = (sheet: Sheet): readonly string[] | undefined => sheet.focus.only ?? sheet.choice('parts')?.split(' ');
+
+/** The map begins nearly empty, and each part appears when it first has work. */
+export const isGrowing = (sheet: Sheet): boolean => namesIn(sheet)?.includes('growing') === true;
+
+export function lessonParts(sheet: Sheet): Set<Part> {
+  const { state, focus } = sheet;
+  const { points = [], step, guided } = focus;
+  const acting = (points.length > 0 ? points : (step?.actors ?? [])).map(partOf);
+  const only = isGrowing(sheet) ? grown(sheet, acting) : namesIn(sheet)?.map(partOf);
+  const isAskedFor = (name: string): boolean => only?.includes(name) === true || acting.includes(name);
+  const parts = new Set<Part>(COMPONENT_PARTS.filter((part) => only?.includes(part) ?? part !== 'cni'));
+  const add = (isWanted: boolean | undefined, ...some: Part[]): void => {
+    for (const part of isWanted ? some : []) parts.add(part);
+  };
+  // The API server is drawn with any part that talks to it.
+  add(
+    [...parts].some((part) => part !== 'cni'),
+    'apiserver',
+    'workloads',
+    'trail',
+    'whole-trail',
+  );
+  const hasPlane = parts.has('apiserver');
+  // In free play, several apps can only be told apart by their names.
+  const isFree = focus.hasControls === true && !guided;
+  const namesAll = isAskedFor('objects') || (isFree && sheet.apps.all.filter(({ isSystem }) => !isSystem).length > 1);
+  add((only?.includes('users') ?? true) && mainUsers(state.users)?.isAsking, 'users', 'street');
+  add(namesAll || isAskedFor('workloads'), 'workloads');
+  add(namesAll || isAskedFor('services') || parts.has('kube-proxy'), 'services');
+  add(parts.has('kube-proxy'), 'rule-dots');
+  add(isAskedFor('objects') && !hasPlane, 'objects', 'all-objects');
+  add(only?.includes('cloud'), 'absent');
+  add(guided?.isBesideTask, 'steppers');
+  // Nobody copies a whole name from a slide.
+  add(!hasPlane && !guided?.isPresented, 'full-names');
+  // Where the plug is the one thing to try, a click on a pod must not delete it.
+  add(parts.has('kubectl'), 'deleting');
+  return parts;
+}
+
+function grown({ state }: Sheet, acting: readonly string[]): string[] {
+  const pods = objectsOf<Pod>(
+    state,
+    state.keysOfKind('Pod').filter((key) => !isSystemKey(key)),
+  );
+  const hasWorked = {
+    'controller-manager': pods.length > 0,
+    scheduler: pods.some(({ spec }) => spec.nodeName !== undefined),
+    kubelet: pods.some(({ status }) => status?.startTime !== undefined),
+  };
+  return ['kubectl', ...Object.entries(hasWorked).flatMap(([name, has]) => (has || acting.includes(name) ? name : []))];
+}
+
+/** Add-ons bring these along. */
+const OF_THE_CLUSTER = /^(ClusterRole|ClusterRoleBinding|IngressClass|GatewayClass|APIService|Namespace)\/|\.k8s\.io$/;
+
+export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
+  const { state, focus, apps } = sheet;
+  const isOwnStory = sheet.choice('cards') === 'own';
+  const addOns = parts.has('all-objects') ? apps.all.filter(({ object }) => isAddOn(object) || isGateway(object)) : [];
+  const theirs = new Set(addOns.map(({ object }) => object.metadata.namespace).filter((name) => name !== 'default'));
+  const isOfGateway = (key: string): boolean => state.object(key)?.metadata.ownerReferences?.[0]?.kind === 'Gateway';
+  const shows = (key: string): boolean =>
+    !isSystemKey(key) &&
+    !OF_THE_CLUSTER.test(key) &&
+    !theirs.has(splitKey(key).namespace) &&
+    !(parts.has('all-objects') && (isOfGateway(key) || addOns.some((app) => app.key === key)));
+  // The scheduler places the first pod while the last is being created. A lesson shows that only in its next step.
+  const { fact, objects = [], to = 0 } = focus.step ?? {};
+  const isMaking = isOwnStory && fact?.say === 'pods-made' && state.now <= to;
+  return {
+    parts,
+    shows,
+    unplaced: isMaking ? objects.filter((key) => key.startsWith('Pod/')) : [],
+    // With `cards: own`, what has prepared a lesson's stop leaves no trail.
+    trailFrom: isOwnStory ? focus.commandsFrom : undefined,
+  };
+}

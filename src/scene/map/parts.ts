@@ -1,0 +1,76 @@
+/** What the map shows besides nodes and pods. Layers, a lesson's `show` and the first visit all come down to these. */
+
+import { showsPart } from '../../model/lessons/shown-parts.ts';
+import type { MapLayer } from '../../model/map-layers.ts';
+
+export const AGENTS = ['kube-proxy', 'kubelet', 'containerd', 'cni'] as const;
+
+export const COMPONENT_PARTS = [
+  'kubectl',
+  'apiserver',
+  'etcd',
+  'controller-manager',
+  'scheduler',
+  'cloud',
+  ...AGENTS,
+] as const;
+
+export type Part =
+  | (typeof COMPONENT_PARTS)[number]
+  /** A dashed cloud controller manager, in a cluster that has none. */
+  | 'absent'
+  /** The nodes of the control plane, as columns. */
+  | 'control-planes'
+  | 'users'
+  /** The users are customers in front of a shop, where there is room for it. */
+  | 'street'
+  /** Node ports, load balancers, Ingresses and Gateways. */
+  | 'entrances'
+  /** Every Service, with its name. Without it, only the users' pipe is drawn. */
+  | 'services'
+  | 'calls'
+  /** Each node's rule for each Service, with a dot for each pod that it leads to. */
+  | 'rule-dots'
+  /** Addresses, and one node's rule spelled out. */
+  | 'rules'
+  /** The name and the status of each row. */
+  | 'workloads'
+  /** Autoscalers, policies and the like. With `all-objects` none of them is folded away. */
+  | 'objects'
+  | 'all-objects'
+  | 'storage'
+  | 'capacity'
+  /** The folded row of the system's pods. */
+  | 'system'
+  /** Faults, and why requests fail and pods wait. A challenge leaves these for the reader to find. */
+  | 'causes'
+  /** The last three steps of the latest change. With `whole-trail` it has all that fit, for as long as it is the latest. */
+  | 'trail'
+  | 'whole-trail'
+  /** A − and a + at each workload that the reader may scale. */
+  | 'steppers'
+  /** Pods have the names that kubectl prints. */
+  | 'full-names'
+  /** A click on a pod deletes it. */
+  | 'deleting';
+
+export type Parts = ReadonlySet<Part>;
+
+const OF_LAYERS: Readonly<Record<MapLayer, readonly Part[]>> = {
+  traffic: ['users', 'entrances', 'services', 'calls', 'rule-dots'],
+  components: [...COMPONENT_PARTS, 'trail'],
+  rules: ['services', 'rule-dots', 'rules'],
+  capacity: ['capacity'],
+  storage: ['storage'],
+};
+
+/** The parts of some layers. `only` is a lesson's `show`, which narrows the components and the users down. */
+export function partsOfLayers(layers: readonly MapLayer[], only?: readonly string[]): Set<Part> {
+  const parts = new Set<Part>(['workloads', 'objects', 'causes', ...layers.flatMap((layer) => OF_LAYERS[layer])]);
+  for (const part of [...COMPONENT_PARTS, 'users'] as const) if (!showsPart(only, part)) parts.delete(part);
+  // The users imply kube-proxy only together with its rules.
+  if (only && !only.includes('kube-proxy') && !parts.has('rules')) parts.delete('kube-proxy');
+  if (only?.includes('cloud')) parts.add('absent');
+  if (showsPart(only, 'control-planes')) parts.add('control-planes');
+  return parts;
+}

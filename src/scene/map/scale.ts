@@ -1,0 +1,47 @@
+/** How large the map is drawn. Its type grows with its room, and never shrinks to make something fit. */
+
+import type { Focus } from '../kit/focus.ts';
+import { clamp, type Size } from '../kit/geometry.ts';
+import { SMALL } from '../kit/sheet/type.ts';
+import type { Parts } from './parts.ts';
+
+/** Of the smallest type, in pixels. */
+export interface TypeSizes {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** A sheet that is narrower than this is a phone's. */
+export const NARROW_SHEET = 720;
+/** A phone is narrower than this, and a small iframe is lower. */
+const SMALL_ROOM = { width: 600, height: 480 };
+const MOST = 21;
+/** Present mode enlarges the whole scene, so that 12 px become 20. */
+const PRESENTED = 12;
+
+export function typeSizesFor({ guided }: Focus, room: Size): TypeSizes {
+  if (guided?.isPresented) return { least: PRESENTED, most: MOST };
+  const isSmall = guided?.isInFrame || room.width < SMALL_ROOM.width || room.height < SMALL_ROOM.height;
+  return { least: isSmall ? 14 : 15, most: MOST };
+}
+
+export interface Extent {
+  readonly parts: Parts;
+  readonly rows: number;
+  readonly nodes: number;
+}
+
+/** Pixels for each unit of the sheet. */
+export function scaleFor(room: Size, { least, most }: TypeSizes, extent: Extent): number {
+  const { width, height } = comfortableSize(extent);
+  return clamp(Math.floor(SMALL * Math.min(room.width / width, room.height / height)), least, most) / SMALL;
+}
+
+/** The size of a sheet on which nothing is cramped. */
+function comfortableSize({ parts, rows, nodes }: Extent): Size {
+  const columns = clamp(nodes, 3, 6);
+  const rowsHeight = Math.max(1, rows) * (parts.has('services') ? 156 : 130) + (parts.has('capacity') ? 84 : 0);
+  if (parts.has('apiserver')) return { width: 540 + columns * (rows > 1 ? 345 : 280), height: 500 + rowsHeight };
+  const top = parts.has('users') ? 220 : 60;
+  return { width: (parts.has('workloads') ? 300 : 0) + columns * 300, height: top + 170 + rowsHeight };
+}
