@@ -1,4 +1,5 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
+import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { Beads } from '../scene/kit/beads.ts';
 import type { Focus } from '../scene/kit/focus.ts';
 import type { Size } from '../scene/kit/geometry.ts';
@@ -48,7 +49,7 @@ export async function* storyFrames(
         await draw({ only: step.focus.only });
         yield { scene: glides.after(0), caption: captionOnTheWay, ms: OPENING_MS, done: 0 };
       }
-      const motion = new Motion(beat, state.now, step.to, (step.view ?? view).startsWith('idea/cluster'));
+      const motion = new Motion(beat, state.now, step.to, isLessonMap(step.view ?? view));
       let pathBetween = pathsIn(await draw());
       const before = done ?? 0;
       for (let [spentMs, drawnMs] = [0, 0]; state.now < motion.to; spentMs += frameMs, drawnMs += frameMs) {

@@ -5,6 +5,7 @@ import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
+import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
@@ -116,7 +117,7 @@ export class Camera {
       const situation = said && { ...said, lead: reworded(said.lead), rest: reworded(said.rest) };
       return { ...own, boxes: view === 'idea/NAME' ? boxes : this.#kept(boxes), ...(situation && { situation }) };
     });
-    const flight = isMap(view) && moment?.isFlight ? flightIn(scene, moment) : [];
+    const flight = isLessonMap(this.#figure.view) && moment?.isFlight ? flightIn(scene, moment) : [];
     const firstPods = scene.boxes.flatMap(({ id }) => (this.#firstPods.has(id) ? id : []));
     const boxes = view === '' || view === 'idea/NAME' ? scene.boxes.map(this.#described) : scene.boxes;
     return this.highlighted({ ...scene, firstPods, boxes: [...boxes, ...flight] }, look);

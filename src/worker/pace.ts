@@ -7,8 +7,8 @@ const FLIGHT_MS = 400;
 const MOTION_MS = [900, 2_600] as const;
 /** Real time of a wait in which nothing is told: a short one, and one of a second or more. */
 const WAIT_MS = [150, 700] as const;
-/** Real time for a message that travels alone, and is read on its way. */
-const READ_MS = 1_700;
+/** Real time for a message that travels alone. */
+const HOP_MS = 750;
 /** Requests are seen as fast as they come, for so long at most. */
 const REQUESTS_MS = 4_000;
 /** A wait longer than this is shortened. */
@@ -113,7 +113,7 @@ function oneByOne(beat: Beat, now: number, to: number): readonly Stretch[] {
   let at = now;
   const add = (until: number, isWait: boolean): void => {
     const end = Math.min(Math.max(at, until), to);
-    if (end > at || !isWait) stretches.push({ from: at, to: end, realMs: isWait ? waitOf(end - at) : READ_MS, isWait });
+    if (end > at || !isWait) stretches.push({ from: at, to: end, realMs: isWait ? waitOf(end - at) : HOP_MS, isWait });
     at = end;
   };
   for (const { sentAt, dueAt } of mainMessages(beat)) {

@@ -1,14 +1,13 @@
 /** Messages and requests on their way, as marks. The stage paints them on its canvas, and a video in its frames. */
 
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
-import { componentOf } from '../../model/machines/address.ts';
 import { isCut } from '../../model/machines/links.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Bead } from './beads.ts';
-import { BAD, hueOf, mix, ON_APP, SURFACE } from './colours.ts';
+import { BAD, BRAND, mix, ON_APP, SURFACE } from './colours.ts';
 import { centre, type Path, type Point, pathOf, pointAt } from './geometry.ts';
 import type { Colour, Mark, Paint, Scene } from './scene.ts';
-import { router, talkerOf } from './wires.ts';
+import { router } from './wires.ts';
 
 /** With more dots than this in one step, the thick wires say enough. */
 export const MOST_DOTS = 60;
@@ -26,8 +25,7 @@ export const shareOf = (
   faults: readonly ActiveFault[],
 ): number => Math.min(faults.some((fault) => isCut(fault, from, to)) ? 0.5 : 1, (now - sentAt) / (dueAt - sentAt || 1));
 
-export const hueOfMessage = (message: MessageView): Colour =>
-  message.failed ? BAD : hueOf(componentOf(talkerOf(message)));
+export const hueOfMessage = ({ failed }: MessageView): Colour => (failed ? BAD : BRAND);
 
 /** The messages of a step as they are at the cluster's time. */
 export function flightMarks(

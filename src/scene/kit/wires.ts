@@ -45,7 +45,7 @@ export function router(wires: readonly Wire[]): (from: string, to: string) => Ro
 }
 
 /** The component that talks with the API server. That one is on every wire, and would give all the same colour. */
-export function talkerOf({ from, to }: Pick<MessageView, 'from' | 'to'>): string {
+function talkerOf({ from, to }: Pick<MessageView, 'from' | 'to'>): string {
   return ['apiserver', 'load-balancer'].includes(componentOf(from)) ? to : from;
 }
 

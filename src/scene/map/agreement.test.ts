@@ -21,6 +21,7 @@ import {
 } from '../testing/situations.ts';
 import { claimsOnScene } from '../testing/step-claims.ts';
 import { loadView } from '../views.ts';
+import { trailOf } from './test-claims.ts';
 
 const MAP = await loadView('map');
 /** The last story of a situation is followed until the pods of a dead node have been replaced. */
@@ -95,7 +96,7 @@ function claimsAt(step: Beat, watched: Watched): Claim[] {
   return [
     ...ofUsers,
     ...claimsOfShare(step, watched),
-    ...claimsOfCards(scene),
+    ...claimsOfTrail(scene),
     ...claimsOnScene(step, watched.cluster, 'map', scene),
     ...claimsOfHealth(watched, scene),
   ];
@@ -107,13 +108,13 @@ function claimsOfShare({ fact }: Beat, { cluster }: Watched): Claim[] {
   return [[cluster.usersTotal().lost, cluster.shownTotal().lost]];
 }
 
-/** The numbered cards read as one chain, in which no more pods start than were created. */
-function claimsOfCards({ boxes }: Scene): Claim[] {
-  const cards = boxes.flatMap(({ id, label = '' }) => (id.startsWith('card/') ? label : [])).join('; ');
-  const created = /(?:(\d+) pods|Pod \S+) created/.exec(cards);
+/** The steps of the trail read as one chain, in which no more pods start than were created. */
+function claimsOfTrail(scene: Scene): Claim[] {
+  const trail = trailOf(scene).join('; ');
+  const created = /created (?:(\d+) pods|pod)/.exec(trail);
   if (created === null) return [];
-  const later = [...cards.matchAll(/(\d+) pods (?:got a node|ready)/g)];
-  return later.map(([, count]) => [cards, Number(count) <= Number(created[1] ?? 1) ? cards : 'a chain that adds up']);
+  const later = [...trail.matchAll(/(?:nodes for|reported) (\d+) pods/g)];
+  return later.map(([, count]) => [trail, Number(count) <= Number(created[1] ?? 1) ? trail : 'a chain that adds up']);
 }
 
 const silentNodes = ({ cluster }: Watched): string[] =>

@@ -5,20 +5,22 @@ import { answered } from '../../headless/scene.ts';
 import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { zoneNames } from '../../model/runs/sizes.ts';
 import '../../words/index.ts';
+import { wordCount } from '../close-ups/ideas/testing/flaws.ts';
 import { BAD, BRAND, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
-import { centre, right } from '../kit/geometry.ts';
+import { centre, distanceTo, right } from '../kit/geometry.ts';
 import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
 import { manifestsOf, type Watched, watch } from '../testing/clusters.ts';
 import { textOf } from '../testing/flaws.ts';
 import { appManifest, denyAll, THREE_TIERS, type Tier } from '../testing/random-apps.ts';
 import { upgradeTargetOf, versionNotes } from './contents/versions.ts';
+import { FAILING_PIPE } from './drawing/shapes.ts';
 import { mapAt } from './index.ts';
-import { falseClaims } from './test-claims.ts';
+import { falseClaims, hasRing, trailOf } from './test-claims.ts';
 
 const WORKERS = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 const WEB: Tier = { name: 'web', replicas: 3, service: 'NodePort' };
-/** What a window of 1440 × 900 leaves beside the guide. */
+/** What a window of 1440 × 900 leaves beside a panel. */
 const SIZE = { width: 1176, height: 692 };
 
 function look(watched: Watched, layers?: string, focus: Focus = {}) {
@@ -26,7 +28,9 @@ function look(watched: Watched, layers?: string, focus: Focus = {}) {
   const scene = answered(mapAt('machines'), watched, { hasControls: true, choices, ...focus }, SIZE);
   const all = (prefix: string) => scene.boxes.filter(({ id }) => id.startsWith(prefix));
   const box = (id: string) => scene.boxes.find((one) => one.id === id);
-  const text = (id: string) => textOf(scene.boxes.filter((one) => one.id === id));
+  // A pod's words stand beside it or on its record, and a node's above its plate.
+  const text = (id: string) =>
+    textOf(['', 'word/', 'notes/', 'record/'].flatMap((part) => box(part + id) ?? [])).replaceAll('\u00a0', ' ');
   expect(falseClaims(scene, watched)).toEqual([]);
   return { ...scene, all, box, text };
 }
@@ -42,7 +46,7 @@ const podsOf = ({ state }: Watched) => state.keysOfKind('Pod').filter((key) => k
 const addressesIn = (text = '') => text.match(/10\.244\.\d+\.\d+/g) ?? [];
 
 describe('scheduling', () => {
-  it('a pod waits beside its workload, is judged by each node, and then stands on the chosen one', () => {
+  it('a pod is only a record, is judged by each node, and then stands on the chosen one', () => {
     const watched = running([{ ...WEB, replicas: 0 }]);
     const { cluster, state } = watched;
     cluster.run('kubectl cordon kind-worker');
@@ -52,14 +56,15 @@ describe('scheduling', () => {
     const [pod = ''] = podsOf(watched);
     const waiting = look(watched);
     expect(waiting.text(pod)).toContain('no scheduler');
-    expect(right(waiting.box(pod)!)).toBeLessThan(waiting.box('node/kind-worker')!.x);
+    expect(waiting.box(pod)).toBeUndefined();
+    expect(right(waiting.box(`record/${pod}`)!)).toBeLessThan(waiting.box('node/kind-worker')!.x);
     cluster.advance(60_000);
     const step = { actors: ['scheduler@kind-control-plane'], parts: [], objects: [pod], messages: [] };
     const { text } = look(watched, 'capacity', { step });
     expect(text('node/kind-worker')).toContain('node is cordoned');
     for (const node of WORKERS.slice(1))
       expect(text(`node/${node}`)).toContain(
-        state.podsOnNode(node).includes(pod) ? `chosen for …${pod.slice(-5)}` : 'pod fits',
+        state.podsOnNode(node).includes(pod) ? 'drawn by lot among equals' : 'the same score',
       );
   });
 
@@ -67,8 +72,11 @@ describe('scheduling', () => {
     const watched = running();
     watched.cluster.run('kubectl set resources deployment web --requests=cpu=64');
     watched.cluster.advance(2_000);
-    const { text } = look(watched, 'capacity');
-    expect(text(watched.state.unboundPods()[0]!)).toContain('too little CPU');
+    const { text, boxes } = look(watched, 'capacity');
+    expect(textOf(boxes.filter(({ pods }) => pods?.includes(watched.state.unboundPods()[0]!)))).toContain(
+      'too little CPU',
+    );
+    expect(text('node/kind-worker')).toContain('too little CPU');
     expect(text('capacity/node/kind-worker')).toMatch(/0\.[34] of 4 CPUs/);
   });
 });
@@ -82,18 +90,54 @@ describe('traffic', () => {
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     cluster.advance(20_000);
     const unnoticed = look(watched);
-    expect(unnoticed.text('node/kind-worker')).toContain('No power API still says Ready');
-    expect(unnoticed.text('users')).toMatch(/^\d\d % served worker is off/);
-    expect(podsOf(watched).filter((pod) => !unnoticed.text(pod).includes('answers'))).toEqual([dead]);
-    expect(unnoticed.box(`drop/${dead}`)?.marks).toMatchObject([{ fill: BAD }]);
+    expect(unnoticed.text('nodes-title')).toMatch(/^worker silent for \d\d of 50 s$/);
+    expect(hasRing(unnoticed.box('record/Node//kind-worker')!)).toBe(true);
+    expect(unnoticed.text('users')).toMatch(/^\d\d % served/);
+    expect(unnoticed.box(`drop/${dead}`)?.marks[0]).toMatchObject({ fill: FAILING_PIPE });
+    expect(trailOf(unnoticed)).toEqual([
+      '1. You pulled the plug of worker',
+      '2. Node controller waits for a heartbeat',
+    ]);
     cluster.advance(35_000);
     const noticed = look(watched);
     expect(noticed.box(`drop/${dead}`)).toBeUndefined();
-    expect(noticed.text('rules/kind-worker2').match(/\d+ %/g)).toEqual(['33 %', '50 %', '50 %']);
-    expect(textOf(noticed.all('card/'))).toMatch(/^1 worker is NotReady.* 2 Endpoints changed/);
+    expect(noticed.text('rule-card').match(/\d+ %/g)?.sort()).toEqual(['33 %', '50 %', '50 %']);
+    expect(noticed.text('Deployment/default/web')).toMatch(/evicted in 4:\d\d/);
+    expect(trailOf(noticed)).toEqual([
+      '2. Node controller marked worker NotReady',
+      '3. EndpointSlice controller lists 2 ready pods',
+      '4. kube-proxy rewrote the rules on 2 nodes',
+    ]);
     cluster.advance(320_000);
     expect(look(watched).all('drop/')).toHaveLength(3);
     expect(look(watched).text('users')).toContain('100 % served');
+  });
+
+  it('three tiers with a dead node have at most 160 words', () => {
+    const watched = running(THREE_TIERS);
+    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
+    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    for (const ms of [20_000, 35_000, 305_000]) {
+      watched.cluster.advance(ms);
+      const scene = answered(mapAt('machines'), watched, { hasControls: true }, { width: 1440, height: 750 });
+      expect(wordCount(scene)).toBeLessThanOrEqual(160);
+    }
+  });
+
+  it('rows, columns and pods stay where they are while a node dies and is noticed', () => {
+    const watched = running(THREE_TIERS);
+    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
+    const places = (layers?: string) =>
+      look(watched, layers).boxes.flatMap(({ id, x, y, width, height }) =>
+        /^(tray|ground|Pod)\//.test(id) ? [[id, x, y, width, height]] : [],
+      );
+    watched.cluster.advance(2_000);
+    const before = [places(), places('traffic')];
+    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    for (const ms of [100, 20_000, 35_000]) {
+      watched.cluster.advance(ms);
+      expect([places(), places('traffic')]).toEqual(before);
+    }
   });
 
   it('each node shows its own rules, also when they are out of date', () => {
@@ -103,7 +147,8 @@ describe('traffic', () => {
     watched.cluster.advance(5_000);
     const { box, text } = look(watched);
     expect(WORKERS.map((node) => addressesIn(box(`rules/${node}`)?.label).length)).toEqual([2, 2, 3]);
-    expect(text('node/kind-worker3')).toContain('network is cut API still says Ready');
+    expect(text('rule-card')).toMatch(/worker3.*unchanged for/);
+    expect(box('cut/node/kind-worker3')).toBeDefined();
   });
 
   it('of several ports, the rules name theirs, which is the one that the users call', () => {
@@ -115,8 +160,7 @@ describe('traffic', () => {
     ];
     cluster.run(`kubectl patch service web --type=merge -p '${JSON.stringify({ spec: { ports } })}'`);
     cluster.advance(20_000);
-    const rules = () =>
-      answered(mapAt('machines'), watched, {}, SIZE).boxes.find(({ id }) => id === 'rules/kind-worker');
+    const rules = () => answered(mapAt('machines'), watched, {}, SIZE).boxes.find(({ id }) => id === 'rule-card');
     expect(rules()?.label).toContain('web:80: 33');
     cluster.ask({ to: 'Service/default/web:81' });
     cluster.advance(2_000);
@@ -128,8 +172,9 @@ describe('traffic', () => {
     watched.cluster.ask({ to: 'Service/default/web', via: 'kind-worker3', perSecond: 10 });
     watched.cluster.advance(2_000);
     const { beads = [], box } = look(watched, undefined, { isLive: true });
-    expect(new Set(beads.map(({ points }) => points.at(-2)?.y)).size).toBe(3);
-    for (const { points } of beads) expect(points.at(-2)?.x).toBeCloseTo(box('rules/kind-worker3')!.x);
+    const requests = beads.filter(({ isPulse }) => !isPulse);
+    expect(new Set(requests.map(({ points }) => points.at(-1)?.x)).size).toBe(3);
+    for (const { points } of requests) expect(distanceTo(points, centre(box('rules/kind-worker3')!))).toBeLessThan(1);
   });
 
   it('callers come first, and a denied call is marked at the pod that denies it', () => {
@@ -144,7 +189,7 @@ describe('traffic', () => {
       'ledger',
     ]);
     expect(text('Pod/default/ledger-0')).toContain('denied by policy');
-    expect(textOf(all('Pod/default/seats'))).not.toContain('denied');
+    expect(textOf(all('word/Pod/default/seats'))).not.toContain('denied');
     expect(all('NetworkPolicy/')).toHaveLength(1);
   });
 
@@ -169,14 +214,10 @@ describe('traffic', () => {
     expect(look(watched, 'traffic').box('Deployment/default/web')?.label).toContain('calls ledger (missing)');
   });
 
-  it('on a phone, a workload shares the bar of its namesake Service', () => {
+  it('on a phone, three tiers fit without scrolling', () => {
     const watched = running(THREE_TIERS);
     const scene = answered(mapAt('map'), watched, {}, { width: 390, height: 600 });
-    const [service, workload] = ['Service', 'Deployment'].map((kind) =>
-      scene.boxes.find(({ id }) => id === `${kind}/default/seats`),
-    );
-    expect(workload?.y).toBe(service?.y);
-    expect(textOf([service!, workload!])).toMatch(/^Service seats Deployment \d of \d$/);
+    expect(scene.height).toBe(600);
     expect(falseClaims(scene, watched)).toEqual([]);
   });
 
@@ -194,7 +235,7 @@ describe('traffic', () => {
     expect(text('Service/default/db')).toContain('headless');
     expect(text('Service/default/db-mail')).toContain('→ mail.example.com');
     expect(text('Service/default/api-old')).toContain('no endpoints');
-    expect(textOf(all('entrance/'))).toBe('Ingress no controller');
+    expect(textOf(all('entrance/'))).toBe('Ingress / no controller');
   });
 });
 
@@ -209,7 +250,7 @@ describe('workloads', () => {
     for (const pod of podsOf(watched)) expect(text(pod)).toContain(old.includes(pod) ? '1.27' : '1.28');
     expect(JSON.stringify(boxes)).not.toContain(BAD);
     watched.cluster.advance(60_000);
-    expect(textOf(look(watched).all('Pod/'))).not.toContain('1.28');
+    expect(textOf(look(watched).boxes)).not.toContain('1.28');
   });
 
   it('the same name in two namespaces is told apart', () => {
@@ -244,9 +285,11 @@ describe('workloads', () => {
     meddle('kind-worker2');
     const guided = { touch: ['*'], hasNote: false, isSilent: false, leftBySlides };
     const { boxes } = answered(mapAt('map'), watched, { guided }, SIZE);
-    const texts = (prefix: string) => boxes.filter(({ id }) => id.startsWith(prefix)).map((box) => textOf([box]));
-    expect(texts('fault/').map((words) => words.startsWith('From the slides'))).toEqual([true, false]);
-    expect(texts('ConfigMap/')).toEqual(['ConfigMap kind-worker2']);
+    const faults = boxes.flatMap(({ id, tooltip }) => (id.startsWith('fault/') && tooltip?.split('\n')) || []);
+    expect(faults.map((words) => words.startsWith('From the slides'))).toEqual([true, false]);
+    expect(boxes.flatMap(({ id, label }) => (id.startsWith('ConfigMap/') ? label : []))).toEqual([
+      'ConfigMap kind-worker2',
+    ]);
   });
 
   it('a container looks crashed before its kubelet reports it, and until it runs again', () => {
@@ -255,12 +298,26 @@ describe('workloads', () => {
     watched.cluster.startFault({ kind: 'container-crash', target: pod.slice('Pod/'.length) });
     watched.cluster.advance(0);
     expect(look(watched).text(pod)).toContain('crashed');
-    for (const width of [390, 800, 1176, 1280]) {
-      const { boxes } = answered(mapAt('machines'), watched, {}, { ...SIZE, width });
-      expect(boxes.find(({ id }) => id === 'Deployment/default/web')?.label).toMatch(/but 1 has crashed$/);
-    }
+    expect(JSON.stringify(look(watched).box(`record/${pod}`))).not.toContain(BAD);
     watched.cluster.advance(20_000);
     expect(look(watched).text(pod)).not.toContain('crashed');
+  });
+
+  it('a back-off, a probe and the next run of a CronJob each have a ring and a noun', () => {
+    const watched = running([]);
+    const { cluster } = watched;
+    const readinessProbe = { httpGet: { port: 80 }, initialDelaySeconds: 90 };
+    const spec = { containers: [{ name: 'main', image: 'nginx', readinessProbe }] };
+    cluster.apply([{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'slow' }, spec }]);
+    cluster.run('kubectl create deployment broken --image=busybox -- false');
+    cluster.run('kubectl create cronjob report --image=busybox --schedule="0 * * * *"');
+    cluster.advance(30_000);
+    const { box, text } = look(watched, 'traffic');
+    const broken = podsOf(watched).find((key) => key.includes('broken'))!;
+    for (const id of [broken, 'Pod/default/slow', 'CronJob/default/report']) expect(hasRing(box(id)!), id).toBe(true);
+    expect(text(broken)).toMatch(/CrashLoopBackOff|Error/);
+    expect(text('Pod/default/slow')).toMatch(/first probe in \d:\d\d/);
+    expect(text('CronJob/default/report')).toMatch(/next run in \d+:\d\d/);
   });
 
   it('twelve workloads fit without scrolling, and hundreds fold', () => {
@@ -308,26 +365,27 @@ describe('the cluster', () => {
     expect(look(watched, 'traffic,rules').box('browser')).toBeUndefined();
   });
 
-  it('every wire of a component ends at the API server', () => {
+  it('every wire ends at the API server, except those from a kubelet to its runtime', () => {
     const wires = look(running()).wires.filter(({ carries }) => carries === 'control');
-    expect(wires.map(({ to }) => to)).toEqual(Array(7).fill('apiserver'));
+    const ofRuntimes = wires.filter(({ to }) => to.startsWith('containerd@'));
+    expect(ofRuntimes.map(({ from }) => from)).toEqual(WORKERS.map((node) => `kubelet@${node}`));
+    expect(wires.filter((wire) => !ofRuntimes.includes(wire)).map(({ to }) => to)).toEqual(Array(10).fill('apiserver'));
   });
 
   it('many nodes fold by zone, and a dead one stays open', () => {
     const watched = running([{ ...WEB, replicas: 30 }], { workers: 12, zones: zoneNames(3) });
     watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker9' });
     watched.cluster.advance(1_000);
-    const { all, text } = look(watched, 'traffic');
+    const { all, box } = look(watched, 'traffic');
     expect(all('nodes/').map(({ action }) => action)).toEqual(Array(3).fill({ do: 'open', view: 'fleet' }));
-    expect(text('node/kind-worker9')).toContain('No power');
+    expect(box('node/kind-worker9')?.label).toMatch(/no power/i);
   });
 
-  it('a pod in a folded column says which node it is on', () => {
-    const watched = running([{ ...WEB, replicas: 4 }], { workers: 12 });
-    const { all, box, text } = look(watched, 'traffic');
-    const folded = all('Pod/').filter(({ x }) => x > box('nodes/')!.x);
-    expect(folded).toHaveLength(1);
-    expect(watched.state.podsOnNode(text(folded[0]!.id).replace('on ', 'kind-'))).toContain(folded[0]!.id);
+  it('a folded column counts its pods', () => {
+    const { all, box } = look(running([{ ...WEB, replicas: 12 }], { workers: 12 }), 'traffic');
+    const [count, ...others] = all('pods/').filter(({ x }) => x > box('nodes/')!.x);
+    expect(others).toEqual([]);
+    expect(Number(textOf([count!])) + all('Pod/').length).toBe(12);
   });
 
   it('a count that no controller keeps up says so', () => {
@@ -337,7 +395,7 @@ describe('the cluster', () => {
     expect(look(watched).text('DaemonSet/default/web')).not.toContain('out of date');
     watched.cluster.run('kubectl delete pods --all');
     watched.cluster.advance(5_000);
-    expect(look(watched).text('DaemonSet/default/web')).toContain('3 of 3 ready status is out of date');
+    expect(look(watched).text('DaemonSet/default/web')).toContain('status is out of date');
   });
 
   it('a control-plane node that is not a column says when it is not ready', () => {
@@ -349,11 +407,11 @@ describe('the cluster', () => {
 
   it('the system’s row counts a stopped API server, which cannot report on its own pod', () => {
     const watched = running();
-    expect(look(watched).text('band//0')).not.toContain('unhealthy');
+    expect(look(watched).box('band//0')?.label).not.toContain('unhealthy');
     watched.cluster.inject({ kind: 'component-crash', target: 'apiserver', stay: true });
     watched.cluster.advance(1_000);
     const ofSystem = watched.state.keysOfKind('Pod').filter((key) => !key.startsWith('Pod/default/'));
-    expect(look(watched).text('band//0')).toContain(`1 of ${ofSystem.length} unhealthy`);
+    expect(look(watched).box('band//0')?.label).toContain(`1 of ${ofSystem.length} unhealthy`);
   });
 
   it('a lost quorum is seen with and without the components', () => {
@@ -381,7 +439,10 @@ describe('the cluster', () => {
 
 it('as SVG, text from the cluster stays text', () => {
   const watched = running();
-  watched.cluster.run('kubectl get pods -l "<b>&"');
+  const backend = { service: { name: 'web', port: { number: 80 } } };
+  const spec = { rules: [{ http: { paths: [{ path: '/<b>&', pathType: 'ImplementationSpecific', backend }] } }] };
+  watched.cluster.apply([{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata: { name: 'web' }, spec }]);
+  watched.cluster.advance(100);
   const svg = svgOf(look(watched), { title: 'Map' });
   expect(svg).toMatch(/<text [^>]*>API server<\/text>/);
   expect(svg).toContain('&#60;b&#62;&#38;');
@@ -403,15 +464,19 @@ it('the checks notice a missing pod, drop, rule or fault, and a pod on the wrong
   );
   const { x } = centre(scene.box('node/kind-worker')!);
   expect(claimsOf(scene.boxes.map((box) => (box.pods ? { ...box, x } : box)))).toContain('is not on kind-worker2');
+  const [pod] = scene.all('Pod/');
+  expect(claimsOf(scene.boxes.map((box) => (box === pod ? { ...box, width: 20 } : box)))).toContain('differ in size');
+  const bead = { id: '1', sentAt: 0, points: [centre(pod!), { x: 0, y: 0 }], colour: BAD, radius: 6 };
+  expect(falseClaims({ ...scene, beads: [bead] }, watched).join()).toContain('leaves its track');
 });
 
-it('each node shows the version of its kubelet, and the newest stands out while they differ', () => {
+it('the nodes show the versions of their kubelets only while those differ, and the newest stands out', () => {
   const watched = running([WEB], { workers: 2 });
   const versions = () =>
     ['kind-control-plane', 'kind-worker', 'kind-worker2'].map(
       (node) => /v1[\d.]+/.exec(look(watched).text(`node/${node}`))?.[0],
     );
-  expect(versions()).toEqual(['v1.35.6', 'v1.35.6', 'v1.35.6']);
+  expect(versions()).toEqual([undefined, undefined, undefined]);
   expect(upgradeTargetOf(watched.state)).toBeUndefined();
   watched.cluster.run(
     "ssh kind-worker 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet'",

@@ -37,7 +37,7 @@ it.each(
       const { boxes } = answered(pictureView(picture, ''), watched, { choices: { parts } }, size!);
       const shown = boxes.flatMap(({ pods = [] }) => pods).filter((key) => !watched.state.unboundPods().includes(key));
       const placed = watched.state.machineNames().flatMap((node) => watched.state.podsOnNode(node));
-      expect(shown.sort(), `the plain map with ${parts}`).toEqual(placed.filter((key) => !isSystemKey(key)).sort());
+      expect(shown.sort(), `a lesson's map with ${parts}`).toEqual(placed.filter((key) => !isSystemKey(key)).sort());
     }
     const looks = fc.tuple(fc.constantFrom(...views), anyFocus(watched.state), anySize, fc.subarray([...MAP_LAYERS]));
     const sampled = fc.sample(fc.noBias(looks), { seed: seed + i + Math.floor(watched.state.now), numRuns: 5 });
@@ -45,7 +45,7 @@ it.each(
       const scene = answered(
         view,
         watched,
-        { ...focus, choices: { layers: layers.join() }, order: before?.order },
+        { ...focus, isLive: true, choices: { layers: layers.join() }, order: before?.order },
         size,
       );
       const where = `${language} ${size.width}x${size.height} ${layers}`;
@@ -55,12 +55,6 @@ it.each(
       );
       expect(Math.min(...sizes), where).toBeGreaterThanOrEqual(size.width < 600 || size.height < 480 ? 14 : 15);
       expect(scene.width, where).toBeLessThanOrEqual(size.width + 1);
-      const cut = scene.boxes.filter(({ id, tooltip }) => id.startsWith('card/') && tooltip !== undefined);
-      if (language === 'en' && size.width >= 390)
-        expect(
-          cut.map(({ tooltip }) => tooltip),
-          where,
-        ).toEqual([]);
       const now = orderOf(scene);
       const then = orderOf(before ?? scene);
       expect(now.filter((id) => then.includes(id))).toEqual(then.filter((id) => now.includes(id)));

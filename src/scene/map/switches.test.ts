@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCluster, perform } from '../../engine/index.ts';
 import { sceneOf, watchCluster } from '../../headless/scene.ts';
+import { BAD } from '../kit/colours.ts';
 import type { Box } from '../kit/scene.ts';
 
 const watched = watchCluster(createCluster({ workers: 2, seed: 1 }));
@@ -17,7 +18,7 @@ it('has only the switches that a lesson names', async () => {
 });
 
 it.each(['scheduler', 'kubelet@kind-worker', 'containerd@kind-worker', 'kube-proxy@kind-worker'])(
-  'the switch of %s keeps it down until it is pressed again',
+  'the switch of %s keeps it down, and red, until it is pressed again',
   async (id) => {
     const { cluster, state } = watched;
     const [component = '', host = 'kind-control-plane'] = id.split('@');
@@ -27,8 +28,8 @@ it.each(['scheduler', 'kubelet@kind-worker', 'containerd@kind-worker', 'kube-pro
       cluster.advanceTo(cluster.now + 20_000);
       cluster.publish();
       expect(state.machine(host)?.running.includes(component)).toBe(runs);
-      expect(await boxesFor([], 'fault/')).toHaveLength(runs ? 0 : 1);
-      expect(await boxesFor([`switch/${id}`], 'fault/')).toEqual([]);
+      expect(JSON.stringify(await boxesFor([], id)).includes(BAD)).toBe(!runs);
+      expect(await boxesFor([], 'fault/')).toEqual([]);
     }
   },
 );

@@ -5,7 +5,18 @@ import { isSystemKey, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { objectsOf } from '../../model/protocol/cluster-state.ts';
 import { pictureFlaws } from '../close-ups/ideas/testing/flaws.ts';
 import { BAD } from '../kit/colours.ts';
-import { bottom, centre, distanceTo, inset, type Point, pathOf, point, pointAt, type Rect, right } from '../kit/geometry.ts';
+import {
+  bottom,
+  centre,
+  distanceTo,
+  inset,
+  type Point,
+  pathOf,
+  point,
+  pointAt,
+  type Rect,
+  right,
+} from '../kit/geometry.ts';
 import type { Box, Scene } from '../kit/scene.ts';
 import { DEAD_BAR } from '../kit/sheet/colours.ts';
 import { placed, pointsOfPath } from '../kit/sheet/marks.ts';
@@ -128,11 +139,15 @@ function* strayBeads({ beads = [], boxes, wires }: Scene): Generator<string> {
   }
 }
 
-const hasRing = ({ marks }: Box): boolean => JSON.stringify(marks).includes(AMBER);
+export const trailOf = (scene: Scene): string[] =>
+  named(scene, 'trail/').map(({ label = '' }) => label.replaceAll('\u00a0', ' '));
+
+export const hasRing = ({ marks }: Box): boolean => JSON.stringify(marks).includes(AMBER);
 
 /** While the control plane works, a pod that only tolerates its dead node for a while has a ring, or its row has. */
 function* unmarkedWaits(scene: Scene, { state }: Watched): Generator<string> {
-  if (state.faults.some(({ fault }) => fault.kind !== 'node-power-off' || !String(fault.target).includes('worker'))) return;
+  if (state.faults.some(({ fault }) => fault.kind !== 'node-power-off' || !String(fault.target).includes('worker')))
+    return;
   for (const tile of tilesOf(scene)) {
     const { metadata, spec } = state.object<Pod>(tile.id) as Pod;
     const taints = state.object<Node>(`Node//${spec.nodeName}`)?.spec?.taints ?? [];

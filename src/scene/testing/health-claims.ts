@@ -23,9 +23,10 @@ interface DrawnPod {
   readonly isOff: boolean;
 }
 
-/** The share that the users' corner shows, if it shows one. */
+/** The share that the users' corner shows. The street says it only to a screen reader. */
 export function percentOnMap({ boxes }: Scene): number | undefined {
-  const [, percent] = /(\d+)\s%\sserved/.exec(textOf(boxes.filter(({ id }) => id.startsWith('users')))) ?? [];
+  const users = boxes.filter(({ id }) => id === 'users');
+  const [, percent] = /(\d+)\s?%/.exec(`${textOf(users)} ${users[0]?.label}`) ?? [];
   return percent === undefined ? undefined : Number(percent);
 }
 

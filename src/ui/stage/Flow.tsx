@@ -1,6 +1,6 @@
 /** The picture on the stage. It arrives after the rest of a page, together with React Flow and the first view. */
 import { type CoordinateExtent, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
-import { lazy, type ReactNode, useId, useMemo, useState } from 'react';
+import { lazy, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
@@ -90,6 +90,12 @@ function Canvas({ size, isEmbedded, perform, renderOver, beside }: FlowProps): R
     [width, height],
   );
   useSituation(scene);
+  // On the map, a step moves one message at a time.
+  const isOneByOne = scene.table !== undefined || scene.live?.speed === 'story';
+  useEffect(() => {
+    session.source.oneByOne?.(isOneByOne);
+    return () => session.source.oneByOne?.(false);
+  }, [session, isOneByOne]);
   const hasTiles = scene.boxes.some(({ tiles }) => tiles);
   // A finger on a picture that is whole scrolls the page around its frame.
   const isInFrame = useView((state) => state.guided?.isInFrame === true);

@@ -52,5 +52,5 @@ export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean
     id: `outage/${components[0]}`,
     words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,
   }));
-  return [...faults, ...outages];
+  return [...outages, ...faults];
 }

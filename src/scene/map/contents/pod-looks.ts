@@ -134,5 +134,5 @@ export function namesOf(sheet: Sheet, parts: Parts, { key, pod }: ShownPod): str
   const { name } = pod.metadata;
   const end = shortPodName(key);
   const short = end === name ? name : `${sheet.apps.ofPod(pod)?.object.metadata.name ?? ''}${end}`;
-  return parts.has('full-names') ? [`Pod ${name}`, name, `Pod ${short}`, short, end] : [short, end];
+  return parts.has('full-names') ? [name, short, end] : [short, end];
 }

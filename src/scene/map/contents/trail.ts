@@ -11,6 +11,7 @@ import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { outageOf } from './components.ts';
 import type { Wanted } from './index.ts';
 import type { Waits } from './waits.ts';
 
@@ -23,9 +24,11 @@ export interface TrailStep {
   readonly actors: readonly string[];
   /** The key of the object, or `node/NAME`, that it has changed. */
   readonly changed?: string;
+  /** It is the last one, and has only just happened. */
+  readonly isNews: boolean;
 }
 
-type Unnumbered = Omit<TrailStep, 'number'>;
+type Unnumbered = Omit<TrailStep, 'number' | 'isNews'>;
 
 /** Without a story, the trail goes away this long after its last step. */
 const NEWS_MS = 30_000;
@@ -54,7 +57,8 @@ export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], 
   if (isWaiting) steps.push({ who: TEXT.trail.nodeController, wordings: [TEXT.trail.awaitsReport], actors: [MANAGER] });
   const isNews = state.now - (entries.at(-1)?.at ?? -Infinity) < NEWS_MS;
   const isShown = parts.has('whole-trail') || focus.step !== undefined || isNews || isWaiting || cut !== undefined;
-  return isShown ? steps.map((step, i) => ({ ...step, number: i + 1 })) : [];
+  if (!isShown || outageOf(state, 'apiserver')) return [];
+  return steps.map((step, i) => ({ ...step, number: i + 1, isNews: (isNews || isWaiting) && i === steps.length - 1 }));
 }
 
 const isCommand = ({ what }: TrailEntry): boolean => what === 'wanted' || what === 'applied' || what === 'deleted';

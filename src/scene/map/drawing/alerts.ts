@@ -21,6 +21,7 @@ export function addAlerts(map: MapDrawing): Rect {
   const alerts = contents.parts.has('causes') ? alertsOf(sheet, (id) => drawn.red.has(id)) : [];
   let { y } = corner;
   let shown = 0;
+  let last: Rect | undefined;
   const badge = rect(
     corner.width >= RECORD ? right(corner) - RECORD : sheet.width - RECORD - 6,
     corner.y,
@@ -29,9 +30,13 @@ export function addAlerts(map: MapDrawing): Rect {
   );
   const width = corner.width - (alerts.length > 1 ? RECORD + 4 : 0);
   for (const alert of width < LEAST_WIDTH ? [] : alerts) {
+    const beside = last && rect(right(last) + GAP, last.y, corner.x + width - right(last) - GAP, LINE);
     const lines = Math.min(2, Math.floor((bottom(corner) - y - (RECORD - LINE)) / LINE));
-    if (lines < 1) break;
-    y = bottom(addAlert(map, alert, rect(corner.x, y, width, lines * LINE))) + 4;
+    if (lines >= 1) last = addAlert(map, alert, rect(corner.x, y, width, lines * LINE));
+    else if (beside && beside.width >= INDENT + widthOf(alert.words) + widthOf(TEXT.repair) + 5 * GAP)
+      last = addAlert(map, alert, beside);
+    else break;
+    y = Math.max(y, bottom(last) + 4);
     shown++;
   }
   const rest = alerts.slice(shown);

@@ -1,9 +1,10 @@
 /** The words at the pods: a name, and below it a state, an address or a version. */
 
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
+import { wrap } from '../../kit/drawing/measure.ts';
 import { bottom, centre, point, type Rect, right } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
-import { text } from '../../kit/sheet/type.ts';
+import { SMALL, text } from '../../kit/sheet/type.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { namesOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
@@ -61,6 +62,13 @@ export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, su
   map.sheet.add(`word/${row.id}/${column.id}`, noteText(at, worst, summary.width, isBelow ? 'middle' : 'start'));
 }
 
+/** Beside a terminal, a row calls its pods pods if all of their whole names leave room for that. */
+function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow): boolean {
+  if (!contents.parts.has('full-names') || row.isThin || sheet.choice('names') === 'plain') return false;
+  const items = cells.get(row.id)?.flatMap((cell) => cell.items) ?? [];
+  return items.every(({ pods, caption }) => widthOf(`Pod ${pods[0].pod.metadata.name}`) <= (caption?.width ?? 0));
+}
+
 function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, state: Note | undefined): void {
   const { sheet, contents } = map;
   const {
@@ -72,19 +80,29 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, sta
   const isBeside = room.x >= right(area);
   const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words) <= room.width;
   const names = row.isThin ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
-  const name = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
+  const own = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
+  const name = own !== undefined && saysKind(map, row) ? `Pod ${own}` : own;
   const hasAddress = contents.parts.has('rules') && row.services.some((service) => service === contents.service);
   const address = hasAddress && !isCount ? pod.pod.status?.podIP : undefined;
   const detail = [address, fitsOnTile(pod.tag, area.width) ? undefined : pod.tag].find(fits);
   const second = state ?? (detail === undefined ? undefined : { words: detail, colour: pod.isFailing ? BAD : SOFT });
-  const showsName = name !== undefined && (second === undefined || linesIn(room) > 1);
-  const above = showsName && second ? PITCH / 2 : 0;
+  const style = { size: SMALL, isBold: true };
+  const isTooLong = state !== undefined && widthOf(state.short ?? state.words, true) > room.width;
+  const wrapped = isTooLong && linesIn(room) > 1 ? wrap(state.words, style, room.width, 2) : [];
+  // A state that needs both lines says more than the name would.
+  const parts =
+    state && wrapped.join(' ') === state.words ? wrapped.map((words) => ({ ...state, words, short: words })) : [];
+  const [upper, lower = second] = parts;
+  const showsName = name !== undefined && !upper && (lower === undefined || linesIn(room) > 1);
+  const hasUpper = showsName || upper !== undefined;
+  const above = hasUpper && lower ? PITCH / 2 : 0;
   const at = isBeside ? point(room.x, centre(room).y - above) : point(centre(room).x, room.y + 12);
   const align = isBeside ? 'start' : 'middle';
   const colour = row.stepsBack || row.isThin ? SOFT : INK;
   const drawing = [
     showsName && text(at, name, { width: room.width, align, isName: true, colour }),
-    second && noteText(shifted(at, 0, showsName ? PITCH : 0), second, room.width, align),
+    upper && noteText(at, upper, room.width, align),
+    lower && noteText(shifted(at, 0, hasUpper ? PITCH : 0), lower, room.width, align),
   ];
   sheet.add(`word/${id}`, drawing, { glides: true });
 }

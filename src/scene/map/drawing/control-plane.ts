@@ -16,7 +16,7 @@ import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
 import { spokenVersions, versionNotes } from '../contents/versions.ts';
 import type { PlacedMember, PlaneLayout } from '../layout/plane.ts';
-import { fitting, GAP, widthOf } from '../measures.ts';
+import { fitting, GAP, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addPlug, plateShape } from './nodes.ts';
 import { partShape } from './shapes.ts';
@@ -165,7 +165,7 @@ export function addReplicas(map: MapDrawing, name: string, replicas: readonly Co
 function addMemberPlug({ sheet, drawn }: MapDrawing, machine: string, place: Rect): Rect {
   if (!sheet.offers(`plug/${machine}`) || place.width < 50) return place;
   const isDead = isOff(sheet.state, machine);
-  const area = rect(right(place) - 31, centre(place).y - 16, 31, 32);
+  const area = rect(right(place) - TARGET, centre(place).y - TARGET / 2, TARGET, TARGET);
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
   if (isDead) drawn.red.add(`plug/${machine}`);
   sheet.add(

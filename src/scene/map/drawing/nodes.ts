@@ -103,7 +103,7 @@ export function plateShape(area: Rect, [kind, name]: readonly [string, string], 
 }
 
 /** Says whether there is one. Where the reader cannot act, only a pulled plug is drawn. */
-export function addPlug({ sheet, drawn }: MapDrawing, machine: string, plate: Rect): boolean {
+export function addPlug({ sheet, contents, drawn }: MapDrawing, machine: string, plate: Rect): boolean {
   const isDead = isOff(sheet.state, machine);
   const works = sheet.offers(`plug/${machine}`);
   if (!sheet.state.machine(machine) || !(works || isDead)) return false;
@@ -111,9 +111,9 @@ export function addPlug({ sheet, drawn }: MapDrawing, machine: string, plate: Re
   const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
   const control: BoxOptions = { label, tooltip: label, action: { do: 'power', machine, isOn: isDead } };
   const area = rect(right(plate) - 46, plate.y, 46, plate.height);
-  // Beside a task, a control types its command.
-  const isTyped = sheet.focus.guided?.isBesideTask === true;
-  addNodePlug(sheet, machine, plate, { area, glides: true, isPinned: true, ...(works && !isTyped && control) });
+  // A lesson's plug is an act like any other there: it counts as tried, and beside a task it types its command.
+  const isOfLesson = sheet.focus.guided?.isBesideTask === true || !contents.parts.has('causes');
+  addNodePlug(sheet, machine, plate, { area, glides: true, isPinned: true, ...(works && !isOfLesson && control) });
   return true;
 }
 

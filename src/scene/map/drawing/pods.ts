@@ -120,7 +120,7 @@ function countShape(area: Rect, { state, colour }: Tile, count: number): Drawing
 function cornerBadge(area: Rect, pods: readonly ShownPod[], wait: Wait | undefined): Drawing {
   const isCount = pods.length > 1;
   const at = isCount
-    ? point(right(area) + 2, area.y - 3)
+    ? point(right(area) + 1, area.y - 3)
     : point(right(area) - 0.08 * area.height, area.y + 0.08 * area.height);
   const radius = isCount || area.height < LEAST.badge ? 7 : clamp(area.height * 0.2, 10, 16);
   if (wait) return [disc(at, radius + 1, { fill: SURFACE }), ring(at, wait.share, 0.68 * radius)];

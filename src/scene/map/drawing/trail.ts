@@ -30,8 +30,8 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
 }
 
 /** During a story, the last step is blue only if it is the one that the sentence tells. */
-const isCurrent = ({ sheet, contents }: MapDrawing, { actors }: TrailStep): boolean =>
-  sheet.focus.step === undefined || actors.some((id) => contents.roles.agentActs(id, sheet.focus));
+const isCurrent = ({ sheet, contents }: MapDrawing, { actors, isNews }: TrailStep): boolean =>
+  sheet.focus.step === undefined ? isNews : actors.some((id) => contents.roles.agentActs(id, sheet.focus));
 
 const widthFor = ({ who, wordings }: TrailStep): number =>
   INDENT + Math.max(widthOf(who, true), widthOf(wordings[0] ?? ''));

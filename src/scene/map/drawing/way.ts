@@ -1,7 +1,7 @@
 /** The users' pipe, from them to the node at which they enter, and there to their Service. */
 
 import { BRAND } from '../../kit/colours.ts';
-import { type Point, point } from '../../kit/geometry.ts';
+import { type Point, point, right } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import { cross } from '../../kit/sheet/shapes.ts';
 import { isOff } from '../contents/columns.ts';
@@ -37,9 +37,8 @@ export function addWay(map: MapDrawing): WayIn[] {
   return targets.toReversed().flatMap(({ row, bar }) =>
     landings.map((landing) => {
       const { column, x } = landing;
-      const isClear = ({ bars, isThin }: PlacedRow): boolean =>
-        isThin && layout.side !== 'none' && bars.every((one) => one.isThin);
-      const isDirect = row.bars[0] === bar && layout.rows.slice(0, layout.rows.indexOf(row)).every(isClear);
+      const above = layout.rows.slice(0, layout.rows.indexOf(row));
+      const isDirect = row.bars[0] === bar && above.every((one) => isClear(map, one, x));
       const isDead = column?.nodes.every((node) => isOff(sheet.state, node));
       const turnX = isDirect ? x : passageOf(map, landing);
       const turn = Math.abs(turnX - exit.x) < 1 ? [] : [point(exit.x, laneY), point(turnX, laneY)];
@@ -55,6 +54,16 @@ export function addWay(map: MapDrawing): WayIn[] {
 }
 
 const colourOf = (row: PlacedRow): string => pipeOf(hueIn(row, row.colour));
+
+/** Whether the pipe can run straight down through a row. */
+function isClear({ layout, cells }: MapDrawing, { id, bars, folded, remarks }: PlacedRow, x: number): boolean {
+  if (layout.side === 'none' || folded || remarks.length > 0 || bars.some(({ isThin }) => !isThin)) return false;
+  const taken = (cells.get(id) ?? []).flatMap(({ items, summary }) => [
+    summary,
+    ...items.flatMap(({ area, caption }) => [area, caption]),
+  ]);
+  return !taken.some((area) => area && x > area.x - 4 && x < right(area) + 4);
+}
 
 /** To a lower row, it runs down the edge of a node, past the other rows. */
 function passageOf({ layout }: MapDrawing, { column, x }: Landing): number {

@@ -1,7 +1,7 @@
 /** The pods of a row on their nodes. All have one size: tiles, then small tiles, then dots, and then counts. */
 
 import { BAD, SOFT } from '../../kit/colours.ts';
-import { clamp, type Rect, rect, right } from '../../kit/geometry.ts';
+import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -61,7 +61,12 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedCo
     const room = roomIn(column);
     const id = `${row.id}/${column.id}`;
     const isCounted = size === undefined || column.node === undefined;
-    return { column, ...(isCounted ? counted(id, own.flat(), row, room) : tiled(id, own, row, room, size, given)) };
+    return {
+      column,
+      ...(isCounted
+        ? counted(id, own.flat(), row, room)
+        : tiled(id, own, row, room, size, given.isIndented ? column.ruleX : undefined)),
+    };
   });
 }
 
@@ -106,14 +111,17 @@ function tiled(
   row: PlacedRow,
   room: Rect,
   size: number,
-  { isIndented }: CellRoom,
+  ruleX: number | undefined,
 ): Omit<Cell, 'column'> {
+  const isIndented = ruleX !== undefined;
   const top = room.y + (row.isThin ? Math.max(dropOf(row), (room.height - size) / 2) : dropOf(row));
   const across = Math.min(groups.length, perLine(room, size));
   const lines = Math.ceil(groups.length / across);
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
-  const below = (x: number, width: number): Rect => rect(x, end + 3, width, linesBelow * (LINE - 1));
+  // Words keep clear of the calls that run down to the next rule.
+  const below = (x: number, width: number): Rect =>
+    inset(rect(x, end + 3, width, linesBelow * (LINE - 1)), Math.max(0, (ruleX ?? -Infinity) + 9 - x), 0);
   const itemAt = (pods: Group, x: number, y: number, caption?: Rect): Item => ({
     id: pods.length === 1 ? pods[0].key : `pods/${id}/done`,
     pods,
@@ -151,7 +159,7 @@ function counted(id: string, pods: readonly ShownPod[], row: PlacedRow, room: Re
   const height = Math.min(SIZES.least, room.height - dropOf(row) - 2);
   const endpointsOf = ({ key }: ShownPod): string => row.bars.map(({ ready }) => Number(ready.has(key))).join('');
   const severity = ({ tone }: ShownPod): number => (tone === BAD ? 2 : Number(tone !== SOFT));
-  const widthFor = ({ length }: Group): number => Math.max(height, widthOf(String(length), true) + 14);
+  const widthFor = ({ length }: Group): number => Math.max(height, widthOf(String(length), true) + 22);
   const total = (groups: readonly (readonly [string, Group])[]): number =>
     groups.reduce((sum, [, group]) => sum + widthFor(group) + 6, -6);
   const worstFirst = pods.toSorted((one, other) => severity(other) - severity(one));

@@ -52,11 +52,12 @@ const ANNEX = 104;
 const CREDIT = 20;
 /** Below this height, everything above and below the rows is as low as it can be. */
 const LOW_SHEET = 640;
+const LIST_LINE = 50;
 
 /** With `fit.isSnug`, the sheet's height is only the least that the map takes. */
 export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const { parts, plane } = contents;
-  const isLow = !fit.isSnug && sheet.height < LOW_SHEET;
+  const isLow = !fit.isSnug && sheet.height < LOW_SHEET + LIST_LINE * Math.max(0, contents.rows.length - MOST_ROOMY);
   const margin = sheet.width > 1300 ? 24 : 12;
   const side = sideOf(sheet, contents, margin);
   const isBeside = side.kind === 'plane';
@@ -85,7 +86,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const shelf = placeShelf(sheet, contents, shelfRoom, fit);
   const inSide = side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -PLATE);
   const foot = Math.max(notesHeight + metersHeight + agents.height + 4, inSide);
-  const planeHeight = plane && !isBeside ? heightBelow(isTight) : 0;
+  const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
   const below = planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), 0) + CREDIT;

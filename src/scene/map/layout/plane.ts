@@ -33,8 +33,8 @@ const ICON = 30;
 const REPLICAS = 28;
 /** kubectl has no box, and is only its words. */
 const CLIENT = TARGET;
-/** The width of a replica's place beside a name. */
-const REPLICA = 62;
+/** The width of a replica's place beside a name, alone and with a switch or a plug. */
+const REPLICA = { alone: 40, withControl: 64 };
 
 const headerHeight = (isLow: boolean): number => (isLow ? 36 : 44);
 const wireLength = (isLow: boolean): number => (isLow ? 14 : 24);
@@ -66,7 +66,7 @@ export function planeBeside(
   const { members, trayTop, bump } = above(sheet, plane, { ...frame, y: top }, isLow);
   const ground = rect(frame.x, trayTop, frame.width, bottom(frame) - trayTop);
   const plates = columns(rect(frame.x, plateY, frame.width + annexWidth, PLATE), plane.machines.length, 4);
-  const etcd = plane.etcd && etcdBelow(sheet, plane.etcd, area, plateY - PART - (isLow ? 4 : GAP), isLow);
+  const etcd = plane.etcd && etcdBelow(sheet, plane, plane.etcd, area, plateY - PART - (isLow ? 4 : GAP), isLow);
   return {
     grounds: [
       ground,
@@ -81,8 +81,16 @@ export function planeBeside(
   };
 }
 
-function etcdBelow(sheet: Sheet, etcd: Member, apiserver: Rect, y: number, isLow: boolean): PlacedMember {
-  const strip = Math.min(etcd.replicas.length * REPLICA, apiserver.width - 100);
+/** The place of its members, at its right end. */
+function stripOf(sheet: Sheet, { machines }: Plane, { replicas }: Member, area: Rect): Rect | undefined {
+  const hasControls = replicas.some(
+    ({ address, host }) => !machines.includes(host) || sheet.isAskedFor(`switch/${address}`),
+  );
+  const width = Math.min(replicas.length * (hasControls ? REPLICA.withControl : REPLICA.alone), area.width - 100);
+  return width > 0 ? rect(right(area) - width - 4, area.y + 2, width, area.height - 4) : undefined;
+}
+
+function etcdBelow(sheet: Sheet, plane: Plane, etcd: Member, apiserver: Rect, y: number, isLow: boolean): PlacedMember {
   const wanted = etcd.replicas.length > 0 ? apiserver.width : widthFor(sheet, etcd, 'etcd', true) + 170;
   const width = Math.min(apiserver.width, wanted);
   const height = isLow ? PART - 6 : PART;
@@ -94,7 +102,7 @@ function etcdBelow(sheet: Sheet, etcd: Member, apiserver: Rect, y: number, isLow
     name: 'etcd',
     hasIcon: true,
     wire: [point(x, area.y), point(x, bottom(apiserver))],
-    strip: strip > 0 ? rect(right(area) - strip - 4, area.y + 2, strip, height - 4) : undefined,
+    strip: stripOf(sheet, plane, etcd, area),
   };
 }
 
@@ -199,30 +207,45 @@ function above(
 
 const STRIP = { wire: 14, header: 40, news: 30, members: 36 };
 
-export const heightBelow = (isTight: boolean): number =>
-  2 * STRIP.wire + STRIP.header + STRIP.members + (isTight ? 0 : STRIP.news + GAP + PLATE - GAP);
+/** An etcd with several members has a line of its own. */
+const etcdLineOf = ({ etcd }: Plane): number => (etcd?.replicas.length ? STRIP.members + 6 : 0);
+
+export const heightBelow = (plane: Plane, isTight: boolean): number =>
+  2 * STRIP.wire + STRIP.header + STRIP.members + etcdLineOf(plane) + (isTight ? 0 : STRIP.news + PLATE);
 
 /** A tight room has only the API server's first line, and no plates. */
 export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: boolean): PlaneLayout {
   const area = rect(room.x, room.y + STRIP.wire, room.width, STRIP.header + (isTight ? 0 : STRIP.news));
   const header = rect(area.x + PAD, area.y, area.width - 2 * PAD, STRIP.header);
   const { you, programs, controllers, cloudController, etcd, outside } = plane;
+  const etcdLine = etcdLineOf(plane);
   const buttons = outside.filter(({ id, mode }) => id === 'add' || mode === 'down');
   const client = programs.at(-1) ?? (you && { ...you, names: you.names.slice(-1) });
-  const all = [...buttons, client, ...controllers, cloudController, etcd].flatMap((member) => member ?? []);
-  const line = rect(room.x, bottom(area) + STRIP.wire - 2, room.width, STRIP.members);
+  const all = [...buttons, client, ...controllers, cloudController, etcdLine > 0 ? undefined : etcd].flatMap(
+    (member) => member ?? [],
+  );
+  const line = rect(room.x, bottom(area) + STRIP.wire - 2, room.width - (etcdLine > 0 ? 2 * PAD : 0), STRIP.members);
   const members = inLine(
     sheet,
     all.map((member) => ({ ...member, replicas: [] })),
     line,
     6,
-  ).map((member) => {
+  ).map((member): PlacedMember => {
     const { x } = centre(member.area);
     return buttons.some(({ id }) => id === member.id)
       ? member
       : { ...member, wire: [point(x, line.y), point(x, bottom(area))] };
   });
-  const plates = columns(rect(room.x, bottom(line) + GAP, room.width, PLATE - GAP), plane.machines.length, 4);
+  if (etcd && etcdLine > 0) {
+    const own = rect(room.x, bottom(line) + 6, room.width, STRIP.members);
+    const wire = [point(right(own) - PAD, own.y), point(right(own) - PAD, bottom(area))];
+    members.push({ ...etcd, area: own, name: 'etcd', hasIcon: true, wire, strip: stripOf(sheet, plane, etcd, own) });
+  }
+  const plates = columns(
+    rect(room.x, bottom(line) + etcdLine + GAP, room.width, PLATE - GAP),
+    plane.machines.length,
+    4,
+  );
   return {
     grounds: [],
     apiserver: { ...plane.apiserver, replicas: [], area },

@@ -17,6 +17,8 @@ export interface ShelfLayout {
   readonly isOpen: boolean;
   /** Nobody could unfold it, so it is always open. */
   readonly isFixed: boolean;
+  /** Its buttons leave no room beside them, so even while it is folded it has a line below them. */
+  readonly hasOwnLine: boolean;
   /** The button that unfolds the system's pods. */
   readonly system?: Rect;
 }
@@ -26,6 +28,7 @@ const FEW_CHIPS = 2;
 const FEW_STORAGE_CHIPS = 4;
 const MOST_UNFOLDED = 60;
 const PAGER = 120;
+const LEAST_FOR_ONE_LINE = 400;
 
 export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 'status'>): Size => ({
   width: widthOf(`${kind} `) + widthOf(name, true) + (status ? widthOf(status, true) + GAP : 0) + 22,
@@ -52,10 +55,11 @@ export function placeShelf(sheet: Sheet, contents: Contents, room: Rect, { isSnu
     room: { ...room, y: 0 },
     isOpen,
     isFixed,
+    hasOwnLine: room.width < LEAST_FOR_ONE_LINE && shelf.length > 0,
     system: system && rect(right(room) - width, 0, width, RECORD),
   };
   const all = isFixed ? shelf : [...shelf, ...rows.flatMap(({ chips }) => chips)];
-  const lines = isOpen ? chipsOnShelf(layout, all) : [];
+  const lines = isOpen || layout.hasOwnLine ? chipsOnShelf(layout, isOpen ? all : shelf) : [];
   const hasLine = system !== undefined || shelf.length > 0 || (isOpen && lines.length > 0);
   return { ...layout, height: hasLine ? endOf(lines, RECORD) + RECORD_PITCH - RECORD : 0 };
 }
@@ -70,7 +74,7 @@ export function chipsOnShelf(
   chips: readonly Chip[],
   hasMore = false,
 ): Placed<Chip>[] {
-  const { room, isOpen, isFixed, system } = shelf;
+  const { room, isOpen, isFixed, hasOwnLine, system } = shelf;
   const distinct = [...new Map(chips.map((chip) => [`${chip.key} ${chip.entrance?.service}`, chip])).values()];
   if (isOpen)
     return flow(distinct.slice(0, MOST_UNFOLDED), { ...room, y: isFixed && !system ? 0 : RECORD_PITCH }, chipSize);
@@ -78,6 +82,7 @@ export function chipsOnShelf(
     flow(distinct, { ...room, width: end - room.x - 4 }, chipSize).filter(
       (chip) => chip.area.y === room.y && chip.area.width >= Math.min(140, chipSize(chip).width),
     );
+  if (hasOwnLine) return inOneLine(right(room)).map((chip) => ({ ...chip, area: { ...chip.area, y: RECORD_PITCH } }));
   const whole = inOneLine(system?.x ?? right(room));
   return whole.length === distinct.length && !hasMore ? whole : inOneLine(pagerOf(shelf).x);
 }

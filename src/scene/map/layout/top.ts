@@ -68,7 +68,8 @@ export function topHeightOf(
   const readings = annotations?.readings.length ? LINE + 6 : 0;
   const entrance = hasEntrances(contents) ? RECORD + GAP : 0;
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
-  const rule = parts.has('rules') ? RULE.height + topMargin(isLow) + 14 : 0;
+  const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
+  const rule = parts.has('rules') ? RULE.height + moreLines + topMargin(isLow) + 14 : 0;
   const corner = parts.has('causes') ? RECORD + 12 : GAP;
   return { height: Math.max(users + readings, rule + readings, corner), street: 0 };
 }

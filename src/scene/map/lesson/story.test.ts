@@ -7,11 +7,9 @@ import type { Scene } from '../../kit/scene.ts';
 import { scale } from '../../kit/sheet/acts.ts';
 import { apply, service, workload } from '../../kit/sheet/examples.ts';
 import { textOf } from '../../testing/flaws.ts';
+import { trailOf } from '../test-claims.ts';
 import { ONE_POD } from './examples.ts';
 import { picture } from './picture.ts';
-
-const cardsOf = ({ boxes }: Scene): string[] =>
-  boxes.filter(({ id }) => id.startsWith('card/')).map(({ label = '' }) => label.replaceAll('\u00a0', ' '));
 
 /** The picture at the moment when each message of the story leaves, and at its end. */
 function* scenesOf(reader: Reader): Generator<Scene> {
@@ -28,54 +26,47 @@ it('brings in one part at a time, and keeps what each has written', () => {
       boxes.flatMap(({ id }) => /^(controller|scheduler|kubelet(?=@kind-worker$))/.exec(id)?.[1] ?? []).length,
   );
   expect([...new Set(parts)]).toEqual([0, 1, 2, 3]);
-  expect([...new Set(scenes.map((scene) => cardsOf(scene).length))]).toEqual([0, 1, 2, 3, 4]);
-  expect(cardsOf(scenes.at(-1)!)).toEqual([
-    '1. You: Wanted: 1 pod',
-    '2. Controller: New pod',
-    '3. Scheduler: Assigned to kind-worker',
-    '4. kubelet: It is running',
+  expect([...new Set(scenes.map((scene) => trailOf(scene).length))]).toEqual([0, 1, 2, 3, 4]);
+  expect(trailOf(scenes.at(-1)!)).toEqual([
+    expect.stringMatching(/^1. You asked for 1 pod/),
+    expect.stringMatching(/^2. ReplicaSet controller created pod/),
+    expect.stringMatching(/^3. Scheduler picked worker for/),
+    expect.stringMatching(/^4. kubelet reported .* ready/),
   ]);
-});
-
-it('says what each part sees, until it has written its own card', () => {
-  const scenes = [...scenesOf(new Reader(picture).example('one').story(ONE_POD))];
-  const labels = scenes.map(({ boxes }) => textOf(boxes.filter(({ id }) => id.startsWith('saw/'))).trim());
-  expect([...new Set(labels)]).toEqual(['', 'sees the change', 'sees a new pod', 'sees its pod']);
-  expect(labels.at(-1)).toBe('');
   expect(scenes.flatMap(pictureFlaws)).toEqual([]);
 });
 
-it('never shows a pod on a node before the card that put it there, also for a file of many objects', () => {
+it('never shows a pod on a node before the step that put it there, also for a file of many objects', () => {
   const file = apply(service('db'), ...['db', 'a', 'b', 'c'].map((name) => workload(name)));
   const scenes = [...scenesOf(new Reader(picture).start({ workers: 3 }).story(file))];
-  const isOnNode = ({ id, x }: Scene['boxes'][number]): boolean => id.startsWith('Pod/') && x < DESK.width / 2;
-  const withPods = scenes.filter(({ boxes }) => boxes.some(isOnNode));
+  const withPods = scenes.filter(({ boxes }) => boxes.some(({ id }) => id.startsWith('Pod/')));
   expect(withPods.length).toBeGreaterThan(5);
-  for (const scene of withPods) expect(cardsOf(scene).join()).toMatch(/Scheduler/);
-  expect(cardsOf(scenes.at(-1)!)[0]).toBe('1. You: Wanted: 4 pods');
+  for (const scene of withPods) expect(trailOf(scene).join()).toMatch(/Scheduler/);
+  expect(trailOf(scenes.at(-1)!)[0]).toBe('1. You asked for 4 pods');
 });
 
 it('begins a new trail with each change', () => {
   const reader = new Reader(picture).example('app').wait(20_000).act(scale('Deployment/default/shop', 1)).wait(5_000);
-  expect(cardsOf(reader.scene())).toEqual([
-    '1. You: Wanted: 1 pod',
-    '2. Controller: 2 pods removed',
-    '3. Controller: Traffic to 1 pod',
+  expect(trailOf(reader.scene())).toEqual([
+    '1. You asked for 1 pod of shop',
+    '2. ReplicaSet controller deleted 2 pods',
+    '3. EndpointSlice controller lists 1 ready pod',
+    '4. kube-proxy rewrote the rules on 3 nodes',
   ]);
   reader.press('plug/kind-worker2').wait(1_000);
-  expect(cardsOf(reader.scene())).toEqual([]);
+  expect(trailOf(reader.scene())).toEqual([
+    '1. You pulled the plug of worker2',
+    '2. Node controller waits for a heartbeat',
+  ]);
 });
 
-it('keeps the cards of a lesson’s stop, and has none for its preparation', () => {
+it('keeps the trail of a lesson’s stop, and has none for its preparation', () => {
   const reader = new Reader(picture).example('app').wait(20_000);
   reader.focus = { choices: { cards: 'own' }, commandsFrom: reader.cluster.now };
-  expect(cardsOf(reader.scene())).toEqual([]);
-  expect(cardsOf(reader.act(scale('Deployment/default/shop', 4)).wait(30_000).scene())).toEqual([
-    '1. You: Wanted: 4 pods',
-    '2. Controller: New pod',
-    expect.stringMatching(/^3. Scheduler: Assigned to kind-worker/),
-    '4. kubelet: It is running',
-    '5. Controller: Traffic to 4 pods',
+  expect(trailOf(reader.scene())).toEqual([]);
+  expect(trailOf(reader.act(scale('Deployment/default/shop', 4)).wait(40_000).scene()).slice(-2)).toEqual([
+    '5. EndpointSlice controller lists 4 ready pods',
+    '6. kube-proxy rewrote the rules on 3 nodes',
   ]);
 });
 
@@ -94,7 +85,7 @@ it('draws all pods in one size, and says either of all or of none that they are 
   for (const size of [DESK, PHONE]) {
     const { boxes } = reader.scene(size);
     const of = (prefix: string) => boxes.filter(({ id }) => id.startsWith(prefix));
-    expect(of('word/')).toHaveLength(4);
+    expect(of('Pod/')).toHaveLength(4);
     expect(new Set(of('Pod/').map(({ width }) => width)).size).toBe(1);
     expect(new Set(of('word/').map((word) => textOf([word]).startsWith('Pod'))).size).toBe(1);
   }
@@ -107,12 +98,12 @@ it('says how many pods a Deployment wants only on request', () => {
   for (const size of [DESK, PHONE]) expect(pictureFlaws(reader.scene({ ...size, height: 700 }))).toEqual([]);
 });
 
-it('keeps the shop and its pipes beside the control plane, also on a phone', () => {
+it('keeps the users and their pipe beside the control plane, also on a phone', () => {
   const reader = new Reader(picture).example('nodes').choose('parts', 'workers users kubelet kube-proxy');
   for (const size of [DESK, PHONE]) {
     const scene = reader.choose('arrows', 'none').scene(size);
     expect(pictureFlaws(scene)).toEqual([]);
-    expect(scene.boxes.filter(({ id }) => /^(shop$|pipe\/)/.test(id))).toHaveLength(4);
+    expect(scene.boxes.filter(({ id }) => /^(users$|drop\/)/.test(id))).toHaveLength(4);
   }
 });
 
@@ -124,10 +115,10 @@ it('keeps the clock running in free play while it shows only pods and customers'
   expect(speed()).toBe('story');
 });
 
-it('a slide shows the card that a stopped scheduler does not write', () => {
+it('a slide shows that a stopped scheduler leaves pods without a node', () => {
   const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true };
   const { boxes } = new Reader(picture).example('scheduler').wait(3_000).scene(DESK, { guided });
-  expect(textOf(boxes)).toMatch(/New pod.*No node/);
+  expect(textOf(boxes)).toMatch(/no node.*ReplicaSet controller/is);
 });
 
 it('marks the static pod whose file is gone', () => {

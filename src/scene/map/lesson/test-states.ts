@@ -8,12 +8,12 @@ const running = (reader: Reader): Reader => reader.example('app').wait(20_000);
 const powerCut = { act: 'inject', fault: { kind: 'node-power-off', target: 'kind-worker' } } as const;
 
 export const STATES: States = {
-  'nothing yet': (reader) => reader.example('one').until(/a computer.*API server/),
-  'you ask': (reader) => first(reader, 'copies-wanted').until(/Wanted: 1.pod/),
-  'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/counted 0 of 1/),
-  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/picks a node.*Assigned to kind-worker/),
-  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/docker run.*Assigned to/),
-  'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/^(?!.*counted).*It is running.*Delete it/),
+  'nothing yet': (reader) => reader.example('one').until(/API server.*a computer/),
+  'you ask': (reader) => first(reader, 'copies-wanted').until(/asked for 1.pod/),
+  'a controller creates a pod': (reader) => first(reader, 'pods-made').until(/created pod/),
+  'the scheduler binds': (reader) => first(reader, 'pods-placed').until(/Scheduler.*picked worker/),
+  'the kubelet starts': (reader) => first(reader, 'containers-started').until(/kubelet.*picked worker/),
+  'the kubelet reports': (reader) => first(reader, 'pods-ready').until(/reported.*ready.*Delete it/),
   'you delete the pod': (reader) =>
     reader
       .example('one')
@@ -21,44 +21,44 @@ export const STATES: States = {
       .wait(5_000)
       .press(/^Pod\//)
       .wait(5_000)
-      .until(/Pod deleted,.1.still wanted.*It is running/),
-  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/Traffic to 3 pods/),
+      .until(/deleted Pod.*reported.*ready/),
+  'kube-proxy writes rules': (reader) => applied(reader, 'rules-written').until(/rewrote the rules/),
   'a Service without customers': (reader) => {
     running(reader).focus = { only: ['workers', 'services'] };
     return reader.until(/Service.*shop/);
   },
   'all parts': (reader) =>
-    reader.start({ profile: 'cloud', workers: 3 }).until(/writes rules.*runs containers.*runs pods.*asks the cloud/),
+    reader.start({ profile: 'cloud', workers: 3 }).until(/Cloud controller.*kube-proxy.*kubelet.*runtime/),
   'in a cloud': (reader) =>
     reader
       .example('cloud')
       .wait(30_000)
-      .until(/asks the cloud.*Running: 3/),
+      .until(/Cloud controller.*3 endpoints/),
   'three control planes': (reader) =>
     reader
       .example('ha')
       .wait(20_000)
-      .until(/Control plane ×3/),
+      .until(/control.*2.*control.*3.*3 of 3/),
   'the control plane’s own node': (reader) =>
     Object.assign(reader.start({ workers: 2 }), { subject: 'Node/kind-control-plane' }).until(/kind-control-plane/),
   'the node is missed': (reader) =>
     running(reader)
       .story(powerCut, 'nodes-silent')
-      .until(/worker is silent/),
+      .until(/worker is NotReady/),
   'its pod is replaced': (reader) =>
     running(reader)
       .press('plug/kind-worker')
       .wait(360_000)
-      .until(/is silent.*Traffic to 2 pods.*It is running/),
+      .until(/is NotReady.*lists 3 ready pods/),
   'the scheduler is down': (reader) =>
     reader
       .example('scheduler')
       .wait(3_000)
-      .until(/stopped.*New pod/),
+      .until(/Scheduler.*created/),
   'a node is cut off': (reader) =>
     running(reader)
       .act({ act: 'inject', fault: { kind: 'partition', target: ['kind-worker2'] } })
-      .until(/is silent.*cannot know/, { stepMs: 5_000 }),
+      .until(/is NotReady.*cannot know/, { stepMs: 5_000 }),
   'nodes and customers': (reader) => reader.example('nodes').until(/Welcome to.*All customers are served/),
   'customers are served as soon as the shop is back': (reader) =>
     reader
@@ -73,18 +73,18 @@ export const STATES: States = {
       .example('nodes')
       .act({ act: 'type', terminal: '1', text: "kubectl set image deployment/shop '*=orrery/shop:2.0'\n" })
       .until(/loading/),
-  'the shop stays in sight beside the control plane': (reader) => {
+  'the users stay in sight beside the control plane': (reader) => {
     const parts = 'workers users kubelet kube-proxy controller-manager scheduler etcd';
     reader.example('nodes').choose('parts', parts).choose('arrows', 'latest').choose('names', 'plain');
     reader.choose('since', String(reader.cluster.now)).press('plug/kind-worker');
-    reader.until(/is silent/, { stepMs: 5_000 }).until(/It is running/, { stepMs: 30_000, withinMs: 400_000 });
+    reader.until(/is NotReady/, { stepMs: 5_000 }).until(/lists 3 ready pods/, { stepMs: 30_000, withinMs: 400_000 });
   },
   'a dead node has not been missed yet': (reader) =>
     reader
       .example('nodes')
       .choose('parts', 'workers users kubectl controller-manager scheduler kubelet')
       .press('plug/kind-worker')
-      .until(/Reported 2\d/, { stepMs: 5_000 }),
+      .until(/silent for 2\d/, { stepMs: 5_000 }),
   'a node has died': (reader) =>
     reader
       .example('nodes')

@@ -3,7 +3,7 @@ import { beatText } from '../../../words/index.ts';
 import { TEXT } from './text.ts';
 
 /**
- * A step's sentences in the terms of `idea/cluster`, which has no ReplicaSets, Services or EndpointSlices, and calls
+ * A step's sentences in the terms of `idea/cluster`, which has no records of ReplicaSets or EndpointSlices, and calls
  * containerd the runtime. Undefined where the usual ones fit.
  */
 export function asDrawn(fact: BeatFact): readonly [lead: string, rest?: string] | undefined {

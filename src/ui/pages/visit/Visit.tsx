@@ -10,6 +10,7 @@ import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { minuteText } from '../../kit/time.ts';
 import { SessionContext, useSession } from '../../session/context.ts';
 import { Narrator } from './Narrator.tsx';
+import { partsAt } from './steps.ts';
 import { TEXT } from './text.ts';
 import type { Tour, TourState } from './tour.ts';
 import { type Option, partsToAsk, turnAt } from './turns.ts';
@@ -49,7 +50,12 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
     if (state.shown && !isLeaving) keepTourInHistory(tour.bookmark);
   }, [state, isLeaving, tour]);
   return (
-    <div className={styles.page} data-step={step} data-turn={turn !== undefined}>
+    <div
+      className={styles.page}
+      data-step={step}
+      data-turn={turn !== undefined}
+      data-wide={partsAt(step).has('apiserver')}
+    >
       <header className={styles.bar}>
         <b>
           <Logo /> Orrery

@@ -28,14 +28,12 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
   const isGuided = useView((state) => state.guided !== undefined);
   const canAct = live.examples.length > 0;
   useEffect(() => {
-    session.source.oneByOne?.(live.speed === 'story');
     // Where the cluster is only shown, the page around it decides how time runs.
     if (canAct) latest.current({ do: 'pace', speed: live.speed });
     return () => {
-      session.source.oneByOne?.(false);
       if (canAct) latest.current({ do: 'pace' });
     };
-  }, [session, live.speed, canAct]);
+  }, [live.speed, canAct]);
   const { key: shown, title: own } = live.shown ?? {};
   const kept = useView((state) => state.choices.lastShown);
   useEffect(() => {
