@@ -136,7 +136,7 @@ it('an author rewords a picture and hides parts of it, and hears of what is not 
 
 it('nodes say in which zone they are', () => {
   const { scene } = endOf(`show: [nodes]\ncluster: { zones: [a, b, c] }\n${SHOP}`);
-  expect(textOf(scene.boxes)).toMatch(/a ·\s+\S*worker.*b ·\s+\S*worker2.*c ·\s+\S*worker3/s);
+  expect(textOf(scene.boxes)).toMatch(/worker a .*worker2 b .*worker3 c\b/s);
 });
 
 it('zones hold their nodes’ pods, and say when they have no power', () => {

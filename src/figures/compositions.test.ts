@@ -121,7 +121,7 @@ it('nodes name their apps, and stay in place when pods begin to wait', () => {
     `show: [nodes]
 run: [kubectl set resources deploy/mail --requests=cpu=9, sleep 3]`,
   );
-  expect(textOf(last.boxes)).toMatch(/mail.*too little CPU/);
+  expect(textOf(last.boxes)).toMatch(/(?=.*mail).*too little CPU/);
   for (const frames of [wide, narrow]) {
     expect(new Set(frames.map(({ scene }) => scene.boxes.find(({ id }) => id === 'node/kind-worker')?.y)).size).toBe(1);
     expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
@@ -135,7 +135,7 @@ it('a crowded row says how many wait', () => {
 run: [kubectl cordon -l kubernetes.io/os=linux, kubectl scale deploy/shop --replicas=4, sleep 2, kubectl scale deploy/shop --replicas=13, sleep 3]`,
   );
   for (const frames of [wide, narrow, record(figure, {}).film.frames]) {
-    expect(textOf(frames.at(-1)?.scene.boxes ?? [])).toContain('× 12');
+    expect(textOf(frames.at(-1)?.scene.boxes ?? [])).toContain('12 Pending');
     expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
   }
 });

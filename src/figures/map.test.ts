@@ -85,20 +85,27 @@ const appsNamed = (...names: string[]): string =>
     .map((name) => `  - kubectl create deploy ${name} --image=nginx\n  - kubectl expose deploy ${name} --port=80`)
     .join('\n');
 
-it('every flow has an arrow from the first frame, below its caller, and those that fail are dashed', () => {
+/** The names of each caller and of its Service. */
+const callsIn = ({ boxes }: Scene, mustFail = false): string[] =>
+  boxes
+    .filter(
+      ({ id, marks }) => id.startsWith('call/') && (!mustFail || JSON.stringify(marks).includes('"isDashed":true')),
+    )
+    .map(({ id }) => id.replace(/ node\S+/, '').replace(/\S*\//g, ''))
+    .sort();
+
+it('every flow has a pipe from the first frame, below its caller, and those that fail are dashed', () => {
   const { first, last } = onPhone(`view: map
 prepare:
 ${appsNamed('a', 'b', 'c', 'd')}
 users: d -> c -> b -> a, d -> a, c -> a
 run: kubectl scale deploy/b --replicas=0
 until: request lost`);
-  const namesOf = (wires: Scene['wires']): string[] => wires.map(({ id }) => id.replace(/\S*\//g, '')).sort();
-  expect(namesOf(first.wires)).toEqual(['b a', 'c a', 'c b', 'd a', 'd c']);
+  expect(callsIn(first)).toEqual(['b a', 'c a', 'c b', 'd a', 'd c']);
   expect(idsIn(first, 'Service/').map((id) => id.at(-1))).toEqual(['d', 'c', 'b', 'a']);
-  expect(first.wires.filter(({ isDashed }) => isDashed)).toEqual([]);
-  const failing = namesOf(last.wires.filter(({ isDashed }) => isDashed));
-  expect(failing).toContain('c b');
-  expect(failing).not.toContain('c a');
+  expect(callsIn(first, true)).toEqual([]);
+  expect(callsIn(last, true)).toContain('c b');
+  expect(callsIn(last, true)).not.toContain('c a');
 });
 
 it('the first frame has what later ones need: the capacity, a struck control plane, and room for pods that wait', () => {
@@ -122,24 +129,24 @@ it('the map takes the words of its author', () => {
 show: [deployment/api, nodes, output]
 notes: { deployment/api: Ours, node/kind-worker2: Rented }
 fields: { deployment/api: spec.replicas }
-words: { Node: Host }
+words: { Deployment: Rollout }
 hide: log-collector
 look: deployment/api
 counter: ready pods
 run: kubectl scale deploy/api --replicas=4
 until: new pod ready`);
-  expect(textOf(last.boxes)).toMatch(/Host.*Ours replicas: 4.*Rented 7 ready pods.*scaled/);
+  expect(textOf(last.boxes)).toMatch(/Rollout api(?=.*Ours)(?=.*replicas: 4)(?=.*Rented)(?=.*7 ready pods).*scaled/);
   expect(idsIn(last, 'stem/note/')).toEqual(['stem/note/deployment/api']);
   expect(textOf(last.boxes)).not.toContain('log-collector');
   expect(idsIn(last, 'outline/')).toContain('outline/Deployment/default/api');
 });
 
-it('a flow keeps its arrow while its pod is replaced, and goes on from the new one', () => {
+it('a flow goes on from the new pod when its pod is replaced', () => {
   const { film, cluster } = record(
     figureOf(`prepare:\n${appsNamed('a', 'b')}\nusers: a -> b\nrun: kubectl delete pod -l app=a`),
   );
-  expect(new Set(film.frames.map(({ scene }) => scene.wires.length))).toEqual(new Set([1]));
-  expect(film.frames.at(-1)?.scene.wires).toMatchObject([{ isDashed: false }]);
+  const last = film.frames.at(-1)?.scene as Scene;
+  expect([callsIn(last), callsIn(last, true)]).toEqual([['a b'], []]);
   expect(cluster.users()).toMatchObject([{ isAsking: true, served: { percent: 100 } }]);
 });
 
@@ -176,14 +183,11 @@ it('an autoscaler at its maximum is not called the desired state', () => {
   expect(caption).toMatch(/add pods to shop.*maximum of 2/);
 });
 
-it('a node whose kubelet is down has no green dot', () => {
+it('a kubelet that is down is red', () => {
   const { film } = record(
     figureOf('manifest: ./api.yaml\nrun: { stop: kubelet@kind-worker }\nuntil: { faults: kubelet-stop }'),
   );
-  const dotsIn = (frame: number): unknown[] | undefined =>
-    film.frames
-      .at(frame)
-      ?.scene.boxes.find(({ id }) => id === 'node/kind-worker')
-      ?.marks.flatMap((mark) => (mark.type === 'rect' && mark.width === mark.height ? mark.fill : []));
-  expect(dotsIn(-1)).not.toEqual(dotsIn(0));
+  const isRed = (frame: number): boolean =>
+    JSON.stringify(film.frames.at(frame)?.scene.boxes.find(({ id }) => id === 'kubelet@kind-worker')).includes('--bad');
+  expect([isRed(0), isRed(-1)]).toEqual([false, true]);
 });

@@ -1,6 +1,7 @@
 /** Messages and requests on their way, as marks. The stage paints them on its canvas, and a video in its frames. */
 
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
+import { componentOf } from '../../model/machines/address.ts';
 import { isCut } from '../../model/machines/links.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Bead } from './beads.ts';

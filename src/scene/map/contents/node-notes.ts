@@ -58,7 +58,8 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   const isUp = machine.powered && !isBooting(state, node);
   const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
-  if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
+  if (stopped !== undefined && !isBooting(state, node))
+    notes.push({ words: TEXT.node.stopped(stopped), short: stopped, colour: BAD });
   const silence = contents.waits.silenceOf(node);
   if (silence && !hasRecords) notes.push({ ...silence, colour: WARN });
   const { word, colour, isReady } = nodeStatus(state, node);

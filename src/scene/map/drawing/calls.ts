@@ -30,7 +30,7 @@ export function addCalls(map: MapDrawing): CallTracks {
     const isInFocus = from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || isFailing;
     if (!isInFocus && (from.isThin || isCrossed || (!isNext && contents.calls.length > FEW_CALLS))) continue;
     const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
-    const colour = isFailing && contents.parts.has('causes') ? FAILING_PIPE : hue;
+    const isRed = isFailing && contents.parts.has('causes');
     const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);
     for (const cell of map.cells.get(from.id) ?? []) {
       const points = trackOf(map, from, cell, bar, lane);
@@ -39,7 +39,12 @@ export function addCalls(map: MapDrawing): CallTracks {
       tracks.set(id, points);
       sheet.lines(
         `call/${id}`,
-        line(points, { stroke: colour, strokeWidth: from.isThin || lane ? 6 : 10, radius: 16 }),
+        line(points, {
+          stroke: isRed ? FAILING_PIPE : hue,
+          strokeWidth: from.isThin || lane || isRed ? 6 : 10,
+          isDashed: isRed,
+          radius: 16,
+        }),
       );
     }
   }

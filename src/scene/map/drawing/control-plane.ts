@@ -122,7 +122,7 @@ function addMember(map: MapDrawing, member: PlacedMember): void {
         : noteText(point(start + room - left, y), { words: remark, colour: mode === 'down' ? BAD : SOFT }, left)),
   ];
   if (mode === 'down') drawn.red.add(id);
-  drawn.spots.set(id, point(right(area) - 6, area.y - 2));
+  drawn.spots.set(id, point(right(area) - 6, Math.min(area.y - 2, y - 24)));
   sheet.add(id, drawing, {
     ...options,
     area,

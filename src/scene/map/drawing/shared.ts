@@ -44,7 +44,7 @@ export const selecting = (key: string): Selection => ({ type: 'object', key });
 export const isSelected = ({ focus: { selection } }: Sheet, key: string): boolean =>
   selection?.type === 'object' && selection.key === key;
 
-const RECOGNIZABLE = 130;
+const RECOGNIZABLE = 190;
 const RING = 26;
 
 /** Its longest wording that fits, with a ring if it is a wait. What is not grey is bold too. A grey one is never cut. */
@@ -58,9 +58,8 @@ export function noteText(
   const indent = share === undefined ? 0 : RING;
   const shown = fitting(width - indent, [words, short], isBold);
   const own = Math.min(width - indent, widthOf(shown, isBold));
-  const kept = own / widthOf(shown, isBold);
   // Only trouble is worth saying in part, and only while enough of it is left to recognize it.
-  if (kept < (colour === BAD || colour === WARN ? 0.7 : 1) && !(own > RECOGNIZABLE && isBold)) return [];
+  if (own < widthOf(shown, isBold) && !(colour === BAD && own > RECOGNIZABLE)) return [];
   const x = at.x - (own + indent) * { start: 0, middle: 0.5, end: 1 }[align];
   return [
     share !== undefined && ring(point(x + 10, at.y), share),

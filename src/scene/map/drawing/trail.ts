@@ -8,7 +8,7 @@ import { text } from '../../kit/sheet/type.ts';
 import type { TrailStep } from '../contents/trail.ts';
 import { fitting, GAP, LINE, widthOf } from '../measures.ts';
 import { NUMBER_RADIUS, numberBadge } from './shapes.ts';
-import type { MapDrawing } from './shared.ts';
+import { type MapDrawing, noteText } from './shared.ts';
 
 const MOST = 3;
 const MOST_OF_WHOLE = 6;
@@ -77,7 +77,7 @@ function addStep({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: bool
 /** Below the nodes, the API server has one line for the latest step. */
 function addLine({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: boolean): void {
   const { y } = centre(area);
-  const who = Math.min(widthOf(step.who, true), 0.55 * area.width);
+  const who = Math.min(widthOf(step.who, true), area.width - INDENT);
   const rest = area.width - INDENT - who - GAP;
   const drawing = [
     numberBadge(point(area.x + NUMBER_RADIUS, y), step.number, isNow),
@@ -88,12 +88,7 @@ function addLine({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: bool
       isName: true,
       colour: isNow ? BRAND : INK,
     }),
-    text(point(area.x + INDENT + who + GAP, y), fitting(rest, step.wordings), {
-      width: rest,
-      align: 'start',
-      isName: true,
-      colour: SOFT,
-    }),
+    noteText(point(area.x + INDENT + who + GAP, y), { words: fitting(rest, step.wordings), colour: SOFT }, rest),
   ];
   sheet.add(`trail/${step.number}`, drawing, { area, aliases: [`card/${step.number}`], label: labelOf(step) });
 }
