@@ -35,7 +35,7 @@ test('by keyboard: a plug, the map one part at a time, and the same run in the f
   await page.keyboard.press('Enter');
   const part = (id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
   const next = () => button(page, say('visit.next')).press('Enter');
-  const rules = part('rules/kind-worker');
+  const rules = part('rule-card');
   await expect(part('Service/default/shop')).toBeVisible();
   for (const added of [rules, part('apiserver'), part('controller-manager')]) {
     await expect(added).toHaveCount(0);

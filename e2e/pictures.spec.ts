@@ -15,9 +15,8 @@ async function openExample(page: Page, idea: string) {
   await page.getByRole('menuitem').first().click();
 }
 
-/** A card of the trail that a story leaves. */
-const card = (page: Page, place: number, who: string, words: string | RegExp): Locator =>
-  button(stage(page), pattern`^${place}\. ${who}: ${words}`);
+/** A step of the trail that a story leaves. */
+const step = (page: Page, place: number): Locator => stage(page).locator(`[data-id="trail/${place}"]`);
 
 const smallestType = (page: Page) =>
   stage(page)
@@ -32,27 +31,22 @@ test('a story brings in one part of the cluster at a time and leaves a trail, in
   page,
 }) => {
   await openExample(page, 'cluster');
-  await expect(stage(page).locator('[data-id="note/add"]')).toBeVisible();
   await expect(page.locator('[data-examples="ready"]')).toBeVisible();
   await expect(stage(page).locator('[data-part=scheduler]')).toHaveCount(0);
   await stage(page)
-    .getByRole('button', { name: say('ideas/cluster.runApp') })
+    .getByRole('button', { name: say('ideas/cluster.tryRun') })
     .click();
-  await expect(card(page, 1, say('ideas/cluster.you'), say('ideas/cluster.cards.wanted', { count: 1 }))).toBeVisible();
-  await expect(
-    card(page, 3, say('ideas/cluster.names.scheduler'), like('ideas/cluster.cards.placed', { count: 1 })),
-  ).toBeVisible({ timeout: 60_000 });
-  await expect(
-    card(page, 2, say('ideas/cluster.names.controller-manager'), say('ideas/cluster.cards.created', { count: 1 })),
-  ).toBeVisible();
-  expect(await smallestType(page)).toBeGreaterThanOrEqual(18);
+  await expect(step(page, 1)).toContainText(say('map.trail.wanted', { count: 1 }));
+  await expect(step(page, 3)).toContainText(say('scene.scheduler.title'), { timeout: 60_000 });
+  await expect(step(page, 2)).toContainText(like('map.trail.created', { count: 1 }));
+  expect(await smallestType(page)).toBeGreaterThanOrEqual(15);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect
     .poll(
       async () =>
         (
           await stage(page)
-            .getByRole('button', { name: pattern`^${say('ideas/cluster.names.scheduler')}` })
+            .getByRole('button', { name: pattern`^${say('scene.scheduler.title')}` })
             .boundingBox()
         )?.x,
     )

@@ -67,7 +67,7 @@ stops:
     let:
       ip: { pods: app=shop, where: { spec.nodeName: kind-worker }, take: status.podIP }
     request: kubectl exec client -- curl -sS -m 3 $ip:8080
-    intro: So far, a Service that was set up for you has brought your customers to the pods. It is the bar above them. Do you really need it?
+    intro: So far, a Service that was set up for you has brought your customers to the pods. It is the pipe above them. Do you really need it?
     tasks:
       - text: Delete the Service, and watch your customers.
         example: kubectl delete service shop

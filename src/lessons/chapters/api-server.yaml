@@ -118,7 +118,7 @@ stops:
         - text: Yes, the API server picks a node
           reply: The API server stores decisions, but leaves them to others.
           happens: { pods: app=shop, are: placed, count: 3 }
-      evidence: { text: The cards end at the new pod. Nobody has assigned it. }
+      evidence: { text: The steps end at the new pod. Nobody has assigned it. }
     button: Cut it off
     buttonAt: scheduler
     do:

@@ -83,7 +83,7 @@ stops:
         solution:
           - heal: all
     say: The scheduler only wrote a node’s name into the pod. That node saw it, and started the shop. The hard part is the choice.
-    notes: Point at the card that the scheduler writes. It is called a binding, and it sets spec.nodeName.
+    notes: Point at the change that the scheduler makes. It is called a binding, and it sets spec.nodeName.
 
   - name: Who has room?
     view: idea/capacity/Deployment/default/shop

@@ -45,7 +45,7 @@ stops:
   - name: State what you want
     view: idea/cluster
     show: [kubectl, etcd, controller-manager, scheduler, workers, kubelet, containerd, kube-proxy]
-    intro: Work in the terminal, where `kubectl create deployment --help` and the like explain each command. Watch which part writes each card.
+    intro: Work in the terminal, where `kubectl create deployment --help` and the like explain each command. Watch which part takes each numbered step.
     tasks:
       - text: Create a Deployment named `$app` with 3 replicas of the image `orrery/shop:1.1`.
         points: 2

@@ -170,7 +170,7 @@ stops:
             containers:
               - image: orrery/shop:1.1
     mark: replicas
-    notes: 'The manifest is shortened. Ask what is missing, compared with a script: there is no verb, no machine and no order. You write the spec, which is the desired state, and the cluster reports the actual state in the status. Every card in the next picture is a change to such an object.'
+    notes: 'The manifest is shortened. Ask what is missing, compared with a script: there is no verb, no machine and no order. You write the spec, which is the desired state, and the cluster reports the actual state in the status. Every numbered step in the next picture is a change to such an object.'
 
   - name: One command, from start to end
     minutes: 5
@@ -183,12 +183,12 @@ stops:
       - sh reset.sh shop.yaml
       - kubectl delete deployment shop --cascade=foreground
       - sleep 5
-    intro: We start with empty nodes and ask for three pods. Watch who writes each card on the API server.
+    intro: We start with empty nodes and ask for three pods. Watch who changes the API server’s records.
     do:
       - kubectl create deployment shop --image=orrery/shop:1.1 --replicas=3
     until: { pods: app=shop, are: ready, count: 3 }
     stepwise: true
-    say: Nobody was in charge. Each part saw a card, did one job, and wrote the next card.
+    say: Nobody was in charge. Each part saw a record, did one job, and wrote down the result.
     notes: 'Each press shows one step, so let the class say who acts next. Wait once the pods have been created, and ask where they run. The answer is nowhere: they are only records. Point out that kubectl had finished long before the first container started.'
 
   - name: Who tells the kubelet?
@@ -550,7 +550,7 @@ stops:
       - sleep 30; kubectl get pods
     until: { pods: app=shop, are: unplaced, count: 2 }
     say: The chain stops exactly where the missing part would have written.
-    notes: 'Turn this into a method for debugging: find the last card that was written, and you know whose turn it is. No pod points to a controller, no node to the scheduler, and no container to the kubelet.'
+    notes: 'Turn this into a method for debugging: find the last step that was taken, and you know whose turn it is. No pod points to a controller, no node to the scheduler, and no container to the kubelet.'
 
   - name: 'Kubelet and runtime: a pod becomes a process'
     minutes: 4
@@ -821,7 +821,7 @@ stops:
           reply: Without it, the pods would exist, but not start.
         - text: etcd
           reply: The Deployment was stored, and the API server answers.
-    say: Creating pods is a controller’s job. Find the last card, and you know whose turn it is.
+    say: Creating pods is a controller’s job. Find the last step, and you know whose turn it is.
     notes: Use this to see what has stuck. For each wrong answer, ask what they would see if that part were down.
 
   - name: What you need in the lab

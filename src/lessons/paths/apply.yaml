@@ -28,7 +28,7 @@ stops:
           momentary: true
           happens: { containers: app=web, count: 0 }
       evidence:
-        text: Your request is on the board, and the nodes are still empty.
+        text: The API server has your request, and the nodes are still empty.
     do:
       - apply: web.yaml
     until: { objects: Deployment/web }

@@ -89,7 +89,7 @@ const STOP = fields(
     view: VIEW,
     choices: {
       ...map(
-        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no cards for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
+        'What is chosen in the picture when the stop begins, by the names that the picture uses. With `cards: own`, `idea/cluster` has no numbered steps for what happened before the stop, and with `requests: own`, `idea/request` leaves out earlier requests. With `ports: hidden` it has no ports. `detail: node` shows `idea/pod` on its node, and `detail: chain` gives `idea/owners` the ReplicaSets.',
         { type: 'string' },
       ),
       properties: { layers: LAYERS },

@@ -1,7 +1,7 @@
 /** What all parts of the map's drawing use. */
 
 import type { Selection } from '../../../model/protocol/selection.ts';
-import { BAD, BRAND, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { BAD, BRAND, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
