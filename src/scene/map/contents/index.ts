@@ -173,7 +173,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     nodes,
     important: importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
     upgradeTarget: upgradeTargetOf(state),
-    plane: parts.has('apiserver') ? planeOf(sheet, parts) : undefined,
+    plane: parts.has('apiserver') ? planeOf(sheet, parts, rows.every(({ isSystem }) => isSystem)) : undefined,
     agents,
     calls,
     shelf: shelfOf(sheet, parts, others, shownRows),

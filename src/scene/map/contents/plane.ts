@@ -49,12 +49,13 @@ export interface Plane {
 const MOST_PROGRAMS = 2;
 const CLOUD_CONTROLLER = 'cloud-controller-manager';
 
-export function planeOf(sheet: Sheet, parts: Parts): Plane {
+/** An empty cluster in free play is about its architecture, so it also shows the component that it lacks. */
+export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const { state, focus } = sheet;
   const hosts = replicasOf(state, 'apiserver').map(({ host }) => host);
   const cloud = parts.has('cloud') ? replicasOf(state, 'cloud')[0] : undefined;
   const isAskedFor =
-    parts.has('absent') || (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
+    parts.has('absent') || (isEmpty && parts.has('system')) || (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
   const hasManager = parts.has('cloud') && (isAskedFor || replicasOf(state, CLOUD_CONTROLLER).length > 0);
   const [balancer] = replicasOf(state, 'load-balancer');
   return {

@@ -5,6 +5,7 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
+import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { COMPONENTS, componentName } from '../../kit/components.ts';
 import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
@@ -114,12 +115,11 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
     }
     case 'endpoints': {
       const service = sheet.state.object(key)?.metadata.labels?.['kubernetes.io/service-name'];
-      return {
-        who: controllerTitle('endpointslice-controller'),
-        wordings: [TEXT.trail.endpoints(count)],
-        actors: [MANAGER],
-        changed: service && keyOf('Service', namespace, service),
-      };
+      const changed = service && keyOf('Service', namespace, service);
+      // The count is a sum where several Services have changed together.
+      const isOwn = changed !== undefined && countEndpoints(sheet.state, changed).ready === count;
+      const wordings = [isOwn ? TEXT.trail.endpoints(count) : TEXT.trail.someEndpoints];
+      return { who: controllerTitle('endpointslice-controller'), wordings, actors: [MANAGER], changed };
     }
   }
 }
@@ -153,5 +153,5 @@ function rewriting({ state }: Sheet, nodes: readonly string[], { at }: TrailEntr
   const writtenAt = (node: string): number =>
     viewOf(state.component(`machine@${node}`), 'machine')?.packetFilterAt ?? 0;
   const actors = nodes.filter((node) => writtenAt(node) >= at).map((node) => `kube-proxy@${node}`);
-  return actors.length === 0 ? [] : [{ who: 'kube-proxy', wordings: [TEXT.trail.rewrote(actors.length)], actors }];
+  return actors.length === 0 ? [] : [{ who: 'kube-proxy', wordings: [TEXT.trail.rewrote(actors.length), TEXT.trail.rewroteShort], actors }];
 }

@@ -47,7 +47,7 @@ const WORDS = 196;
 const LANE = 26;
 const STREET_LANE = 44;
 const RULE = { width: 246, least: 200, height: 4 * LINE + 22 };
-const LEAST_CORNER = 250;
+const LEAST_CORNER = 300;
 const MOST_STREET_ROWS = 3;
 
 const hasEntrances = ({ parts, way }: Contents): boolean => parts.has('entrances') || Boolean(way?.entrances.length);

@@ -9,7 +9,7 @@ export const SHOP = shopBehind('NodePort');
 
 export const ONE_POD = apply(workload('shop'));
 
-const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 6 } } as const;
+const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: '*', perSecond: 6 } } as const;
 
 export const EXAMPLES: readonly Example[] = [
   { name: 'one', title: PLAIN.examples.one, cluster: { workers: 2 }, steps: [], choices: { parts: 'growing' } },

@@ -8,7 +8,7 @@ const every = (periodSeconds: number, port: number, path: string, failureThresho
   failureThreshold,
 });
 
-const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 6 } } as const;
+const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: '*', perSecond: 6 } } as const;
 
 function example(name: keyof typeof TEXT.examples, objects: readonly object[], waitMs: number): Example {
   const steps = [apply(...objects), { waitMs: 2_000 }, USERS, { waitMs }];

@@ -13,7 +13,7 @@ export function setImage(tag: string, key = 'Deployment/default/shop', name = 's
 
 export const CAREFUL = { ...readyAfter(2), lifecycle: { preStop: { sleep: { seconds: 2 } } } };
 const ONE_BY_ONE = { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
-const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: 'kind-control-plane', perSecond: 4 } } as const;
+const USERS = { act: 'ask', users: { to: 'Service/default/shop', via: '*', perSecond: 4 } } as const;
 
 function example(
   name: keyof typeof TEXT.examples,
