@@ -47,10 +47,8 @@ test('the CNI plugin of each node is drawn when a lesson names it', { tag: '@lon
 
 test('arrow keys follow the architecture, Enter selects', { tag: '@long' }, async ({ page }) => {
   await button(page, pattern`^${say('scene.controllers.title')},`).focus();
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('ArrowRight');
   await expect(button(page, pattern`^${say('scene.scheduler.title')},`)).toBeFocused();
-  // The cloud controller manager stands between them.
-  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await expect(apiServer(page)).toBeFocused();
   await page.keyboard.press('Enter');

@@ -116,7 +116,7 @@ test('a partition is drawn in the dialog, counts down, and heals', { tag: '@long
   await page.keyboard.press('Escape');
   // It stands above the map, and is marked on each of the two nodes.
   await expect(button(page, cut)).toHaveCount(1);
-  await expect(page.locator('[data-id^="node/"]').getByText(say('map.causes.wire-cut'))).toHaveCount(2);
+  await expect(page.locator('[data-id^="notes/node/"]').getByText(say('map.node.isCutOffShort'))).toHaveCount(2);
   await breakButton(page, 1).click();
   await button(dialog, cut).click();
   await page.keyboard.press('Escape');

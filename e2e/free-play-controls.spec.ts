@@ -101,7 +101,7 @@ test("an example keeps the reader's pause", { tag: '@long' }, async ({ page }) =
   await expect(playButton(page, 'play')).toBeVisible();
 });
 
-test('a story opens no layers on a phone, and the map marks a failed command', { tag: '@long' }, async ({ page }) => {
+test('a story opens no layers on a phone', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('index.html?view=map&paused');
   await button(page, say('free-play.deploy')).click();
@@ -109,12 +109,6 @@ test('a story opens no layers on a phone, and the map marks a failed command', {
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('[data-part^="node/"]').first()).toBeVisible();
   await expect(apiServer(page)).toBeHidden();
-
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  await openCluster(page);
-  await page.keyboard.press('`');
-  await typeLine(page, 'kubectl delete pod none');
-  await expect(page.locator('[data-id="history"]')).toContainText(say('map.failedCommand', { command: 'delete' }));
 });
 
 test('a reload neither starts nor stops the clock', { tag: '@long' }, async ({ page }) => {

@@ -126,12 +126,14 @@ test('at a fixed speed the bar says what Kubernetes waits for, and skips there',
   await expect(ready(page, 'shop', 3)).toBeVisible();
 });
 
-test('on a phone two taps connect, and a refusal stands where it was tried', { tag: '@long' }, async ({ page }) => {
+test('on a phone three taps connect, and a refusal stands where it was tried', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openShop(page, '&layers=traffic');
   await add(page, say('free-play.add.things.api'));
   await finish(page);
   for (const isAgain of [false, true]) {
+    await page.keyboard.press('Escape');
+    await ready(page, 'shop', 3).click();
     await button(page, say('map.connect.workload', { name: 'shop' }))
       .first()
       .click();

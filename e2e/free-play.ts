@@ -38,6 +38,9 @@ export async function typeLine(page: Page, line: string): Promise<void> {
 /** A point on the wire that leaves the foot of a node's column. */
 export async function wireOf(page: Page, node: string): Promise<{ x: number; y: number }> {
   await untilDrawn(page);
-  const { x, y, width, height } = (await page.locator(`.react-flow__node[data-id="tray/node/${node}"]`).boundingBox())!;
-  return { x: x + width / 2, y: y + height + 5 };
+  const line = page.locator(`.react-flow__edge[data-id="kubelet@${node} apiserver"] > path`).first();
+  return line.evaluate((path: SVGPathElement) => {
+    const { x, y } = path.getPointAtLength(5).matrixTransform(path.getScreenCTM()!);
+    return { x, y };
+  });
 }

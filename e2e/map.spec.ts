@@ -44,7 +44,7 @@ test('a story opens the layers that it needs, and a long map scrolls under its n
   await button(page, say('free-play.deploy')).click();
   await expect(apiServer(page)).toBeVisible();
 
-  await page.setViewportSize({ width: 1280, height: 500 });
+  await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto('index.html?view=map&layers=traffic&paused&seed=2');
   await button(page, like('map.unfold')).click();
   const last = page.locator('[data-part="Service/default/kubernetes"]');

@@ -98,13 +98,14 @@ describe('traffic', () => {
       '1. You pulled the plug of worker',
       '2. Node controller waits for a heartbeat',
     ]);
+    expect(look(watched, 'traffic').text('Deployment/default/web')).toMatch(/3 of 3.* but 1 has no power|1 is off/);
     cluster.advance(35_000);
     const noticed = look(watched);
     expect(noticed.box(`drop/${dead}`)).toBeUndefined();
     expect(noticed.text('rule-card').match(/\d+ %/g)?.sort()).toEqual(['33 %', '50 %', '50 %']);
-    expect(noticed.text('Deployment/default/web')).toMatch(/evicted in 4:\d\d/);
+    expect(noticed.text(dead)).toMatch(/eviction in 4:\d\d/);
     expect(trailOf(noticed)).toEqual([
-      '2. Node controller marked worker NotReady',
+      '1. You pulled the plug of worker',
       '3. EndpointSlice controller lists 2 ready pods',
       '4. kube-proxy rewrote the rules on 2 nodes',
     ]);

@@ -44,7 +44,7 @@ export type Part =
   | 'system'
   /** Faults, and why requests fail and pods wait. A challenge leaves these for the reader to find. */
   | 'causes'
-  /** The last three steps of the latest change. With `whole-trail` it has all that fit, for as long as it is the latest. */
+  /** Three steps of the latest change. With `whole-trail` it has all that fit, for as long as it is the latest. */
   | 'trail'
   | 'whole-trail'
   /** A − and a + at each workload that the reader may scale. */

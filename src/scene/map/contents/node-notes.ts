@@ -12,6 +12,7 @@ import { foremost, isBooting, nodeLabel, nodeStatus, replicasOf } from '../../ki
 import { SHARED, TEXT } from '../text.ts';
 import type { Column } from './columns.ts';
 import type { Contents } from './index.ts';
+import { isCutOff } from './node-rules.ts';
 import type { Note } from './notes.ts';
 import { spokenVersions, versionNotes } from './versions.ts';
 
@@ -54,12 +55,13 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
   const ofNetwork = state.faults.flatMap(({ fault }) =>
     machine.powered && LINK_FAULTS.includes(fault.kind) && [fault.target].flat().includes(node) ? fault.kind : [],
   );
-  if (ofNetwork.includes('partition')) notes.push({ words: TEXT.causes['wire-cut'], colour: BAD });
+  if (machine.powered && isCutOff(state, node))
+    notes.push({ words: TEXT.node.isCutOff, short: TEXT.node.isCutOffShort, colour: BAD });
+  else if (ofNetwork.includes('partition')) notes.push({ words: TEXT.causes['wire-cut'], colour: BAD });
   else if (ofNetwork.length > 0) notes.push({ words: TEXT.node.slow, colour: WARN });
   const isUp = machine.powered && !isBooting(state, node);
   const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
-  if (stopped !== undefined && !isBooting(state, node))
-    notes.push({ words: TEXT.node.stopped(stopped), short: stopped, colour: BAD });
+  if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   const silence = contents.waits.silenceOf(node);
   if (silence && !hasRecords) notes.push({ ...silence, colour: WARN });
   const { word, colour, isReady } = nodeStatus(state, node);

@@ -54,7 +54,9 @@ export function ruleOn(state: ClusterState, node: string, service: Service): Nod
     const endpoint = endpoints.get(ip);
     // Without a ready endpoint, kube-proxy falls back on those that are terminating.
     const isListed = endpoint !== undefined && (endpoint.isReady || ready.length === 0);
-    return { ip, isWrong: !isListed || isOff(state, endpoint.node) };
+    // A pod on a node that is cut off runs on, although the API server no longer counts it as ready.
+    const runsOn = endpoint?.node !== undefined && isCutOff(state, endpoint.node);
+    return { ip, isWrong: !(isListed || runsOn) || isOff(state, endpoint?.node) };
   });
   const has = new Set(ips);
   // A traffic policy or a topology hint lets a node leave out endpoints on purpose.

@@ -10,8 +10,10 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { isActive } from '../../kit/sheet/workloads.ts';
 import { type Summary, summaryOf } from '../../kit/summaries.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
 import { outageOf } from './components.ts';
 import type { Call } from './order.ts';
+import type { ShownPod } from './pod-looks.ts';
 import type { Row } from './rows.ts';
 
 export interface Note {
@@ -68,6 +70,15 @@ export function notesOf({ state }: Sheet, row: Row, calls: readonly Call[]): Not
     notes.push({ words, short: TEXT.row.lacksServices(missing.length), colour: WARN });
   }
   return notes;
+}
+
+/** What a status that looks healthy leaves out: pods on a dead node that nobody has missed, or new ones that fail. */
+export function caveatOf(state: ClusterState, pods: readonly ShownPod[]): Note | undefined {
+  const kept = pods.filter(({ pod }) => isActive(pod));
+  const off = kept.filter(({ node }) => isOff(state, node)).length;
+  if (off > 0) return { words: TEXT.row.unnoticed(off), short: TEXT.row.unnoticedShort(off), colour: BAD };
+  const failing = kept.filter(({ tile }) => tile.state === 'failing').length;
+  return failing > 0 ? { words: TEXT.row.failing(failing), colour: BAD } : undefined;
 }
 
 /** A workload's status is written by its controller, and stays as it is while that cannot work. */

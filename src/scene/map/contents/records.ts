@@ -52,17 +52,28 @@ export function* podRecords(
 ): Generator<ApiRecord[]> {
   const all = pods.map((pod) => ({ pod, ...statusOf(pod) }));
   type Listed = (typeof all)[number];
-  const single = ({ pod: { key, node }, word, state, share }: Listed, isBrief: boolean): ApiRecord => {
+  // The first pod that waits for its eviction counts down for all of them.
+  const next = pods.find(({ eviction }) => eviction);
+  const withCountdown = (words: string, some: readonly ShownPod[], isBrief: boolean): string =>
+    next?.eviction && some.includes(next) ? `${words} · ${isBrief ? next.eviction.short : next.eviction.words}` : words;
+  const single = ({ pod, word, state, share }: Listed, isBrief: boolean): ApiRecord => {
+    const { key, node } = pod;
     const host = node && shortHost(node);
-    const words = host === undefined ? word : isBrief ? host : TEXT.pod.on(host);
-    return { id: `record/${key}`, words, state, share, keys: [key] };
+    const words = host === undefined ? word : isBrief || pod === next ? host : TEXT.pod.on(host);
+    return { id: `record/${key}`, words: withCountdown(words, [pod], isBrief), state, share, keys: [key] };
   };
   const counted = (some: readonly Listed[], idOf: (one: Listed) => string, isBrief = false): ApiRecord[] =>
     [...groupBy(some, idOf)].map(([id, group]) => {
       const [{ pod, word, state, share }] = group;
       const { length } = group;
       const what = pod.node === undefined && (length > 1 || isBrief) ? 'Pending' : word;
-      const words = isBrief ? String(length) : `${length} ${what}`;
+      const words = isBrief
+        ? String(length)
+        : withCountdown(
+            `${length} ${what}`,
+            group.map((one) => one.pod),
+            true,
+          );
       const keys = group.map((one) => one.pod.key);
       return { id: `records/${row}/${id}`, words, state, share, keys, tag: id.startsWith('/') ? undefined : pod.tag };
     });

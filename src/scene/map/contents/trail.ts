@@ -25,6 +25,8 @@ export interface TrailStep {
   readonly actors: readonly string[];
   /** The key of the object, or `node/NAME`, that it has changed. */
   readonly changed?: string;
+  /** Once the story is over, it says more about what has happened than the steps around it. */
+  readonly isTurningPoint?: boolean;
   /** It is the last one, and has only just happened. */
   readonly isNews: boolean;
 }
@@ -104,7 +106,12 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
     case 'removed':
       return { ...removerOf(entry), wordings: [TEXT.trail.removed(count, pod)], changed: key };
     case 'created':
-      return { ...creatorOf(sheet, key), wordings: [TEXT.trail.created(count, pod)], changed: key };
+      return {
+        ...creatorOf(sheet, key),
+        wordings: [TEXT.trail.created(count, pod)],
+        changed: key,
+        isTurningPoint: sheet.focus.step === undefined,
+      };
     case 'placed': {
       const wordings = [TEXT.trail.placed(count, pod, node), TEXT.trail.placedShort(count, node)];
       return { who: SHARED.scheduler.title, wordings, actors: ['scheduler'], changed: key };
@@ -153,5 +160,7 @@ function rewriting({ state }: Sheet, nodes: readonly string[], { at }: TrailEntr
   const writtenAt = (node: string): number =>
     viewOf(state.component(`machine@${node}`), 'machine')?.packetFilterAt ?? 0;
   const actors = nodes.filter((node) => writtenAt(node) >= at).map((node) => `kube-proxy@${node}`);
-  return actors.length === 0 ? [] : [{ who: 'kube-proxy', wordings: [TEXT.trail.rewrote(actors.length), TEXT.trail.rewroteShort], actors }];
+  return actors.length === 0
+    ? []
+    : [{ who: 'kube-proxy', wordings: [TEXT.trail.rewrote(actors.length), TEXT.trail.rewroteShort], actors }];
 }

@@ -2,7 +2,7 @@
 
 import { BAD, INK, SOFT, WARN } from '../../kit/colours.ts';
 import { wrap } from '../../kit/drawing/measure.ts';
-import { bottom, centre, point, type Rect, right } from '../../kit/geometry.ts';
+import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import { SMALL, text } from '../../kit/sheet/type.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
@@ -11,7 +11,7 @@ import type { Wait } from '../contents/waits.ts';
 import type { Cell, Item } from '../layout/cells.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { LINE, widthOf } from '../measures.ts';
-import { type MapDrawing, noteText } from './shared.ts';
+import { type MapDrawing, noteText, noteWidth } from './shared.ts';
 
 const PITCH = LINE - 2;
 const LEAST_FOR_TAG = 52;
@@ -58,7 +58,10 @@ export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, su
   }
   if (!isSummed) return;
   const isBelow = items.every(({ area }) => bottom(area) <= summary.y);
-  const at = isBelow ? point(centre(summary).x, bottom(summary) - LINE / 2) : point(summary.x, centre(summary).y);
+  const half = noteWidth(worst, summary.width) / 2;
+  const own = items.filter((_, i) => states[i]?.words === worst.words).map(({ area }) => centre(area).x);
+  const x = clamp((Math.min(...own) + Math.max(...own)) / 2, summary.x + half, right(summary) - half);
+  const at = isBelow ? point(x, bottom(summary) - LINE / 2) : point(summary.x, centre(summary).y);
   map.sheet.add(`word/${row.id}/${column.id}`, noteText(at, worst, summary.width, isBelow ? 'middle' : 'start'));
 }
 

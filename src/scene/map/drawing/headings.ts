@@ -1,6 +1,6 @@
 /** A row's name and status, and the records of its pods. */
 
-import { keyIn } from '../../../model/objects/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { BAD, CANVAS, FAINT, INK, mix, ON_APP, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
@@ -10,7 +10,7 @@ import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { podLabel } from '../../kit/status.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { serviceLabel } from '../contents/bars.ts';
-import { type Note, statusOf, titleOf } from '../contents/notes.ts';
+import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
 import type { ShownPod } from '../contents/pod-looks.ts';
 import { type ApiRecord, podRecords } from '../contents/records.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
@@ -52,7 +52,7 @@ export function addHeadings(map: MapDrawing): void {
 }
 
 function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
-  const { sheet, layout, drawn } = map;
+  const { sheet, contents, layout, drawn } = map;
   const { title, status: own, records, stepper } = heading;
   const isInline = layout.side === 'none';
   const hasAllRecords = layout.side === 'plane' && records !== undefined;
@@ -87,16 +87,24 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   // A note takes the status' place where both do not fit.
   const noteRoom = note ? noteWidth(note, end - after) : 0;
   const left = end - after - (note ? noteRoom + 2 * GAP : 0);
-  const showsStatus = widthOf(note ? status.words : (status.short ?? status.words), status.colour !== SOFT) <= left;
+  const showsStatus = widthOf(status.short ?? status.words, status.colour !== SOFT) <= left;
   const isRightAligned = isBrief && note === undefined;
   const drawing = [
     isInline && box(title, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
     words,
     showsStatus && noteText(point(isRightAligned ? end : after, y), status, left, isRightAligned ? 'end' : 'start'),
-    note && noteText(point(end, y), note, noteRoom, 'end'),
+    note &&
+      noteText(
+        point(own ? after + (showsStatus ? noteWidth(status, left) + GAP : 0) + noteRoom : end, y),
+        note,
+        noteRoom,
+        'end',
+      ),
   ];
   const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
   for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
+  const called = contents.calls.flatMap(({ from, service }) => (from.id === row.id ? splitKey(service).name : []));
+  if (called.length > 0) spoken.push(TEXT.row.calls(called.join(', ')));
   if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
   const area = isInline
     ? title
@@ -135,16 +143,17 @@ function wordsOf(
   const usual = saysWanted
     ? { words: TEXT.row.wants(replicas), short: TEXT.row.wantsShort(replicas), colour: SOFT }
     : statusOf(sheet.state, row);
-  const eviction = hasRecords || contents.plane ? row.shown.find((pod) => pod.eviction)?.eviction : undefined;
+  const eviction = contents.plane && !hasRecords ? row.shown.find((pod) => pod.eviction)?.eviction : undefined;
   const run = contents.waits.nextRunOf(row.object);
   const wait = eviction ?? run;
-  const waiting = wait && { ...wait, colour: WARN, share: hasRecords && eviction ? undefined : wait.share };
+  const waiting = wait && { ...wait, colour: WARN };
   const failing = hasRecords ? undefined : row.shown.find(({ tone, word }) => tone === BAD && word)?.word;
   // Where the pods have no room for their own words, the row says what is wrong with them.
   const needed = widthOf(failing ?? '', true);
   const isCramped = cells.get(row.id)?.some(({ items }) => items.some(({ caption }) => (caption?.width ?? 0) < needed));
   const isUnsaid = failing !== undefined && isCramped && needed <= room;
-  return { status: usual, note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : undefined) };
+  const caveat = hasRecords || saysWanted || usual.colour !== SOFT ? undefined : caveatOf(sheet.state, row.shown);
+  return { status: usual, note: row.notes[0] ?? waiting ?? (isUnsaid ? { words: failing, colour: BAD } : caveat) };
 }
 
 function addPodRecords(

@@ -78,8 +78,9 @@ function addDots(
   const isWritten = isInFocus && agentMode(map, 'kube-proxy', node) === 'acting';
   const count = targets?.length ?? 0;
   const hasDots = count > 0 && count * DOT_PITCH + 18 <= 2 * ruleReach(column.area.width);
+  const many = count < 100 ? `×${count}` : String(count);
   const at = point(column.ruleX, bar.y);
-  const area = around(at, Math.max(38, hasDots ? count * DOT_PITCH + 18 : widthOf(String(count)) + 20), HEIGHT);
+  const area = around(at, Math.max(38, hasDots ? count * DOT_PITCH + 18 : count && widthOf(many) + 34), HEIGHT);
   const usual = {
     fill: SURFACE,
     stroke: isOpen ? INK : row.stepsBack ? FAINT : SOFT,
@@ -96,7 +97,10 @@ function addDots(
           isWrong ? { fill: BAD, stroke: BAD } : { fill: hueIn(row, row.colour) },
         ),
       )
-    : count > 0 && text(at, String(count), { width: area.width, colour: hasWrong ? BAD : INK });
+    : count > 0 && [
+        endpointDot(point(area.x + 15, at.y), hasWrong ? { fill: BAD, stroke: BAD } : { fill: hueIn(row, row.colour) }),
+        text(point(area.x + 25, at.y), many, { width: area.width - 25, align: 'start' }),
+      ];
   const drawing = [
     box(area, { radius: 15, isSmooth: true, ...paint }),
     dots,
@@ -110,7 +114,7 @@ function addDots(
   const label = isStale ? `${spoken}; ${TEXT.rules.stale(ageText(sheet.state.now, staleSince))}` : spoken;
   const id = isInFocus && bar.id === bar.key ? `rules/${node}` : `rules/${node}/${bar.id}`;
   // Its area has one size, so that it stays in its place when a dot comes or goes.
-  const whole = around(at, 2 * ruleReach(column.area.width), TARGET);
+  const whole = around(at, Math.max(area.width, 2 * ruleReach(column.area.width)), TARGET);
   sheet.add(id, drawing, { area: whole, glides: true, label, tooltip: label, action: showing(rule, bar.key) });
 }
 

@@ -1,4 +1,4 @@
-/** The last steps of the story stand in a corner. The same numbers stand on who has acted, and on what has changed. */
+/** The first and the last steps of the story stand in a corner. The same numbers stand on who has acted, and on what has changed. */
 
 import { BRAND, INK, SOFT } from '../../kit/colours.ts';
 import { centre, point, type Rect, rect } from '../../kit/geometry.ts';
@@ -23,10 +23,17 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
   if (last === undefined) return;
   const isNow = (step: TrailStep): boolean => step === last && isCurrent(map, step);
   const news = layout.plane?.news;
-  const placed = news ? [] : placeSteps(trail.slice(-(parts.has('whole-trail') ? MOST_OF_WHOLE : MOST)), corner);
+  const placed = news ? [] : placeSteps(abridged(trail, parts.has('whole-trail') ? MOST_OF_WHOLE : MOST), corner);
   for (const { step, area } of placed) addStep(map, step, area, isNow(step));
   if (news) addLine(map, last, news, isNow(last));
   addNumbers(map, news ? [last] : placed.map(({ step }) => step), isNow);
+}
+
+/** The last step stays longest, then the first, which is the cause of all others, and then a turning point. */
+function abridged(steps: readonly TrailStep[], most: number): TrailStep[] {
+  const byWorth = [steps.at(-1), steps[0], steps.findLast((step) => step.isTurningPoint), ...steps.toReversed()];
+  const kept = [...new Set(byWorth)].filter(Boolean).slice(0, most);
+  return steps.filter((step) => kept.includes(step));
 }
 
 /** During a story, the last step is blue only if it is the one that the sentence tells. */
@@ -36,7 +43,7 @@ const isCurrent = ({ sheet, contents }: MapDrawing, { actors, isNews }: TrailSte
 const widthFor = ({ who, wordings }: TrailStep): number =>
   INDENT + Math.max(widthOf(who, true), widthOf(wordings[0] ?? ''));
 
-/** In one line if all fit there, and otherwise in columns. The oldest give way. */
+/** In as many columns as fit. The earlier ones give way. */
 function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailStep; area: Rect }[] {
   const lines = Math.floor((corner.height + 2) / HEIGHT);
   if (lines < 1 || corner.width < LEAST_WIDTH) return [];
@@ -45,8 +52,8 @@ function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailSte
       (sum, column) => sum + Math.max(...column.map(widthFor)) + 3 * GAP,
       -3 * GAP,
     ) <= corner.width;
-  const from = steps.findIndex((_, i) => steps.length - i <= lines || fits(steps.slice(i), lines));
-  const shown = steps.slice(from);
+  const forms = steps.map((_, i) => abridged(steps, steps.length - i));
+  const shown = forms.find((some) => some.length <= lines || fits(some, lines)) ?? [];
   let { x } = corner;
   return [...groupBy(shown, (step) => Math.floor(shown.indexOf(step) / lines)).values()].flatMap((column) => {
     const width = Math.min(corner.width, Math.max(...column.map(widthFor)));

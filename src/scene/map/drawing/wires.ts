@@ -6,7 +6,7 @@ import { BAD, BRAND, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { arrow } from '../../kit/sheet/marks.ts';
+import { arrow, shifted } from '../../kit/sheet/marks.ts';
 import { badge } from '../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { replicasOf } from '../../kit/status.ts';
@@ -99,11 +99,14 @@ function busY({ layout }: MapDrawing, { apiserver }: PlaneLayout): number {
 }
 
 /** A node that is cut off has a pair of scissors on its line. Its pods run on. */
-function addCut(map: MapDrawing, { id, node }: PlacedColumn): void {
-  const { sheet } = map;
-  const [, at] = sheet.wires.find(({ machines }) => machines?.[0] === node)?.own ?? [];
+function addCut({ sheet, layout }: MapDrawing, { id, node }: PlacedColumn): void {
+  // It stands where the line leaves the node, because the rest is shared with the other nodes.
+  const [at] = sheet.wires.find(({ machines }) => machines?.[0] === node)?.own ?? [];
   if (node !== undefined && at !== undefined && !isOff(sheet.state, node) && isCutOff(sheet.state, node))
-    sheet.add(`cut/${id}`, badge(at, GLYPHS.scissors, BAD, 13));
+    sheet.add(
+      `cut/${id}`,
+      badge(shifted(at, 0, at.y > layout.agents.y + layout.agents.busY ? -4 : 4), GLYPHS.scissors, BAD, 11),
+    );
 }
 
 /** While kube-proxy acts, an arrow leads from it up to the rule that it writes. */
