@@ -48,6 +48,8 @@ export function alertsOf({ state, focus }: Sheet, isRed: (id: string) => boolean
       ),
     );
   const down = COMPONENTS.filter((one) => outageOf(state, one) && !isRed(one) && !hasOwnAlert(one));
+  // Without etcd, the others are only its victims.
+  down.sort((one, other) => Number(other === 'etcd') - Number(one === 'etcd'));
   const outages = [...groupBy(down, (component) => outageOf(state, component))].map(([why, components]) => ({
     id: `outage/${components[0]}`,
     words: `${components.map((one) => COMPONENT_NAMES[one]).join(', ')}: ${why}`,

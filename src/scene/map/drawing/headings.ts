@@ -85,7 +85,9 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const after = own ? own.x : right(boundsOf(words)) + GAP;
   const { y } = centre(statusLine);
   // A note takes the status' place where both do not fit.
-  const noteRoom = note ? noteWidth(note, end - after) : 0;
+  const beside = end - after - widthOf(status.short ?? status.words, status.colour !== SOFT) - 2 * GAP;
+  const fitsBeside = note !== undefined && widthOf(note.short ?? note.words, true) + (note.share ? 26 : 0) <= beside;
+  const noteRoom = note ? noteWidth(note, fitsBeside ? beside : end - after) : 0;
   const left = end - after - (note ? noteRoom + 2 * GAP : 0);
   const showsStatus = widthOf(status.short ?? status.words, status.colour !== SOFT) <= left;
   const isRightAligned = isBrief && note === undefined;

@@ -71,9 +71,9 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedCo
 }
 
 /** Enough for the pods of a failed node, or for the surge of a rollout. */
-function usualPerNode({ state }: Sheet, { object, leastPerNode = 0 }: PlacedRow, nodes: number): number {
+function usualPerNode({ state }: Sheet, { object, leastPerNode }: PlacedRow, nodes: number): number {
   const { replicas = 1 } = summaryOf(state, object) ?? {};
-  return Math.max(2, leastPerNode, Math.ceil(replicas / Math.max(1, nodes - 1)));
+  return Math.max(2, leastPerNode ?? Math.ceil(replicas / Math.max(1, nodes - 1)));
 }
 
 const dropOf = ({ cells, isThin, bars }: PlacedRow): number => {
