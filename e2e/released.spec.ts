@@ -126,7 +126,7 @@ test('a built live figure obeys its controls beside its released film', { tag: '
   const scheduler = page.getByRole('switch', { name: 'Scheduler' });
   await scheduler.click();
   await expect(scheduler).not.toBeChecked();
-  await button(page, 'Delete a pod').click();
+  await button(page, /^Delete a pod$/).click();
   await expect(caption).toContainText('A pod waits for the scheduler.');
 });
 

@@ -118,7 +118,6 @@ export const LONG: readonly string[] = [
   'src/worker/lessons/strict-marking.test.ts',
   'src/ui/pages/full/presenter/what-if.test.ts',
   'src/ui/pages/full/presenter/questions.test.ts',
-  'src/server/commands/released-c8ab79a5.test.ts',
   // Random runs and further seeds.
   'src/scene/map/situations.test.ts',
   'src/engine/os/shell/random.test.ts',

@@ -70,7 +70,7 @@ export function topHeightOf(
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
   const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
   const rule = parts.has('rules') ? RULE.height + moreLines + topMargin(isLow) + 14 : 0;
-  const corner = parts.has('causes') ? Math.max(topMargin(isLow), readings + 6) + RECORD + 6 : GAP;
+  const corner = parts.has('causes') ? Math.max(topMargin(isLow), readings + 6) + RECORD + 14 : GAP;
   return { height: Math.max(users + readings, rule + readings, corner), street: 0 };
 }
 
