@@ -57,7 +57,7 @@ test.describe('storage.json of 17140cd0', () => {
   });
 });
 
-test.describe('storage.json of c8ab79a5', { tag: '@long' }, () => {
+test.describe('storage.json of c8ab79a5', () => {
   const open = (page: Page, site: string, link: string): Promise<unknown> =>
     page.goto(sampleAt(site, `c8ab79a5/${link}`).trim());
 
@@ -98,11 +98,8 @@ test.describe('storage.json of c8ab79a5', { tag: '@long' }, () => {
   });
 });
 
-for (const [path, tag] of [
-  ['17140cd0/operator-run.embed.html', []],
-  ['c8ab79a5/autoscaled-run.embed.html', '@long'],
-] satisfies [string, string | string[]][])
-  test(`the embed snippet ${path} plays its run`, { tag }, async ({ page, baseURL }) => {
+for (const path of ['17140cd0/operator-run.embed.html', 'c8ab79a5/autoscaled-run.embed.html'])
+  test(`the embed snippet ${path} plays its run`, async ({ page, baseURL }) => {
     const heard: string[] = [];
     await page.exposeFunction('hear', (event: string) => heard.push(event));
     const listen = `for (const name of ['ready', 'beat', 'error']) addEventListener('orrery-' + name, () => hear(name))`;
@@ -114,7 +111,7 @@ for (const [path, tag] of [
     expect([heard[0], heard.includes('error')]).toEqual(['ready', false]);
   });
 
-test('a built live figure obeys its controls beside its released film', { tag: '@long' }, async ({ page }) => {
+test('a built live figure obeys its controls beside its released film', async ({ page }) => {
   const pages = {
     '/docs.html': sample('c8ab79a5/live.built.html'),
     '/orrery/figures/recordings/fe40c64ca57f-wide.js': sample('c8ab79a5/film-fe40c64ca57f-wide.js'),

@@ -48,6 +48,8 @@ export interface Focus {
   readonly hasDock?: boolean;
   /** Virtual time per real time, while the stage's clock runs at a steady speed. */
   readonly speed?: number;
+  /** The keys from the users to the cause of the worst trouble. Without a step, the map shows them in full colour. */
+  readonly cause?: readonly string[];
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
   readonly answers?: Readonly<Record<string, unknown>>;
   /** Takes the place of `answers` where the engine is in the same thread. */

@@ -194,6 +194,16 @@ describe('traffic', () => {
     expect(all('NetworkPolicy/')).toHaveLength(1);
   });
 
+  it('the rows between a cause and the users keep their colour, and the others step back', () => {
+    const watched = running(THREE_TIERS);
+    const cause = ['Deployment/default/seats', 'Service/default/seats', 'Service/default/tickets'];
+    const [plain, lit] = [{}, { cause }].map((focus) => look(watched, 'traffic', focus));
+    const changed = plain!
+      .all('Pod/')
+      .filter(({ id, marks }) => JSON.stringify(marks) !== JSON.stringify(lit!.box(id)?.marks));
+    expect(changed.map(({ id }) => id)).toEqual(['Pod/default/ledger-0']);
+  });
+
   it('rows that the reader has seen keep their order when the calls change', () => {
     const reversed = objectsAlone(callingApps([[1], []]));
     const first = (focus: Focus) => mapAt('map')(reversed, focus, SIZE).table?.rows[1]?.id;

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Focus } from '../../scene/kit/focus.ts';
 import { useSession } from '../session/context.ts';
+import { chainToCause, diagnosisStore } from '../session/diagnosis/store.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
 import { useSentence } from './use-sentence.ts';
@@ -33,8 +34,13 @@ export function useStoryForLayers(): Focus['story'] {
   return useStore(useSession().story, ({ staged }) => (keepsLayers ? undefined : staged));
 }
 
-export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story'> {
+export function useStoryFocus(): Pick<Focus, 'step' | 'numbered' | 'story' | 'cause'> {
   const sentence = useSentence();
   const story = useStoryForLayers();
-  return useMemo(() => ({ step: sentence?.beat, numbered: sentence?.numbered, story }), [sentence, story]);
+  // Each diagnosis has new arrays, and only a different chain is worth drawing the map again.
+  const chain = useStore(diagnosisStore(useSession()), (diagnosis) => chainToCause(diagnosis).join(' '));
+  return useMemo(
+    () => ({ step: sentence?.beat, numbered: sentence?.numbered, story, cause: chain.split(' ').filter(Boolean) }),
+    [sentence, story, chain],
+  );
 }

@@ -122,6 +122,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const rowsWith = (keys: readonly string[]): Row[] => keys.flatMap((key) => rowWith(sheet, all, key) ?? []);
   const selectedRows = rowsWith(selected);
   const namedRows = rowsWith(named).filter(({ isSystem }) => !isSystem);
+  const isAtRest = named.length === 0 && focus.step === undefined && selected.length === 0;
+  const litRows = isAtRest && parts.has('causes') ? rowsWith(focus.cause ?? []) : namedRows;
   const askedFor = rowsWith((focus.only ?? []).map((part) => (part === 'dns' ? DNS : part)));
   const rows = inBands(sheet, parts, all, [...selectedRows, ...askedFor]);
 
@@ -153,7 +155,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       chips: chipsOf(state, wanted, row, others, offWay),
       isSelected: selectedRows.includes(row),
       isNamed,
-      stepsBack: namedRows.length > 0 && !isNamed && !hasFault,
+      stepsBack: litRows.some(({ isSystem }) => !isSystem) && !litRows.includes(row) && !hasFault,
     };
   });
 
@@ -173,7 +175,13 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     nodes,
     important: importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
     upgradeTarget: upgradeTargetOf(state),
-    plane: parts.has('apiserver') ? planeOf(sheet, parts, rows.every(({ isSystem }) => isSystem)) : undefined,
+    plane: parts.has('apiserver')
+      ? planeOf(
+          sheet,
+          parts,
+          rows.every(({ isSystem }) => isSystem),
+        )
+      : undefined,
     agents,
     calls,
     shelf: shelfOf(sheet, parts, others, shownRows),
