@@ -9,7 +9,11 @@ import { textBelow } from './text-size.ts';
 import { advance } from './time.ts';
 import { like, pattern, say } from './words.ts';
 
-test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({
+  viewport: { width: 1440, height: 900 },
+  storageState: { cookies: [], origins: [] },
+  contextOptions: { reducedMotion: 'reduce' },
+});
 
 /** A Deployment with its Service, which calls the next tier. */
 function tier(name: string, replicas: number, calls?: string): object[] {
@@ -121,8 +125,11 @@ for (const [width, height] of [
     await advance(page, 20);
     expect(await drain.boundingBox()).toEqual(place);
 
-    await page.keyboard.press('b');
+    await button(selectionMenu(page), pattern`^${say('free-play.more')}$`).click();
+    await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+    expect(await hiddenBy(page.getByRole('menu'))).not.toContain('the sentence');
     await page.keyboard.press('Escape');
+
     await button(upperBar(page), say('commands.break')).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel(say('faults.what')).selectOption({ label: say('cluster/faults.partition.title') });
@@ -134,8 +141,9 @@ test('a selection is broken and repaired from its own menu', { tag: '@long' }, a
   await openThreeTiers(page);
   const choose = async (thing: Locator, name: string | RegExp): Promise<void> => {
     await thing.press('Enter');
-    await button(selectionMenu(page), name).click();
+    await button(selectionMenu(page), name).press('Enter');
     await expect(selectionMenu(page)).toBeHidden();
+    await expect(page.locator('[data-part]:focus')).toHaveCount(1);
     await advance(page, 5);
     await page.keyboard.press('Escape');
   };
@@ -165,5 +173,6 @@ test('on a phone the bars keep their height, and the editor has room', { tag: '@
   expect(await heightAround(page)).toBe(height);
   expect(await textBelow(page, 14)).toEqual([]);
   await togglePanel(page, 'yaml');
-  await expect(manifestEditor(page).locator('.cm-line').nth(14)).toBeInViewport({ ratio: 0.5 });
+  // The lines are wider than the screen.
+  await expect(manifestEditor(page).locator('.cm-line').nth(16)).toBeInViewport();
 });

@@ -1,6 +1,7 @@
 import { Fragment, type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Icon, type IconName } from './icons.tsx';
 import styles from './Menu.module.css';
+import { useGivesFocusBack } from './use-gives-focus-back.ts';
 import { useOutside } from './use-outside.ts';
 
 export interface MenuItem {
@@ -38,18 +39,13 @@ export function MenuList({
   onDone(): void;
 }) {
   const list = useRef<HTMLDivElement>(null);
+  useGivesFocusBack(list);
   useLayoutEffect(() => {
-    const before = document.activeElement;
     const menu = list.current;
     const usual = '[role="menuitem"]:enabled, [role="menuitemcheckbox"], [aria-checked="true"]';
     const chosen = menu?.querySelector<HTMLElement>(usual) ?? menu?.querySelector<HTMLElement>('button');
     chosen?.focus({ preventScroll: true });
     if (chosen?.ariaChecked === 'true') chosen.scrollIntoView({ block: 'nearest' });
-    // Undone while the list is still on the page: the keyboard goes back to where it was.
-    return () => {
-      if (menu?.contains(document.activeElement) && before instanceof HTMLElement)
-        before.focus({ preventScroll: true });
-    };
   }, []);
   const onKeyDown = (event: KeyboardEvent): void => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button:enabled') ?? [])];

@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import type { Caption } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText, say } from '../../../words/first-words.ts';
-import { Hue } from '../../kit/Hue.tsx';
 import { useSession } from '../../session/context.ts';
 import { useCaptions, useMirror, usePlayback } from '../../session/selectors.ts';
 import { readingMs } from '../../session/story.ts';
@@ -91,12 +90,10 @@ function Sentence({ caption }: { readonly caption: Caption }) {
     <>
       <button
         type="button"
-        className={styles.hue}
+        className={styles.message}
         aria-label={TEXT.message(text)}
         onClick={() => selectMessage(session, caption.messageId)}
-      >
-        <Hue component={caption.component} />
-      </button>
+      />
       {parts(text, caption.objects).map((part, i) =>
         part.key === undefined || session.mirror.object(part.key) === undefined ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one sentence never change places.

@@ -1,10 +1,11 @@
-import { type MouseEvent, type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
+import { useGivesFocusBack } from '../../kit/use-gives-focus-back.ts';
 import { useHeld } from '../../kit/use-held.ts';
 import { useSession } from '../../session/context.ts';
 import { useObject, useView } from '../../session/selectors.ts';
@@ -35,16 +36,19 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
   const live = useChoices(find, true);
   const [{ rows }, handlers] = useHeld(live);
   const object = useObject(selection.type === 'object' ? selection.key : '');
+  const element = useRef<HTMLFieldSetElement>(null);
+  useGivesFocusBack(element);
   useEffect(() => () => preview(session, undefined), [session]);
   if (selection.type === 'object' && object === undefined && rows.length <= 1) return null;
-  const showAll = ({ currentTarget }: MouseEvent): void => {
-    const { x, y } = (currentTarget.parentElement ?? currentTarget).getBoundingClientRect();
+  const showAll = ({ currentTarget, detail, clientX, clientY }: MouseEvent): void => {
+    const isByKey = detail === 0;
+    const { x, y } = isByKey ? currentTarget.getBoundingClientRect() : { x: clientX, y: clientY };
     onDone();
     session.view.setState({ contextMenu: { target: selection, x, y } });
   };
   const name = nameOf(selection);
   return (
-    <fieldset className={styles.menu} aria-label={TEXT.actionsOf(name)} {...handlers}>
+    <fieldset ref={element} className={styles.menu} aria-label={TEXT.actionsOf(name)} {...handlers}>
       <p className={styles.name}>{name}</p>
       {live.scaling && <Scaling {...live.scaling} />}
       {rows.map(({ choice, icon }) => (
@@ -59,10 +63,12 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
 }
 
 function Scaling({ label, fewer, more }: NonNullable<MainActions['scaling']>): ReactNode {
+  // A digit is wider than most letters, so this leaves room for a longer count, which must not push the buttons aside.
+  const [minWidth] = useState(`${label.length}ch`);
   return (
     <div className={styles.scaling}>
       <Icon name="copy" />
-      <span>{label}</span>
+      <span style={{ minWidth: `min(${minWidth}, 12em)` }}>{label}</span>
       <ChoiceButton choice={fewer} icon="minus" isIconOnly />
       <ChoiceButton choice={more} icon="plus" isIconOnly />
     </div>

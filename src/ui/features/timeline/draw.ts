@@ -7,8 +7,8 @@ import { LANES } from './lanes.ts';
 import { TEXT } from './text.ts';
 import type { Bin, Gap } from './time-scale.ts';
 
-export const LANE_HEIGHT = 12;
-const AXIS_HEIGHT = 18;
+export const LANE_HEIGHT = 17;
+const AXIS_HEIGHT = 26;
 export const HEIGHT = LANES.length * LANE_HEIGHT + AXIS_HEIGHT;
 /** Room right of the present moment. */
 export const RIGHT = 14;

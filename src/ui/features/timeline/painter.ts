@@ -117,7 +117,7 @@ export class Painter extends Strip {
 
   #readPalette(): Palette {
     const lanes = [...this.#probes.querySelectorAll('i')].map((hue) => getComputedStyle(hue).backgroundColor);
-    const font = `10px ${getComputedStyle(document.documentElement).getPropertyValue('--mono')}`;
+    const font = `15px ${getComputedStyle(this.canvas).fontFamily}`;
     return { lanes, font, ...resolveColours(this.canvas, COLOURS) };
   }
 }

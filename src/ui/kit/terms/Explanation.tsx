@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { KEEP_CLEAR, type Obstacle, placeBeside } from '../place-beside.ts';
+import { pageObstacles } from '../page-obstacles.ts';
+import { placeBeside } from '../place-beside.ts';
 import styles from './Explanation.module.css';
 import { explain, explaining, explainNothing } from './explaining.ts';
 
@@ -35,16 +36,9 @@ function place(box: HTMLElement, element: HTMLElement): void {
   // Of a word that is broken over two lines, the first.
   const word = element.getClientRects()[0] ?? element.getBoundingClientRect();
   const { clientWidth: width, clientHeight: height } = document.documentElement;
-  const obstacles = [...obstaclesOf('[data-sentence]', KEEP_CLEAR), ...obstaclesOf('[data-part]', PART_WEIGHT)];
-  const { x, y } = placeBeside(word, box.getBoundingClientRect(), obstacles, { width, height });
+  const { x, y } = placeBeside(word, box.getBoundingClientRect(), pageObstacles(PART_WEIGHT), { width, height });
   box.style.translate = `${x}px ${y}px`;
 }
-
-const obstaclesOf = (selector: string, weight: number): Obstacle[] =>
-  [...document.querySelectorAll(selector)].map((element) => {
-    const { x, y, width, height } = element.getBoundingClientRect();
-    return { x, y, width, height, weight };
-  });
 
 /** Pointer, focus and tap on whatever says which term it stands for. */
 function listenToWords(page: Document): () => void {

@@ -5,6 +5,7 @@ import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { CommandNote } from '../../features/selection/CommandNote.tsx';
 import { TimelineNotice } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
 import { Button } from '../../kit/Button.tsx';
@@ -89,6 +90,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
     <Boundary isFloating>
       <Notices addressProblems={addressProblems} isInBar>
         <TimelineNotice />
+        <CommandNote />
       </Notices>
     </Boundary>
   );

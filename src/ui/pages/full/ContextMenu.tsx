@@ -6,6 +6,8 @@ import { groupedItems } from '../../features/selection/grouped-items.ts';
 import { TEXT as FAULTS } from '../../kit/fault-text.ts';
 import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
 import { type MenuItem, MenuList } from '../../kit/Menu.tsx';
+import { pageObstacles } from '../../kit/page-obstacles.ts';
+import { placeBeside } from '../../kit/place-beside.ts';
 import { useOutside } from '../../kit/use-outside.ts';
 import { attempt } from '../../session/cluster.ts';
 import { useSession } from '../../session/context.ts';
@@ -16,8 +18,8 @@ import { type ContextMenu as Menu, openBreak, selectionId } from '../../session/
 import styles from './ContextMenu.module.css';
 import { TEXT } from './parts/text.ts';
 
-/** Room to the edge of the screen. */
-const EDGE = 6;
+/** The menu is large, so it stays near the pointer even where that hides a few parts of the diagram. */
+const PART_WEIGHT = 60;
 
 /** What can be done with the thing under the pointer; opened with `view.setState({ contextMenu })`. */
 export function ContextMenu() {
@@ -25,13 +27,14 @@ export function ContextMenu() {
   const menu = useView((state) => state.contextMenu);
   const root = useRef<HTMLDivElement>(null);
   useOutside(root, menu !== null, () => session.view.setState({ contextMenu: null }));
-  // Where it was asked for, but never over an edge of the screen.
+  // No item comes to lie under the pointer, where a second click would choose it.
   useLayoutEffect(() => {
     const element = root.current;
     if (element === null || menu === null) return;
-    const { width, height } = element.getBoundingClientRect();
-    element.style.left = `${Math.max(EDGE, Math.min(menu.x, innerWidth - width - EDGE))}px`;
-    element.style.top = `${Math.max(EDGE, Math.min(menu.y, innerHeight - height - EDGE))}px`;
+    const pointer = { x: menu.x, y: menu.y, width: 1, height: 1 };
+    const screen = { width: innerWidth, height: innerHeight };
+    const { x, y } = placeBeside(pointer, element.getBoundingClientRect(), pageObstacles(PART_WEIGHT), screen);
+    element.style.translate = `${x}px ${y}px`;
   }, [menu]);
   if (menu === null) return null;
   const { target, link } = menu;

@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
-import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
@@ -20,7 +19,7 @@ interface NoticesProps {
   readonly children?: ReactNode;
 }
 
-/** What the page has to say about itself, and the command of the last action. */
+/** What the page has to say about itself. */
 export function Notices({ addressProblems, isInBar = false, children }: NoticesProps) {
   return (
     <div className={isInBar ? `${styles.notices} ${styles.inBar}` : styles.notices}>
@@ -34,7 +33,6 @@ export function Notices({ addressProblems, isInBar = false, children }: NoticesP
       <Refused />
       <Said />
       {children}
-      <CommandNote />
     </div>
   );
 }

@@ -9,6 +9,7 @@ import { addItems } from '../../../features/free-play/add-items.ts';
 import { suggestionsFor } from '../../../features/free-play/suggestions.ts';
 import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { CommandNote } from '../../../features/selection/CommandNote.tsx';
 import { choiceOf, itemOf } from '../../../features/selection/choice.ts';
 import { CONTROL_PLANE, waysToStop } from '../../../features/selection/stopping.ts';
 import { useChoices } from '../../../features/selection/use-choices.ts';
@@ -61,6 +62,9 @@ export function LiveBar(): ReactNode {
           {slide === undefined ? TEXT.withKey(TEXT.labels.leave, 'Esc') : TEXT.returnTo(slide)}
         </Button>
       )}
+      <div className={styles.command}>
+        <CommandNote />
+      </div>
     </nav>
   );
 }

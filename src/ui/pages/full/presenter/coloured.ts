@@ -1,5 +1,5 @@
 import { createElement, Fragment, type ReactNode } from 'react';
-import { hueOf } from '../../../../scene/kit/colours.ts';
+import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
 
 const COLOURED =
@@ -15,14 +15,12 @@ const unbroken = (words: string): ReactNode =>
       .map((piece, i) => (i % 2 === 1 ? createElement('span', { style: { whiteSpace: 'nowrap' } }, piece) : piece)),
   );
 
-/** A component's name has the colour that it has in the picture. */
+/** The name of a component is blue, as the component is in the picture while it acts. */
 export function coloured(words: string): ReactNode {
-  const names = COLOURED.map((component) => componentName(component).toLowerCase());
-  const pieces = words.split(new RegExp(`(?<!-)((?:${names.join('|')})s?)`, 'i')).map((piece, i) => {
-    const component = i % 2 === 1 && COLOURED[names.findIndex((name) => piece.toLowerCase().startsWith(name))];
-    return component
-      ? createElement('span', { style: { color: hueOf(component), whiteSpace: 'nowrap' } }, piece)
-      : unbroken(piece);
-  });
+  const names = COLOURED.map((component) => componentName(component));
+  const style = { color: BRAND, whiteSpace: 'nowrap' };
+  const pieces = words
+    .split(new RegExp(`(?<!-)((?:${names.join('|')})s?)`, 'i'))
+    .map((piece, i) => (i % 2 === 1 ? createElement('span', { style }, piece) : unbroken(piece)));
   return createElement(Fragment, null, ...pieces);
 }
