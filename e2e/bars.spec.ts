@@ -158,9 +158,23 @@ test('a selection is broken and repaired from its own menu', { tag: '@long' }, a
   await choose(scheduler, say('commands.repair'));
   await expect(breakButton(page, 1)).toBeHidden();
 
-  await object(page, 'Deployment', 'web,').press('Enter');
+  // A second click brings back a menu that has made way, although nothing has changed on the map.
+  await object(page, 'Deployment', 'web,').click();
+  await button(selectionMenu(page), pattern`^${say('free-play.more')}$`).click();
+  await page.keyboard.press('Escape');
+  await object(page, 'Deployment', 'web,').click();
   await chooseUnderMore(page, '2Gi');
   await expect(upperBar(page)).toContainText('--requests=memory=2Gi');
+});
+
+test('the upper bar fits any window in the longest language', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?shop&paused&lang=es');
+  await expect(page.locator('[data-part^="Pod/default/"]').first()).toBeVisible();
+  const overflow = (): Promise<number> => upperBar(page).evaluate((bar) => bar.scrollWidth - bar.clientWidth);
+  for (const width of [1200, 1000, 760, 360]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(overflow, { message: `${width} px` }).toBe(0);
+  }
 });
 
 test('on a phone the bars keep their height, and the editor has room', { tag: '@long' }, async ({ page }) => {

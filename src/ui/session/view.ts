@@ -9,8 +9,13 @@ import type { DockTab, View } from './view-state.ts';
 export type * from './view-state.ts';
 
 export function select(session: Session, selection: Selection | null): void {
-  // On a phone what is tapped shows itself, in the place of what was open.
-  session.view.setState({ selection, contextMenu: null, whyAsked: 0, ...(selection !== null && { sheet: null }) });
+  // The copy tells a second click on the same thing from the first. On a phone, it takes the place of what was open.
+  session.view.setState({
+    selection: selection && { ...selection },
+    contextMenu: null,
+    whyAsked: 0,
+    ...(selection !== null && { sheet: null }),
+  });
 }
 
 export const selectObject = (session: Session, key: string): void => select(session, { type: 'object', key });

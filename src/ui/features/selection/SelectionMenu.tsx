@@ -38,6 +38,7 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
   const object = useObject(selection.type === 'object' ? selection.key : '');
   const element = useRef<HTMLFieldSetElement>(null);
   useGivesFocusBack(element);
+  useOtherControls(onDone);
   useEffect(() => () => preview(session, undefined), [session]);
   if (selection.type === 'object' && object === undefined && rows.length <= 1) return null;
   const showAll = ({ currentTarget, detail, clientX, clientY }: MouseEvent): void => {
@@ -60,6 +61,17 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
       </button>
     </fieldset>
   );
+}
+
+/** Calls back when a control of the map is used, such as a plug. Only the boxes that can be selected are ever pressed. */
+function useOtherControls(onUse: () => void): void {
+  useEffect(() => {
+    const hear = ({ target }: Event): void => {
+      if (target instanceof Element && target.matches('[data-part]:not([aria-pressed])')) onUse();
+    };
+    document.addEventListener('click', hear);
+    return () => document.removeEventListener('click', hear);
+  }, [onUse]);
 }
 
 function Scaling({ label, fewer, more }: NonNullable<MainActions['scaling']>): ReactNode {

@@ -7,7 +7,7 @@ import { Beginning } from '../../../features/free-play/Suggestion.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
 import { STORY_TEXT } from '../../../kit/story-text.ts';
-import { PHONE, useMedia } from '../../../kit/use-media.ts';
+import { MEDIUM, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../../session/story.ts';
@@ -26,12 +26,12 @@ export function NextThing({ hasLesson }: { readonly hasLesson: boolean }): React
   const hasStep = useStore(story, ({ beat }) => beat !== undefined);
   const isLingering = useIsLingering(isTelling);
   const isOpening = useIsOpening();
-  const isPhone = useMedia(PHONE);
+  const isCompact = !useMedia(MEDIUM);
   const guardClick = useDoubleClickGuard();
   const hasKeys = hasLesson ? hasStep : isTelling || isLingering;
   return (
     <div className={styles.next} onClickCapture={guardClick}>
-      {hasLesson && isPhone && <ActionButton id="toggle-guide">{TEXT.guide}</ActionButton>}
+      {hasLesson && isCompact && <ActionButton id="toggle-guide">{TEXT.guide}</ActionButton>}
       {hasKeys && !isOpening && <StoryKeys canSkip={isTelling && !hasLesson} />}
       {!(hasKeys || hasLesson || isOpening) && <SomethingToTry />}
     </div>

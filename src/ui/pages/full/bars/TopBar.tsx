@@ -13,7 +13,7 @@ import { Icon } from '../../../kit/icons.tsx';
 import { Logo } from '../../../kit/Logo.tsx';
 import { MenuButton } from '../../../kit/Menu.tsx';
 import { offerOf } from '../../../kit/offer.ts';
-import { PHONE, useMedia } from '../../../kit/use-media.ts';
+import { MEDIUM, PHONE, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import {
   useDrawnView,
@@ -26,7 +26,7 @@ import {
 import { openView } from '../../../session/view.ts';
 import { Breadcrumb, VIEW_TITLES } from '../../../stage/Diagram.tsx';
 import { TEXT } from '../parts/text.ts';
-import { orreryItems, phoneItems, shareItems, showItems, togglePanel } from './menus.ts';
+import { compactItems, orreryItems, shareItems, showItems, togglePanel } from './menus.ts';
 import styles from './TopBar.module.css';
 
 /** In a narrower window the breadcrumb stands on the stage. */
@@ -47,17 +47,18 @@ interface TopBarProps {
 export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
   const session = useSession();
   const isPhone = useMedia(PHONE);
+  const isCompact = !useMedia(MEDIUM);
   const isOpening = useIsOpening();
   return (
     <header className={styles.bar}>
       <h1 className={styles.name}>
-        <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session, isPhone)}>
+        <MenuButton label={TEXT.product} className={styles.orrery} items={() => orreryItems(session, isCompact)}>
           <Logo />
           {TEXT.product}
           <Icon name="chevronDown" size={12} />
         </MenuButton>
       </h1>
-      {!isPhone && (
+      {!isCompact && (
         <a className={styles.word} href="learn/index.html">
           {TEXT.learn}
         </a>
@@ -68,7 +69,7 @@ export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
           <span className={styles.addWord}>{FREE_PLAY.add.title}</span>
         </MenuButton>
         <Break />
-        {!isPhone && (
+        {!isCompact && (
           <MenuButton label={DIAGRAM.showLayers} className={styles.outlined} items={() => showItems(session)}>
             {DIAGRAM.showLayers}
             <Icon name="chevronDown" size={12} />
@@ -84,8 +85,8 @@ export function TopBar({ showsGuide, notices }: TopBarProps): ReactNode {
         </>
       )}
       <div className={styles.health}>{!isOpening && <Health />}</div>
-      {isPhone ? (
-        <MenuButton label={DIAGRAM.showLayers} className={styles.more} align="end" items={() => phoneItems(session)}>
+      {isCompact ? (
+        <MenuButton label={DIAGRAM.showLayers} className={styles.more} align="end" items={() => compactItems(session)}>
           <Icon name="menu" size={20} />
         </MenuButton>
       ) : (

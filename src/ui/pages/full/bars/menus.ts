@@ -27,11 +27,11 @@ const under = (group: string, items: readonly MenuItem[]): MenuItem[] => items.m
 
 export const shareItems = (session: Session): MenuItem[] => actionItems(session, SHARING);
 
-/** On a phone it also has what the bar has no room for. */
-export function orreryItems(session: Session, isPhone: boolean): MenuItem[] {
+/** In a narrow window it also has what the bar has no room for. */
+export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
   const { theme } = preferences.getState();
-  const actions = (ids: readonly string[], onPhone: readonly string[] = []): MenuItem[] =>
-    actionItems(session, isPhone ? [...onPhone, ...ids] : ids);
+  const actions = (ids: readonly string[], ofBar: readonly string[] = []): MenuItem[] =>
+    actionItems(session, isCompact ? [...ofBar, ...ids] : ids);
   const themes = THEMES.map((option) => ({
     id: option,
     label: TEXT.themes[option],
@@ -75,7 +75,7 @@ export function showItems(session: Session): MenuItem[] {
   ];
 }
 
-export const phoneItems = (session: Session): MenuItem[] => [
+export const compactItems = (session: Session): MenuItem[] => [
   ...actionItems(session, ['search']).map((item) => ({ ...item, icon: 'search' as const })),
   ...showItems(session),
 ];
