@@ -47,13 +47,8 @@ export function mapScene(
   sheet.height = Math.floor(room.height / scale);
   const map = drawMap(sheet, contents);
   addMore?.(map);
-  return sceneOfMap(map, room, scale);
-}
-
-export function sceneOfMap(map: MapDrawing, room: Size, scale: number): Scene {
-  const { sheet, contents, layout } = map;
   if (!sheet.focus.isLive) drawBeads(sheet);
   const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, room, 0, scale);
   const { order, arrivals } = contents;
-  return { ...scene, beads: live?.beads, order, arrivals, table: tableOf(sheet, contents, layout) };
+  return { ...scene, beads: live?.beads, order, arrivals, table: tableOf(sheet, contents, map.layout) };
 }

@@ -17,7 +17,7 @@ import { named, SMALL, text, typeSize, withType } from './type.ts';
 
 export const BAR_HEIGHT = 46;
 export const PLUG_WIDTH = 42;
-export const LAMP_ON = '#62e08a';
+const LAMP_ON = '#62e08a';
 const LAMP_WRONG = '#ff8a75';
 const ON_BAR_SOFT = '#c4cdd8';
 

@@ -154,17 +154,8 @@ export function addBrowser(
   );
 }
 
-/** The same shop, where there is no room for its page. */
-export function addSmallShop(sheet: Sheet, area: Rect, { shown, percent }: Shopfront): void {
-  const isShut = percent === 0;
-  sheet.add('shop', [
-    stall(area, colourOf(sheet, shown), isShut, 0.5),
-    glyph(shifted(centre(area), 0, 3), isShut ? GLYPHS.ban : GLYPHS.coffee, 26, isShut ? BAD : INK),
-  ]);
-}
-
 /** The page is a shop window between an awning and a counter. While requests fail, its shutter is down. */
-function stall({ x, y, width, height }: Rect, colour: Colour, isShut: boolean, scale = 1): Drawing {
+function stall({ x, y, width, height }: Rect, colour: Colour, isShut: boolean): Drawing {
   const pane = rect(x + 6, y + 12, width - 12, height - 20);
   const slats = Array.from({ length: Math.floor((height - 66) / 13) }, (_, i) =>
     rect(x + 8, y + 46 + 13 * i, width - 16, 2),
@@ -172,8 +163,8 @@ function stall({ x, y, width, height }: Rect, colour: Colour, isShut: boolean, s
   return [
     box(pane, { radius: 4, fill: isShut ? BAD_SURFACE : SURFACE, stroke: INK }),
     isShut && ornament(slats.map((slat) => box(slat, { fill: mix(BAD, 14, BAD_SURFACE) }))),
-    box(rect(x, y + height - 30 * scale, width, 30 * scale), { radius: 7 * scale, fill: WOOD, stroke: INK }),
-    awning(rect(x, y, width, 24 * scale), isShut ? BAD : colour),
+    box(rect(x, y + height - 30, width, 30), { radius: 7, fill: WOOD, stroke: INK }),
+    awning(rect(x, y, width, 24), isShut ? BAD : colour),
   ];
 }
 

@@ -20,7 +20,7 @@ import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 /** Half the width of the widest rule on a node of this width. */
 export const ruleReach = (columnWidth: number): number => (columnWidth >= 300 ? 46 : 36);
 
-export const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? 7 : PIPE);
+const pipeWidth = ({ isThin }: PlacedBar): number => (isThin ? 7 : PIPE);
 
 export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Point[]>): void {
   for (const row of map.layout.rows)

@@ -1,0 +1,91 @@
+/** What can be pressed at the start of a row: a Service's tab, a namespace's fold, and the buttons that scale. */
+
+import { BAD, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
+import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
+import { box, icon } from '../../kit/sheet/marks.ts';
+import { named, SMALL } from '../../kit/sheet/type.ts';
+import { summaryOf } from '../../kit/summaries.ts';
+import { serviceLabel } from '../contents/bars.ts';
+import { type Note, titleOf } from '../contents/notes.ts';
+import type { PlacedRow } from '../layout/rows.ts';
+import { SHARED, TEXT } from '../text.ts';
+import { hueIn } from './shapes.ts';
+import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
+
+const TAB = 34;
+
+/** A thin row's colour, which stands for its Service if it has one. Returns its width. */
+export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Rect): number {
+  const bars = contents.parts.has('services') ? row.bars.filter(({ isThin }) => isThin) : [];
+  const fill = hueIn(row, row.colour);
+  const { y } = centre(line);
+  if (bars.length === 0)
+    sheet.add(
+      `tab/${row.id}`,
+      box(rect(line.x + 5, y - 8, 16, 16), { radius: 5, fill, stroke: ON_APP, strokeWidth: 1.2 }),
+      { glides: true },
+    );
+  for (const [i, { id, key, service }] of bars.entries()) {
+    const area = rect(line.x + i * TAB - 2, y - 16, TAB - 3, 32);
+    const label = serviceLabel(sheet.state, service, contents.failures);
+    const isBad = contents.parts.has('causes') && contents.failures.has(key);
+    const drawing = [
+      box(inset(area, 0, 5), { radius: 11, fill, stroke: isBad ? BAD : undefined, strokeWidth: 3 }),
+      icon(centre(area), 'service', 18, ON_APP),
+    ];
+    sheet.add(id, drawing, {
+      area,
+      glides: true,
+      label,
+      tooltip: label,
+      selects: selecting(key),
+      opens: `idea/request/${key}`,
+      aliases: ['lists/services'],
+    });
+  }
+  return Math.max(1, bars.length) * TAB + 2;
+}
+
+/** The heading of a namespace, which folds its rows. */
+export function addBand({ sheet, layout }: MapDrawing, row: PlacedRow, line: Rect): void {
+  const { id, folded, pods } = row;
+  const [kind, name] = titleOf(row);
+  const nodes = new Set(layout.columns.flatMap((column) => column.nodes));
+  const elsewhere = row.shown.filter(({ node }) => !nodes.has(node ?? ''));
+  const count: Note = { words: elsewhere.length > 0 ? `+${elsewhere.length}` : '', colour: SOFT };
+  const drawing = [
+    layout.side === 'none' && box(line, { radius: 10, fill: CANVAS }),
+    icon(point(line.x + 12, centre(line).y), folded ? 'next' : 'down', 18, SOFT),
+    named(point(line.x + 28, centre(line).y), kind, name, {
+      width: line.width - 80,
+      size: SMALL,
+      align: 'start',
+      colour: row.isSystem ? SOFT : INK,
+    }),
+    noteText(rightOf(inset(line, 6, 0)), count, 46, 'end'),
+  ];
+  const title = `${kind} ${name}`.trim();
+  sheet.add(id, drawing, {
+    area: line,
+    glides: true,
+    label: folded ? TEXT.unfold(title, SHARED.pods(pods.length)) : TEXT.fold(title),
+    aliases: row.isSystem ? ['lists/system'] : [`Namespace//${row.namespace}`],
+    pods: elsewhere.map(({ key }) => key),
+    action: sheet.focus.figure ? undefined : { do: 'choose', name: id, value: folded ? 'open' : 'folded' },
+  });
+}
+
+export function addStepper({ sheet }: MapDrawing, { id: key, object }: PlacedRow, area: Rect): void {
+  const [minus, plus] = columns(area, 2, 6) as [Rect, Rect];
+  const { replicas = 0 } = summaryOf(sheet.state, object) ?? {};
+  const { name } = object.metadata;
+  if (replicas > 0)
+    addButton(sheet, `scale-down/${key}`, minus, '−', {
+      label: SHARED.lists.scaleDown(name),
+      action: { do: 'scale', key, replicas, by: -1 },
+    });
+  addButton(sheet, `scale-up/${key}`, plus, '+', {
+    label: SHARED.lists.scaleUp(name),
+    action: { do: 'scale', key, replicas, by: 1 },
+  });
+}
