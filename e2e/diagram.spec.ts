@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { cutPower, play } from './acts.ts';
+import { cutPower, play, typeAndAdvance } from './acts.ts';
 import { untilDrawn } from './drawn.ts';
-import { apiServer, button, node, openCluster, service } from './locators.ts';
+import { apiServer, button, node, openCluster, readyPod, service } from './locators.ts';
 import { advance } from './time.ts';
 import { like, pattern, say } from './words.ts';
 
@@ -96,7 +96,7 @@ test('a control plane of three goes on without one of its machines', { tag: '@lo
   await advance(page, 60);
   await expect(button(page, say('scene.balancer.label', { up: 2, all: 3 }))).toBeVisible();
   // Two of three members are a majority: the app comes up all the same.
-  await button(page, say('free-play.deploy')).click();
-  await button(page, say('free-play.hurry')).click();
-  await expect(service(page, 'web', 3)).toBeVisible();
+  await page.keyboard.press('`');
+  await typeAndAdvance(page, 'kubectl create deployment web --image=nginx --replicas=3', 60);
+  await expect(readyPod(page, 'web')).toHaveCount(3);
 });

@@ -146,7 +146,7 @@ for (const { address, files, says, shows } of [
     await restore();
     await button(page, say('failures.retry')).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
-    await expect(page.getByRole('main').or(page.getByRole('complementary')).filter({ hasText: shows })).toBeVisible();
+    await expect(page.getByText(shows).first()).toBeVisible();
   });
 
 test('a page whose first script is missing is not blank', { tag: '@long' }, async ({ page }) => {

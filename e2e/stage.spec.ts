@@ -101,9 +101,9 @@ test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, a
   await deploy(page);
   await play(page);
   await webWith(page, 3).click();
-  await button(page, say('scene.lists.scaleUp', { name: 'web' })).click({ clickCount: 2 });
+  await button(page, say('free-play.changes.more')).click({ clickCount: 2 });
   await expect(webWith(page, 5)).toBeVisible();
-  await button(page, say('scene.lists.scaleDown', { name: 'web' })).press('Enter');
+  await button(page, say('free-play.changes.fewer')).press('Enter');
   await expect(webWith(page, 4)).toBeVisible();
   await page.keyboard.press('Escape');
   const wire = await wireOf(page, 'kind-worker');

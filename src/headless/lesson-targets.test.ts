@@ -24,7 +24,7 @@ const TASK: Task = {
 };
 
 async function sceneAfter(address: string, lines: string[], task = TASK) {
-  const [target] = targetsOf(start, { stop: { name: 'Grow', tasks: [task] }, files: {}, names: {} });
+  const [target] = targetsOf(start.fork(), { stop: { name: 'Grow', tasks: [task] }, files: {}, names: {} });
   if (target === undefined) throw new Error('The solution has failed.');
   const watched = watchCluster(start.fork());
   run(watched.cluster, lines);
@@ -50,6 +50,13 @@ describe.each(['idea/cluster', 'map'])('the target on %s', (address) => {
     expect(halfway).toMatchObject({ pods: 1, objects: [] });
     expect(halfway.scene.boxes.find(({ id }) => id === 'Service/default/blog')?.y).toBe(before.objects[0]?.y);
     expect(await sceneAfter(address, [scale(5), EXPOSE])).toMatchObject({ pods: 0, objects: [] });
+  });
+
+  it('gives each missing pod an outline of its own, and no status', async () => {
+    const task = { text: 'Run five pods.', until: [{ pods: 'app=blog', count: 5 }], solution: [scale(5)] };
+    const { scene } = await sceneAfter(address, [], task);
+    expect(scene.boxes.filter(({ id }) => id.startsWith('target/Pod/'))).toHaveLength(4);
+    expect(JSON.stringify(scene.boxes)).not.toContain('Succeeded');
   });
 
   it('keeps the secret of a puzzle', async () => {

@@ -125,16 +125,16 @@ describe('traffic', () => {
     }
   });
 
-  it('rows, columns and pods stay where they are while a node dies and is noticed', () => {
+  it('rows, columns, pods and users stay where they are while the users’ node dies and is noticed', () => {
     const watched = running(THREE_TIERS);
-    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
+    watched.cluster.ask({ to: 'Service/default/tickets', via: '*', perSecond: 10 });
     const places = (layers?: string) =>
       look(watched, layers).boxes.flatMap(({ id, x, y, width, height }) =>
-        /^(tray|ground|Pod)\//.test(id) ? [[id, x, y, width, height]] : [],
+        /^(tray\/|ground\/|Pod\/|users$)/.test(id) ? [[id, x, y, width, height]] : [],
       );
     watched.cluster.advance(2_000);
     const before = [places(), places('traffic')];
-    watched.cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
+    watched.cluster.inject({ kind: 'node-power-off', target: watched.cluster.users()[0]?.entry });
     for (const ms of [100, 20_000, 35_000]) {
       watched.cluster.advance(ms);
       expect([places(), places('traffic')]).toEqual(before);
@@ -281,6 +281,16 @@ describe('workloads', () => {
     const node = WORKERS.find((one) => watched.state.podsOnNode(one).includes('Pod/default/db-0'));
     expect(all('volumes/').map(({ id }) => id)).toEqual([`volumes/StatefulSet/default/db/node/${node}`]);
     expect(textOf(all('ClusterRole'))).toBe('ClusterRole reader');
+  });
+
+  it('calls a Secret missing only once its file has had time to arrive', () => {
+    const watched = running([]);
+    const spec = { containers: [{ name: 'main', image: 'nginx', envFrom: [{ secretRef: { name: 'keys' } }] }] };
+    watched.cluster.apply([{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'needy' }, spec }]);
+    watched.cluster.advance(100);
+    expect(look(watched).box('Secret/default/keys')).toBeUndefined();
+    watched.cluster.advance(3_000);
+    expect(look(watched).text('Secret/default/keys')).toBe('Secret keys missing');
   });
 
   it('a detour names the faults of the slides as theirs, and leaves out their unused objects', () => {

@@ -13,6 +13,7 @@ import type { Box, Mark, Scene, View } from '../kit/scene.ts';
 import { box, glyph, placed } from '../kit/sheet/marks.ts';
 import { SMALL, text, widestOf } from '../kit/sheet/type.ts';
 import { isActive } from '../kit/sheet/workloads.ts';
+import { NOT_YET } from './contents/pod-looks.ts';
 import { PLAIN } from './lesson/text.ts';
 
 const OUTLINE = { fill: mix(BRAND, 5), stroke: BRAND, strokeWidth: 2, isDashed: true };
@@ -34,7 +35,9 @@ function missingIn(state: ClusterState, { objects, workloads }: Target): Kuberne
   const apps = new Apps(withPreview(state, absent));
   return [...absent, ...workloads.flatMap((wanted) => missingPods(apps, wanted))].map((one) =>
     // A pod that has finished is neither counted nor given any room.
-    one.kind === 'Pod' ? { ...one, status: { phase: 'Succeeded' } } : one,
+    one.kind === 'Pod'
+      ? { ...one, metadata: { ...one.metadata, creationTimestamp: NOT_YET }, status: { phase: 'Succeeded' } }
+      : one,
   );
 }
 
@@ -55,13 +58,9 @@ function missingPods(apps: Apps, { owner, pods, needsNodes }: WantedPods): Pod[]
       ...pod.metadata,
       name: `${pod.metadata.name.slice(0, -1)}_${pods.indexOf(pod)}`,
       ownerReferences,
-      creationTimestamp: LAST,
     },
   }));
 }
-
-/** Pods stand in the order of their age. */
-const LAST = '9999-01-01T00:00:00Z';
 
 function outlined({ boxes }: Scene, missing: readonly KubernetesObject[]): Box[] {
   const keys = new Set(missing.map(keyIn));

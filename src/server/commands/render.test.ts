@@ -91,8 +91,8 @@ it('a lesson is drawn at its end, or at a step with its sentence', async () => {
 
 it('a saved run is drawn at its end, or at a step', async () => {
   const saved = 'src/worker/testdata/released/deploy-and-node-death.json';
-  expect(await render(saved)).toContain('No power');
-  expect(await render(saved, { step: '1' })).not.toContain('No power');
+  expect(await render(saved)).toContain('is NotReady');
+  expect(await render(saved, { step: '1' })).not.toContain('is NotReady');
 });
 
 it('a figure is drawn from its block in a Markdown file', async () => {

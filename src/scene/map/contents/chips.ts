@@ -7,7 +7,7 @@ import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { virtualTime } from '../../kit/api-time.ts';
+import { virtualTime, virtualTime } from '../../kit/api-time.ts';
 import { type App, byAge, templateOf } from '../../kit/apps.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
@@ -16,6 +16,8 @@ import { TEXT } from '../text.ts';
 import type { Entrance } from './entrances.ts';
 import type { Wanted } from './index.ts';
 import type { Row } from './rows.ts';
+
+const APPLY_MS = 2_000;
 
 export interface Chip {
   readonly key: string;
@@ -71,7 +73,10 @@ export function chipsOf(
 ): Chip[] {
   const isShown = ({ isNodePort }: Entrance): boolean =>
     parts.has('entrances') || (parts.has('all-objects') && !isNodePort);
-  const keys = parts.has('objects') ? affecting(state, row, others).filter(shows) : [];
+  // What a new workload needs may come later in the same file.
+  const isNew = state.now - (virtualTime(row.object.metadata.creationTimestamp) ?? -Infinity) < APPLY_MS;
+  const isDue = (key: string): boolean => shows(key) && !(isNew && state.object(key) === undefined);
+  const keys = parts.has('objects') ? affecting(state, row, others).filter(isDue) : [];
   const chips = [...entrances.filter(isShown).map(entranceChip), ...keys.map((key) => chipOf(state, key))];
   // That an object is missing would be a cause.
   return parts.has('causes') ? chips : chips.filter(({ key }) => state.object(key)).map(silent);

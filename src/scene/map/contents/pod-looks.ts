@@ -41,6 +41,11 @@ export interface ShownPod {
 
 type Look = Pick<ShownPod, 'word' | 'tone'>;
 
+/** When a pod was created that a task still lacks. Pods stand in the order of their age, so it comes last. */
+export const NOT_YET = '9999-01-01T00:00:00Z';
+
+export const isTarget = ({ metadata }: Pod): boolean => metadata.creationTimestamp === NOT_YET;
+
 const OLD_SHADE = '#ffffff';
 
 export function shownPods(
@@ -109,6 +114,7 @@ function tileOnNode(sheet: Sheet, pod: Pod): Tile {
 
 function lookOf({ state }: Sheet, parts: Parts, pod: Pod, tile: Tile): Look {
   const { text: status, look } = podState(pod);
+  if (isTarget(pod)) return { tone: SOFT };
   if (pod.metadata.deletionTimestamp !== undefined) return { word: 'Terminating', tone: SOFT };
   // The red plate below it says why.
   if (takesRoom(pod) && isOff(state, pod.spec.nodeName)) return { tone: parts.has('causes') ? BAD : SOFT };

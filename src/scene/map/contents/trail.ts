@@ -35,6 +35,7 @@ type Unnumbered = Omit<TrailStep, 'number' | 'isNews'>;
 
 /** Without a story, the trail goes away this long after its last step. */
 const NEWS_MS = 30_000;
+const SAME_STORY_MS = 1_000;
 const MANAGER = 'controller-manager';
 
 export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], waits: Waits): TrailStep[] {
@@ -47,7 +48,8 @@ export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], 
     ({ fault, since, by }) => fault.kind === 'node-power-off' && !by && since >= trailFrom && since <= state.now,
   );
   const steps: Unnumbered[] = [];
-  if (cut && !isOfPerson) {
+  // A plug that was pulled before the latest command belongs to an earlier story.
+  if (cut && cut.since + SAME_STORY_MS >= (entries.find(isCommand)?.at ?? 0)) {
     const node = String(cut.fault.target);
     const wordings = [TEXT.trail.unplugged(shortHost(node))];
     steps.push({ who: SHARED.you.title, wordings, actors: [], changed: `node/${node}` });

@@ -9,6 +9,7 @@ import { boundsOf, box } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
+import { isTarget } from '../contents/pod-looks.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
@@ -52,7 +53,9 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const { title, status: own, records, stepper } = heading;
   const isInline = layout.side === 'none';
   const hasAllRecords = layout.side === 'plane' && records !== undefined;
-  const listed = hasAllRecords ? row.shown : row.shown.filter(({ node }) => node === undefined);
+  const listed = hasAllRecords
+    ? row.shown.filter(({ pod }) => !isTarget(pod))
+    : row.shown.filter(({ node }) => node === undefined);
   const tab = row.isThin && !isInline ? addTab(map, row, title) : 0;
   const line = inset({ ...title, x: title.x + tab, width: title.width - tab }, isInline ? 10 : 0, 0);
   const statusLine = own ?? line;

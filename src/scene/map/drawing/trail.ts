@@ -118,7 +118,10 @@ function addNumbers(
     const shown = all.slice(-all[0].most);
     for (const [i, { id, step, spot }] of shown.entries()) {
       const at = shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1));
-      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.number, isNow(step)), { layer: 'control' });
+      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.number, isNow(step)), {
+        layer: 'control',
+        isPinned: id.startsWith('node/'),
+      });
     }
   }
 }

@@ -5,7 +5,7 @@ import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import type { ShownPod } from '../contents/pod-looks.ts';
+import { isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import type { PlacedColumn } from './index.ts';
 import type { PlacedRow } from './rows.ts';
@@ -100,8 +100,9 @@ function sizeFor(row: PlacedRow, room: Rect, usual: number, fullest: number): nu
 }
 
 function withFinishedFolded(pods: readonly ShownPod[]): Group[] {
-  const [first, ...finished] = pods.filter(({ tile }) => tile.state === 'done');
-  const others = pods.filter(({ tile }) => tile.state !== 'done').map((pod): Group => [pod]);
+  const isFinished = ({ tile, pod }: ShownPod): boolean => tile.state === 'done' && !isTarget(pod);
+  const [first, ...finished] = pods.filter(isFinished);
+  const others = pods.filter((pod) => !isFinished(pod)).map((pod): Group => [pod]);
   return first ? [[first, ...finished], ...others] : others;
 }
 

@@ -1,5 +1,6 @@
 /** The strip above the nodes: the users with their way in, one rule spelled out, and a corner for the trail. */
 
+import { ANY_NODE } from '../../../model/views/users.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { type Chip, entranceChip, silent } from '../contents/chips.ts';
@@ -69,7 +70,7 @@ export function topHeightOf(
   const entrance = hasEntrances(contents) ? RECORD + GAP : 0;
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
   const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
-  const rule = parts.has('rules') ? RULE.height + moreLines + topMargin(isLow) + 14 : 0;
+  const rule = parts.has('rules') ? RULE.height + moreLines + topMargin(isLow) + (way && !isLow ? LANE : 14) : 0;
   const corner = parts.has('causes') ? Math.max(topMargin(isLow), readings + 6) + RECORD + 14 : GAP;
   return { height: Math.max(users + readings, rule + readings, corner), street: 0 };
 }
@@ -117,7 +118,10 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   // Between two nodes, the pipe says of neither that the users enter there.
   const between = last && beforeLast ? (right(beforeLast.area) + last.area.x) / 2 : middle;
   const landings = real.length > 0 ? real : [{ x: between }];
-  const wanted = landings.length > 1 ? middle : (landings[0] as Landing).x;
+  // Users who may turn to another node keep their place when they do.
+  const isRoaming = real.length === 1 && (contents.users?.spec.via ?? ANY_NODE) === ANY_NODE;
+  const usual = isRoaming ? (columns.at(-1)?.ruleX ?? middle) : (landings[0] as Landing).x;
+  const wanted = landings.length > 1 ? middle : usual;
   const placeAt = (x: number): number => clamp(x - half, room.x, Math.max(room.x, right(room) - width));
   const leaves = (x: number): number => Math.max(x - room.x, right(room) - x - width);
   const needs = parts.has('rules') || parts.has('trail') ? LEAST_CORNER : 0;
@@ -135,7 +139,8 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
     width: Math.min(right(room), x + width + 20) - Math.max(room.x, x - 40),
   });
   const taken = users ? [users.area, ...entrances.map(({ area }) => area)] : [];
-  const height = bottom(room) - room.y - (landings.some((one) => Math.abs(one.x - exit.x) > 1) && way ? LANE : 12);
+  const height =
+    bottom(room) - room.y - (isRoaming || (way && landings.some((one) => Math.abs(one.x - exit.x) > 1)) ? LANE : 12);
   const spans = spansBeside(taken, { ...room, height });
   return { users, exit, laneY, landings, entrances, ...withRule(contents, spans, exit.x), readings };
 }

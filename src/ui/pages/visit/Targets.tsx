@@ -26,7 +26,7 @@ export function Targets({
     // A node is chosen anywhere in its column.
     const tray = boxes.find((one) => one.id === `tray/${id}`);
     // The ring around a pod keeps clear of its captions.
-    const { x, y, width, height } = tray ?? (box.pods ? inset(box, -5, -3) : box);
+    const { x, y, width, height } = tray ?? (box.pods ? inset(box, -3, -1) : box);
     const option = options.find((one) => one.id === id && one.caption === undefined);
     const isPlug = id.startsWith('plug/') && action !== undefined;
     return (
