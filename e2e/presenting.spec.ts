@@ -288,7 +288,7 @@ test('a copy of the lecture is rearranged in the editor, kept across a reload, a
   await expect(wall).toContainText(say('cluster/steps.requestFailures.no-power', { node: 'kind-worker' }));
   await expect(page.getByRole('img', { name: say('app/presenter.waits') })).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.locator('[data-id="nodes-title"]').getByText('NotReady')).toBeVisible();
+  await expect(page.locator('[data-view] text').getByText(/^worker (is )?NotReady$/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('textbox', { name: say('lesson-editor.fields.labels.name') })).toHaveValue(nodeDies.name);
 });

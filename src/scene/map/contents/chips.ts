@@ -7,7 +7,7 @@ import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { virtualTime, virtualTime } from '../../kit/api-time.ts';
+import { virtualTime } from '../../kit/api-time.ts';
 import { type App, byAge, templateOf } from '../../kit/apps.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';

@@ -105,8 +105,13 @@ function nodeStatusOf(state: ClusterState, waits: Waits, name: string): Status |
   return node.spec?.unschedulable ? { word: SHARED.node.cordoned, state: 'waits' } : { word: 'Ready', state: 'good' };
 }
 
-/** The same for nodes. */
-export function* nodeRecords(state: ClusterState, waits: Waits, nodes: readonly string[]): Generator<ApiRecord[]> {
+/** The same for nodes. With `saysWhy`, one that is in trouble has its state beside its name, if there is room. */
+export function* nodeRecords(
+  state: ClusterState,
+  waits: Waits,
+  nodes: readonly string[],
+  saysWhy: boolean,
+): Generator<ApiRecord[]> {
   const all = nodes.flatMap((name) => {
     const status = nodeStatusOf(state, waits, name);
     return status ? { key: `Node//${name}`, name, ...status } : [];
@@ -127,9 +132,15 @@ export function* nodeRecords(state: ClusterState, waits: Waits, nodes: readonly 
       share: group[0].share,
       keys: group.map(({ key }) => key),
     }));
-  if (all.length <= MOST_LISTED) yield all.map(single);
   const troubled = all.filter((one) => one.state !== 'good');
   const well = all.filter((one) => one.state === 'good');
+  const withWord = (one: Listed): ApiRecord =>
+    well.includes(one) ? single(one) : { ...single(one), words: `${shortHost(one.name)} ${one.word}` };
+  if (saysWhy && troubled.length > 0 && all.length <= MOST_LISTED) {
+    yield all.map(withWord);
+    yield [...counted(well, false), ...troubled.map(withWord)];
+  }
+  if (all.length <= MOST_LISTED) yield all.map(single);
   if (troubled.length <= MOST_LISTED) yield [...counted(well, false), ...troubled.map(single)];
   yield counted(all, false);
   yield counted(all, true);

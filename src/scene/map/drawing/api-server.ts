@@ -115,7 +115,7 @@ function addNodeRecords(map: MapDrawing, room: Rect): void {
       label: news?.words,
     },
   );
-  addRecords(map, nodeRecords(sheet.state, contents.waits, contents.nodes), records, {
+  addRecords(map, nodeRecords(sheet.state, contents.waits, contents.nodes, !hasLine), records, {
     optionsOf: ({ keys: [key = '', other] }) => ({
       aliases: ['records/nodes'],
       ...(other === undefined && { tooltip: key.replace('Node//', '') }),
