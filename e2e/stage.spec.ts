@@ -101,6 +101,9 @@ test('things are grabbed: the scale buttons, a wire, a cut', { tag: '@long' }, a
   await deploy(page);
   await play(page);
   await webWith(page, 3).click();
+  // Its actions stand beside it only while its details are closed.
+  await button(page, pattern`^${say('app.close')}$`).click();
+  await webWith(page, 3).click();
   await button(page, say('free-play.changes.more')).click({ clickCount: 2 });
   await expect(webWith(page, 5)).toBeVisible();
   await button(page, say('free-play.changes.fewer')).press('Enter');

@@ -25,7 +25,7 @@ export interface TrailStep {
   readonly actors: readonly string[];
   /** The key of the object, or `node/NAME`, that it has changed. */
   readonly changed?: string;
-  /** Once the story is over, it says more about what has happened than the steps around it. */
+  /** It says more about what has happened than the steps around it. */
   readonly isTurningPoint?: boolean;
   /** It is the last one, and has only just happened. */
   readonly isNews: boolean;
@@ -112,7 +112,7 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
         ...creatorOf(sheet, key),
         wordings: [TEXT.trail.created(count, pod)],
         changed: key,
-        isTurningPoint: sheet.focus.step === undefined,
+        isTurningPoint: true,
       };
     case 'placed': {
       const wordings = [TEXT.trail.placed(count, pod, node), TEXT.trail.placedShort(count, node)];

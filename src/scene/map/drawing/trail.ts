@@ -21,29 +21,34 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
   const { trail, parts } = contents;
   const last = trail.at(-1);
   if (last === undefined) return;
-  const isNow = (step: TrailStep): boolean => step === last && isCurrent(map, step);
+  const current = trail.findLast((step) => isCurrent(map, step));
+  const isNow = (step: TrailStep): boolean => step === current;
   const news = layout.plane?.news;
-  const placed = news ? [] : placeSteps(abridged(trail, parts.has('whole-trail') ? MOST_OF_WHOLE : MOST), corner);
+  const placed = news
+    ? []
+    : placeSteps(byWorth(map, trail).slice(0, parts.has('whole-trail') ? MOST_OF_WHOLE : MOST), corner);
   for (const { step, area } of placed) addStep(map, step, area, isNow(step));
   if (news) addLine(map, last, news, isNow(last));
   addNumbers(map, news ? [last] : placed.map(({ step }) => step), isNow);
 }
 
-/** The last step stays longest, then the first, which is the cause of all others, and then a turning point. */
-function abridged(steps: readonly TrailStep[], most: number): TrailStep[] {
-  const byWorth = [steps.at(-1), steps[0], steps.findLast((step) => step.isTurningPoint), ...steps.toReversed()];
-  const kept = [...new Set(byWorth)].filter(Boolean).slice(0, most);
-  return steps.filter((step) => kept.includes(step));
+/** The last step stays longest, then the one that is being told, the first, which has caused all, and a turning point. */
+function byWorth(map: MapDrawing, steps: readonly TrailStep[]): TrailStep[] {
+  const told = map.sheet.focus.step && steps.findLast((step) => isCurrent(map, step));
+  const turningPoint = steps.findLast((step) => step.isTurningPoint);
+  return [...new Set([steps.at(-1), told, steps[0], turningPoint, ...steps.toReversed()])].flatMap(
+    (step) => step ?? [],
+  );
 }
 
-/** During a story, the last step is blue only if it is the one that the sentence tells. */
+/** During a story, the step that the sentence tells is blue. Otherwise the last one is, while it is new. */
 const isCurrent = ({ sheet, contents }: MapDrawing, { actors, isNews }: TrailStep): boolean =>
   sheet.focus.step === undefined ? isNews : actors.some((id) => contents.roles.agentActs(id, sheet.focus));
 
 const widthFor = ({ who, wordings }: TrailStep): number =>
   INDENT + Math.max(widthOf(who, true), widthOf(wordings[0] ?? ''));
 
-/** In as many columns as fit. The earlier ones give way. */
+/** In as many columns as fit. Those at the end of the list give way. */
 function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailStep; area: Rect }[] {
   const lines = Math.floor((corner.height + 2) / HEIGHT);
   if (lines < 1 || corner.width < LEAST_WIDTH) return [];
@@ -52,7 +57,7 @@ function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailSte
       (sum, column) => sum + Math.max(...column.map(widthFor)) + 3 * GAP,
       -3 * GAP,
     ) <= corner.width;
-  const forms = steps.map((_, i) => abridged(steps, steps.length - i));
+  const forms = steps.map((_, i) => steps.slice(0, steps.length - i).sort((one, other) => one.number - other.number));
   const shown = forms.find((some) => some.length <= lines || fits(some, lines)) ?? [];
   let { x } = corner;
   return [...groupBy(shown, (step) => Math.floor(shown.indexOf(step) / lines)).values()].flatMap((column) => {
