@@ -59,7 +59,7 @@ it.each([
   ['users, service/shop, nodes', /worker3.*(\d%|\d.8).*Service shop.*served/],
   ['deployment/shop, replicasets, pods, output', /Deployment.*ReplicaSet.*Pods.*scaled/],
   ['pod, probes, containers, logs', /Running.*No probes.*Container/],
-  ['nodes, pods, apiserver, etcd, clock, events', /worker3.*shop(?=.*API server)(?=.*etcd).*Time.*Started/],
+  ['nodes, pods, apiserver, etcd, clock, events', /worker3(?=.*API server)(?=.*etcd).*shop.*Time.*Started/],
 ])('the parts %s can be read in both layouts', (parts, wanted) => {
   for (const layout of ['wide', 'narrow'] as const) {
     const scenes = filmOf(

@@ -15,6 +15,7 @@ import { picturesByLanguage, TESTED_IDEAS } from './testing/languages.ts';
 import { DESK, PHONE, Reader, statesOf } from './testing/reader.ts';
 
 const MOST_WORDS = 60;
+const MOST_WORDS_ON_MAP = 160;
 /** Of each picture's states, and of its examples. */
 const MOST_TRIED = process.env.IDEAS ? Infinity : bySuite({ ci: 1, long: Infinity });
 
@@ -58,8 +59,9 @@ describe.each(ideas)('%s', (idea, picture, states) => {
     );
     expect(flaws).toEqual([]);
     const slide = { guided: { touch: [], hasNote: false, isSilent: false, isPresented: true } };
-    expect(pictureFlaws(reader.scene(DESK, slide))).toEqual([]);
-    expect(wordCount(reader.scene())).toBeLessThanOrEqual(MOST_WORDS);
+    // Present mode enlarges a scene so that 12 px become 20, and the map makes use of that.
+    expect(pictureFlaws(reader.scene(DESK, slide), idea === 'cluster' ? 12 : undefined)).toEqual([]);
+    expect(wordCount(reader.scene())).toBeLessThanOrEqual(idea === 'cluster' ? MOST_WORDS_ON_MAP : MOST_WORDS);
     const still = reader.scene(DESK, { hasControls: false });
     expect(pictureFlaws(still)).toEqual([]);
     expect(still.boxes.filter(({ action }) => action && 'acts' in action)).toEqual([]);

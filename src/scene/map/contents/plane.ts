@@ -55,7 +55,9 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const hosts = replicasOf(state, 'apiserver').map(({ host }) => host);
   const cloud = parts.has('cloud') ? replicasOf(state, 'cloud')[0] : undefined;
   const isAskedFor =
-    parts.has('absent') || (isEmpty && parts.has('system')) || (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
+    parts.has('absent') ||
+    (isEmpty && parts.has('system')) ||
+    (focus.selection?.type === 'ghost' && focus.selection.component !== 'users');
   const hasManager = parts.has('cloud') && (isAskedFor || replicasOf(state, CLOUD_CONTROLLER).length > 0);
   const [balancer] = replicasOf(state, 'load-balancer');
   return {

@@ -23,6 +23,7 @@ import type { Wait } from '../contents/waits.ts';
 import { type Cell, cellsOf, type Item } from '../layout/cells.ts';
 import type { Layout } from '../layout/index.ts';
 import type { PlacedRow } from '../layout/rows.ts';
+import { TARGET } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addCaptions, fitsOnTile, waitOn } from './captions.ts';
 import { hueIn, ring } from './shapes.ts';
@@ -71,7 +72,7 @@ function addItem(map: MapDrawing, row: PlacedRow, item: Item): void {
   const drawing = [
     isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
     isCount ? countShape(area, look, pods.length) : tileShape(area, look, first.tag, wait !== undefined),
-    cornerBadge(area, pods, wait),
+    cornerBadge(item, wait),
   ];
   const spoken = isCount ? SHARED.pod.counted(pods.length, titleOf(row)[1]) : podLabel(sheet.state, pod);
   const more = [word, (first.eviction ?? wait)?.words].filter((words) => words && !spoken.includes(words));
@@ -87,7 +88,7 @@ function addItem(map: MapDrawing, row: PlacedRow, item: Item): void {
     opens: isCount ? undefined : `idea/pod/${key}`,
     isActive: isNamed,
     ...(!isCount && { arrival: arrivalOf(map, first, area) }),
-    ...(!isCount && area.width >= LEAST.badge && deletionOf(map, first)),
+    ...(!isCount && area.width >= TARGET && deletionOf(map, first)),
   });
 }
 
@@ -117,8 +118,7 @@ function countShape(area: Rect, { state, colour }: Tile, count: number): Drawing
   ];
 }
 
-function cornerBadge(area: Rect, pods: readonly ShownPod[], wait: Wait | undefined): Drawing {
-  const isCount = pods.length > 1;
+function cornerBadge({ area, pods, isCount }: Item, wait: Wait | undefined): Drawing {
   const at = isCount
     ? point(right(area) + 1, area.y - 3)
     : point(right(area) - 0.08 * area.height, area.y + 0.08 * area.height);

@@ -33,7 +33,7 @@ it('brings in one part at a time, and keeps what each has written', () => {
     expect.stringMatching(/^3. Scheduler picked worker for/),
     expect.stringMatching(/^4. kubelet reported .* ready/),
   ]);
-  expect(scenes.flatMap(pictureFlaws)).toEqual([]);
+  expect(scenes.flatMap((scene) => pictureFlaws(scene))).toEqual([]);
 });
 
 it('never shows a pod on a node before the step that put it there, also for a file of many objects', () => {

@@ -77,7 +77,9 @@ export const STATES: States = {
     const parts = 'workers users kubelet kube-proxy controller-manager scheduler etcd';
     reader.example('nodes').choose('parts', parts).choose('arrows', 'latest').choose('names', 'plain');
     reader.choose('since', String(reader.cluster.now)).press('plug/kind-worker');
-    reader.until(/is NotReady/, { stepMs: 5_000 }).until(/lists 3 ready pods/, { stepMs: 30_000, withinMs: 400_000 });
+    reader
+      .until(/is NotReady/, { stepMs: 5_000 })
+      .until(/3 of 4.*rewrote the rules/, { stepMs: 30_000, withinMs: 400_000 });
   },
   'a dead node has not been missed yet': (reader) =>
     reader

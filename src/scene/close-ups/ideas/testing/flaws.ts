@@ -32,7 +32,7 @@ function lineOf(mark: Mark): Line | undefined {
 }
 
 /** One sentence for each thing that is wrong with a picture. */
-export function pictureFlaws(scene: Scene): string[] {
+export function pictureFlaws(scene: Scene, leastType = LEAST_TYPE): string[] {
   // From the back to the front, in the scene's coordinates.
   const marks = scene.boxes
     .filter(({ id }) => id !== 'beads')
@@ -49,7 +49,7 @@ export function pictureFlaws(scene: Scene): string[] {
       if (id === 'failure') return `${label}`;
       return action !== undefined && Math.min(width, height) < LEAST_TARGET ? `${id} is too small to press.` : [];
     }),
-    ...marks.flatMap(({ mark }, i) => (mark.type === 'text' ? [...textFlaws(mark, marks, i)] : [])),
+    ...marks.flatMap(({ mark }, i) => (mark.type === 'text' ? [...textFlaws(mark, marks, i, leastType)] : [])),
   ];
 }
 
@@ -75,12 +75,12 @@ function runsBeside(text: TextMark, other: Mark): boolean {
   return other.type === 'text' && other.slant === text.slant && !overlap(level(text), level(other));
 }
 
-function* textFlaws(text: TextMark, marks: readonly Placed[], place: number): Generator<string> {
+function* textFlaws(text: TextMark, marks: readonly Placed[], place: number, leastType: number): Generator<string> {
   const area = areaOf(text);
   const hides = ({ mark }: Placed): boolean =>
     isOpaque(mark) && mark.type === 'rect' && contains(inset(mark, -1), area);
   if (marks.slice(place + 1).some(hides)) return;
-  if (text.size < LEAST_TYPE) yield `"${text.text}" is too small.`;
+  if (text.size < leastType) yield `"${text.text}" is too small.`;
   if (text.whole !== undefined) yield `"${text.whole}" does not fit.`;
   // What lies below the text's own ground cannot disturb it.
   const ground = marks.slice(0, place).findLastIndex(hides);
