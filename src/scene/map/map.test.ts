@@ -68,6 +68,14 @@ describe('scheduling', () => {
       );
   });
 
+  it('a step that places several pods has no verdicts, because each has its own', () => {
+    const watched = running();
+    watched.cluster.run('kubectl set resources deployment web --requests=cpu=64');
+    watched.cluster.advance(2_000);
+    const step = { actors: ['scheduler@kind-control-plane'], parts: [], objects: podsOf(watched), messages: [] };
+    expect(look(watched, 'capacity', { step }).all('notes/node/')).toEqual([]);
+  });
+
   it('a pod that fits nowhere says why', () => {
     const watched = running();
     watched.cluster.run('kubectl set resources deployment web --requests=cpu=64');

@@ -24,8 +24,9 @@ export function judgedPod({ state, focus: { step, selection } }: Sheet): Pod | u
   const isScheduling = step?.actors.some((address) => componentOf(address) === 'scheduler');
   const placed = (isScheduling && step?.objects.filter((key) => key.startsWith('Pod/'))) || [];
   const selected = state.unboundPods().find((key) => selection?.type === 'object' && selection.key === key);
-  // Several pods have different verdicts.
-  return state.object<Pod>(selected ?? (placed.length === 1 ? placed : state.unboundPods())[0] ?? '');
+  // Several pods have different verdicts, and those of one would seem to be about the pod that was just placed.
+  if (selected === undefined && placed.length > 1) return undefined;
+  return state.object<Pod>(selected ?? placed[0] ?? state.unboundPods()[0] ?? '');
 }
 
 /** What the scheduler has made of one column. A score is only ranked, because its number would read as a percentage. */

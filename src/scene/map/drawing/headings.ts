@@ -115,7 +115,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
         (own ? right(line) : Math.max(end, after - GAP)) - line.x,
         title.height + (own?.height ?? 0),
       );
-  drawn.spots.set(row.id, point(line.x - 14, centre(title).y));
+  drawn.spots.set(row.id, point(line.x - tab - 14, centre(title).y));
   sheet.add(row.id, drawing, {
     area,
     glides: true,

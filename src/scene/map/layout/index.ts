@@ -1,6 +1,6 @@
 /**
  * Where everything on the map stands, in the units of its sheet. It follows the room, the parts and the cluster's
- * structure, and never the status of anything.
+ * structure. Only a related object in trouble, or a dead node at which users enter, takes room because of its status.
  */
 
 import { bottom, clamp, columns, type Rect, rect, right } from '../../kit/geometry.ts';
