@@ -184,7 +184,7 @@ export const LONG: readonly string[] = [
   'src/own-app/tests/failures.test.ts',
   'src/own-app/tests/remedies.test.ts',
   'src/engine/testing/operators.test.ts',
-  'src/scene/close-ups/fleet/fleet.test.ts',
+  'src/scene/map/fleet/fleet.test.ts',
   'src/engine/observe/why.test.ts',
   'src/engine/observe/diagnosis/services.test.ts',
   'src/figures/events.test.ts',

@@ -88,8 +88,8 @@ function usualRun(idea: IdeaName): string {
 
 const VIEWS: Readonly<Record<string, string>> = {
   map: 'Nodes as columns and workloads as rows, with the `layers` that you choose.',
-  machines: 'The map with `traffic`, `components` and `rules`, or `fleet` above 50 workers.',
-  fleet: 'The nodes of a large cluster as tiles, by zone.',
+  machines: 'The map with `traffic`, `components` and `rules`.',
+  fleet: 'The map with its nodes as tiles, by zone. Above 50 workers, `map` and `machines` show this.',
   apps: 'Workloads, Services and what they use.',
   diagram: 'The apps alone, [for a README](../engineers/diagram.md).',
   'diagram/plain': 'The same without ConfigMaps and Secrets.',

@@ -29,6 +29,7 @@ export function shownLayers({ chosen, only, view, story = [] }: LayerSources): M
   const own = chosen === undefined ? undefined : parseLayers(chosen);
   if (own !== undefined) return own;
   if (only !== undefined) return MAP_LAYERS.filter((layer) => PARTS[layer]?.some((part) => showsPart(only, part)));
+  if (view === 'fleet') return ['traffic', 'components'];
   return view === 'machines' ? ['traffic', 'components', 'rules'] : layersFor(story);
 }
 

@@ -95,9 +95,12 @@ export function isFleet(state: ClusterState): boolean {
 /** `machines` is the map with the whole architecture. */
 export const isMap = (address: string): boolean => address === 'map' || address === 'machines';
 
-/** The view that draws an address: `machines` shows a large cluster as a fleet, and a cluster without workers is none. */
+/** `fleet` is the map with its nodes as tiles. */
+export const drawsMap = (address: string): boolean => isMap(address) || address === 'fleet';
+
+/** The view that draws an address: the map shows a large cluster as a fleet, and a cluster without workers is none. */
 export function viewFor(address: string, state: ClusterState): string {
-  if (address === 'machines' && isFleet(state)) return 'fleet';
+  if (isMap(address) && isFleet(state)) return 'fleet';
   const hasWorkers = (): boolean => state.machineNames().some((name) => state.machine(name)?.role === 'worker');
   return address === 'fleet' && !hasWorkers() ? 'machines' : address;
 }

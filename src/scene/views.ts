@@ -28,7 +28,7 @@ const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<Vi
   map: () => () => mapAt('map'),
   machines: () => () => mapAt('machines'),
   fleet: async () => {
-    const { fleetView } = await import('./close-ups/fleet/index.ts');
+    const { fleetView } = await import('./map/fleet/index.ts');
     return () => fleetView;
   },
   apps,

@@ -3,13 +3,9 @@ import type { Node } from '../../model/api/generated/types.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 import type { ControllerDetails } from '../../model/views/controller-manager.ts';
-import { hueOf } from './colours.ts';
 import { foremost, replicasOf } from './status.ts';
 
 type Nodes = readonly { readonly name: string }[];
-
-/** The node controller sets the taint, so all of this has that component's hue. */
-export const EVICTION_HUE = hueOf('controller-manager');
 
 export class Evictions {
   readonly #state: ClusterState;

@@ -36,8 +36,8 @@ export interface Focus {
   readonly isNarrowed?: boolean;
   /** The labels that the editor points at, as `app=web`. */
   readonly labels?: readonly string[];
-  /** The node whose tile was last under the pointer or the arrow keys; null while the pointer moves over the tiles. */
-  readonly lens?: string | null;
+  /** The node whose tile was last under the pointer or the arrow keys. */
+  readonly lens?: string;
   /** False where the cluster is only shown: no control that changes it is drawn. */
   readonly hasControls?: boolean;
   readonly guided?: Guidance;

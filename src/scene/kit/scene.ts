@@ -19,8 +19,6 @@ export interface Scene extends Size {
   readonly wires: readonly Wire[];
   /** What the view needs to know beyond the state: see questions.ts. */
   readonly queries?: readonly Query[];
-  /** While `Focus.lens` is null the scene has no lens. This draws it for a node, without running the view again. */
-  readonly lensOn?: (node: string | undefined) => Pick<Scene, 'boxes' | 'wires'>;
   readonly situation?: Situation;
   /** It is larger than its room, and fits when the stage shows it at this scale. */
   readonly zoom?: number;

@@ -50,6 +50,7 @@ function addParts(map: MapDrawing): void {
     addControlPlane(map, layout.plane);
     addApiServer(map, layout.plane);
   }
+  contents.tiling?.draw(map);
   addHeadings(map);
   addChips(map);
   const ways = addWay(map);

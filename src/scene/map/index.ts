@@ -8,7 +8,7 @@ import type { Scene, View } from '../kit/scene.ts';
 import { drawBeads, sceneOf } from '../kit/sheet/frame.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL } from '../kit/sheet/type.ts';
-import { contentsOf, type Wanted } from './contents/index.ts';
+import { type Contents, contentsOf, type Wanted } from './contents/index.ts';
 import { drawMap } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
 import { partsOfLayers } from './parts.ts';
@@ -18,19 +18,22 @@ import { tableOf } from './table.ts';
 /** The map at one of its addresses. They differ in the layers that are on at first. */
 export const mapAt =
   (view: 'map' | 'machines'): View =>
-  (state, focus, room) => {
-    const { choices, only, story, guided, hasDock } = focus;
-    const layers = shownLayers({ chosen: choices?.layers, only, view, story });
-    const parts = partsOfLayers(layers, only);
-    if (layers.length === 1 && !guided?.isInFrame) parts.add('street');
-    if (!guided || (guided.isBesideTask && !only)) parts.add('system');
-    if (guided?.isInFrame) parts.add('steppers');
-    if (hasDock || guided?.isBesideTask) parts.add('full-names');
-    // The users' corner offers to send them. Where nobody could, it would only say that there are none.
-    if (state.users.length === 0 && !(focus.hasControls && !guided?.isInFrame)) parts.delete('users');
-    const trailFrom = guided?.isPresented ? undefined : focus.commandsFrom;
-    return mapScene(state, focus, room, { parts, trailFrom }, typeSizesFor(focus, room));
-  };
+  (state, focus, room) =>
+    mapScene(state, focus, room, wantedAt(view, state, focus), typeSizesFor(focus, room));
+
+export function wantedAt(view: string, state: ClusterState, focus: Focus): Wanted {
+  const { choices, only, story, guided, hasDock } = focus;
+  const layers = shownLayers({ chosen: choices?.layers, only, view, story });
+  const parts = partsOfLayers(layers, only);
+  if (layers.length === 1 && !guided?.isInFrame) parts.add('street');
+  if (!guided || (guided.isBesideTask && !only)) parts.add('system');
+  if (guided?.isInFrame) parts.add('steppers');
+  if (hasDock || guided?.isBesideTask) parts.add('full-names');
+  // The users' corner offers to send them. Where nobody could, it would only say that there are none.
+  if (state.users.length === 0 && !(focus.hasControls && !guided?.isInFrame)) parts.delete('users');
+  const trailFrom = guided?.isPresented ? undefined : focus.commandsFrom;
+  return { parts, trailFrom };
+}
 
 export function mapScene(
   state: ClusterState,
@@ -40,9 +43,25 @@ export function mapScene(
   type: TypeSizes,
   addMore?: (map: MapDrawing) => void,
 ): Scene {
-  const sheet = new Sheet(state, focus, room.width / (type.least / SMALL) < NARROW_SHEET);
-  const contents = contentsOf(sheet, wanted);
-  const scale = scaleFor(room, type, { ...wanted, rows: contents.rows.length, nodes: contents.nodes.length });
+  const sheet = sheetFor(state, focus, room, type);
+  return sceneOfContents(sheet, contentsOf(sheet, wanted), room, type, addMore);
+}
+
+export const sheetFor = (state: ClusterState, focus: Focus, room: Size, type: TypeSizes): Sheet =>
+  new Sheet(state, focus, room.width / (type.least / SMALL) < NARROW_SHEET);
+
+export function sceneOfContents(
+  sheet: Sheet,
+  contents: Contents,
+  room: Size,
+  type: TypeSizes,
+  addMore?: (map: MapDrawing) => void,
+): Scene {
+  const scale = scaleFor(room, type, {
+    parts: contents.parts,
+    rows: contents.rows.length,
+    nodes: contents.nodes.length,
+  });
   sheet.width = Math.floor(room.width / scale);
   sheet.height = Math.floor(room.height / scale);
   const map = drawMap(sheet, contents);

@@ -8,7 +8,7 @@ import { serviceLabel } from './contents/bars.ts';
 import type { Contents, ShownRow } from './contents/index.ts';
 import { columnLabel } from './contents/node-notes.ts';
 import { statusOf, titleOf } from './contents/notes.ts';
-import type { ShownPod } from './contents/pod-looks.ts';
+import { countOf, type ShownPod } from './contents/pod-looks.ts';
 import type { Layout } from './layout/index.ts';
 import { SHARED, TEXT } from './text.ts';
 
@@ -26,7 +26,9 @@ export function tableOf({ state }: Sheet, contents: Contents, { columns }: Layou
       titleOf(row).join(' ').trim(),
       row.apps.length > 0 || row.folded ? notes.join('; ') : '',
       row.services.map((service) => serviceLabel(state, service, failures)).join('; '),
-      ...columns.map(({ nodes }) => podsText(nodes.flatMap((node) => byNode.get(node) ?? []))),
+      ...columns.map(({ node: open, nodes }) =>
+        podsText((open && row.opened) || nodes.flatMap((node) => byNode.get(node) ?? [])),
+      ),
       podsText(byNode.get('') ?? []),
     ];
   };
@@ -48,6 +50,7 @@ function podsText(pods: readonly ShownPod[]): string {
     const state = word ?? (tile.state === 'gone' ? TEXT.causes['no-power'] : SHARED.pod.ready);
     return [state, (eviction ?? wait)?.words].filter(Boolean).join(', ');
   };
-  if (pods.length <= MOST_LISTED) return pods.map((one) => `${one.pod.metadata.name}: ${stateOf(one)}`).join('; ');
-  return [...groupBy(pods, stateOf)].map(([word, { length }]) => `${SHARED.pods(length)}: ${word}`).join('; ');
+  if (pods.length <= MOST_LISTED && countOf(pods) === pods.length)
+    return pods.map((one) => `${one.pod.metadata.name}: ${stateOf(one)}`).join('; ');
+  return [...groupBy(pods, stateOf)].map(([word, all]) => `${SHARED.pods(countOf(all))}: ${word}`).join('; ');
 }

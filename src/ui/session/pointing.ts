@@ -11,8 +11,6 @@ interface Pointing {
   readonly fromPicture?: string;
   /** The node whose tile has the pointer or the keyboard's focus. */
   readonly lens?: string;
-  /** The pointer is over the tiles, so the lens may change at every frame. */
-  readonly isSweeping?: boolean;
 }
 
 export const pointingStore = perSession(() => createImmerStore<Pointing>({ fromEditor: new Set() }));

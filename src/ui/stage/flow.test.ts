@@ -37,10 +37,6 @@ test('a large scene arrives in at most ten portions, in its own order, and its w
   expect(elements.edges).toHaveLength(1);
 });
 
-test('a swap takes one frame', () => {
-  expect(show(new FlowElements(), boxes(100), 'swap')).toBe(1);
-});
-
 test.each([{ y: 50 }, { width: 90 }])('a new layout takes one frame: %j', (change) => {
   const elements = new FlowElements();
   expect(show(elements, [box('row', { layer: 'frame' }), ...boxes(100)])).toBeGreaterThan(1);

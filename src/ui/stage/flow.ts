@@ -15,11 +15,8 @@ export type FlowNode = Node<{
 }>;
 export type FlowEdge = Edge<{ readonly wire: Wire }>;
 
-/**
- * How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. In a
- * `swap` boxes change places with a picture of them, which must happen within one frame.
- */
-export type Succession = 'first' | 'view' | 'jump' | 'next' | 'swap';
+/** How a scene follows the one before: as the first, as another view, after a jump in time, or as time goes on. */
+export type Succession = 'first' | 'view' | 'jump' | 'next';
 
 interface Change {
   /** About the number of SVG elements that it touches. */
@@ -81,7 +78,7 @@ export class FlowElements {
     // A change that is waiting keeps its turn.
     for (const [key, change] of changes) this.#changes.set(key, change);
     const weight = [...changes.values()].reduce((sum, change) => sum + change.weight, 0);
-    const isWhole = succession === 'swap' || (succession !== 'view' && this.#wouldTear(scene.boxes));
+    const isWhole = succession !== 'view' && this.#wouldTear(scene.boxes);
     this.#portion = isWhole ? Number.POSITIVE_INFINITY : Math.max(PORTION, weight / MOST_PORTIONS);
   }
 
@@ -124,8 +121,7 @@ export class FlowElements {
       const arrivesAt = way === undefined ? (old?.arrivesAt ?? 0) : now + travelMs(pathOf([...way, box]));
       const isTravelling = arrivesAt > now;
       const { id, x, y, width, height, layer, marks } = box;
-      const isAtOnce =
-        succession === 'first' || succession === 'swap' || isTravelling || box.isFixed || (isCrowded && jumps(box));
+      const isAtOnce = succession === 'first' || isTravelling || box.isFixed || (isCrowded && jumps(box));
       const element: FlowNode = {
         id,
         type: 'box',

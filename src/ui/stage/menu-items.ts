@@ -1,5 +1,6 @@
 /** What a page's menu can change about the picture. */
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../../model/map-layers.ts';
+import { viewFor } from '../../model/view-addresses.ts';
 import { TEXT } from '../../scene/kit/diagram-text.ts';
 import type { MenuItem } from '../kit/Menu.tsx';
 import type { Session } from '../session/session.ts';
@@ -11,7 +12,7 @@ export function layerItems(session: Session): MenuItem[] {
   const { choices, address, keepsLayers } = session.view.getState();
   const { only } = session.direction.getState();
   const story = keepsLayers ? undefined : session.story.getState().staged;
-  const shown = shownLayers({ chosen: choices.layers, only, view: address, story });
+  const shown = shownLayers({ chosen: choices.layers, only, view: viewFor(address, session.mirror), story });
   const toggle = (layer: MapLayer): void =>
     setChoice(session, 'layers', MAP_LAYERS.filter((one) => shown.includes(one) !== (one === layer)).join());
   return MAP_LAYERS.map((id) => ({

@@ -6,7 +6,6 @@ import { type FlowEdge, FlowElements, type FlowNode, type Succession } from './f
 interface Showing {
   readonly address: string;
   readonly epoch: number;
-  readonly hasMovingLens: boolean;
 }
 
 /** Hands a scene to React Flow: a small change or a new layout at once, and anything else in a portion for each frame. */
@@ -20,7 +19,7 @@ export function useFlowElements(scene: Scene, address: string, epoch: number): v
   const last = useRef<Showing>(undefined);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the address and the epoch belong to the scene.
   useLayoutEffect(() => {
-    const showing = { address, epoch, hasMovingLens: scene.lensOn !== undefined };
+    const showing = { address, epoch };
     const succession = successionOf(last.current, showing);
     if (scene.boxes.length > 0) last.current = showing;
     elements.follow(scene, succession, performance.now());
@@ -46,9 +45,8 @@ export function useFlowElements(scene: Scene, address: string, epoch: number): v
   }, [store, elements, scene]);
 }
 
-function successionOf(last: Showing | undefined, { address, epoch, hasMovingLens }: Showing): Succession {
+function successionOf(last: Showing | undefined, { address, epoch }: Showing): Succession {
   if (last === undefined) return 'first';
   if (last.address !== address) return 'view';
-  if (last.hasMovingLens !== hasMovingLens) return 'swap';
   return last.epoch === epoch ? 'next' : 'jump';
 }

@@ -6,7 +6,6 @@
  */
 import { use, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useStore } from 'zustand';
 import type { Position } from '../../mirror/mirror.ts';
 import type { Focus } from '../../scene/kit/focus.ts';
 import type { Size } from '../../scene/kit/geometry.ts';
@@ -110,5 +109,23 @@ function useCurrentView(): View {
   return useMemo(() => adapt?.(loaded, address) ?? loaded, [adapt, loaded, address]);
 }
 
-const useLens = (): Focus['lens'] =>
-  useStore(pointingStore(useSession()), ({ lens, isSweeping }) => (isSweeping ? null : lens));
+/** A pointer that only passes over a tile does not make the view run again. */
+const LENS_DELAY_MS = 70;
+
+function useLens(): Focus['lens'] {
+  const pointing = pointingStore(useSession());
+  const [lens, setLens] = useState(pointing.getState().lens);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stop = pointing.subscribe((now, before) => {
+      if (now.lens === before.lens) return;
+      clearTimeout(timer);
+      timer = setTimeout(() => setLens(now.lens), LENS_DELAY_MS);
+    });
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [pointing]);
+  return lens;
+}

@@ -3,7 +3,7 @@ import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { BAD_SURFACE, mix, OUTLINE } from '../colours.ts';
 import { textWidth } from '../drawing/measure.ts';
-import { bottom, inset, point, type Rect, rect, right } from '../geometry.ts';
+import { bottom, inset, type Point, point, type Rect, rect, right } from '../geometry.ts';
 import type { Colour } from '../scene.ts';
 import { nodeLabel, nodeStatus } from '../status.ts';
 import { doing, switchPower } from './acts.ts';
@@ -168,15 +168,16 @@ export function addNode(
   return rect(area.x + 10, area.y + 10, area.width - 20, area.height - BAR_HEIGHT - 20);
 }
 
+export const plugShape = (at: Point, isOn: boolean): Drawing => [
+  disc(at, 17, { fill: ON_NODE_BAR }),
+  glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : DEAD_BAR),
+];
+
 /** At the right end of a node's bar. */
 export function addNodePlug(sheet: Sheet, name: string, bar: Rect, options: BoxOptions = {}): void {
   const isOn = sheet.state.machine(name)?.powered !== false;
   const at = point(right(bar) - 23, bar.y + bar.height / 2);
   const label = isOn ? TEXT.pullPlug(name) : TEXT.plugIn(name);
-  const drawing = [
-    disc(at, 17, { fill: ON_NODE_BAR }),
-    glyph(at, isOn ? GLYPHS.plug : GLYPHS.unplug, 22, isOn ? NODE_BAR : DEAD_BAR),
-  ];
   const control = sheet.canAct && { label, tooltip: label, action: doing(switchPower(sheet.state, name), 'plug') };
-  sheet.add(`plug/${name}`, drawing, { layer: 'control', ...control, ...options });
+  sheet.add(`plug/${name}`, plugShape(at, isOn), { layer: 'control', ...control, ...options });
 }

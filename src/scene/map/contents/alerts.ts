@@ -26,6 +26,7 @@ const AGENTS_OF_FAULTS: Readonly<Partial<Record<string, string>>> = {
 function placesOf({ fault: { kind, target } }: ActiveFault): string[] {
   if (typeof target !== 'string') return [];
   if (kind === 'node-power-off') return [`node/${target}`, `plug/${target}`];
+  if (kind === 'zone-outage') return [`zone/${target}`];
   const agent = AGENTS_OF_FAULTS[kind];
   if (agent !== undefined) return [`${agent}@${target}`];
   return kind === 'component-crash' ? [target, componentOf(target)] : [];

@@ -10,6 +10,8 @@ export interface Column {
   /** Its only node. A folded column has none. */
   readonly node?: string;
   readonly zone?: string;
+  /** It keeps this width, and the others share the rest. */
+  readonly width?: number;
 }
 
 /** The workers, and any other node that has one of the reader's pods or is asked for. */

@@ -13,6 +13,7 @@ import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { nodeStatus } from '../../kit/status.ts';
 import { AGENTS, type Parts } from '../parts.ts';
+import type { Tiling } from '../tiling.ts';
 import { inBands } from './bands.ts';
 import { type Bar, barsOf, hasRules } from './bars.ts';
 import { type Chip, chipsOf, otherObjects, shelfOf } from './chips.ts';
@@ -36,6 +37,8 @@ export interface Wanted {
   shows?(key: string): boolean;
   /** The columns. By default they are the workers, and any other node that has one of the reader's pods. */
   readonly nodes?: readonly string[];
+  /** The pods of a row that are looked at. By default, all are. */
+  podsOf?(row: Row): readonly Pod[];
   /** Pods that are drawn as if the scheduler had not placed them yet. */
   readonly unplaced?: readonly string[];
   /** Nothing that was written before this time is in the trail. */
@@ -71,10 +74,13 @@ export interface Contents {
   readonly failures: ReadonlyMap<string, string>;
   readonly trail: readonly TrailStep[];
   readonly annotations?: Annotations;
+  readonly tiling?: Tiling;
 }
 
 export interface ShownRow extends Row {
   readonly shown: readonly ShownPod[];
+  /** In a fleet, the pods on the node that is open. They are counted in its zone too. */
+  readonly opened?: readonly ShownPod[];
   readonly bars: readonly Bar[];
   readonly notes: readonly Note[];
   readonly chips: readonly Chip[];
@@ -140,7 +146,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     const bars = barsOf(state, row, rows, services).filter(
       ({ key }) => parts.has('services') || way?.services.includes(key),
     );
-    const shown = shownPods(sheet, wanted, row, { failures, waits });
+    const shown = shownPods(sheet, wanted, { ...row, pods: wanted.podsOf?.(row) ?? row.pods }, { failures, waits });
     const isNamed = namedRows.includes(row);
     const hasFault = shown.some(({ tone }) => tone === BAD) || bars.some(({ key }) => failures.has(key));
     const isOwn = ({ id, key }: Bar): boolean => id === key;

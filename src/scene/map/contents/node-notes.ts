@@ -92,10 +92,14 @@ export function columnLabel(state: ClusterState, contents: Contents, { node, nod
   const versions = spokenVersions(state, nodes, contents.upgradeTarget);
   if (node === undefined) {
     const troubles = foldedTroubles(state, nodes).map(({ words }) => words);
-    return [TEXT.node.folded(nodes.length), zone, ...troubles, ...versions].filter(Boolean).join(', ');
+    const count = contents.tiling ? TEXT.node.count(nodes.length) : TEXT.node.folded(nodes.length);
+    return [count, zone, ...troubles, ...versions].filter(Boolean).join(', ');
   }
   const drawn = contents.parts.has('system')
     ? undefined
-    : contents.rows.reduce((sum, { shown }) => sum + shown.filter((pod) => pod.node === node).length, 0);
+    : contents.rows.reduce(
+        (sum, { shown, opened = shown }) => sum + opened.filter((pod) => pod.node === node).length,
+        0,
+      );
   return [nodeLabel(state, node, drawn), ...versions].join(', ');
 }

@@ -13,7 +13,7 @@ import { SHARED, TEXT } from '../text.ts';
 import { isOff } from './columns.ts';
 import { outageOf } from './components.ts';
 import type { Call } from './order.ts';
-import type { ShownPod } from './pod-looks.ts';
+import { countOf, type ShownPod } from './pod-looks.ts';
 import type { Row } from './rows.ts';
 
 export interface Note {
@@ -32,15 +32,8 @@ export function titleOf({ type, object, isSystem, namespace }: Row): readonly [k
 
 /** How many of its pods are ready, or whatever status its kind has instead. */
 export function statusOf(state: ClusterState, row: Row): Note & { readonly short: string } {
-  const active = row.pods.filter(isActive);
-  const ready = active.filter((pod) => podState(pod).look === 'running').length;
-  const ofPods: Summary = {
-    short: SHARED.summary.of(ready, active.length),
-    long: SHARED.summary.ready(ready, active.length),
-    counts: { actual: ready, desired: active.length, of: 'ready' },
-  };
   const isWorkload = row.apps[0]?.key === row.id;
-  const { short, long, counts, isBad } = (isWorkload && summaryOf(state, row.object)) || ofPods;
+  const { short, long, counts, isBad } = (isWorkload && summaryOf(state, row.object)) || summaryOfPods(row);
   if (row.object.kind === 'CronJob' && !(row.object as CronJob).spec.suspend)
     return { words: TEXT.row.schedule(long), short, colour: SOFT };
   const isShort = counts?.of === 'ready' && counts.actual < counts.desired;
@@ -49,6 +42,16 @@ export function statusOf(state: ClusterState, row: Row): Note & { readonly short
     words: hasSurplus ? TEXT.row.surplus(counts.actual, counts.desired) : long,
     short,
     colour: isBad ? BAD : isShort ? WARN : SOFT,
+  };
+}
+
+function summaryOfPods({ pods }: Row): Summary {
+  const active = pods.filter(isActive);
+  const ready = active.filter((pod) => podState(pod).look === 'running').length;
+  return {
+    short: SHARED.summary.of(ready, active.length),
+    long: SHARED.summary.ready(ready, active.length),
+    counts: { actual: ready, desired: active.length, of: 'ready' },
   };
 }
 
@@ -75,9 +78,9 @@ export function notesOf({ state }: Sheet, row: Row, calls: readonly Call[]): Not
 /** What a status that looks healthy leaves out: pods on a dead node that nobody has missed, or new ones that fail. */
 export function caveatOf(state: ClusterState, pods: readonly ShownPod[]): Note | undefined {
   const kept = pods.filter(({ pod }) => isActive(pod));
-  const off = kept.filter(({ node }) => isOff(state, node)).length;
+  const off = countOf(kept.filter(({ node }) => isOff(state, node)));
   if (off > 0) return { words: TEXT.row.unnoticed(off), short: TEXT.row.unnoticedShort(off), colour: BAD };
-  const failing = kept.filter(({ tile }) => tile.state === 'failing').length;
+  const failing = countOf(kept.filter(({ tile }) => tile.state === 'failing'));
   return failing > 0 ? { words: TEXT.row.failing(failing), colour: BAD } : undefined;
 }
 

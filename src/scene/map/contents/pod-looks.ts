@@ -37,7 +37,11 @@ export interface ShownPod {
   /** What its kubelet waits for. */
   readonly wait?: Wait;
   readonly eviction?: Wait;
+  /** In a fleet, it stands for so many pods that are alike. */
+  readonly count?: number;
 }
+
+export const countOf = (pods: readonly ShownPod[]): number => pods.reduce((sum, { count = 1 }) => sum + count, 0);
 
 type Look = Pick<ShownPod, 'word' | 'tone'>;
 

@@ -7,7 +7,7 @@ import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { readyOf } from '../../kit/apps.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { SHARED, TEXT } from '../text.ts';
-import type { ShownPod } from './pod-looks.ts';
+import { countOf, type ShownPod } from './pod-looks.ts';
 import type { Waits } from './waits.ts';
 
 export interface ApiRecord {
@@ -65,7 +65,7 @@ export function* podRecords(
   const counted = (some: readonly Listed[], idOf: (one: Listed) => string, isBrief = false): ApiRecord[] =>
     [...groupBy(some, idOf)].map(([id, group]) => {
       const [{ pod, word, state, share }] = group;
-      const { length } = group;
+      const length = countOf(group.map((one) => one.pod));
       const what = pod.node === undefined && (length > 1 || isBrief) ? 'Pending' : word;
       const words = isBrief
         ? String(length)
@@ -79,6 +79,8 @@ export function* podRecords(
     });
   const isRollout = pods.some(({ tag }) => tag !== undefined);
   const byWord = ({ pod, word }: Listed): string => `${pod.tag ?? ''}/${word}`;
+  const areFew = (some: readonly Listed[]): boolean =>
+    some.length <= MOST_LISTED && some.every(({ pod }) => (pod.count ?? 1) === 1);
   const isFinished = ({ pod }: Listed): boolean => pod.tile.state === 'done';
   const listing = (isSingle: (one: Listed) => boolean, isBrief: boolean): ApiRecord[] => [
     ...counted(
@@ -87,10 +89,10 @@ export function* podRecords(
     ),
     ...all.filter(isSingle).map((one) => single(one, isBrief)),
   ];
-  if (!isRollout && all.filter((one) => !isFinished(one)).length <= MOST_LISTED)
+  if (!isRollout && areFew(all.filter((one) => !isFinished(one))))
     for (const isBrief of [false, true]) yield listing((one) => !isFinished(one), isBrief);
   const isApart = (one: Listed): boolean => one.state !== 'good' || (matters(one.pod) && !isFinished(one));
-  if (!isRollout && all.filter(isApart).length <= MOST_LISTED) yield listing(isApart, false);
+  if (!isRollout && areFew(all.filter(isApart))) yield listing(isApart, false);
   yield counted(all, byWord);
   yield counted(all, ({ pod, state }) => `${pod.tag ?? ''}/${state}/${pod.node === undefined}`, true);
   yield counted(all, ({ pod, state }) => `/${state}/${pod.node === undefined}`, true);

@@ -35,6 +35,7 @@ export function addNodes(map: MapDrawing): void {
     const isDead = column.nodes.every((node) => isOff(sheet.state, node));
     const tray = box(column.area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY, isSmooth: true });
     sheet.backdrop(`tray/${column.id}`, tray, { glides: true });
+    if (contents.tiling && column.node === undefined) continue;
     const verdict = pod && decision && verdictOn(pod, decision, column);
     addPlate(map, column, verdict);
     addNotes(map, column, verdict);

@@ -4,7 +4,7 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { type Rect, rect } from '../../kit/geometry.ts';
 import { podLabel } from '../../kit/status.ts';
 import { titleOf } from '../contents/notes.ts';
-import type { ShownPod } from '../contents/pod-looks.ts';
+import { countOf, type ShownPod } from '../contents/pod-looks.ts';
 import { type ApiRecord, podRecords } from '../contents/records.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { GAP, RECORD } from '../measures.ts';
@@ -22,12 +22,13 @@ export function addPodRecords(
   const { sheet, contents } = map;
   const byKey = new Map(pods.map((pod) => [pod.key, pod]));
   const optionsOf = ({ keys, words }: ApiRecord) => {
-    const [first, ...others] = keys.flatMap((key) => byKey.get(key) ?? []);
+    const own = keys.flatMap((key) => byKey.get(key) ?? []);
+    const [first] = own;
+    const isCounted = countOf(own) > 1;
     // A pod that has a node is chosen there.
     if (first === undefined || first.node !== undefined)
-      return { tooltip: others.length > 0 ? undefined : first?.pod.metadata.name };
-    const spoken =
-      others.length > 0 ? SHARED.pod.counted(keys.length, titleOf(row)[1]) : podLabel(sheet.state, first.pod);
+      return { tooltip: isCounted ? undefined : first?.pod.metadata.name };
+    const spoken = isCounted ? SHARED.pod.counted(countOf(own), titleOf(row)[1]) : podLabel(sheet.state, first.pod);
     const word = first.word ?? words;
     const label = spoken.includes(word) ? spoken : `${spoken}, ${word}`;
     return {
@@ -35,9 +36,9 @@ export function addPodRecords(
       label,
       tooltip: label,
       pods: keys,
-      aliases: others.length > 0 ? ['waiting'] : [first.key, `lists/${first.key}`, 'waiting'],
-      selects: selecting(others.length > 0 ? keyIn(row.object) : first.key),
-      opens: others.length > 0 ? undefined : `idea/pod/${first.key}`,
+      aliases: isCounted ? ['waiting'] : [first.key, `lists/${first.key}`, 'waiting'],
+      selects: selecting(isCounted ? keyIn(row.object) : first.key),
+      opens: isCounted ? undefined : `idea/pod/${first.key}`,
       isActive: keys.some((key) => contents.roles.concerns(key)),
     };
   };

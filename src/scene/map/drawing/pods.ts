@@ -18,7 +18,7 @@ import { podLabel } from '../../kit/status.ts';
 import { type LocalVolume, localVolumeOf } from '../contents/chips.ts';
 import type { Contents } from '../contents/index.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
-import type { ShownPod } from '../contents/pod-looks.ts';
+import { countOf, type ShownPod } from '../contents/pod-looks.ts';
 import type { Wait } from '../contents/waits.ts';
 import { type Cell, cellsOf, type Item } from '../layout/cells.ts';
 import type { Layout } from '../layout/index.ts';
@@ -71,10 +71,10 @@ function addItem(map: MapDrawing, row: PlacedRow, item: Item): void {
   const wait = waitOn(map, first);
   const drawing = [
     isNamed && ornament(box(inset(area, -5), { radius: area.height * 0.26 + 5, stroke: BRAND, strokeWidth: 3 })),
-    isCount ? countShape(area, look, pods.length) : tileShape(area, look, first.tag, wait !== undefined),
+    isCount ? countShape(area, look, countOf(pods)) : tileShape(area, look, first.tag, wait !== undefined),
     cornerBadge(item, wait),
   ];
-  const spoken = isCount ? SHARED.pod.counted(pods.length, titleOf(row)[1]) : podLabel(sheet.state, pod);
+  const spoken = isCount ? SHARED.pod.counted(countOf(pods), titleOf(row)[1]) : podLabel(sheet.state, pod);
   const more = [word, (first.eviction ?? wait)?.words].filter((words) => words && !spoken.includes(words));
   const label = [spoken, ...more].join(', ');
   sheet.add(id, drawing, {
@@ -145,14 +145,15 @@ function deletionOf({ sheet, contents }: MapDrawing, { key, pod }: ShownPod): Bo
 /** A folded namespace counts its pods on each node. */
 function addFolded({ sheet, layout }: MapDrawing, row: PlacedRow): void {
   const byNode = groupBy(row.shown, ({ node }) => node);
-  for (const { id, nodes, area } of layout.columns) {
-    const pods = nodes.flatMap((node) => byNode.get(node) ?? []);
+  for (const { id, node: open, nodes, area } of layout.columns) {
+    const pods = (open && row.opened) || nodes.flatMap((node) => byNode.get(node) ?? []);
     if (pods.length === 0) continue;
-    const troubled = pods.filter(({ tone }) => tone === BAD).length;
+    const all = countOf(pods);
+    const troubled = countOf(pods.filter(({ tone }) => tone === BAD));
     const note: Note =
       troubled === 0
-        ? { words: SHARED.pods(pods.length), short: String(pods.length), colour: SOFT }
-        : { words: TEXT.pod.troubled(troubled, pods.length), short: `${troubled}/${pods.length}`, colour: BAD };
+        ? { words: SHARED.pods(all), short: String(all), colour: SOFT }
+        : { words: TEXT.pod.troubled(troubled, all), short: `${troubled}/${all}`, colour: BAD };
     const at = point(centre(area).x, centre(row.cells).y);
     sheet.add(`count/${row.id}/${id}`, noteText(at, note, area.width - 12, 'middle'), {
       glides: true,

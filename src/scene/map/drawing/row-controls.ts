@@ -7,6 +7,7 @@ import { named, SMALL } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
+import { countOf } from '../contents/pod-looks.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
@@ -52,7 +53,7 @@ export function addBand({ sheet, layout }: MapDrawing, row: PlacedRow, line: Rec
   const [kind, name] = titleOf(row);
   const nodes = new Set(layout.columns.flatMap((column) => column.nodes));
   const elsewhere = row.shown.filter(({ node }) => !nodes.has(node ?? ''));
-  const count: Note = { words: elsewhere.length > 0 ? `+${elsewhere.length}` : '', colour: SOFT };
+  const count: Note = { words: elsewhere.length > 0 ? `+${countOf(elsewhere)}` : '', colour: SOFT };
   const drawing = [
     layout.side === 'none' && box(line, { radius: 10, fill: CANVAS }),
     icon(point(line.x + 12, centre(line).y), folded ? 'next' : 'down', 18, SOFT),

@@ -5,7 +5,7 @@ import { clamp, inset, type Rect, rect, right } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
-import { isTarget, type ShownPod } from '../contents/pod-looks.ts';
+import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
 import type { PlacedColumn } from './index.ts';
 import type { PlacedRow } from './rows.ts';
@@ -49,7 +49,9 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedCo
     const x = given.isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + GAP;
     return rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
   };
-  const groups = new Map(columns.map((column) => [column, withFinishedFolded(byColumn.get(column) ?? [])]));
+  const podsIn = (column: PlacedColumn): readonly ShownPod[] =>
+    (column.node === undefined ? undefined : row.opened) ?? byColumn.get(column) ?? [];
+  const groups = new Map(columns.map((column) => [column, withFinishedFolded(podsIn(column))]));
   const open = columns.filter(({ node }) => node !== undefined);
   const fullest = Math.max(0, ...open.map((column) => groups.get(column)?.length ?? 0));
   const nodes = columns.reduce((sum, column) => sum + column.nodes.length, 0);
@@ -160,7 +162,7 @@ function counted(id: string, pods: readonly ShownPod[], row: PlacedRow, room: Re
   const height = Math.min(SIZES.least, room.height - dropOf(row) - 2);
   const endpointsOf = ({ key }: ShownPod): string => row.bars.map(({ ready }) => Number(ready.has(key))).join('');
   const severity = ({ tone }: ShownPod): number => (tone === BAD ? 2 : Number(tone !== SOFT));
-  const widthFor = ({ length }: Group): number => Math.max(height, widthOf(String(length), true) + 22);
+  const widthFor = (group: Group): number => Math.max(height, widthOf(String(countOf(group)), true) + 22);
   const total = (groups: readonly (readonly [string, Group])[]): number =>
     groups.reduce((sum, [, group]) => sum + widthFor(group) + 6, -6);
   const worstFirst = pods.toSorted((one, other) => severity(other) - severity(one));

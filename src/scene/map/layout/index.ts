@@ -3,7 +3,7 @@
  * structure. Only a related object in trouble, or a dead node at which users enter, takes room because of its status.
  */
 
-import { bottom, clamp, columns, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { type Column, columnsOf, isOff } from '../contents/columns.ts';
 import type { Contents, Remark } from '../contents/index.ts';
@@ -33,6 +33,8 @@ export interface Layout {
   readonly plane?: PlaneLayout;
   readonly shelf: ShelfLayout;
   readonly footnotes: readonly Placed<Remark>[];
+  /** It has a height only in a fleet. */
+  readonly footer: Rect;
   readonly height: number;
 }
 
@@ -56,7 +58,7 @@ const LIST_LINE = 50;
 
 /** With `fit.isSnug`, the sheet's height is only the least that the map takes. */
 export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
-  const { parts, plane } = contents;
+  const { parts, plane, tiling } = contents;
   const isLow = !fit.isSnug && sheet.height < LOW_SHEET + LIST_LINE * Math.max(0, contents.rows.length - MOST_ROOMY);
   const margin = sheet.width > 1300 ? 24 : 12;
   const side = sideOf(sheet, contents, margin);
@@ -73,23 +75,28 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const nodes = entry === undefined || annexWidth > 0 ? contents.nodes : [entry, ...contents.nodes];
   const across = rect(start + annexWidth, 0, end - start - annexWidth, 0);
   const most = clamp(Math.floor((across.width + gap) / (COLUMN.least + gap)), across.width < 420 ? 2 : 3, MOST_COLUMNS);
-  const shown = columnsOf(sheet, nodes, contents.important, most);
-  const span = shown.length === 1 ? alone(across, side) : across;
-  const columnWidth = (span.width + gap) / Math.max(1, shown.length) - gap;
+  const shown = tiling?.columnsIn(across.width) ?? columnsOf(sheet, nodes, contents.important, most);
+  const span = shown.length === 1 && !tiling ? alone(across, side) : across;
+  const spans = spread(span, shown, gap);
+  const columnWidth = spans[0]?.width ?? span.width;
+  const tilesHeight = tiling?.heightIn(spans.at(-1)?.width ?? 0) ?? 0;
+  const footerHeight = tiling?.footerHeight(side.kind !== 'none') ?? 0;
 
   // A phone has no room for several rows and all of the architecture.
   const isTight = side.kind === 'none' && plane !== undefined && !fit.isSnug && (isLow || contents.rows.length > 1);
-  const agents = agentsLayoutOf(sheet, contents, columnWidth, { isTight, hasBus: plane !== undefined });
+  const ofOpenNodes = shown.some(({ node }) => node !== undefined) ? contents : { ...contents, agents: [] };
+  const agents = agentsLayoutOf(sheet, ofOpenNodes, columnWidth, { isTight, hasBus: plane !== undefined });
   const notesHeight = parts.has('causes') || contents.annotations ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
   const shelf = placeShelf(sheet, contents, shelfRoom, fit);
   const inSide = side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -PLATE);
-  const foot = Math.max(notesHeight + metersHeight + agents.height + 4, inSide);
+  const foot = Math.max(tilesHeight + notesHeight + metersHeight + agents.height + 4, inSide);
   const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
-  const below = planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), 0) + CREDIT;
+  const below =
+    planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + CREDIT;
 
   const rowsRoom = { side, span, fit };
   const spare = sheet.height - below - PLATE - foot - rowsHeight(sheet, contents, rowsRoom);
@@ -106,7 +113,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     plate: { ...area, y: plateY, height: PLATE },
     ruleX: area.x + (area.width >= COLUMN.wide ? 70 : 48),
   });
-  const trays = columns(rect(span.x, trayTop, span.width, plateY + PLATE - trayTop), shown.length, gap);
+  const trays = spans.map((one) => ({ ...one, y: trayTop, height: plateY + PLATE - trayTop }));
   const placed = shown.map((column, i) => place(column, trays[i] as Rect));
   const annexArea = rect(side.x + side.width, trayTop, annexWidth, plateY + PLATE - trayTop);
   const annex =
@@ -136,6 +143,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     plane: placedPlane,
     shelf: { ...shelf, y: shelfY },
     footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + PLATE) + GAP),
+    footer: rect(margin, plateY + PLATE + below - CREDIT - footerHeight, end - margin, footerHeight),
     height: plateY + PLATE + below,
   };
 }
@@ -153,6 +161,17 @@ function sideOf({ width }: Sheet, { plane, parts, nodes, rows }: Contents, x: nu
   return hasGutter
     ? { kind: 'gutter', x, width: own, inner: rect(x, 0, own - GAP, 0) }
     : { kind: 'none', x, width: 0, inner: rect(x, 0, 0, 0) };
+}
+
+function spread(span: Rect, shown: readonly Column[], gap: number): Rect[] {
+  const taken = shown.reduce((sum, { width = 0 }) => sum + width + gap, -gap);
+  const share = (span.width - taken) / shown.filter(({ width }) => width === undefined).length;
+  let { x } = span;
+  return shown.map(({ width = share }) => {
+    const area = { ...span, x, width };
+    x += width + gap;
+    return area;
+  });
 }
 
 /** A single node does not fill a wide room. */

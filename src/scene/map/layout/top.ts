@@ -106,7 +106,9 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const middle = (nodes.x + nodes.end) / 2;
   const entered = [given.annex ?? [], columns]
     .flat()
-    .filter(({ nodes: own }) => own.some((one) => way?.nodes.includes(one)));
+    .filter(({ nodes: own }) => own.some((one) => way?.nodes.includes(one)))
+    // In a fleet they enter at a zone, whichever of its nodes is open.
+    .filter((column) => !contents.tiling || column.node === undefined || column === given.annex);
   const real = entered.map((column) => ({ x: column.ruleX, column }));
   if (given.street > 0) return { ...streetTop(sheet, contents, given, middle, real), readings };
 

@@ -1,5 +1,5 @@
 import { lazy, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
-import { isIdea, isMap } from '../../../model/view-addresses.ts';
+import { drawsMap, isIdea } from '../../../model/view-addresses.ts';
 import { isOpened } from '../../features/actions/lesson-actions.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
@@ -138,7 +138,7 @@ function useIsDockBeside(): boolean {
   const hasLesson = useLesson(({ lesson }) => lesson !== undefined);
   // A program needs the full height of any window.
   const hasCode = useView(({ editorText }) => editorText?.text.includes('controller.js') === true);
-  const showsMap = isMap(useDrawnView());
+  const showsMap = drawsMap(useDrawnView());
   const forOthers = showsMap ? `${WIDE_AND_LOWER}, ${WIDE_FOR_MAP}` : WIDE_AND_LOWER;
   return useMedia(showsIdea ? (hasCode ? WIDE : WIDE_AND_LOW) : forOthers) && isOpen && !hasLesson;
 }

@@ -1,5 +1,5 @@
 import type { PodLook } from '../../../model/pods/pod-status.ts';
-import { isMap } from '../../../model/view-addresses.ts';
+import { drawsMap } from '../../../model/view-addresses.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
@@ -46,7 +46,7 @@ function Switch({ icon, label, preference }: SwitchProps) {
 
 /** What the shapes mean, and what else can be shown. */
 export function LegendPanel() {
-  const showsMap = isMap(useDrawnView());
+  const showsMap = drawsMap(useDrawnView());
   return (
     <section className={styles.legend} aria-label={TEXT.legend}>
       <ul className={styles.list}>

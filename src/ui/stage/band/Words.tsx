@@ -1,7 +1,7 @@
 import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { isMap } from '../../../model/view-addresses.ts';
+import { drawsMap } from '../../../model/view-addresses.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../scene/kit/scene.ts';
 import { type Sentence, whileMoving } from '../../../scene/kit/sentence.ts';
@@ -128,7 +128,7 @@ function useIsSlow(): boolean {
 function Lines({ sentence: { beat, lines: short, numbered } }: { readonly sentence: Sentence }): ReactNode {
   const view = useDrawnView();
   // The map and the pictures of ideas have no such numbers, or have their own.
-  const isNumbered = !isMap(view) && !view.startsWith('idea/');
+  const isNumbered = !drawsMap(view) && !view.startsWith('idea/');
   const lines = short.map((line) => (beat ? { ...line, text: unclipped(line.text, beat.fact) } : line));
   const all = lines.map(({ text }) => text).join(' ');
   return (

@@ -8,7 +8,6 @@ import {
   useEffect,
   useId,
   useLayoutEffect,
-  useReducer,
   useRef,
 } from 'react';
 import { useStore } from 'zustand';
@@ -24,7 +23,6 @@ import { openView, select, selectedNode } from '../../session/view.ts';
 import { putOnSide } from '../cutting/put-on-side.ts';
 import { onSecondClick } from '../second-click.ts';
 import type { Camera } from '../use-camera.ts';
-import { MovingLens } from './MovingLens.tsx';
 import { TilePainter } from './painter.ts';
 import styles from './TileLayer.module.css';
 
@@ -35,33 +33,7 @@ export function TileLayer({ scene, camera }: { readonly scene: Scene; readonly c
   useEffect(() => {
     if (selected !== undefined) pointing.setState({ lens: undefined });
   }, [pointing, selected]);
-  const lensOn = useLingering(scene.lensOn);
-  useEffect(() => () => pointing.setState({ isSweeping: false }), [pointing]);
-  return (
-    <>
-      {scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />)}
-      {lensOn && <MovingLens lensOn={lensOn} />}
-    </>
-  );
-}
-
-/** The lens's boxes reach React Flow over a few frames, and its picture covers them meanwhile. */
-const LINGER_MS = 150;
-
-/** The value, or for a moment after it has gone the last one. */
-function useLingering<T>(value: T | undefined): T | undefined {
-  const last = useRef(value);
-  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
-  useEffect(() => {
-    last.current = value ?? last.current;
-    if (value !== undefined || last.current === undefined) return;
-    const timer = setTimeout(() => {
-      last.current = undefined;
-      renderAgain();
-    }, LINGER_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return value ?? last.current;
+  return scene.boxes.map((box) => box.tiles && <Grid key={box.id} box={box} tiles={box.tiles} camera={camera} />);
 }
 
 interface GridProps {
@@ -78,7 +50,6 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const { pitch, columns, nodes } = tiles;
   const pointing = pointingStore(session);
   const lens = useStore(pointing, (state) => state.lens);
-  const isSweeping = useStore(pointing, (state) => state.isSweeping);
   const selected = useView(({ selection }) => selectedNode(selection));
   const index = Math.max(0, nodes.indexOf(lens ?? selected ?? ''));
   const current = nodes[index] as string;
@@ -88,9 +59,8 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   useEffect(() => {
     if (nodes.includes(lens ?? '')) focusSoon(() => canvas.current?.parentElement);
   }, []);
-  const pointAt = (node: string | undefined, isSweeping = false): void => {
-    const before = pointing.getState();
-    if (node !== before.lens || isSweeping !== before.isSweeping) pointing.setState({ lens: node, isSweeping });
+  const pointAt = (node: string | undefined): void => {
+    if (node !== pointing.getState().lens) pointing.setState({ lens: node });
   };
   const nodeAt = ({ currentTarget, clientX, clientY }: MouseEvent): string | undefined => {
     const { left, top, width } = currentTarget.getBoundingClientRect();
@@ -149,7 +119,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       aria-activedescendant={`${id}${index}`}
       className={styles.grid}
       style={{ left: box.x + tiles.x, top: box.y + tiles.y, ...size }}
-      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens, event.pointerType !== 'touch')}
+      onPointerMove={(event) => pointAt(nodeAt(event) ?? lens)}
       onPointerLeave={() => pointAt(selected === undefined ? lens : undefined)}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAt(current)}
       onClick={onNode((node) => {
@@ -170,7 +140,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
         aria-posinset={index + 1}
         aria-setsize={nodes.length}
         className={styles.current}
-        data-pointed={(isSweeping && current === lens) || undefined}
+        data-pointed={current === lens || undefined}
         style={{
           translate: `${cell.x}px ${cell.y}px`,
           width: pitch,

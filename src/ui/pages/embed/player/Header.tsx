@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { isMap } from '../../../../model/view-addresses.ts';
+import { drawsMap } from '../../../../model/view-addresses.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
@@ -16,7 +16,7 @@ import { OpenLink } from './OpenLink.tsx';
 export function Header({ director, options }: { readonly director: Director; readonly options: EmbedOptions }) {
   const { teller, show } = useStore(director.store);
   const stop = useLesson(stopOf);
-  const invites = isMap(useDrawnView()) && !isExercise(stop) && stop?.control === undefined;
+  const invites = drawsMap(useDrawnView()) && !isExercise(stop) && stop?.control === undefined;
   return (
     <div className={styles.header}>
       {teller === 'reader' ? (

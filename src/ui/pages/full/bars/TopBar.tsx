@@ -15,16 +15,8 @@ import { MenuButton } from '../../../kit/Menu.tsx';
 import { offerOf } from '../../../kit/offer.ts';
 import { MEDIUM, PHONE, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
-import {
-  useDrawnView,
-  useFaults,
-  useIsOpening,
-  usePlannedFaults,
-  usePreferences,
-  useView,
-} from '../../../session/selectors.ts';
-import { openView } from '../../../session/view.ts';
-import { Breadcrumb, VIEW_TITLES } from '../../../stage/Diagram.tsx';
+import { useFaults, useIsOpening, usePlannedFaults, usePreferences, useView } from '../../../session/selectors.ts';
+import { Breadcrumb } from '../../../stage/Diagram.tsx';
 import { TEXT } from '../parts/text.ts';
 import { compactItems, orreryItems, shareItems, showItems, togglePanel } from './menus.ts';
 import styles from './TopBar.module.css';
@@ -132,16 +124,9 @@ function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
   );
 }
 
-/** The way back to the map, from a close-up or from the view that a large cluster gets instead. */
+/** The way back to the map, from a close-up or from the tiles of a small cluster. */
 function WayOut(): ReactNode {
-  const session = useSession();
   const isWide = useMedia(WITH_BREADCRUMB);
   const isMapAsked = useView(({ address }) => isMap(address));
-  if (isMap(useDrawnView())) return null;
-  if (!isMapAsked) return isWide && <Breadcrumb isInBar />;
-  return (
-    <Button look="word" onClick={() => openView(session, 'map')}>
-      {VIEW_TITLES.map}
-    </Button>
-  );
+  return isWide && !isMapAsked && <Breadcrumb isInBar />;
 }

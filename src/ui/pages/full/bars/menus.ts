@@ -1,5 +1,5 @@
 /** The menus of the upper bar. */
-import { isMap, viewFor } from '../../../../model/view-addresses.ts';
+import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
 import { actionItems } from '../../../features/actions/actions.ts';
@@ -58,7 +58,7 @@ export function orreryItems(session: Session, isCompact: boolean): MenuItem[] {
 /** Everything that can be shown. The search box finds the same items. */
 export function showItems(session: Session): MenuItem[] {
   const { view, mirror } = session;
-  const showsMap = isMap(viewFor(view.getState().address, mirror));
+  const showsMap = drawsMap(viewFor(view.getState().address, mirror));
   const legend = { id: 'legend', label: DIAGRAM.legend, run: () => view.setState({ dialog: 'legend' }) };
   const picture = [
     appsItem(session),

@@ -1,7 +1,7 @@
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
 import type { Selection } from '../../../../model/protocol/selection.ts';
-import { isMap } from '../../../../model/view-addresses.ts';
+import { drawsMap } from '../../../../model/view-addresses.ts';
 import { isOpened } from '../../../features/actions/lesson-actions.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { preferences } from '../../../session/preferences.ts';
@@ -25,7 +25,7 @@ export function useShowsDetails(): boolean {
   const isWanted = usePreferences(({ detailsOpen }) => detailsOpen) || (hasLesson && !isPresenting) || isComparing;
   return useView(
     ({ selection, sheet, address }) =>
-      sheet === 'inspector' || (selection !== null && (isWanted || !isMap(address) || !isActedOn(selection))),
+      sheet === 'inspector' || (selection !== null && (isWanted || !drawsMap(address) || !isActedOn(selection))),
   );
 }
 

@@ -1,5 +1,5 @@
 import { lazy, type ReactNode } from 'react';
-import { isMap } from '../../../../model/view-addresses.ts';
+import { drawsMap } from '../../../../model/view-addresses.ts';
 import { useView } from '../../../session/selectors.ts';
 import { useShowsDetails } from './details.ts';
 
@@ -7,7 +7,7 @@ const SelectionMenu = lazy(() => import('../../../features/selection/SelectionMe
 
 /** What stands beside a selection on the map: nothing while its details are open, which have the same actions. */
 export function useSelectionMenu(): ReactNode {
-  const showsMap = useView(({ address }) => isMap(address));
+  const showsMap = useView(({ address }) => drawsMap(address));
   const isConnecting = useView(({ connecting }) => connecting !== null);
   const showsDetails = useShowsDetails();
   if (isConnecting || (showsMap && !showsDetails)) return <SelectionMenu />;

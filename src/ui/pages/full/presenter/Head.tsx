@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import type { Beat } from '../../../../model/protocol/story.ts';
-import { isMap } from '../../../../model/view-addresses.ts';
+import { drawsMap } from '../../../../model/view-addresses.ts';
 import { Goal } from '../../../features/lesson/Goal.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
@@ -63,7 +63,7 @@ export function Head({ slide }: { readonly slide: Slide }) {
     lead !== `${stop.name}.` &&
     !(task || stop.goal) &&
     commands.length === 0;
-  const showsMap = isMap(useDrawnView());
+  const showsMap = drawsMap(useDrawnView());
   const drawsUsers = useStore(
     useSession().direction,
     ({ only }) => only?.includes('users') && !only.includes('kubectl'),

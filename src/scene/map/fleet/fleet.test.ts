@@ -2,10 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
 import { sceneOf } from '../../../headless/scene.ts';
-import type { Scene } from '../../kit/scene.ts';
+import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
+import { overlaps, rect } from '../../kit/geometry.ts';
+import type { Scene, Tiles } from '../../kit/scene.ts';
 import { sceneToSvg } from '../../kit/svg.ts';
 import { anyFocus, anySize, manifestsOf, type Watched, watch } from '../../testing/clusters.ts';
-import { flawsOf, textOf } from '../../testing/flaws.ts';
+import { textOf, wireFlawsOf } from '../../testing/flaws.ts';
 import { fleetView } from './index.ts';
 
 const SIZE = { width: 1440, height: 728 };
@@ -27,12 +29,22 @@ function expectNoFlaws({ state }: Watched): void {
     const scene = fleetView(state, { ...focus, lens }, size);
     const zones = scene.boxes.filter(({ tiles }) => tiles);
     const tiled = zones.flatMap(({ tiles }) => tiles?.nodes ?? []);
-    if (focus.only === undefined) expect(tiled.toSorted()).toEqual(workers.toSorted());
+    expect(tiled.toSorted()).toEqual(workers.toSorted());
     const cramped = zones.filter(
       ({ tiles: { x = 0, y = 0, pitch = 0, columns = 1, nodes = [] } = {}, width, height }) =>
-        x + columns * pitch > width || y + Math.ceil(nodes.length / columns) * pitch > height,
+        x < 0 || y < 0 || x + columns * pitch > width || y + Math.ceil(nodes.length / columns) * pitch > height,
     );
-    return [...flawsOf(scene), ...cramped.map(({ id }) => `Tiles stick out of ${id}.`)]
+    const covering = zones.flatMap(({ x, y, tiles: { x: left = 0, y: top = 0, ...tiles } = {} as Tiles }) => {
+      const { pitch, columns, nodes } = tiles;
+      const area = rect(x + left, y + top, columns * pitch, Math.ceil(nodes.length / columns) * pitch);
+      return scene.boxes.filter((box) => box.layer === 'item' && overlaps(box, area));
+    });
+    return [
+      ...pictureFlaws(scene).filter((flaw) => !flaw.includes('no sentence')),
+      ...wireFlawsOf(scene),
+      ...cramped.map(({ id }) => `Tiles stick out of ${id}.`),
+      ...covering.map(({ id }) => `${id} covers tiles.`),
+    ]
       .slice(0, 2)
       .map((flaw) => `${size.width}x${size.height} ${focus.only ?? ''}: ${flaw}`);
   });
@@ -43,12 +55,13 @@ describe('a cluster of 54 workers in three zones', () => {
   const watched = withWeb({ controlPlanes: 0, workers: 54, zones: ['a', 'b', 'c'], addons: false }, 108);
   const { cluster, state } = watched;
 
-  it('is what Machines shows, also as SVG', async () => {
-    const scene = await sceneOf(watched, { view: 'machines', size: SIZE });
-    expect(textOf(boxOf(scene, 'zone/b'))).toBe('b 18 nodes All Ready 36 pods');
+  it.each(['map', 'machines'])('is what the view %s shows, also as SVG', async (view) => {
+    const scene = await sceneOf(watched, { view, size: SIZE });
+    expect(textOf(boxOf(scene, 'plate/zone/b'))).toBe('b 18 nodes');
+    expect(boxOf(scene, 'zone/b')[0]?.label).toBe('b, 18 nodes, All Ready, 36 pods');
     const palette = { colour: (colour: string) => colour, font: '', mono: '' };
     const svg = sceneToSvg(scene, { title: '', palette });
-    expect(svg.match(/<rect [^>]*meter-track[^>]*\/><path [^>]*--app-iris/g)?.length).toBe(54 + 1);
+    expect(svg.match(/<rect [^>]*--app-iris\) 86%/g)?.length).toBe(54 + 1);
   });
 
   it('has the node under the pointer in its lens, and changes only the two tiles whose ring moves', () => {
@@ -63,15 +76,20 @@ describe('a cluster of 54 workers in three zones', () => {
     expect(pods.sort()).toEqual(state.podsOnNode('kind-worker9'));
   });
 
-  it('leaves the lens out while the pointer moves, and draws the same one on request', () => {
-    const fixed = fleetView(state, { lens: 'kind-worker9' }, SIZE);
-    const { boxes, wires, lensOn } = fleetView(state, { lens: null }, SIZE);
-    const moving = lensOn?.('kind-worker9');
-    const without = <T extends { id: string }>(all: readonly T[], some: readonly T[]): T[] =>
-      all.filter(({ id }) => !some.some((one) => one.id === id));
-    expect(moving?.boxes).toEqual(without(fixed.boxes, boxes));
-    expect(moving?.wires).toEqual(without(fixed.wires, wires));
-    expect(textOf(moving?.boxes ?? [])).toContain('kind-worker9');
+  it('counts every pod once in its zone and in its record, whichever node is open', () => {
+    for (const lens of ['kind-worker', 'kind-worker9']) {
+      const { boxes } = fleetView(state, { lens }, SIZE);
+      const named = (prefix: string): string => textOf(boxes.filter(({ id }) => id.startsWith(prefix)));
+      expect(named('pods/Deployment/default/web/')).toBe('36 36 36');
+      expect(named('records/Deployment/default/web/')).toBe('108 ready');
+    }
+  });
+
+  it('opens a node on a phone only while it is selected', () => {
+    const phone = { width: 390, height: 600 };
+    const selection = { type: 'object', key: 'Node//kind-worker9' } as const;
+    expect(boxOf(fleetView(state, {}, phone), 'lens')).toEqual([]);
+    expect(boxOf(fleetView(state, { selection }, phone), 'node/kind-worker9')).toHaveLength(1);
   });
 
   it('counts the versions of a rollout', () => {
@@ -142,7 +160,8 @@ describe('the situation', () => {
       'b has no power. The pods have been evicted, and stay Terminating until their nodes return.',
     ]);
     const off = state.machineNames().find((name) => state.machine(name)?.zone === 'b');
-    expect(textOf(boxOf(fleetView(state, { lens: off }, SIZE), `node/${off}`))).toMatch(/ 3 terminating$/);
+    const opened = fleetView(state, { lens: off }, SIZE).boxes.filter(({ id }) => id.startsWith('Pod/default/'));
+    expect(opened.map(({ label }) => label)).toEqual(Array(3).fill(expect.stringContaining('Terminating')));
     for (const { id } of state.faults) cluster.heal(id);
     cluster.advance(60_000);
     expect(fleetView(state, {}, SIZE).situation?.lead).toBe('4 working nodes in b have none of your pods.');

@@ -1,26 +1,15 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { entryOf } from '../../../model/traffic/requests.ts';
+import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import { type App, byAge } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
-import {
-  BAD,
-  hueOf,
-  LINE,
-  mix,
-  ON_APP,
-  ON_BRAND,
-  pale,
-  SUNKEN,
-  SURFACE,
-  TRACK,
-  WARN,
-  WIRE,
-} from '../../kit/colours.ts';
-import { type PodStyle, SMALL, text } from '../../kit/drawing/row.ts';
-import { EVICTION_HUE, type Evictions } from '../../kit/evictions.ts';
-import { bottom, clamp, inset, type Point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { BAD, BAD_SURFACE, INK, LINE, mix, ON_APP, ON_BRAND, pale, SURFACE, WARN, WIRE } from '../../kit/colours.ts';
+import { type Item, type PodStyle, text } from '../../kit/drawing/row.ts';
+import type { Evictions } from '../../kit/evictions.ts';
+import { bottom, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Colour, Mark, RectMark } from '../../kit/scene.ts';
+import { line } from '../../kit/sheet/marks.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
+import { AMBER } from '../drawing/shapes.ts';
 import { type FleetNode, totalOf, type Zone } from './census.ts';
 
 /** All that decides how a tile is drawn. */
@@ -34,15 +23,16 @@ export interface Look {
   readonly isStarting?: boolean;
   readonly isTainted?: boolean;
   /** The time until its pods are evicted. */
-  readonly countdown?: string | undefined;
+  readonly countdown?: Item;
   /** Users' requests enter the cluster at this node. */
   readonly isEntry?: boolean;
   readonly outline?: Colour | undefined;
   readonly ring?: Colour | undefined;
 }
 
-export const OFF_PODS = 'var(--pod-off)';
-const OFF = 'var(--tile-off)';
+export const OFF_PODS = mix(WIRE, 55);
+const OFF = { fill: mix(BAD, 12, BAD_SURFACE), stroke: mix(BAD, 55) };
+const ON = { fill: SURFACE, stroke: LINE };
 export const UNREADY_PODS = WIRE;
 /** An app's light fill would not stand out in a layer that is a few pixels high. */
 export const deep = (colour: Colour): Colour => mix(colour, 86, ON_APP);
@@ -71,7 +61,7 @@ export function scaleOf(zones: readonly Zone[]): number {
  * The app whose pods alone fill the tiles: the selected one, or else one that is being rolled out. Among the pods of
  * all apps, a change to one of them is too thin to be seen.
  */
-export function appAlone({ apps, focus: { selection }, showsSystem }: Context): App | undefined {
+export function appAlone({ apps, focus: { selection } }: Sheet, showsSystem: boolean): App | undefined {
   const selected = selection?.type === 'object' ? apps.of(selection.key) : undefined;
   const isRolling = ({ isSystem, revisions }: App): boolean =>
     (showsSystem || !isSystem) && revisions.some(({ isOld, pods, leaving }) => isOld && pods.length > leaving);
@@ -91,7 +81,7 @@ export function scaleAlone(zones: readonly Zone[], { key, object }: App): number
   return SCALES.find((scale) => scale >= most) ?? most;
 }
 
-export const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
+const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
 
 /** With more nodes than this, single pods would be a pattern in which nothing stands out. */
 const FEW_NODES = 30;
@@ -103,7 +93,7 @@ export function podsAcross(nodes: number, pitch: number, scale: number): number 
 }
 
 /** The pods that the reader is shown of a node, oldest first. */
-export const shownPods = ({ apps, showsSystem }: Context, { pods }: FleetNode): Pod[] =>
+const shownPods = ({ apps }: Sheet, showsSystem: boolean, { pods }: FleetNode): Pod[] =>
   pods.filter((pod) => showsSystem || apps.ofPod(pod)?.isSystem !== true).sort(byAge);
 
 /** What all tiles have in common. */
@@ -112,25 +102,29 @@ export interface TileStyle {
   readonly scale: number;
   readonly across: number;
   readonly alone: App | undefined;
+  readonly showsSystem: boolean;
+  /** The size of the map's smallest type. */
+  readonly type: number;
 }
 
 /** A smaller tile has no room for text. */
-const COUNTDOWN_PITCH = 40;
+const COUNTDOWN_PITCH = 46;
 
 /** Gives each node its marks. */
 export function tileMaker(
-  context: Context,
+  sheet: Sheet,
   evictions: Evictions,
-  { pitch, scale, across, alone }: TileStyle,
+  { pitch, scale, across, alone, showsSystem, type }: TileStyle,
 ): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
-  const { state, users, apps } = context;
+  const { state, apps } = sheet;
+  const users = mainUsers(state.users);
   const entry = users?.isAsking ? entryOf(state, users) : undefined;
   const drawn = alone === undefined ? apps.all : [alone];
   const colours = [...new Set(drawn.map(({ colour }) => colour))];
   const places = new Map(drawn.map(({ key, colour }) => [key, 2 * colours.indexOf(colour)]));
   const palette = [...colours.flatMap((colour) => [deep(colour), pale(colour)]), UNREADY_PODS, BAD];
   const outlines = colours.flatMap((colour) => [undefined, oldOutline(colour)]);
-  const cache = cacheFor(`${pitch} ${scale} ${across} ${colours} ${[...places]}`);
+  const cache = cacheFor(`${pitch} ${type} ${scale} ${across} ${colours} ${[...places]}`);
   const counts = new Uint16Array(palette.length);
   const add = (place: number, count: number): void => {
     counts[place] = (counts[place] ?? 0) + count;
@@ -153,7 +147,7 @@ export function tileMaker(
     const pods =
       across === 0
         ? undefined
-        : shownPods(context, node)
+        : shownPods(sheet, showsSystem, node)
             .slice(0, across ** 2)
             .map((pod) => apps.styleOf(pod));
     const countdown = pitch >= COUNTDOWN_PITCH ? evictions.countdown([node]) : undefined;
@@ -165,7 +159,8 @@ export function tileMaker(
         ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale, outlines[i]] as const)
         : [[OFF_PODS, all / scale] as const];
       const content = pods ? { pods, across } : { layers, isStarting };
-      marks = tileMarks({ ...content, isOff: !isOn, isTainted, countdown, isEntry, outline, ring }, pitch);
+      const clock = countdown === undefined ? undefined : text(countdown, { size: type, colour: WARN, isBold: true });
+      marks = tileMarks({ ...content, isOff: !isOn, isTainted, countdown: clock, isEntry, outline, ring }, pitch);
       cache.byLook.set(key, marks);
     }
     return marks;
@@ -207,12 +202,7 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
   const radius = Math.min(8, Math.round(size / 6));
   const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
-  const marks: Mark[] = [
-    pods
-      ? { ...square(0.5), fill: isOff ? OFF : SUNKEN, stroke: isOff ? WIRE : LINE }
-      : { ...square(0), fill: isOff ? OFF : TRACK },
-    ...layerMarks(layers, tile, radius),
-  ];
+  const marks: Mark[] = [{ ...square(0.5), ...(isOff ? OFF : ON) }, ...layerMarks(layers, tile, radius)];
   const each = (size - 6) / across;
   for (const [i, style] of (pods ?? []).entries()) {
     const x = tile.x + 4 + (i % across) * each;
@@ -224,23 +214,25 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
     marks.push({ ...square((size - side) / 2), radius: side / 2, fill: ON_APP, stroke: ON_BRAND, strokeWidth: 1 });
   }
   if (isTainted) {
-    const side = Math.min(18, size * 0.62) - radius;
-    const d = `M${right(tile) - side - radius} ${tile.y}h${side}q${radius} 0 ${radius} ${radius}v${side}z`;
-    marks.push({ type: 'path', d, fill: EVICTION_HUE });
+    const side = Math.min(18, size * 0.62);
+    const end = right(tile);
+    const corner = `L${end - radius} ${tile.y} Q${end} ${tile.y} ${end} ${tile.y + radius}`;
+    marks.push({ type: 'path', d: `M${end - side} ${tile.y} ${corner} L${end} ${tile.y + side} Z`, fill: AMBER });
   }
-  if (countdown !== undefined) {
-    const words = text(countdown, { size: SMALL, colour: EVICTION_HUE, isBold: true });
-    const chip = rect(tile.x + Math.round((size - words.width) / 2) - 3, bottom(tile) - 18, words.width + 6, 16);
-    marks.push({ type: 'rect', ...chip, radius: 5, fill: SURFACE }, ...words.draw(chip.x + 3, chip.y + 8));
+  if (countdown !== undefined && countdown.width + 4 <= size) {
+    const chip = rect(
+      tile.x + Math.round((size - countdown.width) / 2) - 2,
+      bottom(tile) - 21,
+      countdown.width + 4,
+      19,
+    );
+    marks.push({ type: 'rect', ...chip, radius: 5, fill: SURFACE }, ...countdown.draw(chip.x + 2, chip.y + 9.5));
   }
   if (isEntry) {
-    const side = Math.min(16, size * 0.6);
-    marks.push({
-      type: 'path',
-      d: `M${tile.x + size / 2} ${bottom(tile) - side}l${side * 0.7} ${side}h${-side * 1.4}z`,
-      fill: hueOf('kube-proxy'),
-      stroke: ON_BRAND,
-    });
+    const side = Math.min(14, size * 0.6);
+    const x = tile.x + size / 2;
+    const corners = [point(x - 0.7 * side, tile.y), point(x + 0.7 * side, tile.y), point(x, tile.y + side)];
+    marks.push(line(corners, { radius: 0, fill: INK }));
   }
   if (outline) marks.push({ ...square(0.75), stroke: outline, strokeWidth: 1.5, isDashed: outline === WARN });
   if (ring) marks.push({ ...square(1 - Math.min(Math.floor(margin), 2)), stroke: ring, strokeWidth: 2 });
@@ -253,15 +245,8 @@ function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: num
   const marks = layers.flatMap(([fill, share, stroke]): Mark[] => {
     if (share === 0) return [];
     height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
-    const low = Math.min(radius, height);
-    const high = Math.max(0, height + radius - tile.height);
-    if (stroke !== undefined) {
-      const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), 0.5);
-      return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];
-    }
-    const base = `M${tile.x} ${bottom(tile) - low}q0 ${low} ${low} ${low}H${right(tile) - low}q${low} 0 ${low} ${-low}`;
-    const top = `V${bottom(tile) - height + high}q0 ${-high} ${-high} ${-high}H${tile.x + high}q${-high} 0 ${-high} ${high}z`;
-    return [{ type: 'path', d: base + top, fill }];
+    const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), stroke === undefined ? 0 : 0.5);
+    return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];
   });
   return marks.reverse();
 }

@@ -5,7 +5,7 @@ import type { ActiveFault, MachineView } from '../../../model/cluster.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { type PodLook, podState } from '../../../model/pods/pod-status.ts';
 import { readyOf } from '../../kit/apps.ts';
-import type { Context } from '../../kit/cards/context.ts';
+import type { Sheet } from '../../kit/sheet/sheet.ts';
 
 export interface Counts {
   ready: number;
@@ -16,7 +16,7 @@ export interface Counts {
   leaving: number;
 }
 
-/** The pods of one version of one app on a node. Those that are over do not count. */
+/** Some pods of one version of one app on a node. Those that are over do not count. */
 export interface Share {
   /** The key of the app. */
   readonly app: string;
@@ -49,9 +49,9 @@ export interface Zone {
 export const totalOf = ({ ready, starting, unready, failing }: Counts): number => ready + starting + unready + failing;
 
 /** The workers by zone, in the order in which they were made. */
-export function zonesIn(context: Context): Zone[] {
-  const { state } = context;
-  const nodeOf = nodeMaker(context);
+export function zonesIn(sheet: Sheet, showsSystem: boolean): Zone[] {
+  const { state } = sheet;
+  const nodeOf = nodeMaker(sheet, showsSystem);
   const byZone = new Map<string, FleetNode[]>();
   for (const name of state.machineNames()) {
     const machine = state.machine(name) as MachineView;
@@ -75,7 +75,7 @@ const counted = new WeakMap<
 let lastStyle = '';
 
 /** A node stays the same object for as long as nothing about it changes. */
-function nodeMaker({ state, apps, showsSystem }: Context): (machine: MachineView) => FleetNode {
+function nodeMaker({ state, apps }: Sheet, showsSystem: boolean): (machine: MachineView) => FleetNode {
   const podsByNode = podsBy(state, 'node');
   const broken = new Set(state.faults.flatMap(({ fault }) => fault.target ?? []));
   const versions = apps.all.map(({ key, revisions }) => `${key} ${revisions.map(({ tag }) => tag)}`);
@@ -84,7 +84,10 @@ function nodeMaker({ state, apps, showsSystem }: Context): (machine: MachineView
   if (current !== lastStyle) lastStyle = current;
   const style = lastStyle;
   const owners = new Map<string, Omit<Share, 'counts'>[]>();
-  const shareOf = ({ id, pod, counts }: Group): Share[] => {
+  const shareOf = ({ id, pod, look, count }: Group): Share[] => {
+    const what = COUNTED_AS[look];
+    if (what === undefined) return [];
+    const counts = { ready: 0, starting: 0, unready: 0, failing: 0, leaving: 0, [what]: count };
     if (!owners.has(id)) {
       const app = apps.ofPod(pod);
       const isShown = app !== undefined && (showsSystem || !app.isSystem);
@@ -115,11 +118,12 @@ function nodeMaker({ state, apps, showsSystem }: Context): (machine: MachineView
 const isOfLifecycle = ({ key, effect }: { readonly key: string; readonly effect: string }): boolean =>
   effect === 'NoExecute' && key.startsWith('node.kubernetes.io/');
 
-/** Pods with the same controller and revision; `pod` is one of them. */
-interface Group {
+/** Pods with the same controller, revision and status; `pod` is one of them. */
+export interface Group {
   readonly id: string;
   readonly pod: Pod;
-  readonly counts: Counts;
+  readonly look: PodLook;
+  count: number;
 }
 
 const NO_PODS: readonly Pod[] = [];
@@ -134,17 +138,16 @@ const COUNTED_AS: Readonly<Partial<Record<PodLook, keyof Counts>>> = {
 };
 const known = new WeakMap<readonly Pod[], readonly Group[]>();
 
-function groupsOf(pods: readonly Pod[]): readonly Group[] {
+export function groupsOf(pods: readonly Pod[]): readonly Group[] {
   let groups = known.get(pods);
   if (groups !== undefined) return groups;
   const byId = new Map<string, Group>();
   for (const pod of pods) {
-    const what = COUNTED_AS[podState(pod).look];
-    if (what === undefined) continue;
+    const { look, text } = podState(pod);
     const owner = controllerOf(pod)?.uid ?? pod.metadata.uid;
-    const id = `${owner} ${pod.metadata.labels?.['controller-revision-hash']}`;
-    const group = byId.get(id) ?? { id, pod, counts: { ready: 0, starting: 0, unready: 0, failing: 0, leaving: 0 } };
-    group.counts[what]++;
+    const id = `${owner} ${pod.metadata.labels?.['controller-revision-hash']} ${look} ${text}`;
+    const group = byId.get(id) ?? { id, pod, look, count: 0 };
+    group.count++;
     byId.set(id, group);
   }
   groups = [...byId.values()];

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { storageKeyOf } from '../../../../engine/api/kinds/index.ts';
-import { createCluster } from '../../../../engine/index.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
-import { manifestsOf, watch } from '../../../testing/clusters.ts';
-import { etcdKeyOf } from './etcd.ts';
+import { storageKeyOf } from '../../../engine/api/kinds/index.ts';
+import { createCluster } from '../../../engine/index.ts';
+import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { manifestsOf, watch } from '../../testing/clusters.ts';
+import { etcdKeyOf } from './etcd-keys.ts';
 
 it('names the keys that etcd really has', () => {
   const { cluster, state } = watch(createCluster({ seed: 1 }));
