@@ -95,7 +95,8 @@ function nodeWires(map: MapDrawing, plane: PlaneLayout, column: PlacedColumn): W
 
 function busY({ layout }: MapDrawing, { apiserver }: PlaneLayout): number {
   const y = layout.agents.y + layout.agents.busY;
-  return layout.side === 'plane' && layout.agents.lines.length <= 1 ? Math.min(y, bottom(apiserver.area) - 12) : y;
+  if (layout.side !== 'plane' || layout.agents.lines.length > 1) return y;
+  return Math.max(layout.agents.y + 4, Math.min(y, bottom(apiserver.area) - 12));
 }
 
 /** A node that is cut off has a pair of scissors on its line. Its pods run on. */

@@ -32,6 +32,7 @@ export interface Fleet {
 }
 
 export const LEAST_ZONE = 150;
+const SQUEEZED_ZONE = 114;
 const LENS = 216;
 /** The tiles get up to so much of the sheet's height, and less for each row. */
 const SHARE = { most: 0.46, perRow: 0.04, least: 0.24 };
@@ -70,7 +71,8 @@ export class FleetTiling implements Tiling {
       zone: zone.name || undefined,
     }));
     const hasRoom = width >= LENS + zones.length * LEAST_ZONE;
-    if (lens === undefined || !(hasRoom || chosenNode(this.#sheet))) return folded;
+    const isSqueezedIn = width >= LEAST_ZONE + zones.length * SQUEEZED_ZONE && chosenNode(this.#sheet) !== undefined;
+    if (lens === undefined || !(hasRoom || isSqueezedIn)) return folded;
     const { zone } = this.#sheet.state.machine(lens) ?? {};
     return [{ id: `node/${lens}`, nodes: [lens], node: lens, zone, width: hasRoom ? LENS : LEAST_ZONE }, ...folded];
   }
