@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 title: A zone fails
 description: A third of the nodes lose power at once. See which app survives, how slowly the cluster evicts pods, and why the careful app then has pods that stay Pending.
 minutes: 8
@@ -136,8 +136,8 @@ stops:
           reply: Their taints keep new pods away.
           happens: { pods: app=spread, are: placed, count: 18 }
       evidence:
-        text: Six pods wait in the queue of the outlined scheduler.
-        look: [scheduler]
+        text: The outlined record counts six pods that have no node.
+        look: [waiting]
     until: [{ pods: app=plain, are: ready, count: 18 }, { pods: app=spread, are: leaving, count: 6 }, { pods: app=spread, count: 18 }]
     say: '`plain` is back after seven minutes. For `spread` the dead zone still counts, with no pods, so a seventh pod elsewhere would break `maxSkew`. With `nodeTaintsPolicy: Honor` it would not count.'
 

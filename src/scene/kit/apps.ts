@@ -254,9 +254,10 @@ function revisionsOf(state: ClusterState, workload: KubernetesObject, byOwner: G
       const has = (pod: Pod): boolean => isOf(one, pod);
       const own =
         kind === 'Deployment' ? byOwner.filter(([pod]) => has(pod as Pod)) : byOwner.map((all) => all.filter(has));
+      // A Deployment's pod completes only while it is being deleted.
       const leavingOf = (pods: readonly Pod[]): number =>
         kind === 'Deployment'
-          ? countOf(pods, 'terminating')
+          ? countOf(pods, 'terminating') + countOf(pods, 'succeeded')
           : pods.filter(({ metadata }) => metadata.deletionTimestamp).length;
       const leaving = own.reduce((sum, pods) => sum + leavingOf(pods), 0);
       return { number: numberOf(one), isOld: i > 0, pods: joined(own), leaving, has };

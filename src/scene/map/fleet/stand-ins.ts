@@ -90,6 +90,7 @@ export class StandIns {
     const { state } = this.#sheet;
     const machine = state.machine(node);
     if (machine?.role !== 'worker') return node;
-    return `${machine.zone}/${isOff(state, node)}/${isOutOfTouch(state, node)}`;
+    const isEvicting = this.#evictions.nextAt([{ name: node }]) !== undefined;
+    return `${machine.zone}/${isOff(state, node)}/${isOutOfTouch(state, node)}/${isEvicting}`;
   }
 }
