@@ -62,7 +62,7 @@ export const CI: readonly string[] = [
   'src/export/svg.test.ts',
   'src/ui/session/create-session.test.ts',
   'src/scene/close-ups/ideas/beside-task.test.ts',
-  'src/ui/features/caption/after-a-jump.test.ts',
+  'src/ui/stage/band/caption/after-a-jump.test.ts',
   'src/worker/bridge-clients.test.ts',
   'src/engine/components/ingress-nginx/addresses.test.ts',
   'src/engine/components/controllers/daemonset/rolling-update.test.ts',

@@ -9,7 +9,7 @@ import type { Beat, Telling } from '../model/protocol/story.ts';
 import type { Run } from '../model/runs/run.ts';
 import type { Caption } from '../scene/kit/caption.ts';
 import type { Focus } from '../scene/kit/focus.ts';
-import { type Sentence, sentenceOf, whileMoving } from '../scene/kit/sentence.ts';
+import { type Sentence, sentenceOf, waitText, writtenSentence } from '../scene/kit/sentence.ts';
 import { isStepOfStop, stopDataOf, type Visited, viewOfStop } from '../stepping/stops.ts';
 import { Walk } from '../stepping/walk.ts';
 import { durationText } from '../words/duration.ts';
@@ -24,9 +24,9 @@ export interface Step {
   readonly view?: string;
   readonly focus: Focus;
   readonly caption?: Caption;
-  /** For a step of a story: its messages, and what is said while they travel. */
+  /** For a step of a story: its messages, and what is said while the time before it is skipped. */
   readonly beat?: Beat;
-  readonly captionOnTheWay?: Caption;
+  readonly captionOfWait?: Caption;
   /** How much of the whole is done with it, from 0 to 1. */
   readonly done: number;
 }
@@ -63,7 +63,7 @@ function beatStep(beat: Beat, place: string): Omit<Step, 'done'> {
     to: beat.to,
     focus: { step: beat, numbered: sentence.numbered },
     caption: captionOf(sentence, place, later, meanwhile && STAGE.meanwhile(meanwhile.unanswered, meanwhile.requests)),
-    captionOnTheWay: captionOf(whileMoving(sentence), place),
+    captionOfWait: captionOf(writtenSentence({ lead: waitText(beat) }), place),
   };
 }
 

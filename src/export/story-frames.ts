@@ -1,4 +1,5 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
+import { progressOf, whatIsSaid } from '../health/what-is-said.ts';
 import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { Beads } from '../scene/kit/beads.ts';
 import type { Focus } from '../scene/kit/focus.ts';
@@ -37,7 +38,7 @@ export async function* storyFrames(
   const glides = new Glides();
   let done: number | undefined;
   for await (const step of steps) {
-    const { beat, caption, captionOnTheWay } = step;
+    const { beat, caption, captionOfWait } = step;
     const draw = async (own = step.focus): Promise<Scene> => {
       const scene = await replay.scene(step.view ?? view, { ...focus, ...own }, size);
       beads.show(scene);
@@ -45,9 +46,11 @@ export async function* storyFrames(
       return scene;
     };
     if (beat !== undefined) {
+      const captionNow = (): Step['caption'] =>
+        whatIsSaid({ step: { beat, progress: progressOf(beat, state) } }).voice === 'wait' ? captionOfWait : caption;
       if (done === undefined) {
         await draw({ only: step.focus.only });
-        yield { scene: glides.after(0), caption: captionOnTheWay, ms: OPENING_MS, done: 0 };
+        yield { scene: glides.after(0), caption: captionNow(), ms: OPENING_MS, done: 0 };
       }
       const motion = new Motion(beat, state.now, step.to, isLessonMap(step.view ?? view));
       let pathBetween = pathsIn(await draw());
@@ -62,7 +65,7 @@ export async function* storyFrames(
         ];
         yield {
           scene: withMarks(glides.after(frameMs), marks),
-          caption: captionOnTheWay,
+          caption: captionNow(),
           ms: frameMs,
           done: before + (step.done - before) * Math.min(1, spentMs / USUAL_MOTION_MS),
         };

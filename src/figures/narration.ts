@@ -1,8 +1,9 @@
 /** What a figure says where its author has no true caption: the page's own verdict on the cluster as it is now. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import { situationOf, troubleOf } from '../health/at-rest.ts';
+import { situationOf, wordsOfVerdict } from '../health/at-rest.ts';
 import { summaryOf } from '../health/summary.ts';
+import type { Examined, Said } from '../health/what-is-said.ts';
 import type { Mirror } from '../mirror/mirror.ts';
 import type { HorizontalPodAutoscaler } from '../model/api/generated/types.ts';
 import { NARRATED_LETTERS } from '../model/figures/size.ts';
@@ -21,20 +22,24 @@ export function sentenceOf({ lead, rest }: Situation): string {
   return sentences.join(' ').trim();
 }
 
-export function narrationOf(state: Mirror, cluster: SimulatedCluster): string {
+/** A figure tells only of causes that an app has noticed. */
+export function examinedForFigure({ health }: Mirror, cluster: SimulatedCluster): Examined {
   const { apps, findings } = cluster.diagnosis();
-  const trouble = troubleOf(state.health, { apps, findings: [] });
-  const worst = findings.find(({ symptoms }) => symptoms.length > 0);
-  const situation = worst && situationOf(worst, { mostLetters: MOST_LETTERS });
-  const held = worst?.harm === 'users' || worst?.harm === 'fails' ? undefined : podHoldingDrain(cluster);
+  return { apps, health, findings: findings.filter(({ symptoms }) => symptoms.length > 0) };
+}
+
+export function narrationOf(said: Said, state: Mirror, cluster: SimulatedCluster): string {
+  const finding = said.voice === 'finding' ? said.finding : undefined;
+  const situation = finding && situationOf(finding, { mostLetters: MOST_LETTERS });
+  const held = finding?.harm === 'users' || finding?.harm === 'fails' ? undefined : podHoldingDrain(cluster);
   if (held !== undefined) return sentenceOf({ lead: TEXT.drainWaits(held), rest: situation?.lead ?? '' });
-  // The reason why an app suffers already names the part of the cluster that is to blame.
-  if (situation !== undefined && (worst?.harm !== 'starts' || trouble === undefined)) return sentenceOf(situation);
-  // The line about pods also counts the system's own, which a figure does not show.
-  const fault = summaryOf(state.health).line?.id === 'pods' ? state.faults.at(-1) : undefined;
-  if (fault !== undefined) return brokenText(fault);
-  if (trouble !== undefined) return trouble.rest;
-  return ofAutoscalers(cluster) ?? (apps > 0 ? TEXT.calm : '');
+  if (situation !== undefined) return sentenceOf(situation);
+  if (said.voice === 'health') {
+    // The line about pods also counts the system's own, which a figure does not show.
+    const fault = summaryOf(said.health).line?.id === 'pods' ? state.faults.at(-1) : undefined;
+    return fault === undefined ? wordsOfVerdict(said).rest : brokenText(fault);
+  }
+  return ofAutoscalers(cluster) ?? (said.voice === 'calm' && said.apps > 0 ? TEXT.calm : '');
 }
 
 function ofAutoscalers(cluster: SimulatedCluster): string | undefined {

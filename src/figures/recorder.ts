@@ -1,6 +1,7 @@
 /** Looks at a cluster while a figure runs in it, and keeps each picture that differs from the last. */
 
 import type { WatchedCluster } from '../headless/scene.ts';
+import { whatIsSaid } from '../health/what-is-said.ts';
 import type { Mirror } from '../mirror/mirror.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
@@ -14,7 +15,7 @@ import { Camera } from './camera.ts';
 import { Captions } from './captions.ts';
 import { Legibility } from './legibility.ts';
 import { touchesIn } from './live/touches.ts';
-import { narrationOf, sentenceOf } from './narration.ts';
+import { examinedForFigure, narrationOf, sentenceOf } from './narration.ts';
 import { type Ended, RequestLog } from './requests.ts';
 import { isTold, Story, type StoryMoment } from './story.ts';
 
@@ -259,19 +260,29 @@ export class Recorder {
   #wordsFor({ situation }: FigureScene): Pick<Shot, 'caption' | 'isWritten' | 'isFiller'> {
     const { captions, view = '' } = this.#recording.figure;
     const { current } = this.captions;
-    if (current !== undefined) return { caption: this.captions.sentenceOf(current), isWritten: true };
+    const { state, cluster } = this.#watched;
     const isFiller = captions.length > 0;
-    if (this.#moment !== undefined) return { caption: beatText(this.#moment.step.fact).lead, isFiller };
     // The sentence of the cluster's picture is about its parts, and not about what the reader has done to the apps.
-    if (!this.#isPicture || (this.#isLive && view.startsWith('idea/cluster')))
-      return {
-        caption: this.camera.inOwnWords(narrationOf(this.#watched.state, this.#watched.cluster)),
-        isFiller: true,
-      };
-    if (situation === undefined) return { caption: '', isFiller };
-    // Room is measured only for the sentences of a picture that has no captions.
-    const caption = isFiller || this.#isLive ? sentenceOf(situation) : `${situation.lead} ${situation.rest}`.trim();
-    return { caption, isFiller };
+    const speaksForItself = this.#isPicture && !(this.#isLive && view.startsWith('idea/cluster'));
+    const said = whatIsSaid({
+      written: current && { lead: this.captions.sentenceOf(current), rest: '' },
+      step: this.#moment && { beat: this.#moment.step, progress: 'shown' },
+      picture: speaksForItself ? (situation ?? { lead: '', rest: '' }) : undefined,
+      examine: this.#moment ? undefined : () => examinedForFigure(state, cluster),
+    });
+    switch (said.voice) {
+      case 'written':
+        return { caption: said.words.lead, isWritten: true };
+      case 'step':
+        return { caption: beatText(said.beat.fact).lead, isFiller };
+      case 'picture': {
+        // Room is measured only for the sentences of a picture that has no captions.
+        const whole = `${said.words.lead} ${said.words.rest}`.trim();
+        return { caption: isFiller || this.#isLive ? sentenceOf(said.words) : whole, isFiller };
+      }
+      default:
+        return { caption: this.camera.inOwnWords(narrationOf(said, state, cluster)), isFiller: true };
+    }
   }
 
   #shoot(mustKeep: boolean, isFlight = false): void {

@@ -6,6 +6,7 @@ import { say } from '../words/index.ts';
 import { briefOf, causeOf, detailsOf, linkOf } from './finding-text.ts';
 import { summaryOf } from './summary.ts';
 import { TEXT } from './text.ts';
+import { calmIn, troubleIn, type Verdict } from './what-is-said.ts';
 
 /** What fits into two lines. */
 const MOST_LETTERS = 230;
@@ -16,22 +17,23 @@ export interface Room {
   readonly mostLetters?: number;
 }
 
-/** Undefined while nothing is wrong, or pods are only starting. The health has passing troubles, such as an election. */
-export function troubleOf(
-  health: readonly HealthLine[],
-  { findings: [first] }: Diagnosis,
-  room?: Room,
-): Situation | undefined {
-  if (first !== undefined && first.harm !== 'starts' && first.harm !== 'blocked') return situationOf(first, room);
-  const { text, line } = summaryOf(health);
-  return line && withoutRepeat(text, say(line.fact));
+export function wordsOfVerdict(verdict: Verdict, room?: Room): Situation {
+  if (verdict.voice === 'finding') return situationOf(verdict.finding, room);
+  if (verdict.voice === 'health') {
+    const { text, line } = summaryOf(verdict.health);
+    return withoutRepeat(text, line ? say(line.fact) : text);
+  }
+  if (verdict.apps === 0) return { lead: TEXT.rest.empty, rest: TEXT.rest.emptyHint };
+  return { lead: TEXT.rest.fine(verdict.apps), rest: TEXT.rest.fineHint };
 }
 
-export function calmOf({ apps, findings: [first] }: Diagnosis): Situation {
-  if (first !== undefined) return situationOf(first);
-  if (apps === 0) return { lead: TEXT.rest.empty, rest: TEXT.rest.emptyHint };
-  return { lead: TEXT.rest.fine(apps), rest: TEXT.rest.fineHint };
+/** Undefined while nothing is wrong, or pods are only starting. */
+export function troubleOf(health: readonly HealthLine[], diagnosis: Diagnosis): Situation | undefined {
+  const trouble = troubleIn({ ...diagnosis, health });
+  return trouble && wordsOfVerdict(trouble);
 }
+
+export const calmOf = (diagnosis: Diagnosis): Situation => wordsOfVerdict(calmIn(diagnosis));
 
 /** The symptom, the cause and the outlook are always said. The way between them and the evidence are, if there is room. */
 export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST_LETTERS }: Room = {}): Situation {

@@ -52,16 +52,13 @@ function newSentence(beat: Beat): Sentence {
   return { beat, lines, numbered: lines.flatMap(({ component }) => component ?? []) };
 }
 
-/**
- * A step's sentence states its result, so it waits until the picture shows that. Until then the band says where to look,
- * or what the reader has just done. It names no component that the view does not draw.
- */
-export function whileMoving(sentence: Sentence, view = 'machines', hasComponents = true): Sentence {
-  const [{ text = '', component } = {}] = sentence.lines;
-  if (component === 'kubectl' || /^(broken|zone-lost)$/.test(sentence.beat?.fact.say ?? ''))
-    return { ...sentence, lines: [{ text, component }] };
-  const isHidden = /^(kubelet|containerd|kube-proxy)$/.test(component ?? '') && /^(app|control-plane)/.test(view);
-  const part = isHidden || !hasComponents ? undefined : component?.replaceAll('-', '_');
-  const subject = sentence.beat?.isOfRequests ? 'requests' : (part ?? 'other');
-  return { ...sentence, lines: [{ text: TEXT.watch(subject), component }] };
-}
+export const writtenSentence = ({ lead, rest = '' }: { readonly lead: string; readonly rest?: string }): Sentence => ({
+  lines: [lead, rest].filter(Boolean).map((text) => ({ text })),
+  numbered: [],
+});
+
+/** What is said while the time before a step is skipped. */
+export const waitText = ({ fact }: Beat): string => (fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses);
+
+/** Marks the first sentence of a step that has not happened yet. */
+export const comingText = (lead: string): string => TEXT.comingUp(lead);

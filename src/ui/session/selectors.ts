@@ -100,10 +100,3 @@ export function useDrawnView(): string {
   const asked = useView((state) => state.address);
   return useMirror('machines', () => viewFor(asked, mirror));
 }
-
-/** False for a map whose layers leave out the components, so that no story opens them. */
-export const useHasComponents = (): boolean =>
-  useView(
-    ({ address, keepsLayers, choices }) =>
-      address !== 'map' || (choices.layers?.includes('components') ?? !keepsLayers),
-  );

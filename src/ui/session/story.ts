@@ -161,7 +161,7 @@ function update(session: Session): void {
     list,
     standsMs: beat === undefined ? 0 : standsMs(beat),
   });
-  // A sentence appears when what it says has happened, and its reading time begins then.
+  // The reader follows the motion first, so the reading time begins again when that is over.
   if (beat !== before || told?.isShown !== wasTold?.isShown) narrator.beganAt = performance.now();
   goOnInTime(session);
 }

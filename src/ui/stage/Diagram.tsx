@@ -17,11 +17,10 @@ import { Controls } from './band/Controls.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
 
-export { sentenceOf, whileMoving } from '../../scene/kit/sentence.ts';
 export { useAnswers } from '../session/use-answers.ts';
 export { LegendPanel } from './band/Legend.tsx';
-export { situationStore } from './band/situation.ts';
-export { useHasEnded, Words } from './band/Words.tsx';
+export { useSaid } from './band/use-said.ts';
+export { Words } from './band/Words.tsx';
 export { layerItems, zoomItems } from './menu-items.ts';
 export { useFocus } from './use-focus.ts';
 export { useRoom } from './use-room.ts';
@@ -52,8 +51,8 @@ export interface DiagramProps {
   readonly hasWords?: boolean;
   /** False where the top bar has it. */
   readonly hasBreadcrumb?: boolean;
-  /** What the band says while no story is told. */
-  readonly caption?: ReactNode;
+  /** Whether the band says what happens while no story is told. */
+  readonly hasEvents?: boolean;
   /** It stands beside the selected box. */
   readonly beside?: ReactNode;
 }
@@ -66,7 +65,7 @@ export function Diagram({
   isEmbedded = false,
   hasWords = true,
   hasBreadcrumb = true,
-  caption,
+  hasEvents,
   beside,
   perform,
   renderFollowed,
@@ -105,11 +104,7 @@ export function Diagram({
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
-      {hasWords && (
-        <Band isInert={request !== null} controls={<Controls />}>
-          {caption}
-        </Band>
-      )}
+      {hasWords && <Band isInert={request !== null} controls={<Controls />} hasEvents={hasEvents} />}
       {request !== null && renderFollowed(request)}
     </div>
   );

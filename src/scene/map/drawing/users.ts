@@ -107,8 +107,10 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
   const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
   const isKeptWaiting = isUndecided || (users?.spec.waits && users.total.sent === 0);
   const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
+  // A share between none and all varies around the one that the pods lead the reader to expect.
+  const measured = isBad && percent > 0 ? TEXT.users.measured(percent) : share;
   const title: Note = front
-    ? { words: hasRecovered ? TEXT.users.servedNow(percent) : share, short: share, colour: isBad ? BAD : GOOD }
+    ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
   const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const earlier = isUndecided ? TEXT.users.lostOrWaiting : TEXT.users.lostEarlier;

@@ -12,7 +12,8 @@ import { SessionContext, useSession } from '../../session/context.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { useComparison, usePast, useView } from '../../session/selectors.ts';
 import { openView, selectObject, setChoice, type View } from '../../session/view.ts';
-import { ClusterDiagram, StoryBand } from '../diagram/ClusterDiagram.tsx';
+import { Band } from '../../stage/Diagram.tsx';
+import { ClusterDiagram } from '../diagram/ClusterDiagram.tsx';
 import styles from './Compare.module.css';
 import { Score } from './Score.tsx';
 import { TEXT } from './text.ts';
@@ -83,7 +84,7 @@ export function Compare() {
       ) : (
         panes
       )}
-      {isPresenting && <StoryBand />}
+      {isPresenting && <Band />}
       {other !== undefined && <Score other={other} />}
       <Differences />
     </section>

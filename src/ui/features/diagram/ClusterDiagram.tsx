@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { useSession } from '../../session/context.ts';
-import { Band, Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
-import { CaptionStrip } from '../caption/CaptionStrip.tsx';
+import { Diagram, type DiagramProps } from '../../stage/Diagram.tsx';
 import { perform } from './perform.ts';
 import { renderFollowed } from './render-followed.tsx';
 
@@ -10,21 +9,5 @@ export function ClusterDiagram(
   props: Pick<DiagramProps, 'isEmbedded' | 'hasWords' | 'hasBreadcrumb' | 'renderOver' | 'beside'>,
 ): ReactNode {
   const session = useSession();
-  return (
-    <Diagram
-      {...props}
-      perform={(action) => perform(session, action)}
-      renderFollowed={renderFollowed}
-      caption={<CaptionStrip />}
-    />
-  );
-}
-
-/** The story's sentence by itself, for a presenter that shows two diagrams. */
-export function StoryBand(): ReactNode {
-  return (
-    <Band>
-      <CaptionStrip />
-    </Band>
-  );
+  return <Diagram {...props} perform={(action) => perform(session, action)} renderFollowed={renderFollowed} />;
 }

@@ -1,20 +1,17 @@
 import type { ReactNode } from 'react';
-import { outlookText } from '../../../health/finding-text.ts';
 import { TEXT } from '../../../health/text.ts';
 import { type Finding, MANIFEST } from '../../../model/protocol/diagnosis.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { dismissRefusals } from '../../session/diagnosis/use-diagnosis.ts';
-import { usePrognoses } from '../../session/diagnosis/use-prognoses.ts';
-import { useMirror } from '../../session/selectors.ts';
+import { useProspect } from '../../session/diagnosis/use-prospect.ts';
 import { carryOut } from './last-act.ts';
 import styles from './Prospects.module.css';
 
 /** What becomes of a finding if it is left alone, and the repair that has worked in a copy of the cluster. */
 export function Prospects({ finding, onAct }: { readonly finding: Finding; onAct?(): void }): ReactNode {
   const session = useSession();
-  const { outlook, repair } = usePrognoses().find(({ id }) => id === finding.id) ?? {};
-  const text = useMirror('now', () => outlookText(outlook, session.mirror.now));
+  const { outlook, repair } = useProspect(finding);
   if (finding.subject === MANIFEST)
     return (
       <div className={styles.prospects}>
@@ -29,7 +26,7 @@ export function Prospects({ finding, onAct }: { readonly finding: Finding; onAct
   };
   return (
     <div className={styles.prospects}>
-      {text !== '' && <span>{text}</span>}
+      {outlook !== '' && <span>{outlook}</span>}
       {repair?.command !== undefined && <code>{repair.command}</code>}
       {repair !== undefined && (
         <Button small title={TEXT.repairWorked} onClick={carryOutRepair}>

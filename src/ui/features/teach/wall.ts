@@ -1,4 +1,3 @@
-import type { Beat } from '../../../model/protocol/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 
@@ -16,8 +15,6 @@ export interface Wall {
   readonly hands: Readonly<Record<string, readonly number[]>>;
   /** The same from the students' own screens. */
   readonly votes: Readonly<Record<string, readonly number[]>>;
-  /** The step whose sentence a press has called up before the picture has shown its result. */
-  readonly hurried?: Beat;
 }
 
 export const wallStore = perSession(() => createImmerStore<Wall>({ isBlank: false, hands: {}, votes: {} }));

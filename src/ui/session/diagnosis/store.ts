@@ -1,5 +1,12 @@
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { Diagnosis, Finding, Prognosis } from '../../../model/protocol/diagnosis.ts';
+import {
+  type Diagnosis,
+  type Finding,
+  type Prognosis,
+  type Symptom,
+  USERS,
+} from '../../../model/protocol/diagnosis.ts';
+import type { UsersView } from '../../../model/views/users.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../per-session.ts';
 import type { Session } from '../session.ts';
@@ -35,6 +42,22 @@ export function withoutCauses(findings: readonly Finding[]): Finding[] {
       .map((one) => ({ id: one.of, subject: one.of, harm, fact: one.fact, details: [], symptoms: [one], chain: [] })),
   );
   return all.filter((one, i) => all.findIndex(({ id }) => id === one.id) === i);
+}
+
+/**
+ * An answer of the engine is older than the frame on the screen. The share of answered requests is taken from that frame,
+ * and users who are served again are no longer a symptom.
+ */
+export function withPresentShares(findings: readonly Finding[], users: readonly UsersView[]): Finding[] {
+  const present = ({ of, fact }: Symptom): Symptom | [] => {
+    if (fact.say !== 'app-answers') return { of, fact };
+    const { isAsking, served } = users.find(({ name }) => of === `${USERS} ${name}`) ?? {};
+    return isAsking && served && served.percent < 100 ? { of, fact: { ...fact, percent: served.percent } } : [];
+  };
+  return findings.flatMap((finding) => {
+    const symptoms = finding.symptoms.flatMap(present);
+    return symptoms.length === 0 && finding.symptoms.length > 0 ? [] : { ...finding, symptoms };
+  });
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Diagnosis } from '../../../model/protocol/diagnosis.ts';
 import { useSession } from '../context.ts';
 import { perSession } from '../per-session.ts';
 import type { Session } from '../session.ts';
-import { type DiagnosisState, diagnosisStore, withoutCauses } from './store.ts';
+import { type DiagnosisState, diagnosisStore, withoutCauses, withPresentShares } from './store.ts';
 
 /** Real time between two questions. The engine spends at most about a tenth of its time on them. */
 const LEAST_PAUSE_MS = 150;
@@ -13,9 +13,10 @@ const MOST_PAUSE_MS = 1_000;
 const MOST_PAUSE_WHEN_CROWDED_MS = 5_000;
 const PAUSE_PER_MS = 10;
 
-export function useDiagnosis(): DiagnosisState {
+/** While it is not wanted, the engine is not asked. */
+export function useDiagnosis(isWanted = true): DiagnosisState {
   const session = useSession();
-  useEffect(() => followerOf(session).join(), [session]);
+  useEffect(() => (isWanted ? followerOf(session).join() : undefined), [session, isWanted]);
   return useStore(diagnosisStore(session));
 }
 
@@ -35,6 +36,7 @@ class Follower {
   #isOutdated = false;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #run: number | undefined;
+  #answer: Diagnosis | undefined;
 
   constructor(session: Session) {
     this.#session = session;
@@ -46,6 +48,7 @@ class Follower {
     if (this.#readers++ === 0) {
       this.#stops = [
         mirror.subscribe('frame', () => this.#ask()),
+        mirror.subscribe('users', () => this.#show()),
         mirror.subscribe('marks', () => this.askSoon()),
         mirror.subscribe('place', () => this.askSoon()),
         diagnosisStore(this.#session).subscribe((now, before) => now.isSecret !== before.isSecret && this.askSoon()),
@@ -78,7 +81,8 @@ class Follower {
     this.#isOutdated = false;
     const askedAt = performance.now();
     void source.query({ ask: 'diagnosis', dismissedAt: this.#dismissedAt() }).then((diagnosis) => {
-      if (diagnosis) this.#show(diagnosis);
+      this.#answer = diagnosis ?? this.#answer;
+      this.#show();
       const most = mirror.isCrowded ? MOST_PAUSE_WHEN_CROWDED_MS : MOST_PAUSE_MS;
       const pauseMs = Math.min(most, Math.max(LEAST_PAUSE_MS, PAUSE_PER_MS * (performance.now() - askedAt)));
       this.#pause = setTimeout(() => this.#resume(), pauseMs);
@@ -96,7 +100,10 @@ class Follower {
     return isOver ? undefined : dismissedAt;
   }
 
-  #show({ apps, findings: all }: Diagnosis): void {
+  #show(): void {
+    if (this.#answer === undefined) return;
+    const { apps } = this.#answer;
+    const all = withPresentShares(this.#answer.findings, this.#session.mirror.users);
     const store = diagnosisStore(this.#session);
     const before = store.getState();
     const findings = before.isSecret ? withoutCauses(all) : all;

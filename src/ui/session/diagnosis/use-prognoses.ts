@@ -1,5 +1,6 @@
 /** Has the engine work out what becomes of the findings, for as long as a component shows that. */
 import { useEffect } from 'react';
+import { isHarmful } from '../../../health/what-is-said.ts';
 import { type Prognosis, timeOfOutlook } from '../../../model/protocol/diagnosis.ts';
 import { useSession } from '../context.ts';
 import { perSession } from '../per-session.ts';
@@ -35,7 +36,7 @@ export function usePrognoses(): readonly Prognosis[] {
   const { mirror } = session;
   const { findings, prognoses, isSecret } = useDiagnosis();
   const place = useMirror('frame', () => `${mirror.run} ${mirror.branch} ${mirror.epoch} ${mirror.marks.length}`);
-  const ids = findings.flatMap(({ id, harm }) => (harm === 'starts' || harm === 'blocked' ? [] : id)).sort();
+  const ids = findings.flatMap((one) => (isHarmful(one) ? one.id : [])).sort();
   const situation = isSecret || ids.length === 0 || mirror.isCrowded ? '' : `${place} ${ids}`;
   const isDue = useMirror('now', () => needsAnotherRound(session));
   useEffect(() => {

@@ -5,16 +5,16 @@ import { Words } from './Words.tsx';
 interface BandProps {
   readonly isInert?: boolean;
   readonly controls?: ReactNode;
-  /** What it says while no story is told. */
-  readonly children?: ReactNode;
+  /** Whether it says what happens while no story is told. */
+  readonly hasEvents?: boolean;
 }
 
 /** The sentence below a diagram, for a page that leads through the story with buttons of its own. */
-export function Band({ isInert, controls, children }: BandProps): ReactNode {
+export function Band({ isInert, controls, hasEvents }: BandProps): ReactNode {
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band}>
-        <Words>{children}</Words>
+        <Words hasEvents={hasEvents} />
         <div className={styles.controls}>{controls}</div>
       </div>
     </div>

@@ -1,84 +1,79 @@
-import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ComponentType, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
+import type { Said, Verdict } from '../../../health/what-is-said.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { drawsMap } from '../../../model/view-addresses.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../scene/kit/scene.ts';
-import { type Sentence, whileMoving } from '../../../scene/kit/sentence.ts';
+import { comingText, type Sentence, sentenceOf, waitText, writtenSentence } from '../../../scene/kit/sentence.ts';
 import { unclipped } from '../../../words/clipped.ts';
 import { durationText } from '../../../words/duration.ts';
 import { beatText } from '../../../words/first-words.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
-import { useDrawnView, useHasComponents, useIsOpening, usePlayback, useView } from '../../session/selectors.ts';
-import { hasNextBeat } from '../../session/story.ts';
-import { useSentence } from '../use-sentence.ts';
+import { useDrawnView, useIsOpening } from '../../session/selectors.ts';
+import { EventLine } from './caption/EventLine.tsx';
+import { useEvent } from './caption/use-event.ts';
 import { Named } from './Named.tsx';
-import { situationStore } from './situation.ts';
 import { useFit } from './use-fit.ts';
+import { useSaid } from './use-said.ts';
 import styles from './Words.module.css';
 
 export interface AtRestProps {
-  /** The last step of the story, while it is still true. */
-  readonly lastStep: ReactNode;
+  readonly verdict: Verdict;
   render(situation: Situation): ReactNode;
 }
 
 interface WordsProps {
   /** What it says when there is nothing else to say. */
   readonly invitation?: Situation;
-  /** Says how the cluster is now, once no story is being told. */
+  /** Puts the diagnosis into words. A page without it says only what happens. */
   readonly AtRest?: ComponentType<AtRestProps>;
-  /** What it says while no story is told. */
-  readonly children?: ReactNode;
+  /** Whether it says what happens while no story is told. */
+  readonly hasEvents?: boolean;
 }
 
 /** The one place of the story's sentence. It fills the room that it is given, whatever it says. */
-export function Words({ invitation, AtRest, children }: WordsProps): ReactNode {
+export function Words({ invitation, AtRest, hasEvents = true }: WordsProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   useFit(element);
-  const session = useSession();
-  const sentence = useSentence();
-  const view = useView(({ address }) => address);
-  const hasComponents = useHasComponents();
-  const isMoving = useStore(session.story, ({ told }) => told?.isShown === false);
-  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
-  const { lead, rest = '' } = useStore(situationStore(session));
-  const outdated = useStore(session.story, ({ told, story }) => told?.isOutdated && story?.beats[told.beat]);
-  const hasEnded = useHasEnded();
-  const isSlow = useIsSlow();
+  const event = useEvent();
+  const chosen = useSaid({ hasDiagnosis: AtRest !== undefined, event: hasEvents ? event : undefined });
   const isOpening = useIsOpening();
-  const isSilent = !sentence && !isTelling;
-  const announce = AtRest ? withWhatComes : whileMoving;
-  const told = sentence && (
-    <Lines sentence={sentence.beat && isMoving ? announce(sentence, view, hasComponents) : sentence} />
-  );
-  const isAtRest = AtRest !== undefined && (sentence ? sentence.beat && hasEnded : isSilent || outdated || hasEnded);
+  const isTelling = useStore(useSession().story, ({ told }) => told !== undefined);
+  const said: Said = isOpening ? { voice: 'none' } : chosen;
 
   function words(): ReactNode {
-    if (lead !== undefined && (isSilent || isAtRest)) return stated({ lead, rest });
-    if (isAtRest) return <AtRest lastStep={told} render={stated} />;
-    if (AtRest && isSlow && sentence?.beat) return <AtRest lastStep={told} render={stated} />;
-    if (told) return told;
-    if (outdated) return stated({ lead: TEXT.earlier(beatText(outdated.fact).title), rest: TEXT.movedOn });
-    return isSilent && invitation && stated(invitation);
+    switch (said.voice) {
+      case 'written':
+        return <Lines sentence={writtenSentence(said.words)} />;
+      case 'step':
+      case 'coming':
+        return <Lines sentence={sentenceOf(said.beat)} isComing={said.voice === 'coming'} />;
+      case 'wait':
+        return stated({ lead: waitText(said.beat), rest: '' });
+      case 'earlier':
+        return stated({ lead: TEXT.earlier(beatText(said.beat.fact).title), rest: TEXT.movedOn });
+      case 'picture':
+        return stated(said.words);
+      case 'event':
+        return <EventLine caption={said.event} />;
+      case 'finding':
+      case 'health':
+      case 'calm':
+        return AtRest && <AtRest verdict={said} render={stated} />;
+      case 'none':
+        return !isOpening && !isTelling && invitation && stated(invitation);
+    }
   }
 
   return (
     <div ref={element} className={styles.words} data-sentence="">
-      {sentence?.beat && !isMoving && !isAtRest && <Later beat={sentence.beat} />}
-      <Boundary isFloating>{!isOpening && words()}</Boundary>
-      {!(isSilent && lead) && !isOpening && children}
+      {said.voice === 'step' && <Later beat={said.beat} />}
+      <Boundary isFloating>{words()}</Boundary>
+      <Announced />
     </div>
   );
-}
-
-/** Free play has no lesson that says what to watch for. */
-function withWhatComes(sentence: Sentence, view: string, hasComponents: boolean): Sentence {
-  const moving = whileMoving(sentence, view, hasComponents);
-  const isSaidAlready = moving.lines[0]?.text === sentence.lines[0]?.text;
-  if (isSaidAlready || sentence.beat === undefined) return moving;
-  return { ...moving, lines: [...moving.lines, { text: TEXT.comingUp(beatText(sentence.beat.fact).title) }] };
 }
 
 const stated = ({ lead, rest }: Situation): ReactNode => (
@@ -92,40 +87,23 @@ const stated = ({ lead, rest }: Situation): ReactNode => (
   </p>
 );
 
-/** Whether the story's last step has stood long enough to be read. While the clock is paused, it keeps standing. */
-export function useHasEnded(): boolean {
-  const { story } = useSession();
-  const last = useStore(story, (state) => (state.told?.isShown && !hasNextBeat(state) ? state.told : undefined));
-  const standsMs = useStore(story, (state) => state.standsMs);
-  const isPlaying = usePlayback(({ playing }) => playing);
-  const step = last && `${last.story} ${last.beat}`;
-  const [read, setRead] = useState<string>();
-  useEffect(() => {
-    if (step === undefined || !isPlaying) return setRead((before) => (before === step ? before : undefined));
-    const timer = setTimeout(() => setRead(step), standsMs);
-    return () => clearTimeout(timer);
-  }, [step, isPlaying, standsMs]);
-  return step !== undefined && (read === step || standsMs === 0);
+/** A screen reader hears the steps, but not a sentence whose numbers keep changing. */
+function Announced(): ReactNode {
+  const fact = useStore(useSession().story, ({ beat }) => beat?.fact);
+  const text = fact && beatText(fact);
+  return (
+    <p className="visually-hidden" aria-live="polite">
+      {text && `${text.lead} ${text.rest}`}
+    </p>
+  );
 }
 
-/** After so long, what is wrong in the cluster says more than where to look. */
-const SLOW_STEP_MS = 2_500;
-
-/** Whether the current step has been on its way to its result for long. */
-function useIsSlow(): boolean {
-  const { story } = useSession();
-  const step = useStore(story, ({ told }) => (told?.isShown === false ? `${told.story} ${told.beat}` : undefined));
-  const isPlaying = usePlayback(({ playing }) => playing);
-  const [slow, setSlow] = useState<string>();
-  useEffect(() => {
-    if (step === undefined || !isPlaying) return;
-    const timer = setTimeout(() => setSlow(step), SLOW_STEP_MS);
-    return () => clearTimeout(timer);
-  }, [step, isPlaying]);
-  return step !== undefined && slow === step;
+interface LinesProps {
+  readonly sentence: Sentence;
+  readonly isComing?: boolean;
 }
 
-function Lines({ sentence: { beat, lines: short, numbered } }: { readonly sentence: Sentence }): ReactNode {
+function Lines({ sentence: { beat, lines: short, numbered }, isComing }: LinesProps): ReactNode {
   const view = useDrawnView();
   // The map and the pictures of ideas have no such numbers, or have their own.
   const isNumbered = !drawsMap(view) && !view.startsWith('idea/');
@@ -135,7 +113,11 @@ function Lines({ sentence: { beat, lines: short, numbered } }: { readonly senten
     <p key={all} className={styles.sentence}>
       {lines.map(({ text, component }, i) => (
         <span key={text} data-number={isNumbered ? component && numbered.indexOf(component) + 1 : undefined}>
-          <Named text={text} actor={i === 0 ? component : undefined} objects={beat?.objects} />{' '}
+          <Named
+            text={isComing && i === 0 ? comingText(text) : text}
+            actor={i === 0 ? component : undefined}
+            objects={beat?.objects}
+          />{' '}
         </span>
       ))}
     </p>

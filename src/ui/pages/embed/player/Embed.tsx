@@ -1,6 +1,5 @@
 import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
@@ -11,6 +10,7 @@ import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
+import { Words } from '../../../stage/Diagram.tsx';
 import { isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import { TEXT } from '../text.ts';
@@ -84,7 +84,7 @@ export function Embed({ director, options }: EmbedProps) {
       )}
       {options.caption && isLow && (
         <div className="visually-hidden">
-          <CaptionStrip />
+          <Words />
         </div>
       )}
       {stop?.question !== undefined && !isTold && (

@@ -1,7 +1,5 @@
 import { lazy, useLayoutEffect } from 'react';
-import { useStore } from 'zustand';
 import type { Action } from '../../../../scene/kit/scene.ts';
-import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
 import { viewOf } from '../../../features/lesson/stop-view.ts';
 import { stopOf } from '../../../features/lesson/store.ts';
@@ -35,8 +33,6 @@ export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
   const pod = useView(({ selection }) =>
     selection?.type === 'object' && selection.key.startsWith('Pod/') ? selection.key : undefined,
   );
-  // Before a story's first step, the newest caption is about its preparation.
-  const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   const keepsLayers = !useMedia(ROOM_FOR_LAYERS) && options.level === 'gist';
   useLayoutEffect(() => session.view.setState({ guided: guidanceAt(stop), keepsLayers }), [session, stop, keepsLayers]);
   const perform = (action: Action): void => {
@@ -48,7 +44,8 @@ export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
       isEmbedded
       hasWords={hasWords}
       hasBreadcrumb={address !== own}
-      caption={(isTelling || options.speed !== 'story') && <CaptionStrip />}
+      // Before a story's first step, the newest event is about its preparation.
+      hasEvents={options.speed !== 'story'}
       perform={perform}
       renderFollowed={renderFollowed}
       renderOver={(scene) => (

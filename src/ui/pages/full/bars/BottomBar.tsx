@@ -1,6 +1,5 @@
 import { lazy, type ReactNode } from 'react';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
-import { CaptionStrip } from '../../../features/caption/CaptionStrip.tsx';
 import { Timeline, TimelineLanes } from '../../../features/timeline/Timeline.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useSession } from '../../../session/context.ts';
@@ -31,9 +30,7 @@ export function BottomBar({ hasLesson }: { readonly hasLesson: boolean }): React
         <Timeline />
         <TimeControls />
         <div className={styles.words}>
-          <Words invitation={INVITATION} AtRest={isRunning && !hasLesson ? AtRest : undefined}>
-            <CaptionStrip />
-          </Words>
+          <Words invitation={INVITATION} AtRest={isRunning && !hasLesson ? AtRest : undefined} />
         </div>
         <Boundary isFloating>
           <NextThing hasLesson={hasLesson} />

@@ -2,23 +2,23 @@
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import type { Said } from '../../../../health/what-is-said.ts';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
-import type { Beat } from '../../../../model/protocol/story.ts';
 import { drawsMap } from '../../../../model/view-addresses.ts';
+import { waitText } from '../../../../scene/kit/sentence.ts';
 import { Goal } from '../../../features/lesson/Goal.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
-import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
+import { isAsking } from '../../../features/lesson/standing.ts';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
+import type { LessonState } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { useOnceShown } from '../../../features/lesson/use-once-shown.ts';
+import { useStepSaid } from '../../../features/lesson/use-step-said.ts';
 import { letterOf } from '../../../features/teach/Poll.tsx';
 import { POLL } from '../../../features/teach/text.ts';
-import { wallStore } from '../../../features/teach/wall.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
-import { useDrawnView, useMirror, useView } from '../../../session/selectors.ts';
-import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
+import { useDrawnView, useView } from '../../../session/selectors.ts';
 import { Customers } from './Customers.tsx';
 import { coloured } from './coloured.ts';
 import { Fitted } from './Fitted.tsx';
@@ -28,7 +28,6 @@ import { Rows } from './Pages.tsx';
 import { isTimed, Stopwatch } from './Stopwatch.tsx';
 import styles from './slide.module.css';
 import type { Slide } from './slide.ts';
-import { TEXT } from './text.ts';
 
 const HAS_OWN_USERS = /^idea\/(quorum$|entrances)/;
 
@@ -36,10 +35,10 @@ export function Head({ slide }: { readonly slide: Slide }) {
   const { stop, page, rows } = slide;
   const state = useLesson((all) => all);
   const view = useView(({ address }) => address);
-  const [first, second, awaited] = useWords(slide);
-  const [lead, rest] = useOnceShown([first, second], awaited, slide.id) ?? [TEXT.timePasses];
+  const said = useStepSaid();
+  const [lead, rest] = wordsOf(said, slide, state);
   const session = useSession();
-  const isWaiting = lead === TEXT.timePasses || lead === TEXT.awaitsNode;
+  const isWaiting = said.voice === 'wait' && page !== 'output';
   useEffect(() => (isWaiting ? () => endWait(session) : undefined), [session, isWaiting]);
   const task = isAsking(state) ? undefined : stop?.tasks?.[openTaskOf(state)];
   const answers = state.phase === 'reached' && slide.place === 0 ? (stop?.question?.answers ?? []) : [];
@@ -115,28 +114,19 @@ export function ComingHead({ stop: { name, intro, bullets } }: { readonly stop: 
   );
 }
 
-/** Words that state a result come with the step that the picture has to show first. */
-type Words = readonly [lead: string | undefined, rest?: string, awaited?: Beat];
+type Words = readonly [lead: string | undefined, rest?: string];
 
-function useWords({ stop, rows, page }: Slide): Words {
-  const session = useSession();
-  const state = useLesson((all) => all);
-  const { phase, beat } = state;
-  const isHurried = useStore(wallStore(session), ({ hurried }) => phase === 'playing' && hurried === beat);
-  const { mirror } = session;
-  // The stopwatch and the picture follow the mirror, so the sentence does too.
-  const isAhead = useMirror('frame', () => isStillAhead(beat, mirror.now) || isAheadOfUsers(beat, mirror));
-  if (stop !== undefined && (phase !== 'playing' || beat === undefined || playsWithoutBeats(state))) {
+function wordsOf(said: Said, { stop, rows, page }: Slide, { phase, visits, index }: LessonState): Words {
+  if (!('beat' in said)) {
+    if (stop === undefined) return [''];
     const isBegun = stop.tasks !== undefined && phase === 'before' && rows.length > 0;
     const sentence = { before: stop.intro, playing: stop.question?.ask, reached: stop.say }[phase];
     // Once the tasks are under way, their commands need the room.
     return [isBegun ? '' : (sentence ?? stop.intro ?? stop.name)];
   }
-  if (page === 'output' || beat === undefined) return [''];
-  const { fact } = beat;
-  if (isAhead) return [fact.say === 'pods-given-up' ? TEXT.awaitsNode : TEXT.timePasses];
+  if (page === 'output') return [''];
+  if (said.voice === 'wait') return [waitText(said.beat)];
   // The stopwatch counts from the stop's beginning, and a second time beside it would seem to disagree.
-  const hasStopwatch = stop !== undefined && isTimed(state.visits[state.index]?.stopRun);
-  const [lead, rest] = wordsOfStep(beat, { isPlain: stop?.choices?.cards === 'own', saysWait: !hasStopwatch });
-  return [lead, rest, statesResult(fact) && !isHurried ? beat : undefined];
+  const hasStopwatch = stop !== undefined && isTimed(visits[index]?.stopRun);
+  return wordsOfStep(said.beat, { isPlain: stop?.choices?.cards === 'own', saysWait: !hasStopwatch });
 }

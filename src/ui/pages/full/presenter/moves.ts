@@ -1,3 +1,4 @@
+import { progressOf } from '../../../../health/what-is-said.ts';
 import { DONT_KNOW } from '../../../../model/lessons/lesson.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
@@ -20,7 +21,6 @@ import { explainNothing } from '../../../kit/terms/explaining.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
-import { isAheadOfUsers, isStillAhead, statesResult } from './ahead.ts';
 import { isMeantFor, type Press } from './presses.ts';
 import { slideNow, turnPage } from './slide.ts';
 import { TEXT } from './text.ts';
@@ -75,11 +75,7 @@ export function endWait(session: Session): void {
 function isSentenceToCome(session: Session): boolean {
   const state = lessonStore(session).getState();
   const { beat } = state;
-  if (beat === undefined || playsWithoutBeats(state)) return false;
-  if (isStillAhead(beat, session.mirror.now) || isAheadOfUsers(beat, session.mirror)) return true;
-  const { told, story } = session.story.getState();
-  const isShown = told?.isShown && story?.beats[told.beat]?.to === beat.to;
-  return statesResult(beat.fact) && !isShown && wallStore(session).getState().hurried !== beat;
+  return beat !== undefined && !playsWithoutBeats(state) && progressOf(beat, session.mirror) === 'ahead';
 }
 
 function goBack(session: Session): Promise<void> {
@@ -115,10 +111,7 @@ export function move(session: Session, to: Move, press: Press = { timeStamp: per
   const wouldAnswer = to !== 'previous' && slideNow(session).page === 'question';
   if (wouldAnswer && !isMeantFor(questionOf(session).shownAt, press)) return;
   if (phase === 'playing' && to !== 'result' && to !== 'previous') {
-    if (isSentenceToCome(session)) {
-      wallStore(session).setState({ hurried: state.beat });
-      return;
-    }
+    if (isSentenceToCome(session)) return;
     const { endedAt } = waitOf(session);
     if (endedAt !== undefined && !isMeantFor(endedAt, { timeStamp: press.timeStamp, repeat: false })) return;
   }
@@ -152,7 +145,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
       (told?.beat ?? 0) > 0 ||
       list.some(({ since }) => since >= (detour?.start.at ?? 0) && since < (story?.since ?? frameNow));
     if (!detour || hasEarlier) runAction(session, 'step-back');
-  } else if (told?.isShown === false && beat && (isStillAhead(beat, frameNow) || statesResult(beat.fact))) {
+  } else if (told?.isShown === false && beat && progressOf(beat, session.mirror) === 'ahead') {
     // The room has yet to see this step's sentence. Only a paused step can be finished without beginning the next.
     session.source.pause();
     session.source.beat(told.beat, true);

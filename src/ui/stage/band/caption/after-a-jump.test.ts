@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../mirror/mirror.ts';
-import type { Diagnosis } from '../../../model/protocol/diagnosis.ts';
-import { Player } from '../../../worker/runs/test-runs.ts';
-import { TestHost } from '../../../worker/test-host.ts';
+import { Mirror } from '../../../../mirror/mirror.ts';
+import type { Diagnosis } from '../../../../model/protocol/diagnosis.ts';
+import { Player } from '../../../../worker/runs/test-runs.ts';
+import { TestHost } from '../../../../worker/test-host.ts';
 import { newestOf } from './current.ts';
 
 it('the caption and the health are those of the moment that is shown, after opening a run and after each seek', () => {

@@ -1,4 +1,4 @@
-import { splitKey } from '../../../model/objects/keys.ts';
+import { splitKey } from '../../../../model/objects/keys.ts';
 
 export interface CaptionSegment {
   readonly text: string;

@@ -1,4 +1,4 @@
-import type { Caption } from '../../../model/cluster.ts';
+import type { Caption } from '../../../../model/cluster.ts';
 
 /** A caption tells what has just happened, which after so much virtual time it no longer has. */
 const FRESH_MS = 30_000;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Caption } from '../../../model/cluster.ts';
+import type { Caption } from '../../../../model/cluster.ts';
 import { newestOf, stillHolds } from './current.ts';
 
 const about = (pod: string, at: number): Caption => ({

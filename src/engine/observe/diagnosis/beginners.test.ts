@@ -1,0 +1,227 @@
+/** Troubles that beginners ask about. Each case says which words the first finding needs in order to name its cause. */
+import { expect, it } from 'vitest';
+import type { ClusterOptions } from '../../../model/cluster.ts';
+import { ingressNginx } from '../../../model/install-files/add-ons.ts';
+import { createCluster } from '../../index.ts';
+
+const object = (type: string, name: string, body: string): string => {
+  const [kind, apiVersion = 'v1'] = type.split(' ');
+  return `{ apiVersion: ${apiVersion}, kind: ${kind}, metadata: { name: ${name} }, ${body} }\n---\n`;
+};
+
+interface App {
+  readonly name?: string;
+  readonly container?: string;
+  readonly pod?: string;
+  readonly replicas?: number;
+}
+
+function app({ name = 'web', container = 'image: nginx', pod = '', replicas = 1 }: App = {}): string {
+  const labels = `{ app: ${name} }`;
+  const template = `{ metadata: { labels: ${labels} }, spec: { containers: [{ name: main, ${container} }], ${pod} } }`;
+  const spec = `replicas: ${replicas}, selector: { matchLabels: ${labels} }, template: ${template}`;
+  return object('Deployment apps/v1', name, `spec: { ${spec} }`);
+}
+
+const service = (name: string, more = ''): string =>
+  object('Service', name, `spec: { selector: { app: ${name} }, ports: [{ port: 80 }], ${more} }`);
+const caller = (url: string): string => app({ container: `image: nginx, env: [{ name: API_URL, value: "${url}" }]` });
+const claim = (spec: string, size = '1Gi'): string =>
+  object('PersistentVolumeClaim', 'data', `spec: { resources: { requests: { storage: ${size} } }, ${spec} }`);
+const affinity = (kind: string, to: string): string =>
+  `affinity: { ${kind}: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${to} } } }] } }`;
+const autoscaler = (target: string): string =>
+  object(
+    'HorizontalPodAutoscaler autoscaling/v1',
+    'auto',
+    `spec: { maxReplicas: 5, targetCPUUtilizationPercentage: 50, scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: ${target} } }`,
+  );
+const ingress = (rule: string, path: string): string =>
+  object(
+    'Ingress networking.k8s.io/v1',
+    'in',
+    `spec: { ingressClassName: nginx, rules: [{ http: { paths: [{ ${path}, backend: { service: { name: web, port: { number: 80 } } } }] }, ${rule} }] }`,
+  );
+
+const USES_CLAIM = 'volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]';
+const API = app({ name: 'api' }) + service('api');
+const NGINX = ingressNginx('kind', {})
+  .map((one) => JSON.stringify(one))
+  .join('\n---\n');
+
+interface Case {
+  /** Manifests and commands, with half a minute after each. */
+  readonly steps: readonly string[];
+  readonly words: readonly (string | RegExp)[];
+  readonly options?: ClusterOptions;
+  readonly users?: string;
+}
+
+const CASES: Readonly<Record<string, Case>> = {
+  'a ServiceAccount without the permission that its pod needs': {
+    steps: [app({ container: 'image: bitnami/kubectl, command: [sh, -c, "kubectl get pods && sleep 3600"]' })],
+    words: [/service ?account/i, 'default', 'list', 'pods'],
+  },
+  'a webhook whose server is gone': {
+    steps: [
+      object(
+        'ValidatingWebhookConfiguration admissionregistration.k8s.io/v1',
+        'guard',
+        'webhooks: [{ name: guard.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: { service: { name: guard, namespace: default } }, rules: [{ operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods] }] }]',
+      ),
+      app(),
+    ],
+    words: ['webhook', 'guard', /not found|does not exist/],
+  },
+  'a namespace that enforces the restricted standard': {
+    steps: ['kubectl label namespace default pod-security.kubernetes.io/enforce=restricted', app()],
+    words: ['web', 'restricted'],
+  },
+  'a limit above the maximum of a LimitRange': {
+    steps: [
+      object('LimitRange', 'small', 'spec: { limits: [{ type: Container, max: { memory: 256Mi } }] }'),
+      app({ container: 'image: nginx, resources: { limits: { memory: 1Gi } }' }),
+    ],
+    words: ['LimitRange', '256Mi'],
+  },
+  'a quota that demands requests': {
+    steps: ['kubectl create quota team --hard=requests.cpu=2', app()],
+    words: ['team', 'requests.cpu'],
+  },
+  'more replicas than an anti-affinity has nodes for': {
+    steps: [app({ replicas: 4, pod: affinity('podAntiAffinity', 'web') })],
+    words: ['web', /anti-?affinity/i],
+  },
+  'an affinity to pods that do not exist': {
+    steps: [app({ pod: affinity('podAffinity', 'cache') })],
+    words: [/affinity/i, 'cache'],
+  },
+  'a spread over a label that no node has': {
+    steps: [
+      app({
+        pod: 'topologySpreadConstraints: [{ maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: web } } }]',
+      }),
+    ],
+    words: ['web', 'rack'],
+  },
+  'more replicas than nodes with a free hostPort': {
+    steps: [app({ replicas: 4, container: 'image: nginx, ports: [{ containerPort: 80, hostPort: 8088 }]' })],
+    words: [/host ?port/i, '8088'],
+  },
+  'ReadWriteMany from a provisioner of local volumes': {
+    steps: [claim('accessModes: [ReadWriteMany]') + app({ pod: USES_CLAIM })],
+    words: ['data', /ReadWriteMany|only supports ReadWriteOnce/],
+  },
+  'two replicas with a ReadWriteOncePod claim': {
+    steps: [claim('accessModes: [ReadWriteOncePod]') + app({ replicas: 2, pod: USES_CLAIM })],
+    options: { profile: 'cloud' },
+    words: ['data', 'ReadWriteOncePod'],
+  },
+  'a claim that is larger than the only volume': {
+    steps: [
+      object(
+        'PersistentVolume',
+        'disk',
+        'spec: { storageClassName: manual, capacity: { storage: 1Gi }, accessModes: [ReadWriteOnce], hostPath: { path: /mnt } }',
+      ),
+      claim('accessModes: [ReadWriteOnce], storageClassName: manual', '5Gi') + app({ pod: USES_CLAIM }),
+    ],
+    words: ['data', '5Gi', '1Gi'],
+  },
+  'an init container that fails': {
+    steps: [app({ pod: 'initContainers: [{ name: migrate, image: busybox, command: [sh, -c, "exit 3"] }]' })],
+    words: ['migrate', '3'],
+  },
+  'a key that a mounted Secret lacks': {
+    steps: [
+      'kubectl create secret generic keys --from-literal=tls.crt=x',
+      app({
+        container: 'image: nginx, volumeMounts: [{ name: keys, mountPath: /keys }]',
+        pod: 'volumes: [{ name: keys, secret: { secretName: keys, items: [{ key: cert.pem, path: cert }] } }]',
+      }),
+    ],
+    words: ['keys', 'cert.pem'],
+  },
+  'an autoscaler for pods without requests': {
+    steps: [app() + autoscaler('web')],
+    options: { profile: 'cloud' },
+    words: ['auto', /request/],
+  },
+  'an autoscaler with a misspelt target': {
+    steps: [app() + autoscaler('wbe')],
+    options: { profile: 'cloud' },
+    words: ['auto', 'wbe'],
+  },
+  'a finalizer that keeps a namespace': {
+    steps: [
+      'kubectl create namespace old',
+      '{ apiVersion: v1, kind: ConfigMap, metadata: { name: kept, namespace: old, finalizers: [example.com/keep] } }',
+      'kubectl delete namespace old --wait=false',
+    ],
+    words: ['kept', 'example.com/keep'],
+  },
+  'a probe on a port name that the container lacks': {
+    steps: [
+      app({
+        container:
+          'image: nginx, ports: [{ name: web, containerPort: 80 }], readinessProbe: { httpGet: { port: http } }',
+      }),
+    ],
+    words: ['readiness', /port (named )?"?http\b/],
+  },
+  'a short name for a Service in another namespace': {
+    steps: [
+      'kubectl create namespace back',
+      API.replaceAll('metadata: { name: api }', 'metadata: { name: api, namespace: back }') + caller('http://api'),
+    ],
+    words: ['api', 'back'],
+  },
+  'an egress policy that allows only DNS': {
+    steps: [
+      API + caller('http://api'),
+      object(
+        'NetworkPolicy networking.k8s.io/v1',
+        'dns-only',
+        'spec: { podSelector: { matchLabels: { app: web } }, policyTypes: [Egress], egress: [{ ports: [{ port: 53, protocol: UDP }] }] }',
+      ),
+    ],
+    words: ['dns-only', 'api'],
+  },
+  'an Exact path where a Prefix was meant': {
+    steps: [NGINX, app() + service('web') + ingress('', 'path: /shop, pathType: Exact')],
+    users: 'http://localhost/shop/cart',
+    words: ['Ingress', '/shop'],
+  },
+  'an Ingress for another host': {
+    steps: [NGINX, app() + service('web') + ingress('host: shop.example.com', 'path: /, pathType: Prefix')],
+    users: 'http://localhost/',
+    words: ['Ingress', 'shop.example.com'],
+  },
+  'a new image in a paused Deployment': {
+    steps: [app(), 'kubectl rollout pause deployment web', 'kubectl set image deployment/web main=nginx:1.27'],
+    words: ['web', 'paused'],
+  },
+  'a read-only root for a server that writes': {
+    steps: [app({ container: 'image: nginx, securityContext: { readOnlyRootFilesystem: true }' })],
+    words: ['web', /read-?only/i],
+  },
+  'two containers of a pod on one port': {
+    steps: [app({ container: 'image: nginx }, { name: second, image: nginx' })],
+    words: ['web', '80', /in use/],
+  },
+};
+
+it.each(Object.entries(CASES))('names %s', (_, { steps, words, options, users }) => {
+  const cluster = createCluster({ seed: 1, workers: 2, ...options });
+  for (const step of steps) {
+    if (step.startsWith('kubectl ')) cluster.run(step);
+    else cluster.apply(step);
+    cluster.advance(30_000);
+  }
+  if (users !== undefined) cluster.ask({ to: users, perSecond: 2 });
+  cluster.advance(40_000);
+  const sentences = cluster.diagnose({ forecast: false }).map(({ sentence }) => sentence);
+  console.log('>>', _, sentences);
+  for (const word of words) expect(sentences[0] ?? '').toMatch(word);
+  expect(sentences).toHaveLength(1);
+});

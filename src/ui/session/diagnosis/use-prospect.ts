@@ -1,0 +1,24 @@
+import { outlookText } from '../../../health/finding-text.ts';
+import { TEXT } from '../../../health/text.ts';
+import { isHarmful } from '../../../health/what-is-said.ts';
+import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
+import { useSession } from '../context.ts';
+import { useMirror } from '../selectors.ts';
+import { usePrognoses } from './use-prognoses.ts';
+
+export interface Prospect {
+  /** Empty until it is known. */
+  readonly outlook: string;
+  readonly repair?: Repair;
+}
+
+/** What becomes of a finding if it is left alone, and the repair that has worked in a copy of the cluster. */
+export function useProspect(finding: Finding | undefined): Prospect {
+  const { mirror } = useSession();
+  const { outlook, repair } = usePrognoses().find(({ id }) => id === finding?.id) ?? {};
+  const hasCause = finding !== undefined && isHarmful(finding) && finding.chain.length > 0;
+  const text = useMirror('now', () =>
+    hasCause && mirror.isCrowded ? TEXT.noForecast : outlookText(outlook, mirror.now),
+  );
+  return { outlook: text, repair };
+}
