@@ -34,6 +34,7 @@ export const CI: readonly string[] = [
   'src/borders/',
   // Many seeds, or random inputs.
   'src/engine/testing/simulation/',
+  'src/ui/features/free-play/impatient.test.ts',
   // Every story, example, lesson and kind of fault, played to its end.
   'src/engine/nodes/administration.test.ts',
   'src/worker/runs/corrections.test.ts',
@@ -230,6 +231,7 @@ export const LONGEST: readonly string[] = [
   'src/figures/copied.test.ts',
   'src/figures/gallery.test.ts',
   'src/engine/testing/simulation/',
+  'src/ui/features/free-play/impatient.test.ts',
   'src/engine/observe/story/',
   'src/worker/parts.test.ts',
   'src/headless/picture-moves.test.ts',

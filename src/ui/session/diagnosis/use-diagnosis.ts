@@ -16,9 +16,12 @@ const PAUSE_PER_MS = 10;
 /** While it is not wanted, the engine is not asked. */
 export function useDiagnosis(isWanted = true): DiagnosisState {
   const session = useSession();
-  useEffect(() => (isWanted ? followerOf(session).join() : undefined), [session, isWanted]);
+  useEffect(() => (isWanted ? followDiagnosis(session) : undefined), [session, isWanted]);
   return useStore(diagnosisStore(session));
 }
+
+/** Returns the function that ends this. */
+export const followDiagnosis = (session: Session): (() => void) => followerOf(session).join();
 
 export function dismissRefusals(session: Session): void {
   diagnosisStore(session).setState({ dismissedAt: session.mirror.now });

@@ -1,0 +1,254 @@
+/**
+ * Drives the real session and the worker's host as an impatient person would: with clicks, commands, skips, undos, rewinds
+ * and reloads, at any point of a story. SEED chooses the first seed.
+ */
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import type { SimulatedCluster } from '../../../engine/index.ts';
+import { Observer } from '../../../engine/testing/claims/observer.ts';
+import { bySuite, SEED } from '../../../engine/testing/effort.ts';
+import { Dice } from '../../../engine/testing/known-causes/random-app.ts';
+import { CHECKS } from '../../../engine/testing/story-agreement.ts';
+import type { Said } from '../../../health/what-is-said.ts';
+import { isSystemKey } from '../../../model/objects/keys.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
+import { USERS } from '../../../model/protocol/diagnosis.ts';
+import '../../../words/index.ts';
+import { createWorkerSource } from '../../../worker/client.ts';
+import type { LineListeners } from '../../../worker/engine-connection.ts';
+import { withFewerFrames } from '../../../worker/fewer-frames.ts';
+import { Host } from '../../../worker/host.ts';
+import type { Run, ToWorker } from '../../../worker/protocol.ts';
+import { createCluster } from '../../session/cluster.ts';
+import { createSession } from '../../session/create-session.ts';
+import { followDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
+import { loadRun } from '../../session/load-run.ts';
+import { progressIn, saidIn } from '../../session/moment.ts';
+import { isInPast, seek } from '../../session/seek.ts';
+import type { Session } from '../../session/session.ts';
+import { hasNextBeat, nextBeat, previousBeat } from '../../session/story.ts';
+import { lastActStore } from '../selection/last-act.ts';
+import { choicesFor } from '../selection/table.ts';
+import { addThing } from './add.ts';
+
+const hosts = vi.hoisted((): unknown[] => []);
+
+vi.mock('../../../worker/engine-connection.ts', () => ({
+  openLine({ hear }: LineListeners) {
+    const clock = { now: () => performance.now(), after: (ms: number, call: () => void) => void setTimeout(call, ms) };
+    const host = new Host(
+      withFewerFrames((message) => queueMicrotask(() => hear(message)), clock.now),
+      clock,
+    );
+    hosts.push(host);
+    return { post: (message: ToWorker) => queueMicrotask(() => host.receive(message)), close: () => {} };
+  },
+}));
+
+beforeAll(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  vi.stubGlobal('requestAnimationFrame', (call: () => void) => setTimeout(call, 16));
+});
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** What is really so, read past the session. */
+const realCluster = (): SimulatedCluster =>
+  (hosts.at(-1) as { shown: { history: { cluster: SimulatedCluster } } }).shown.history.cluster;
+
+const pass = async (ms: number): Promise<void> => void (await vi.advanceTimersByTimeAsync(ms));
+
+const COMMANDS = [
+  'kubectl get pods',
+  'kubectl scale deployment web --replicas=4',
+  'kubectl set image deployment/web web=nginx:no-such-tag',
+  'kubectl delete pods -l app=web --wait=false',
+  'kubectl create deployment spare --image=nginx',
+  'kubectl cordon kind-worker',
+];
+const PAUSES_MS = [0, 0, 30, 200, 700, 2_000, 6_000];
+/** The page asks for the diagnosis again within this time. */
+const LAG_MS = 200;
+
+class Person {
+  readonly steps: string[] = [];
+  /** How many clicks and sentences have been checked. */
+  readonly checked = { clicks: 0, sentences: 0 };
+  readonly #dice: Dice;
+  #session = this.#open();
+
+  constructor(seed: number) {
+    this.#dice = new Dice(seed);
+    createCluster(this.#session, { seed, workers: 2 }, { playing: true, speed: 'story' });
+  }
+
+  #open(): Session {
+    const session = createSession(createWorkerSource());
+    followDiagnosis(session);
+    return session;
+  }
+
+  get #story(): string {
+    return `after these steps:\n${this.steps.join('\n')}\n`;
+  }
+
+  leave(): void {
+    this.#session.source.pause();
+    this.#session.close();
+  }
+
+  async act(): Promise<void> {
+    const dice = this.#dice;
+    const session = this.#session;
+    const { source } = session;
+    const moves: Readonly<Record<string, () => unknown>> = {
+      add: () => this.#add(),
+      click: () => this.#clickSomething(),
+      'click again': () => this.#clickSomething(),
+      'click once more': () => this.#clickSomething(),
+      type: () => this.#type(),
+      next: () => nextBeat(session),
+      previous: () => previousBeat(session),
+      skip: () => source.runUntilIdle(),
+      pause: () => (session.playback.getState().playing ? source.pause() : source.play()),
+      undo: () => source.undo(),
+      rewind: () => seek(session, session.mirror.now - dice.pick([10, 2_000, 40_000])),
+      reload: () => this.#reload(),
+    };
+    const name = session.mirror.keysOfKind('Deployment').every(isSystemKey) ? 'add' : dice.pick(Object.keys(moves));
+    this.steps.push(`${name} at ${session.mirror.now} ms`);
+    await moves[name]?.();
+    await pass(0);
+    const pauseMs = dice.pick(PAUSES_MS);
+    for (let ms = 0; ms < pauseMs; ms += 250) {
+      await pass(Math.min(250, pauseMs - ms));
+      await this.#read();
+    }
+  }
+
+  #add(): Promise<void> {
+    const thing = this.#dice.pick(['web', 'web', 'api', 'db'] as const);
+    return this.#click(`add ${thing}`, undefined, () => addThing(this.#session, thing));
+  }
+
+  #type(): void {
+    const line = this.#dice.pick(COMMANDS);
+    this.steps.push(`  ${line}`);
+    void this.#session.source.input({ act: 'type', terminal: '1', text: `${line}\n` });
+  }
+
+  async #clickSomething(): Promise<void> {
+    const session = this.#session;
+    const kind = this.#dice.pick(['Deployment', 'Deployment', 'Service', 'Pod', 'Node']);
+    const keys = session.mirror.keysOfKind(kind).filter((key) => !isSystemKey(key) && !key.endsWith('/kubernetes'));
+    if (keys.length === 0) return;
+    const key = this.#dice.pick(keys);
+    const groups = this.#dice.pick([['change', 'repair'], ['traffic', 'connect'], ['break']] as const);
+    const choices = choicesFor(session, { type: 'object', key }, groups).filter(
+      (one) => 'acts' in one || one.line !== undefined || groups[0] === 'traffic',
+    );
+    const choice = choices.length > 0 ? this.#dice.pick(choices) : undefined;
+    // Clicks on plus and minus add up, so the second does not do what it offered before the first.
+    if (choice) await this.#click(`${key}: ${choice.id}`, /^scale /.test(choice.id) ? undefined : choice.line, choice.run);
+  }
+
+  async #run(): Promise<Run> {
+    return (await this.#session.source.query({ ask: 'run', isQuick: true })) as Run;
+  }
+
+  /** One click is one action of the run, and the command that the page shows for it is the recorded one. */
+  async #click(title: string, offered: string | undefined, run: () => void): Promise<void> {
+    const session = this.#session;
+    this.steps.push(`  ${title}`);
+    const before = (await this.#run()).inputs.length;
+    const wasInPast = isInPast(session);
+    const input = vi.spyOn(session.source, 'input');
+    run();
+    const sent = input.mock.calls.map(([act, joins]) => ({ act: act as Act, joins }));
+    input.mockRestore();
+    await pass(0);
+    const { inputs } = await this.#run();
+    if (sent.length === 0) return expect(inputs, this.#story).toHaveLength(before);
+    this.checked.clicks++;
+    expect(sent.filter(({ joins }) => !joins), this.#story).toHaveLength(1);
+    const recorded = inputs.slice(-sent.length).map((one) => one.input as Act);
+    expect(recorded, this.#story).toEqual(sent.map(({ act }) => act));
+    if (!wasInPast) expect(inputs, this.#story).toHaveLength(before + sent.length);
+    const line = commandLineOfAll(recorded);
+    if (offered !== undefined) expect(offered, this.#story).toBe(line);
+    const isRefused = session.view.getState().refusal !== null;
+    if (!isRefused) expect(lastActStore(session).getState().last?.line ?? '', this.#story).toBe(line);
+  }
+
+  async #reload(): Promise<void> {
+    const run = await this.#run();
+    const digest = isInPast(this.#session) ? undefined : realCluster().digest();
+    this.leave();
+    this.#session = this.#open();
+    let isLoaded = false;
+    void loadRun(this.#session, run).then(() => {
+      isLoaded = true;
+    });
+    for (let tries = 0; !isLoaded && tries < 1_000; tries++) await pass(1);
+    if (digest !== undefined) expect(realCluster().digest(), this.#story).toBe(digest);
+    this.#session.source.play();
+  }
+
+  /** The last step counts as read at once, which gives the diagnosis its turn as early as it can have one. */
+  #said(): readonly Said[] {
+    const session = this.#session;
+    const isRead = progressIn(session) === 'shown' && !hasNextBeat(session.story.getState());
+    return [saidIn(session, { hasDiagnosis: true }), saidIn(session, { hasDiagnosis: true, isRead })];
+  }
+
+  /** Every sentence holds at the moment that is shown. */
+  async #read(): Promise<void> {
+    const { mirror, playback } = this.#session;
+    expect(playback.getState().stopped, this.#story).toBeUndefined();
+    for (const said of this.#said()) {
+      if (said.voice === 'step' && progressIn(this.#session) === 'shown') {
+        this.checked.sentences++;
+        const claims = CHECKS[said.beat.fact.say](said.beat.fact as never, new Observer(realCluster(), said.beat));
+        const wrong = claims.filter(([told, found]) => told !== found);
+        expect(wrong, `${JSON.stringify(said.beat.fact)} at ${mirror.now} ms ${this.#story}`).toEqual([]);
+      }
+      for (const { of, fact } of said.voice === 'finding' ? said.finding.symptoms : []) {
+        const users = mirror.users.find(({ name }) => of === `${USERS} ${name}`);
+        if (fact.say === 'app-answers') expect(fact.percent, this.#story).toBe(users?.served?.percent);
+      }
+    }
+    const outdated = this.#outdatedVerdict();
+    if (outdated === undefined) return;
+    await pass(LAG_MS);
+    expect(this.#outdatedVerdict(), this.#story).not.toBe(outdated);
+  }
+
+  #outdatedVerdict(): string | undefined {
+    const said = this.#said().at(-1);
+    if (said?.voice !== 'finding' && said?.voice !== 'calm') return undefined;
+    this.checked.sentences++;
+    const ids = realCluster()
+      .diagnosis()
+      .findings.map(({ id }) => id);
+    if (said.voice === 'calm') return ids.length > 0 ? `calm beside ${ids}` : undefined;
+    return ids.includes(said.finding.id) ? undefined : said.finding.id;
+  }
+}
+
+const SEEDS = Array.from({ length: bySuite({ ci: 2, long: 24 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+
+it.each(SEEDS)('clicks are recorded as shown, and every sentence holds: seed %i', { timeout: 120_000 }, async (seed) => {
+  const person = new Person(seed);
+  try {
+    await pass(100);
+    for (let i = 0; i < bySuite({ ci: 25, long: 50 }); i++) await person.act();
+  } finally {
+    person.leave();
+    await pass(0);
+    vi.clearAllTimers();
+  }
+  expect(person.checked.clicks).toBeGreaterThan(0);
+  expect(person.checked.sentences).toBeGreaterThan(0);
+});

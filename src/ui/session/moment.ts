@@ -1,0 +1,49 @@
+/** Collects what could be said about the moment that a session shows, and has one of it chosen. */
+import { type Moment, type Progress, progressOf, type Said, whatIsSaid } from '../../health/what-is-said.ts';
+import type { Beat } from '../../model/protocol/story.ts';
+import { diagnosisStore } from './diagnosis/store.ts';
+import type { Session } from './session.ts';
+import { hasNextBeat } from './story.ts';
+
+export interface Voices extends Pick<Moment, 'picture' | 'event'> {
+  /** Whether the page says how the cluster is now. */
+  readonly hasDiagnosis: boolean;
+  /** The story's last step has stood for long enough. */
+  readonly isRead?: boolean;
+  readonly isStalled?: boolean;
+  /** Steps that the page says only if nothing is wrong. */
+  isLeftOut?(beat: Beat): boolean;
+}
+
+export function saidIn(session: Session, voices: Voices): Said {
+  const { hasDiagnosis, picture, event, isRead, isStalled, isLeftOut } = voices;
+  const state = session.story.getState();
+  const { told, story } = state;
+  const { says } = session.direction.getState();
+  const awaitsFirstStep = told?.beat === -1 && !told.isOutdated && hasNextBeat(state);
+  if (awaitsFirstStep && says === undefined) return { voice: 'none' };
+  const beat = told && story?.beats[told.beat];
+  const progress = progressIn(session);
+  const isOver = beat && progress !== 'outdated' && (isRead || isLeftOut?.(beat));
+  const { isKnown, isSecret, apps, findings } = diagnosisStore(session).getState();
+  const examined = isKnown ? { apps, findings, health: isSecret ? [] : session.mirror.health } : undefined;
+  return whatIsSaid({
+    written: says && { lead: says.lead, rest: says.rest ?? '' },
+    step: beat && progress && { beat, progress: isOver ? 'read' : progress, isStalled },
+    picture,
+    event: told === undefined ? event : undefined,
+    examine: hasDiagnosis ? () => examined : undefined,
+  });
+}
+
+/** Of the step that is told. */
+export function progressIn({ story: store, mirror }: Session): Progress | undefined {
+  const { story, told } = store.getState();
+  const beat = told && story?.beats[told.beat];
+  if (told === undefined || beat === undefined) return undefined;
+  // On the way to a story's result, the engine stays at the step that it told last.
+  const isOvertaken = mirror.now > (story?.beats[told.beat + 1]?.to ?? Number.POSITIVE_INFINITY);
+  if (told.isOutdated || isOvertaken) return 'outdated';
+  if (told.isShown) return 'shown';
+  return progressOf(beat, mirror) === 'ahead' ? 'ahead' : 'moving';
+}
