@@ -32,6 +32,13 @@ export interface CauseFacts {
   'nodes-cordoned': { app: string; nodes: string; count: number };
   'nodes-tainted': { app: string; nodes: string; count: number; taint: string };
   'fits-nowhere': { app: string; refusals: readonly NodeRefusal[] };
+  'kept-apart': { app: string; selector: string; topologyKey: string };
+  'kept-out': { app: string; other: string };
+  'confined-by': { app: string; field: 'nodeSelector' | 'nodeAffinity'; value: string };
+  /** `exists`: some pod has these labels. */
+  'kept-together': { app: string; selector: string; topologyKey: string; exists: boolean };
+  'spread-unmet': { app: string; topologyKey: string; maxSkew: number; isLabelMissing: boolean };
+  'host-port-taken': { app: string; ports: string };
   'pod-gated': { app: string; gates: string };
   'scheduler-missing': { app: string; scheduler: string };
   'room-awaited': { app: string; node: string };
@@ -41,6 +48,11 @@ export interface CauseFacts {
   'claim-ending': { app: string; claim: string };
   'class-missing': { claim: string; storageClass: string };
   'claim-without-volume': { claim: string; message: string };
+  'claim-held': { app: string; claim: string };
+  'claim-in-use': { claim: string; pod: string };
+  /** `wanted` and `offered` are sizes or access modes. */
+  'volume-unfit': { claim: string; volume: string; wanted: string; offered: string };
+  'volume-taken': { claim: string; volume: string; holder: string };
   'volume-released': { volume: string };
   'mount-fails': { app: string; message: string };
   'setup-fails': { app: string; message: string };
@@ -63,6 +75,7 @@ export interface CauseFacts {
   'rollout-paused': { app: string };
   'operator-held': { name: string };
   'budget-blocks': { budget: string; rule: string; node: string };
+  'finalizer-holds': { object: string; finalizer: string };
   'job-failed': { app: string };
   'autoscaler-blind': { autoscaler: string; conditions: readonly Reported[] };
 
@@ -86,6 +99,9 @@ export interface CauseFacts {
   /** The reason follows as a detail. */
   'call-impossible': { app: string; service: string };
   'route-flawed': { route: string; kind?: string; name?: string; message?: string };
+  'no-rule-matches': { url: string; route: string; rules: string };
+  /** `app` has that hostPort on the node `elsewhere`. */
+  'node-port-closed': { node: string; port: string; app?: string; elsewhere?: string };
   'no-address': { service: string; type: string };
   'only-local-pods': { service: string; node: string };
   'app-overloaded': { app: string; by: 'workers' | 'cpu_limit' | 'node_cpu'; limit?: string };
@@ -101,6 +117,8 @@ export interface CauseFacts {
   'log-says': { line: string };
   'kubernetes-says': { message: string };
   'listens-on': { ports: string };
+  'port-unnamed': { container: string; port: string };
+  'limit-range-rules': { range: string };
   'needed-by': { app: string; service: string };
   'cause-unknown': object;
 }

@@ -22,6 +22,13 @@ export const isNodeAgent = (address: Address): boolean => NODE_AGENTS.includes(c
 /** The component of a real program on the user's computer is this, a colon and the program's name. */
 export const OUTSIDE_PROGRAM = 'program';
 
+/** The program in whose name a lesson tries whether a fix lasts. */
+export const LESSON_PROGRAM = 'lesson';
+
+/** Whether it is a program that the reader runs. Only those are drawn. */
+export const isReadersProgram = (address: Address): boolean =>
+  (programAt(address) ?? LESSON_PROGRAM) !== LESSON_PROGRAM;
+
 /** The name of the outside program that an address stands for. */
 export const programAt = (address: Address): string | undefined =>
   address.startsWith(`${OUTSIDE_PROGRAM}:`) ? address.split(/[:@]/)[1] : undefined;

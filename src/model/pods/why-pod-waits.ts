@@ -2,6 +2,7 @@
 
 import type { ContainerStatus, Event, Node, PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
+import { containersOf } from '../api/pod-template.ts';
 import { groupedBy } from '../grouped.ts';
 import { componentOf } from '../machines/address.ts';
 import { type Refusals, refusalsIn } from '../machines/node-refusals.ts';
@@ -21,7 +22,8 @@ export type PodWait =
   | { readonly because: 'preempting'; readonly node: string }
   | ({ readonly because: 'unschedulable'; readonly message: string } & Refusals)
   | { readonly because: 'node-not-ready'; readonly node: string }
-  | { readonly because: 'mount'; readonly message: string }
+  /** A volume cannot be mounted, or the pod's sandbox cannot be set up. `reason` is that of the event. */
+  | { readonly because: 'mount' | 'setup'; readonly reason: string; readonly message: string }
   | { readonly because: 'image'; readonly image: string; readonly isInvalid?: true }
   | { readonly because: 'cannot-start'; readonly container: string; readonly message: string }
   | { readonly because: 'exits'; readonly container: string; readonly exitCode?: number; readonly reason?: string }
@@ -44,10 +46,11 @@ export function whyPodWaits(pod: Pod, around: PodSurroundings): PodWait | undefi
   if (!isNodeReady(spec.nodeName, around)) return { because: 'node-not-ready', node: spec.nodeName };
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   for (const container of containers) {
-    const wait = whyContainerFails(container);
+    const wait = whyContainerWaits(pod, container, around);
     if (wait !== undefined) return wait;
   }
-  if (containers.every(({ state }) => state?.waiting !== undefined)) return whyUnmounted(pod, around);
+  if (containers.every(({ state }) => state?.waiting !== undefined))
+    return whyUnmounted(pod, around) ?? whySetUpFails(pod, around);
   const unready = containers.find(({ state, ready }) => state?.running !== undefined && !ready);
   if (unready === undefined) return undefined;
   const container = spec.containers.find(({ name }) => name === unready.name);
@@ -130,6 +133,16 @@ function whyUnplaced({ status }: Pod, { hasScheduler }: PodSurroundings): PodWai
   return /not found$|preemption: 0/.test(message) ? undefined : { because: 'preempting', node };
 }
 
+/** After a change to an image that does not exist, the kubelet also reports the back-off of the old container. */
+export function whyContainerWaits(pod: Pod, status: ContainerStatus, around: PodSurroundings): PodWait | undefined {
+  const wait = whyContainerFails(status);
+  if (wait?.because !== 'exits') return wait;
+  const image = containersOf(pod).find(({ name }) => name === status.name)?.image ?? '';
+  if (status.image.includes(image)) return wait;
+  const { reason } = around.eventsOf(pod).findLast(({ message }) => message?.includes(`"${image}"`)) ?? {};
+  return reason === 'Failed' || reason === 'BackOff' ? { because: 'image', image } : wait;
+}
+
 /** The part of the diagnosis that a container's own status gives. */
 export function whyContainerFails({
   name,
@@ -164,5 +177,13 @@ function whyUnmounted(pod: Pod, around: PodSurroundings): PodWait | undefined {
   if (event === undefined || event.reason === 'SuccessfulAttachVolume') return undefined;
   // `MountVolume.SetUp failed for volume "v" : configmap "nope" not found`
   const message = (event.message ?? '').replace(/^MountVolume\.\S+ failed for volume "[^"]*" : /, '');
-  return { because: 'mount', message };
+  return { because: 'mount', reason: event.reason ?? '', message };
+}
+
+/** The other warnings of the kubelet come with a status of their own, or are part of starting. */
+const SETUP_FAILURE = /^(FailedCreatePod\w+|NetworkNotReady)$/;
+
+function whySetUpFails(pod: Pod, around: PodSurroundings): PodWait | undefined {
+  const { reason = '', message = '' } = (pod.status?.podIP ? undefined : around.eventsOf(pod).at(-1)) ?? {};
+  return SETUP_FAILURE.test(reason) ? { because: 'setup', reason, message } : undefined;
 }

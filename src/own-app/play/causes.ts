@@ -18,9 +18,10 @@ import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 import { dataLostBy } from './data.ts';
+import { fieldAgainst } from './diagnosed.ts';
 import type { Course } from './failures.ts';
 import { holdupOf, longestOf } from './holdups.ts';
-import { areTakenBy, fieldIn, holdOn, tolerationOf } from './obstacles.ts';
+import { areTakenBy, holdOn, tolerationOf } from './obstacles.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import type { Break } from './traffic.ts';
 import {
@@ -348,9 +349,14 @@ export class Evidence {
       // The scheduler names only its first objection to a node, but a volume that could move would not help here.
       if (fate === 'volume' && areTakenBy(this.#before.get(workload) ?? [], remaining))
         return { fate: 'rules', field: 'podAntiAffinity' };
-      const field = fieldIn(waiting.get(workload)?.message ?? '', pod);
-      if (fate === 'rules' || field === 'failurePolicy') return { fate, field };
       const { status, message } = waiting.get(workload) ?? {};
+      if (fate === 'rules') {
+        const unplaced = podsByWorkload(cluster)
+          .get(workload)
+          ?.find(({ spec }) => spec.nodeName === undefined);
+        return { fate, field: unplaced && fieldAgainst(cluster, unplaced) };
+      }
+      if (message?.includes('failed calling webhook')) return { fate, field: 'failurePolicy' };
       if (fate === 'unready')
         return { fate, report: [status, message?.trim().replace(/ in pod \S+\)|\.$/g, '')].filter(Boolean).join(': ') };
       const awaitsEviction =

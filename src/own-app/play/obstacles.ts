@@ -29,24 +29,6 @@ export function holdOn(cluster: SimulatedCluster, pod: Pod): Omit<Cause, 'worklo
   };
 }
 
-/** Where several rules exclude nodes, the earlier one here is what excludes the nodes that the app runs on. */
-const MESSAGES: readonly (readonly [RegExp, Cause['field']])[] = [
-  [/failed calling webhook/, 'failurePolicy'],
-  [/anti-affinity/, 'podAntiAffinity'],
-  [/free ports/, 'hostPort'],
-  [/topology spread/, 'topologySpreadConstraints'],
-  [/pod affinity/, 'podAffinity'],
-  [/node affinity\/selector/, 'nodeAffinity'],
-];
-
-/** `message` is what the scheduler or the controller says about the replacement of `pod`. */
-export function fieldIn(message: string, pod: Pod | undefined): Cause['field'] {
-  const field = MESSAGES.find(([pattern]) => pattern.test(message))?.[1];
-  return field === 'nodeAffinity' && pod?.spec.nodeSelector && !pod.spec.affinity?.nodeAffinity
-    ? 'nodeSelector'
-    : field;
-}
-
 /** Whether each of these nodes has a replica that tolerates no other beside it. */
 export const areTakenBy = (replicas: readonly Pod[], nodes: readonly Node[]): boolean =>
   nodes.length > 0 &&

@@ -1,5 +1,5 @@
 /** Real programs that have written to the cluster from the user's computer, such as a controller. */
-import { programAt } from '../../model/machines/address.ts';
+import { isReadersProgram, programAt } from '../../model/machines/address.ts';
 import { INK } from './colours.ts';
 import { acting, CARD, ground } from './drawing/boxes.ts';
 import { centred, icon, optional, text } from './drawing/row.ts';
@@ -13,7 +13,7 @@ const MOST_WIDTH = 232;
 
 /** A box for each of the latest programs that fit side by side in the area. One that acts is always among them. */
 export function programBoxes(addresses: readonly string[], roles: Roles, area: Rect): Box[] {
-  const all = addresses.filter(programAt).sort((a, b) => Number(roles.acts(a)) - Number(roles.acts(b)));
+  const all = addresses.filter(isReadersProgram).sort((a, b) => Number(roles.acts(a)) - Number(roles.acts(b)));
   const shown = area.width < 60 ? [] : all.slice(-Math.max(1, Math.floor(area.width / LEAST_WIDTH))).sort();
   const cells = columns({ ...area, width: Math.min(area.width, shown.length * MOST_WIDTH) }, shown.length, 8);
   return shown.map((address, i) => {

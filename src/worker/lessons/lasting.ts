@@ -1,10 +1,12 @@
 /** Tries whether a fix lasts: a copy of the cluster replaces the pods concerned, and runs on. */
+
 import { type Act, perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import { stopIfPartMissed } from '../../engine/kernel/parts.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Files } from '../../model/lessons/lesson.ts';
 import type { FailedAttempt } from '../../model/lessons/tasks.ts';
+import { LESSON_PROGRAM } from '../../model/machines/address.ts';
 import { secondsAnswered } from './counting.ts';
 import { valuesAt } from './fields.ts';
 import { flawOf } from './flaws.ts';
@@ -67,7 +69,7 @@ function lastChangeIn({ kernel, faults }: SimulatedCluster): string {
 const deletionOf = (pod: string): Act => ({
   act: 'request',
   request: {
-    program: 'lesson',
+    program: LESSON_PROGRAM,
     method: 'DELETE',
     path: `/api/v1/namespaces/${pod.replace('/', '/pods/')}`,
     body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 1 },

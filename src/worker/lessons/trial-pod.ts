@@ -1,5 +1,6 @@
 import { perform, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod, PodSpec } from '../../model/api/generated/types.ts';
+import { LESSON_PROGRAM } from '../../model/machines/address.ts';
 import { podsOf } from './counting.ts';
 
 const NAME = 'lesson-trial';
@@ -12,7 +13,7 @@ export function startTrialPod(copy: SimulatedCluster, spec: PodSpec, namespace =
   perform(copy, {
     act: 'request',
     request: {
-      program: 'lesson',
+      program: LESSON_PROGRAM,
       method: 'POST',
       path: `/api/v1/namespaces/${namespace}/pods`,
       // A request holds only what JSON can, so fields that are undefined have to go.

@@ -31,8 +31,17 @@ export function whyPodsAreMissing(
   }
   // The name of the pod differs at every try.
   const fact = { say: 'pods-refused', app, message: message.replace(/^.*?pods "[^"]*" is forbidden: /, '') } as const;
+  const range = limitRangeBehind(exam, workload, message);
+  if (range !== undefined) return { subject, fact, details: [{ say: 'limit-range-rules', range }] };
   const service = serviceOfWebhook(exam, /failed calling webhook "([^"]+)"/.exec(message)?.[1]);
   return missingIn(message, subject) ?? { subject, fact, ...(service && { needs: { service } }) };
+}
+
+/** The API server's refusal has a LimitRange's values, but not its name. */
+function limitRangeBehind(exam: Examination, { metadata }: KubernetesObject, message: string): string | undefined {
+  if (!/(minimum|maximum) \S+ usage per|limit to request ratio per/.test(message)) return undefined;
+  const names = exam.list('LimitRange', metadata.namespace).map((range) => range.metadata.name);
+  return names.length > 0 ? names.join(', ') : undefined;
 }
 
 /** A pod that has lost its labels leaves its StatefulSet, and keeps its name. */

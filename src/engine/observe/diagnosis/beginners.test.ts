@@ -44,8 +44,10 @@ const ingress = (rule: string, path: string): string =>
   );
 
 const USES_CLAIM = 'volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]';
+const METRICS_SERVER = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
+const TRUST_KUBELETS = `kubectl patch deployment metrics-server -n kube-system --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`;
 const API = app({ name: 'api' }) + service('api');
-const NGINX = ingressNginx('kind', {})
+const NGINX = ingressNginx('kind', { 'kubernetes.io/hostname': 'kind-worker' })
   .map((one) => JSON.stringify(one))
   .join('\n---\n');
 
@@ -143,7 +145,7 @@ const CASES: Readonly<Record<string, Case>> = {
     words: ['keys', 'cert.pem'],
   },
   'an autoscaler for pods without requests': {
-    steps: [app() + autoscaler('web')],
+    steps: [`kubectl apply -f ${METRICS_SERVER}`, TRUST_KUBELETS, app() + autoscaler('web')],
     options: { profile: 'cloud' },
     words: ['auto', /request/],
   },
@@ -189,13 +191,18 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   'an Exact path where a Prefix was meant': {
     steps: [NGINX, app() + service('web') + ingress('', 'path: /shop, pathType: Exact')],
-    users: 'http://localhost/shop/cart',
+    users: 'http://kind-worker/shop/cart',
     words: ['Ingress', '/shop'],
   },
   'an Ingress for another host': {
     steps: [NGINX, app() + service('web') + ingress('host: shop.example.com', 'path: /, pathType: Prefix')],
-    users: 'http://localhost/',
+    users: 'http://kind-worker/',
     words: ['Ingress', 'shop.example.com'],
+  },
+  'users at another node than that of the Ingress controller': {
+    steps: [NGINX, app() + service('web') + ingress('', 'path: /, pathType: Prefix')],
+    users: 'http://kind-worker2/',
+    words: ['port 80 of kind-worker2', 'runs on kind-worker.'],
   },
   'a new image in a paused Deployment': {
     steps: [app(), 'kubectl rollout pause deployment web', 'kubectl set image deployment/web main=nginx:1.27'],
@@ -221,7 +228,6 @@ it.each(Object.entries(CASES))('names %s', (_, { steps, words, options, users })
   if (users !== undefined) cluster.ask({ to: users, perSecond: 2 });
   cluster.advance(40_000);
   const sentences = cluster.diagnose({ forecast: false }).map(({ sentence }) => sentence);
-  console.log('>>', _, sentences);
   for (const word of words) expect(sentences[0] ?? '').toMatch(word);
   expect(sentences).toHaveLength(1);
 });

@@ -12,7 +12,7 @@ import { openPortsOf } from '../listeners.ts';
 import { type Cause, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { causeOfFault } from './faults.ts';
-import { quoteOfContainer } from './logs.ts';
+import { complaintInLog, quoteOfContainer } from './logs.ts';
 import { missingIn } from './references.ts';
 import { changingPods } from './repairs.ts';
 
@@ -170,8 +170,12 @@ function failingProbe(patient: Patient, container: string, probe: ProbeKind): Ca
   const open = port === undefined ? undefined : openPortsOf(exam.kernel, pod, port);
   const others = open === undefined || open.includes(String(port)) ? [] : open;
   const details: FindingFact[] = [];
-  if (others.length > 0) details.push({ say: 'listens-on', ports: others.join(', ') });
+  const named = (spec.httpGet ?? spec.tcpSocket)?.port;
+  if (typeof named === 'string' && port === undefined) details.push({ say: 'port-unnamed', container, port: named });
+  else if (others.length > 0) details.push({ say: 'listens-on', ports: others.join(', ') });
   else if (message) details.push({ say: 'kubernetes-says', message });
+  // A server that answers with an error of its own may say why in its log.
+  if (/statuscode: 5/.test(message ?? '')) details.push(...complaintInLog(exam.kernel, pod, container));
   const handler = spec.httpGet ? 'httpGet' : 'tcpSocket';
   const moved = (to: string): Repair[] =>
     changing(workload, pod, container, { [`${probe}Probe`]: { [handler]: { port: Number(to) } } });

@@ -16,6 +16,7 @@ import type { FindingFact } from '../../../words/facts.ts';
 import { CallGraph } from './call-graph.ts';
 import { idOf, type Observation } from './cause.ts';
 import { Examination, type Examined } from './examination.ts';
+import { observeFinalizers } from './finalizers.ts';
 import { observeInfrastructure, observeOtherFaults } from './infrastructure.ts';
 import { jobsIn, observeJob } from './jobs.ts';
 import { observeAutoscalers, observeBudgets, observeOperators, observeRefusals } from './other-objects.ts';
@@ -43,6 +44,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
     ...observeServices(exam),
     ...observeAutoscalers(exam),
     ...observeBudgets(exam),
+    ...observeFinalizers(exam),
     ...observeInfrastructure(exam),
     ...observeRefusals(exam, dismissedAt),
   ];

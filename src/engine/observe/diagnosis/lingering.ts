@@ -9,8 +9,6 @@ import { type Patient, statusesOf, whyContainerCannotStart } from './containers.
 const IGNORED_MS = 10_000;
 /** The default of a Deployment's progressDeadlineSeconds. */
 const STUCK_MINUTES = 10;
-/** The other warnings of the kubelet come with a status of their own, or are part of starting. */
-const SETUP_FAILURE = /^(FailedCreatePod\w+|NetworkNotReady)$/;
 
 /** Undefined while it may just be on its way. */
 export function whyPodLingers(patient: Patient): Cause | undefined {
@@ -30,9 +28,6 @@ export function whyPodLingers(patient: Patient): Cause | undefined {
     return { subject, fact: { say: 'readiness-gate', app, gate: gate.conditionType } };
   const failed = statusesOf(pod).find(({ state }) => state?.waiting?.reason?.endsWith('Error'));
   if (failed) return whyContainerCannotStart(patient, failed.name, failed.state?.waiting?.message ?? '');
-  const last = pod.status?.podIP ? undefined : exam.eventsOf(pod).at(-1);
-  if (SETUP_FAILURE.test(last?.reason ?? ''))
-    return { subject, fact: { say: 'setup-fails', app, message: last?.message ?? '' } };
   if (waitedMs <= STUCK_MINUTES * 60_000) return undefined;
   return { subject, fact: { say: 'pod-stuck', app, minutes: STUCK_MINUTES }, isUnknown: true };
 }

@@ -1,4 +1,5 @@
 /** The line of a log that a person would quote. */
+import type { Pod } from '../../../model/api/generated/types.ts';
 import type { FindingFact } from '../../../words/facts.ts';
 import { readLog } from '../../components/runtime/logs.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
@@ -9,6 +10,8 @@ import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 const LINES_READ = 20;
 const LONGEST_LINE = 200;
 const COMPLAINT = /error|fatal|emerg|panic|fail|denied|cannot|^E\d{4} /i;
+/** What the operating system has answered says more than the program's last word. */
+const SYSTEM_ERROR = /already in use|permission denied|no such file|read-only file system|no space left/i;
 /** The level, time, process and source file in front of a line of Kubernetes' own programs. */
 const KLOG_HEADER = /^.*?[IWEF]\d{4} [\d:.]+ +\d+ \S+\] /;
 
@@ -25,8 +28,14 @@ export function quoteOfContainer(kernel: Kernel, node: string, pod: string, name
   const written = lines.filter((line) => line.trim() !== '' && !line.startsWith(OWN_PREFIX));
   // The cluster's own components say it when they fail, so their other lines mean nothing.
   const last = pod.startsWith('kube-system/') ? undefined : written.at(-1);
-  return quoted(written.findLast((line) => COMPLAINT.test(line)) ?? last);
+  const complaints = written.filter((line) => COMPLAINT.test(line));
+  return quoted(complaints.findLast((line) => SYSTEM_ERROR.test(line)) ?? complaints.at(-1) ?? last);
 }
+
+export const complaintInLog = (kernel: Kernel, { metadata, spec }: Pod, container: string): FindingFact[] =>
+  quoteOfContainer(kernel, spec.nodeName ?? '', `${metadata.namespace}/${metadata.name}`, container).filter(
+    (fact) => fact.say === 'log-says' && COMPLAINT.test(fact.line),
+  );
 
 /** The kubelet's last error since that time. */
 export function quoteOfKubelet(kernel: Kernel, node: string, since: number): FindingFact[] {

@@ -11,6 +11,7 @@ import { componentView } from '../component-view.ts';
 import { refusedObjects } from '../refused-objects.ts';
 import { nameOf, type Observation } from './cause.ts';
 import type { Examination } from './examination.ts';
+import { missingObject } from './references.ts';
 import { isMade } from './workloads.ts';
 
 export const observeOperators = (exam: Examination): Observation[] =>
@@ -52,10 +53,13 @@ export const observeAutoscalers = (exam: Examination): Observation[] =>
     );
     if (failed === undefined || isSystemKey(subject) || isMade(scaler)) return [];
     if (AWAITS_FIGURES.test(`${failed.reason} ${failed.message}`)) return [];
+    const { kind, name } = scaler.spec.scaleTargetRef;
+    const target = keyOf(kind, scaler.metadata.namespace, name);
+    const fact = { say: 'autoscaler-blind', autoscaler: nameOf(subject), conditions: [failed] } as const;
     return {
-      symptom: { of: subject, fact: { say: 'autoscaler-stuck', app: scaler.spec.scaleTargetRef.name } },
+      symptom: { of: subject, fact: { say: 'autoscaler-stuck', app: name } },
       harm: 'waits',
-      cause: { subject, fact: { say: 'autoscaler-blind', autoscaler: nameOf(subject), conditions: [failed] } },
+      cause: exam.object(target) ? { subject, fact } : { ...missingObject(subject, target), subject },
     };
   });
 

@@ -14,7 +14,7 @@ import type { Refusals } from '../../../model/machines/node-refusals.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
-import type { NodeRefusal } from '../../../words/facts.ts';
+import type { FindingFact, NodeRefusal } from '../../../words/facts.ts';
 import {
   isTolerated,
   matchesRequiredNodeAffinity,
@@ -24,15 +24,17 @@ import {
 import { type Cause, labelsText, nameOf, reachedThrough, titleOf, withDetails } from './cause.ts';
 import { whyNodeFails } from './components.ts';
 import type { Examination } from './examination.ts';
+import { whichRuleRefuses } from './placement-rules.ts';
 import { changingPods, inTurn, uncordoning, untainting } from './repairs.ts';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const MOST_NAMED = 3;
 const MEBIBYTE = 2 ** 20;
 
+type Unschedulable = Refusals & { readonly message: string };
 type Resource = 'cpu' | 'memory';
 
-export function whyUnschedulable(exam: Examination, pod: Pod, workload: KubernetesObject, said: Refusals): Cause {
+export function whyUnschedulable(exam: Examination, pod: Pod, workload: KubernetesObject, said: Unschedulable): Cause {
   const subject = keyIn(workload);
   const app = titleOf(subject);
   const all = exam.list<Node>('Node');
@@ -59,11 +61,15 @@ export function whyUnschedulable(exam: Examination, pod: Pod, workload: Kubernet
     const pinned = { say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name } as const;
     return reachedThrough(withDetails(unavailable, pinned), claim);
   }
-  if (unavailable) return unavailable;
+  const rule = whichRuleRefuses({ exam, pod, workload }, said.message, nodes);
+  // The rule says why the other nodes do not help.
+  const confinement = rule?.fact ?? confinementOf(pod, app, said.message);
+  if (unavailable) return confinement ? withDetails(unavailable, confinement) : unavailable;
   const short = RESOURCES.find((one) => one === said.short);
   const most = short && Math.max(0, ...freeOn(exam, nodes, short));
   if (short && most !== undefined && most < requestOf(pod, short))
     return { subject, fact: { say: 'no-room', app, ...amounts(pod, short, most) } };
+  if (rule) return rule;
   const refusals = withoutTaintsOf(said.refusals, ordinary.length > 0 ? reservedAmong(all, pod) : 0);
   return { subject, fact: { say: 'fits-nowhere', app, refusals } };
 }
@@ -107,6 +113,13 @@ function whyNoneIsSelected({ spec }: Pod, workload: KubernetesObject, nodes: rea
     return { subject, fact, repairs: changingPods(workload, { nodeSelector: null }) };
   }
   return { subject, fact: { say: 'no-node-affine', app, terms: termsText(placementOf(spec).requiredTerms ?? []) } };
+}
+
+function confinementOf({ spec }: Pod, app: string, message: string): FindingFact | undefined {
+  if (!message.includes('node affinity/selector')) return undefined;
+  const terms = placementOf(spec).requiredTerms;
+  if (terms) return { say: 'confined-by', app, field: 'nodeAffinity', value: termsText(terms) };
+  return { say: 'confined-by', app, field: 'nodeSelector', value: labelsText(spec.nodeSelector ?? {}) };
 }
 
 const termsText = (terms: readonly NodeSelectorTerm[]): string =>

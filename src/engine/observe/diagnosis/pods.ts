@@ -22,7 +22,7 @@ import {
 import { whyPodLingers } from './lingering.ts';
 import { quoteOfContainer } from './logs.ts';
 import { whyUnschedulable } from './placement.ts';
-import { missingIn, missingObject, whyClaimIsUnbound } from './references.ts';
+import { missingIn, missingItemIn, missingObject, whyClaimIsUnbound } from './references.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
@@ -120,7 +120,15 @@ function ofWait(patient: Patient, wait: PodWait): Cause | undefined {
     case 'unschedulable':
       return whyUnschedulable(exam, pod, workload, wait);
     case 'mount':
-      return missingIn(wait.message, subject) ?? { subject, fact: { say: 'mount-fails', app, message: wait.message } };
+      return (
+        missingIn(wait.message, subject) ??
+        missingItemIn(wait.message, pod, subject) ?? {
+          subject,
+          fact: { say: 'mount-fails', app, message: wait.message },
+        }
+      );
+    case 'setup':
+      return { subject, fact: { say: 'setup-fails', app, message: wait.message } };
     case 'image':
       return whyImageIsMissing(patient, wait.image, wait.isInvalid === true);
     case 'cannot-start':

@@ -6,6 +6,7 @@ import { type Symptom, USERS } from '../../../model/protocol/diagnosis.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import type { CallTally } from '../../../model/views/users.ts';
 import { timeOf } from '../../api/time.ts';
+import { whyAddressFails } from './addresses.ts';
 import {
   type Cause,
   conditionOf,
@@ -114,6 +115,8 @@ function unexplained(exam: Examination, users: UsersView, call: FailedCall, app:
   const service = exists ? nameOf(subject) : app;
   if (!exists && subject === users.service) return { subject, fact: { say: 'called-service-missing', service } };
   const status = served?.errorStatus;
+  const ofAddress = whyAddressFails(exam, users);
+  if (ofAddress) return ofAddress;
   if (status !== undefined) return { subject, fact: { say: 'requests-get-error', service, status }, isUnknown: true };
   const hasLostPod = endpoints.some(({ pod, newest }) => pod === undefined && newest && unansweredOf(newest) > 0);
   if (hasLostPod && failure?.because === 'nobody-there')

@@ -52,6 +52,7 @@ export function obstacleOfPod(pod: Pod, scene: StoryContext): Obstacle | undefin
     case 'no-scheduler':
     case 'gated':
     case 'preempting':
+    case 'setup':
     case 'node-not-ready':
     case undefined:
       return undefined;

@@ -1,5 +1,5 @@
 /** The control plane and the nodes belong to the map. Here one is named only while it is in trouble, or if a lesson shows it. */
-import { programAt } from '../../../model/machines/address.ts';
+import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { BAD, FAINT, hueOf, INK, INVERSE } from '../../kit/colours.ts';
 import { CARD } from '../../kit/drawing/boxes.ts';
@@ -34,13 +34,16 @@ export function clusterBlocks(context: AppsContext): Blocks {
     label: hasControls ? TEXT.you.terminal : TEXT.you.kubectl,
     action: hasControls ? { do: 'terminal' } : undefined,
   };
-  const programs = state.addresses().map((id) => {
-    const name = programAt(id);
-    return (
-      name &&
-      pill({ id, label: TEXT.you.program({ name }) }, [icon('controller-manager', INK), strong(name)], paintOf(id))
-    );
-  });
+  const programs = state
+    .addresses()
+    .filter(isReadersProgram)
+    .map((id) => {
+      const name = programAt(id);
+      return (
+        name &&
+        pill({ id, label: TEXT.you.program({ name }) }, [icon('controller-manager', INK), strong(name)], paintOf(id))
+      );
+    });
   const components = COMPONENTS.map(([id, name]) => {
     const process = foremost(replicasOf(state, id));
     const isStopped = process?.running === false;

@@ -1,7 +1,7 @@
 /** What stands around the API server: the reader, the other components, and the machines that they run on. */
 
 import type { Lease, Service } from '../../../model/api/generated/types.ts';
-import { programAt } from '../../../model/machines/address.ts';
+import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
@@ -62,7 +62,7 @@ export function planeOf(sheet: Sheet, parts: Parts, isEmpty: boolean): Plane {
   const [balancer] = replicasOf(state, 'load-balancer');
   return {
     you: parts.has('kubectl') ? you(sheet) : undefined,
-    programs: state.addresses().filter(programAt).slice(-MOST_PROGRAMS).map(program),
+    programs: state.addresses().filter(isReadersProgram).slice(-MOST_PROGRAMS).map(program),
     balancer: balancer && balancerOf(balancer),
     machines: state
       .machineNames()

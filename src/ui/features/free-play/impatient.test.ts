@@ -23,7 +23,7 @@ import { createCluster } from '../../session/cluster.ts';
 import { createSession } from '../../session/create-session.ts';
 import { followDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { loadRun } from '../../session/load-run.ts';
-import { progressIn, saidIn } from '../../session/moment.ts';
+import { progressIn, saidIn } from '../../session/narration/moment.ts';
 import { isInPast, seek } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { hasNextBeat, nextBeat, previousBeat } from '../../session/story.ts';
@@ -113,7 +113,7 @@ class Person {
       previous: () => previousBeat(session),
       skip: () => source.runUntilIdle(),
       pause: () => (session.playback.getState().playing ? source.pause() : source.play()),
-      undo: () => source.undo(),
+      undo: () => source.undo?.(),
       rewind: () => seek(session, session.mirror.now - dice.pick([10, 2_000, 40_000])),
       reload: () => this.#reload(),
     };
@@ -151,7 +151,8 @@ class Person {
     );
     const choice = choices.length > 0 ? this.#dice.pick(choices) : undefined;
     // Clicks on plus and minus add up, so the second does not do what it offered before the first.
-    if (choice) await this.#click(`${key}: ${choice.id}`, /^scale /.test(choice.id) ? undefined : choice.line, choice.run);
+    if (choice)
+      await this.#click(`${key}: ${choice.id}`, /^scale /.test(choice.id) ? undefined : choice.line, choice.run);
   }
 
   async #run(): Promise<Run> {
@@ -172,7 +173,10 @@ class Person {
     const { inputs } = await this.#run();
     if (sent.length === 0) return expect(inputs, this.#story).toHaveLength(before);
     this.checked.clicks++;
-    expect(sent.filter(({ joins }) => !joins), this.#story).toHaveLength(1);
+    expect(
+      sent.filter(({ joins }) => !joins),
+      this.#story,
+    ).toHaveLength(1);
     const recorded = inputs.slice(-sent.length).map((one) => one.input as Act);
     expect(recorded, this.#story).toEqual(sent.map(({ act }) => act));
     if (!wasInPast) expect(inputs, this.#story).toHaveLength(before + sent.length);
@@ -239,16 +243,20 @@ class Person {
 
 const SEEDS = Array.from({ length: bySuite({ ci: 2, long: 24 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
 
-it.each(SEEDS)('clicks are recorded as shown, and every sentence holds: seed %i', { timeout: 120_000 }, async (seed) => {
-  const person = new Person(seed);
-  try {
-    await pass(100);
-    for (let i = 0; i < bySuite({ ci: 25, long: 50 }); i++) await person.act();
-  } finally {
-    person.leave();
-    await pass(0);
-    vi.clearAllTimers();
-  }
-  expect(person.checked.clicks).toBeGreaterThan(0);
-  expect(person.checked.sentences).toBeGreaterThan(0);
-});
+it.each(SEEDS)(
+  'clicks are recorded as shown, and every sentence holds: seed %i',
+  { timeout: 120_000 },
+  async (seed) => {
+    const person = new Person(seed);
+    try {
+      await pass(100);
+      for (let i = 0; i < bySuite({ ci: 25, long: 50 }); i++) await person.act();
+    } finally {
+      person.leave();
+      await pass(0);
+      vi.clearAllTimers();
+    }
+    expect(person.checked.clicks).toBeGreaterThan(0);
+    expect(person.checked.sentences).toBeGreaterThan(0);
+  },
+);

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { Said } from '../../../health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
-import { progressIn, saidIn, type Voices } from '../../session/moment.ts';
+import { progressIn, saidIn, type Voices } from '../../session/narration/moment.ts';
 import { useHealth, useMirror, usePlayback } from '../../session/selectors.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { situationStore } from './situation.ts';

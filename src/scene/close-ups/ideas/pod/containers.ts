@@ -1,6 +1,13 @@
-/** A pod's containers in the order in which they start, and what each of them is doing. */
-import type { Container, ContainerStatus, Pod } from '../../../../model/api/generated/types.ts';
+/** A pod's containers in the order in which they start, and what each of them is doing. The model says why one waits. */
+import type { Container, ContainerStatus, Event, Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
+import {
+  type PodSurroundings,
+  type PodWait,
+  podSurroundingsIn,
+  whyContainerWaits,
+  whyPodWaits,
+} from '../../../../model/pods/why-pod-waits.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { refOf } from '../../../kit/sheet/acts.ts';
 import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';
@@ -22,20 +29,10 @@ export interface Member {
   readonly failure?: { readonly reason: string; readonly message: string; readonly exitCode?: number };
 }
 
-const REASONS: Readonly<Partial<Record<string, Doing>>> = {
-  ErrImagePull: 'noImage',
-  ImagePullBackOff: 'noImage',
-  InvalidImageName: 'badImageName',
-  ErrImageNeverPull: 'mayNotPull',
-  CreateContainerConfigError: 'noSetting',
-  CreateContainerError: 'cannotStart',
-  RunContainerError: 'cannotStart',
-  StartError: 'cannotStart',
-  OOMKilled: 'noMemory',
-};
-
 export function membersOf(sheet: Sheet, pod: Pod): Member[] {
   const { initContainers: first = [], containers } = pod.spec;
+  const eventsOf = (): Event[] => (sheet.questions.ask({ ask: 'events', ref: refOf(keyIn(pod)) }) ?? []) as Event[];
+  const around = { ...podSurroundingsIn(sheet.state), eventsOf };
   return [...first, ...containers].map((container, i) => {
     const role = i >= first.length ? 'app' : container.restartPolicy === 'Always' ? 'sidecar' : 'init';
     const status = statusOf(pod, container);
@@ -45,7 +42,7 @@ export function membersOf(sheet: Sheet, pod: Pod): Member[] {
       role,
       turn,
       restarts: status?.restartCount ?? 0,
-      ...stateOf(sheet, pod, container, status, role),
+      ...stateOf(sheet, pod, container, role, around),
     };
   });
 }
@@ -61,76 +58,65 @@ const failing = (doing: Doing, reason: string, message = '', exitCode?: number):
   failure: { reason, message, exitCode },
 });
 
-function stateOf(
-  sheet: Sheet,
-  pod: Pod,
-  container: Container,
-  status: ContainerStatus | undefined,
-  role: Member['role'],
-): State {
+function stateOf(sheet: Sheet, pod: Pod, container: Container, role: Member['role'], around: PodSurroundings): State {
   const { nodeName: node } = pod.spec;
-  if (node === undefined) {
-    const { reason, message } = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled') ?? {};
-    return reason === 'Unschedulable' ? failing('noNode', reason, message) : { doing: 'needsNode', look: 'waits' };
-  }
+  if (node === undefined) return withoutNode(pod, whyPodWaits(pod, around));
   if (sheet.state.machine(node)?.powered === false) return { doing: 'noPower', look: 'waits' };
   const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
   const details = sheet.questions.ask({ ask: 'podDetails', pod: key, node });
+  const status = statusOf(pod, container);
   const { running, waiting, terminated } = status?.state ?? {};
   // The node knows of a crash before the API server does, and the first restart follows too quickly to be seen.
   const exit = details?.containers[container.name]?.lastExit;
   const end = sheet.ask('containerRuns', containerName(pod, container))?.findLast((run) => run.end)?.end;
   if (running && exit?.exitCode && !pod.metadata.deletionTimestamp && (exit.isCurrent || isJustNow(sheet, end?.at))) {
     sheet.isSlowed ||= !exit.isCurrent;
-    return failing(REASONS[exit.reason] ?? 'crashed', exit.reason, exit.lastLine, exit.exitCode);
+    return ofExit(exit, exit.reason, exit.lastLine);
   }
-  if (running) return { doing: role === 'init' ? 'prepares' : status?.ready ? 'runs' : 'unready', look: 'runs' };
+  if (running) return { doing: whileRunning(role, status), look: 'runs' };
   if (terminated?.exitCode === 0) return { doing: 'done', look: 'done' };
   if (terminated && pod.metadata.deletionTimestamp) return { doing: 'stopped', look: 'waits' };
   const reason = waiting?.reason ?? terminated?.reason ?? '';
-  // After a change to an image that does not exist, the kubelet also reports the back-off of the old container.
-  const isOutdated = reason === 'CrashLoopBackOff' && !status?.image.includes(container.image ?? '');
-  const pull = isOutdated
-    ? eventsOf(sheet, pod).findLast((one) => one.message?.includes(`"${container.image}"`))
-    : undefined;
-  if (pull?.reason === 'Failed' || pull?.reason === 'BackOff') return failing('noImage', reason, container.image);
-  if (terminated || reason === 'CrashLoopBackOff') {
-    const last = terminated ?? status?.lastState?.terminated;
-    const doing = REASONS[last?.reason ?? ''] ?? (last?.exitCode === 0 ? 'keepsEnding' : 'crashed');
-    return failing(
-      doing,
-      reason,
-      details?.containers[container.name]?.lastExit?.lastLine,
-      doing === 'cannotStart' ? undefined : last?.exitCode,
-    );
-  }
-  const known = REASONS[reason];
-  if (known === 'noImage') return failing(known, reason, container.image);
-  if (known)
-    return failing(/non-root|runAsNonRoot/.test(waiting?.message ?? '') ? 'isRoot' : known, reason, waiting?.message);
+  if (terminated) return ofExit(terminated, reason, exit?.lastLine);
+  const wait = status && whyContainerWaits(pod, status, around);
+  if (wait?.because === 'exits') return ofExit(wait, reason, exit?.lastLine);
+  if (wait?.because === 'image') return ofImage(wait.image, reason, waiting?.message);
+  if (wait?.because === 'cannot-start') return failing(whyNoStart(reason, wait.message), reason, wait.message);
   if (pod.status?.phase === 'Failed') return failing('stopped', pod.status.reason ?? 'Failed', pod.status.message);
   const pulls = viewOf(sheet.state.component(`kubelet@${node}`), 'kubelet')?.pulls ?? [];
   if (pulls.some((one) => one.pod === key && one.container === container.name))
     return { doing: 'pulls', look: 'waits' };
-  return (
-    (details?.sandbox?.isReady ? undefined : setUpFailure(sheet, pod)) ?? {
-      doing: reason === 'PodInitializing' ? 'waitsForTurn' : 'starts',
-      look: 'waits',
-    }
-  );
+  const ofPod = details?.sandbox?.isReady ? undefined : whyPodWaits(pod, around);
+  if (ofPod?.because === 'mount') return failing('noVolume', ofPod.reason, ofPod.message);
+  if (ofPod?.because === 'setup') return failing('noNetwork', ofPod.reason, ofPod.message);
+  return { doing: reason === 'PodInitializing' ? 'waitsForTurn' : 'starts', look: 'waits' };
 }
 
-const eventsOf = (sheet: Sheet, pod: Pod) =>
-  (sheet.questions.ask({ ask: 'events', ref: refOf(keyIn(pod)) }) ?? []) as readonly {
-    readonly reason?: string;
-    readonly message?: string;
-  }[];
+function withoutNode({ status }: Pod, wait: PodWait | undefined): State {
+  const { reason, message } = status?.conditions?.find(({ type }) => type === 'PodScheduled') ?? {};
+  if (wait === undefined || reason !== 'Unschedulable') return { doing: 'needsNode', look: 'waits' };
+  const lacksVolume = wait.because === 'claim-missing' || wait.because === 'claim-unbound';
+  return failing(lacksVolume ? 'noVolume' : 'noNode', reason, message);
+}
 
-/** A volume or a network that cannot be set up shows only in the pod's Events. */
-function setUpFailure(sheet: Sheet, pod: Pod): State | undefined {
-  const { reason, message } =
-    eventsOf(sheet, pod).findLast((one) => /^Failed(Mount|AttachVolume|CreatePodSandBox)$/.test(one.reason ?? '')) ??
-    {};
-  if (reason === undefined) return undefined;
-  return failing(reason === 'FailedCreatePodSandBox' ? 'noNetwork' : 'noVolume', reason, message);
+function whileRunning(role: Member['role'], status: ContainerStatus | undefined): Doing {
+  if (role === 'init') return 'prepares';
+  return status?.ready ? 'runs' : 'unready';
+}
+
+/** `shown` is the reason that the container's status has now. */
+function ofExit({ reason, exitCode }: { reason?: string; exitCode?: number }, shown: string, line?: string): State {
+  if (reason === 'StartError') return failing('cannotStart', shown, line);
+  if (reason === 'OOMKilled') return failing('noMemory', shown, line, exitCode);
+  return failing(exitCode === 0 ? 'keepsEnding' : 'crashed', shown, line, exitCode);
+}
+
+function ofImage(image: string, reason: string, message?: string): State {
+  if (reason === 'InvalidImageName') return failing('badImageName', reason, message);
+  return reason === 'ErrImageNeverPull' ? failing('mayNotPull', reason, message) : failing('noImage', reason, image);
+}
+
+function whyNoStart(reason: string, message: string): Doing {
+  if (/non-root|runAsNonRoot/.test(message)) return 'isRoot';
+  return reason === 'CreateContainerConfigError' ? 'noSetting' : 'cannotStart';
 }

@@ -1,9 +1,9 @@
 /** Collects what could be said about the moment that a session shows, and has one of it chosen. */
-import { type Moment, type Progress, progressOf, type Said, whatIsSaid } from '../../health/what-is-said.ts';
-import type { Beat } from '../../model/protocol/story.ts';
-import { diagnosisStore } from './diagnosis/store.ts';
-import type { Session } from './session.ts';
-import { hasNextBeat } from './story.ts';
+import { type Moment, type Progress, progressOf, type Said, whatIsSaid } from '../../../health/what-is-said.ts';
+import type { Beat } from '../../../model/protocol/story.ts';
+import { diagnosisStore } from '../diagnosis/store.ts';
+import type { Session } from '../session.ts';
+import { hasNextBeat } from '../story.ts';
 
 export interface Voices extends Pick<Moment, 'picture' | 'event'> {
   /** Whether the page says how the cluster is now. */

@@ -1,0 +1,85 @@
+/** The rule of a pod that has made the scheduler refuse the nodes, with its values. */
+import type {
+  LabelSelector,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  PodAffinityTerm,
+} from '../../../model/api/generated/types.ts';
+import { containersOf } from '../../../model/api/pod-template.ts';
+import { selects } from '../../../model/api/selectors.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
+import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
+import type { FindingFact } from '../../../words/facts.ts';
+import { type Cause, labelsText, nameOf, titleOf } from './cause.ts';
+import type { Patient } from './containers.ts';
+
+/** `message` is the scheduler's, and `nodes` are those that the pod could otherwise use. */
+export function whichRuleRefuses(patient: Patient, message: string, nodes: readonly Node[]): Cause | undefined {
+  const { exam, pod, workload } = patient;
+  const subject = keyIn(workload);
+  const app = titleOf(subject);
+  if (message.includes('ReadWriteOncePod')) {
+    const claim = pod.spec.volumes
+      ?.flatMap((volume) => claimKeyIn(pod, volume) ?? [])
+      .find((key) => exam.object<PersistentVolumeClaim>(key)?.spec?.accessModes?.includes('ReadWriteOncePod'));
+    if (claim) return { subject: claim, fact: { say: 'claim-held', app, claim: nameOf(claim) } };
+  }
+  // Where several rules refuse nodes, the earlier one here is what refuses those that the app runs on.
+  const fact =
+    ofAntiAffinity(patient, app, message) ??
+    ofHostPort(pod, app, message) ??
+    ofSpread(pod, app, message, nodes) ??
+    ofAffinity(patient, app, message);
+  return fact && { subject, fact };
+}
+
+function ofHostPort(pod: Pod, app: string, message: string): FindingFact | undefined {
+  const ports = containersOf(pod).flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => hostPort ?? []));
+  if (ports.length === 0 || !message.includes('free ports')) return undefined;
+  return { say: 'host-port-taken', app, ports: ports.join(', ') };
+}
+
+const placedIn = ({ exam }: Patient): Pod[] => exam.list<Pod>('Pod').filter(({ spec }) => spec.nodeName !== undefined);
+
+const repellingTermsOf = ({ spec }: Pod): readonly PodAffinityTerm[] =>
+  spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+
+const matchesAny = ({ labelSelector }: PodAffinityTerm, pods: readonly Pod[]): boolean =>
+  pods.some(({ metadata }) => selects(labelSelector, metadata.labels));
+
+function ofAntiAffinity(patient: Patient, app: string, message: string): FindingFact | undefined {
+  if (!message.includes('anti-affinity')) return undefined;
+  const { exam, pod } = patient;
+  const placed = placedIn(patient);
+  const own = repellingTermsOf(pod).find((term) => matchesAny(term, placed));
+  if (own) return { say: 'kept-apart', app, selector: selectorText(own.labelSelector), topologyKey: own.topologyKey };
+  const other = placed.find((one) => repellingTermsOf(one).some((term) => matchesAny(term, [pod])));
+  return other && { say: 'kept-out', app, other: titleOf(keyIn(exam.workloadOf(other))) };
+}
+
+function ofAffinity(patient: Patient, app: string, message: string): FindingFact | undefined {
+  if (!message.includes('pod affinity')) return undefined;
+  const placed = placedIn(patient);
+  const terms = patient.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const term = terms.find((one) => !matchesAny(one, placed)) ?? terms[0];
+  if (term === undefined) return undefined;
+  const selector = selectorText(term.labelSelector);
+  return { say: 'kept-together', app, selector, topologyKey: term.topologyKey, exists: matchesAny(term, placed) };
+}
+
+function ofSpread(pod: Pod, app: string, message: string, nodes: readonly Node[]): FindingFact | undefined {
+  const rules = pod.spec.topologySpreadConstraints?.filter((one) => one.whenUnsatisfiable === 'DoNotSchedule') ?? [];
+  const unlabelled = rules.find(({ topologyKey }) => nodes.every(({ metadata }) => !metadata.labels?.[topologyKey]));
+  const rule = unlabelled ?? rules[0];
+  if (rule === undefined || !message.includes('topology spread')) return undefined;
+  const { topologyKey, maxSkew } = rule;
+  return { say: 'spread-unmet', app, topologyKey, maxSkew, isLabelMissing: rule === unlabelled };
+}
+
+function selectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
+  const expressions = matchExpressions.map(
+    ({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`,
+  );
+  return [labelsText(matchLabels), ...expressions].filter(Boolean).join(',');
+}
