@@ -403,6 +403,8 @@ stops:
     prepare:
       - users: stop
       - apply: metrics-server.yaml
+      # The controller is to run on a worker, so that the customers do not depend on the control plane's machine.
+      - "sed -i 's|node-role.kubernetes.io/control-plane: .*|kubernetes.io/hostname: kind-worker|' examples/install/ingress-nginx.yaml"
       - kubectl apply -f examples/install/ingress-nginx.yaml
       - apply: |
           apiVersion: v1
@@ -484,9 +486,9 @@ stops:
             scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
             minReplicas: 2
             maxReplicas: 6
-      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-control-plane -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
+      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-worker -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
       - sleep 60
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 2 }
+      - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 2 }
       - sleep 6
     prepareReason: Your shop now has its disk, its Ingress, its wall and its autoscaler back.
     intro: The cook sits on your doorstep with his pot. "I only wanted somebody to taste it," he says. You try a spoonful, and it is excellent.

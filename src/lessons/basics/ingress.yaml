@@ -1,5 +1,5 @@
 lesson: 1
-revision: 4
+revision: 5
 marking: strict
 title: Ingress and Gateway
 tagline: How do users get in?
@@ -89,9 +89,11 @@ stops:
       - kubectl create deployment stock --image=orrery/stock:1.0
       - kubectl expose deployment stock --port=80 --target-port=8080
       - wait: { rules: stock }
+      # The controller is to run on a worker, so that the customers do not depend on the control plane's machine.
+      - "sed -i 's|node-role.kubernetes.io/control-plane: .*|kubernetes.io/hostname: kind-worker|' examples/install/ingress-nginx.yaml"
       - apply: ingress.yaml
-      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-control-plane -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - printf "127.0.0.1 localhost\n%s shop.test www.shop.test\n" $(kubectl get node kind-worker -o jsonpath='{.status.addresses[0].address}') > /etc/hosts
+      - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - wait: { requests: unanswered, count: 4.. }
     intro: Customers type `shop.test`, and get nothing. You have a rule that sends them to the shop, called an Ingress. But a rule needs a proxy that follows it.
     docker: It is like nginx or Traefik in front of your Compose services.
@@ -113,7 +115,7 @@ stops:
     edit: ingress.yaml
     mark: 'path: /'
     prepare:
-      - users: { to: 'http://kind-control-plane/api', host: shop.test, perSecond: 3 }
+      - users: { to: 'http://kind-worker/api', host: shop.test, perSecond: 3 }
       - sleep 3
     intro: Your phone app asks `shop.test/api` for the stock, but gets the shop's front page.
     wrongPage: Welcome
@@ -121,8 +123,8 @@ stops:
       - text: Send `/api` to the Service `stock`, and keep the front page for the shop. The rule in the file is your model.
         until:
           - { objects: Ingress/shop, where: { spec.rules.*.http.paths: { has: { path: /api, pathType: Prefix, backend.service.name: stock } } } }
-          - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots }
-          - { reaches: 'http://kind-control-plane/', host: shop.test, contains: Welcome }
+          - { reaches: 'http://kind-worker/api', host: shop.test, contains: teapots }
+          - { reaches: 'http://kind-worker/', host: shop.test, contains: Welcome }
           - not: &targetPort { objects: Ingress/shop, where: { spec.rules.*.http.paths.*.backend.service.port.number: 8080 } }
         hints:
           - when: *targetPort
@@ -167,7 +169,7 @@ stops:
   - name: A page for beekeepers
     request: curl -sS shop.test/apiary
     prepare:
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 8
     intro: The shop now sells honey too, on the page `/apiary`.
     question:
@@ -175,13 +177,13 @@ stops:
       answers:
         - text: The stock app
           reply: The letters match, but a prefix is compared in whole parts, from slash to slash.
-          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, contains: teapots }
+          happens: { reaches: 'http://kind-worker/apiary', host: shop.test, contains: teapots }
         - text: The shop
           right: true
-          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, contains: Welcome }
+          happens: { reaches: 'http://kind-worker/apiary', host: shop.test, contains: Welcome }
         - text: Nobody, so the answer is 404
           reply: The prefix `/` matches every path, so the shop gets whatever is left.
-          happens: { reaches: 'http://kind-control-plane/apiary', host: shop.test, status: 404 }
+          happens: { reaches: 'http://kind-worker/apiary', host: shop.test, status: 404 }
       evidence: { text: Only the rule for `/` matches., view: idea/routes/Ingress/default/shop }
     tasks:
       - text: Press "Send a request" to ask for `/apiary`, and see who answers.
@@ -191,7 +193,7 @@ stops:
 
   - name: Three more letters
     prepare:
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 3
     request: curl -sS www.shop.test
     intro: Some customers put `www.` in front of every address. That name leads to the same proxy.
@@ -200,13 +202,13 @@ stops:
       answers:
         - text: Status 404 from the proxy
           right: true
-          happens: { reaches: 'http://kind-control-plane/', host: www.shop.test, status: 404 }
+          happens: { reaches: 'http://kind-worker/', host: www.shop.test, status: 404 }
         - text: The shop's page
           reply: A host has to match exactly. To the proxy, `www.shop.test` is another site.
-          happens: { reaches: 'http://kind-control-plane/', host: www.shop.test, contains: Welcome }
+          happens: { reaches: 'http://kind-worker/', host: www.shop.test, contains: Welcome }
         - text: A refused connection
           reply: The proxy accepts the connection first, and only then reads which host is wanted.
-          happens: { connects: 'kind-control-plane:80', count: 0 }
+          happens: { connects: 'kind-worker:80', count: 0 }
       evidence: { text: 'No rule matches, so no app sees the request.', view: idea/routes/Ingress/default/shop }
     tasks:
       - text: Press "Send a request" to ask for `www.shop.test`.
@@ -254,7 +256,7 @@ stops:
                           service: { name: door-3, port: { number: 80 } }
       - kubectl apply -f ingress.yaml
       - wait: { rules: door-1 }
-      - users: { to: 'http://kind-control-plane/', host: shop.test, perSecond: 3 }
+      - users: { to: 'http://kind-worker/', host: shop.test, perSecond: 3 }
       - sleep 8
     prepareReason: That was the cook, while you were not looking.
     intro: The cook has renamed your Services, and mixed up the rules of your Ingress.
@@ -266,8 +268,8 @@ stops:
       - text: Find out who is behind each door. Then give `/` back to the shop, and `/api` to the stock app.
         example: curl shop.test/api
         until:
-          - { reaches: 'http://kind-control-plane/api', host: shop.test, contains: teapots in stock }
-          - { reaches: 'http://kind-control-plane/', host: shop.test, contains: pod shop- }
+          - { reaches: 'http://kind-worker/api', host: shop.test, contains: teapots in stock }
+          - { reaches: 'http://kind-worker/', host: shop.test, contains: pod shop- }
         hints:
           - when: [{ objects: Service/shop, count: 0 }, { objects: Ingress/shop, where: { spec.rules.*.http.paths.*.backend.service.name: { oneOf: [shop, stock] } } }]
             text: No Service has that name any more. There are only the three doors.

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: 503 from the front door
 description: One path of an Ingress works, and the new one does not.
@@ -15,12 +15,16 @@ stops:
   - name: 503 from the front door
     prepare:
       - apply: ingress.yaml
+      - >-
+        kubectl patch deployment ingress-nginx-controller -n ingress-nginx
+        -p '{"spec":{"template":{"spec":{"nodeSelector":{"node-role.kubernetes.io/control-plane":null,"kubernetes.io/hostname":"kind-worker"}}}}}'
+      - kubectl rollout status deployment ingress-nginx-controller -n ingress-nginx
       - kubectl delete ingress shop && kubectl delete deployment,service coffee
       - kubectl create deployment $app --image=gcr.io/google-samples/hello-app:1.0 --port=8080 --replicas=2
       - kubectl create service clusterip $app --tcp=$port:8080
       - kubectl create ingress site --class=nginx --rule='www.$domain/tea*=tea:80' --rule='www.$domain/$app*=$app:80'
       - wait: [{ rules: $app, count: 2 }, { rules: tea, count: 2 }, { pods: app=ingress-nginx, namespace: ingress-nginx, are: ready }]
-      - users: { to: 'http://kind-control-plane/$app', host: www.$domain, perSecond: 5 }
+      - users: { to: 'http://kind-worker/$app', host: www.$domain, perSecond: 5 }
       - wait: { requests: unanswered, count: 40.. }
     view: idea/cluster
     show: [workers, users]
@@ -28,8 +32,8 @@ stops:
     goal:
       text: All requests to /$app answered for 10 s
       also:
-        - { reaches: 'http://kind-control-plane/$app', host: www.$domain, contains: 'Hostname: $app-' }
-        - { reaches: 'http://kind-control-plane/tea', host: www.$domain, contains: 'Hostname: tea-' }
+        - { reaches: 'http://kind-worker/$app', host: www.$domain, contains: 'Hostname: $app-' }
+        - { reaches: 'http://kind-worker/tea', host: www.$domain, contains: 'Hostname: tea-' }
         - { reaches: 'Service/default/$app:$port', from: kind-worker }
         - &kept
           objects: Deployment/$app

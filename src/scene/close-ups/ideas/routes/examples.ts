@@ -5,7 +5,8 @@ import { apply, service, UNTIL_READY, workload } from '../../../kit/sheet/exampl
 import { TEXT } from './text.ts';
 
 const HOST = 'shop.test';
-const CONTROLLER = ingressNginx('kind', { 'node-role.kubernetes.io/control-plane': '' });
+const ENTRANCE = 'kind-worker';
+const CONTROLLER = ingressNginx('kind', { 'kubernetes.io/hostname': ENTRANCE });
 const SHOP = [workload('shop', { replicas: 2 }), service('shop')];
 const stock = (replicas = 2): object[] => [
   workload('stock', { image: 'orrery/stock:1.0', replicas }),
@@ -73,7 +74,7 @@ const asking = (to: string, perSecond = 1.5): Example['steps'] => [
 const example = (name: keyof typeof TEXT.examples, asked: string, ...objects: readonly object[]): Example => ({
   name,
   title: TEXT.examples[name],
-  steps: [apply(...objects), ...asking(`http://kind-control-plane${asked}`)],
+  steps: [apply(...objects), ...asking(`http://${ENTRANCE}${asked}`)],
 });
 
 export const EXAMPLES: readonly Example[] = [
