@@ -4,7 +4,6 @@ import { dump } from 'js-yaml';
 import { flowsIn } from '../../src/figures/flows.ts';
 import { COUNTERS, conditionOf, OTHER_PHRASES, POD_PHRASES } from '../../src/figures/phrases.ts';
 import { FIGURE_SCHEMA } from '../../src/figures/schema.ts';
-import english from '../../src/languages/en/figure-scene.json';
 import { OUTCOME, WHERE } from '../../src/lessons/schema/conditions.ts';
 import { formOf, type Schema } from '../../src/lessons/schema/forms.ts';
 import { LESSON_SCHEMA } from '../../src/lessons/schema/lesson.ts';
@@ -12,6 +11,7 @@ import { RAW_ACTS } from '../../src/lessons/schema/raw-acts.ts';
 import { MEASURES } from '../../src/model/lessons/conditions.ts';
 import { MAP_LAYERS } from '../../src/model/map-layers.ts';
 import { PART_WORDS } from '../../src/scene/figure/index.ts';
+import { COMPONENTS } from '../../src/scene/figure/kinds.ts';
 import { fieldAt, fieldTable, only, type Sections } from './fields.ts';
 import { code, codes, explained, page, prose, table } from './markdown.ts';
 
@@ -117,7 +117,7 @@ const PARTS: Readonly<Record<string, string>> = {
   events: 'The newest events.',
   clock: 'The time in the cluster.',
   counter: 'The counter by itself.',
-  ...Object.fromEntries(Object.keys(english.components).map((name) => [name, 'Whether that component runs.'])),
+  ...Object.fromEntries(COMPONENTS.map((name) => [name, 'The control plane, with that component.'])),
 };
 
 const CAPTION_RULES = [

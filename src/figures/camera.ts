@@ -1,4 +1,4 @@
-/** Draws a figure's cluster as it is now: as the map, as its parts, as the picture of an idea, or as another view. */
+/** Draws a figure's cluster as it is now: as the map with its cards, as the picture of an idea, or as another view. */
 
 import { answered, type WatchedCluster } from '../headless/scene.ts';
 import type { Pod } from '../model/api/generated/types.ts';
@@ -9,11 +9,10 @@ import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
-import { usersAmong } from '../scene/figure/calls.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 import type { Span } from '../scene/figure/film.ts';
 import { boxesNamed, outlinesOf, tintOf, without } from '../scene/figure/highlight.ts';
-import { type FigureScene, figureScene } from '../scene/figure/index.ts';
+import type { FigureScene } from '../scene/figure/index.ts';
 import { pictureScene } from '../scene/figure/picture.ts';
 import type { Plan } from '../scene/figure/plan.ts';
 import type { FigureFocus, Focus } from '../scene/kit/focus.ts';
@@ -32,6 +31,7 @@ import { usualChoices } from './defaults.ts';
 import { faultsOf } from './lesson.ts';
 import { MapCamera } from './map-camera.ts';
 import { COUNTERS, counterOf } from './phrases.ts';
+import { usersAmong } from './requests.ts';
 import type { StoryMoment } from './story.ts';
 
 const maps = new Map<string, ViewMaker>();
@@ -55,13 +55,13 @@ export async function loadFigureViews(addresses?: readonly string[]): Promise<vo
 export interface Exposure {
   readonly layout: FigureLayout;
   readonly bands?: readonly Span[];
-  /** Without a plan and without measuring, a figure of parts has the height that its text suggests. */
+  /** Without a plan and without measuring, the first frame decides how high the map is. */
   readonly plan?: Plan;
   readonly isMeasuring?: boolean;
   /** The names of what is highlighted. */
   readonly look: readonly string[];
   readonly moment?: StoryMoment;
-  readonly requests: Pick<FigureSight, 'failing' | 'received' | 'isClosed'>;
+  readonly received: FigureSight['received'];
 }
 
 export class Camera {
@@ -83,7 +83,7 @@ export class Camera {
   readonly #watched: WatchedCluster;
   readonly #watch: Watch;
   readonly #focus: Focus;
-  readonly #map: MapCamera | undefined;
+  readonly #map: MapCamera;
   #pod: string | undefined;
   #selection: Focus['selection'];
 
@@ -94,7 +94,7 @@ export class Camera {
     this.#watch = watch;
     this.#firstPods = new Set(watched.state.keysOfKind('Pod'));
     this.#settled = new Set(this.#placedPods());
-    this.#map = figure.layers && new MapCamera(figure, (name) => this.edited.add(name));
+    this.#map = new MapCamera(figure, (name) => this.edited.add(name));
     this.#colourOf = coloursOf(figure);
     this.#pod = pod && keyOf('Pod', figure.namespace, pod);
     const { show, choices, words = {} } = figure;
@@ -171,7 +171,7 @@ export class Camera {
   }
 
   #scene(view: string, names: readonly string[], exposure: Exposure, focus: Focus): FigureScene {
-    const { layout, bands, requests, isMeasuring } = exposure;
+    const { layout, bands, received, isMeasuring } = exposure;
     const { width, height } = sizeOf(this.#figure.text, layout);
     const size = { width, height };
     const watched = this.#watched;
@@ -186,16 +186,15 @@ export class Camera {
       return answered((state, own) => pictureScene(picture, state, own, framing), watched, about, size);
     }
     if (view === '') {
-      const sight = this.#sight(requests);
+      const sight = this.#sight(received);
       const planning = { plan: this.plan ?? exposure.plan, isFinal: exposure.plan !== undefined && !isMeasuring };
-      const paper =
-        (exposure.plan || isMeasuring || this.#map) && !/^height *:/m.test(this.#figure.text) ? { width } : size;
+      // Cards that no build has measured fill the room that the page has kept for them.
+      const isEstimated = !this.#map.hasMap && exposure.plan === undefined && !isMeasuring;
+      const paper = isEstimated || /^height *:/m.test(this.#figure.text) ? size : { width };
       const { plan, ...scene }: FigureScene = answered(
-        (state, own) =>
-          this.#map?.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }) ??
-          figureScene(state, own, paper, sight, planning),
+        (state, own) => this.#map.draw(state, own, { ...planning, layout, paper, sight, isMeasuring }),
         watched,
-        this.#map ? { ...focus, figure } : { figure },
+        { ...focus, figure },
         size,
       );
       this.plan = plan;
@@ -236,7 +235,7 @@ export class Camera {
     return { label, value, isBad: counter.requests === 'unanswered' && value !== 0 };
   }
 
-  #sight({ failing, received, isClosed }: Exposure['requests']): FigureSight {
+  #sight(received: FigureSight['received']): FigureSight {
     const { cluster, state } = this.#watched;
     const { show: parts, namespace } = this.#figure;
     if (state.object(this.#pod ?? '') === undefined) {
@@ -256,9 +255,7 @@ export class Camera {
       parts,
       namespace,
       pod: this.#pod,
-      failing,
       received,
-      isClosed,
       isTimed,
       counter:
         own ??

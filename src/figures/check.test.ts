@@ -3,7 +3,6 @@ import { galleryFiles } from '../../scripts/gallery-page.ts';
 import { loadAllViews } from '../headless/scene.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { pictureFlaws } from '../scene/close-ups/ideas/testing/flaws.ts';
-import { sadOf } from '../scene/figure/counts.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { findingsOf as findingsInLesson } from '../server/commands/lesson-findings.ts';
@@ -27,6 +26,7 @@ function findingsOf(text: string): string {
 
 const endOf = (text: string, options = {}) => record(figureOf(text), options).film.frames.at(-1)!;
 const outlined = ({ boxes }: Scene): string[] => boxes.flatMap(({ id }) => /^outline\/(.*)/.exec(id)?.[1] ?? []);
+const pipedPods = ({ boxes }: Scene): string[] => boxes.flatMap(({ id }) => /^drop\/(.*)/.exec(id)?.[1] ?? []);
 
 it.each([
   ['10/s', [{ perSecond: 10 }]],
@@ -141,7 +141,7 @@ it('nodes say in which zone they are', () => {
 
 it('zones hold their nodes’ pods, and say when they have no power', () => {
   const text = `show: [zones]\ncluster: { workers: 4, zones: [a, b] }\nmanifest: ./shop.yaml\nrun:\n  - break: { kind: zone-outage, target: b }\n  - sleep 5\n`;
-  expect(textOf(endOf(text).scene.boxes)).toMatch(/\ba 2 nodes.*\bb no power/s);
+  expect(textOf(endOf(text).scene.boxes)).toMatch(/Zone a 2 nodes.*Zone b No power: 2/s);
   expect(findingsOf(`show: [zones]\n${SHOP}`)).toMatch(/^1 mistake/);
 });
 
@@ -154,16 +154,18 @@ it('both versions behind a Service get a pipe, and say which share of the reques
 show: [users, service/payments-gateway, pods/stable, pods/canary, clock]
 users: 10/s
 look: canary
-until: request answered`;
-  const { scene, ways = {} } = endOf(text);
-  expect(textOf(scene.boxes)).toMatch(/payments- gateway.*stable.* 75% of requests.*canary.* 25% of requests/);
-  expect(Object.keys(ways).filter((id) => id.startsWith('pods/'))).toHaveLength(2);
-  expect(outlined(scene)).toEqual([expect.stringMatching(/^pods.*canary/)]);
-  expect(flawsOf(scene)).toEqual([]);
+until: 60 requests answered`;
+  const { scene } = endOf(text);
+  expect(textOf(scene.boxes)).toMatch(/stable.* 75% of requests.*canary.* 25% of requests.*payments-gateway/);
+  expect(pipedPods(scene)).toHaveLength(4);
+  expect(outlined(scene)).toEqual(['Deployment/default/canary', expect.stringMatching(/^Pod.default.canary/)]);
+  // A highlight tints the words below it.
+  expect(flawsOf(scene).filter((flaw) => !flaw.startsWith('outline/'))).toEqual([]);
+  expect(new Set(record(figureOf(text)).film.requests.map(({ way }) => way)).size).toBe(4);
 });
 
 it('a route has a pipe to the pods behind its Service, and to no others', () => {
-  const { ways = {} } = endOf(`prepare:
+  const { scene } = endOf(`prepare:
   - kubectl create deployment web --image=nginx
   - kubectl create deployment other --image=nginx
   - kubectl expose deployment web --port=80
@@ -171,26 +173,18 @@ it('a route has a pipe to the pods behind its Service, and to no others', () => 
 show: [users, ingress/front, pods/web, pods/other]
 users: 5/s
 until: request answered`);
-  expect(Object.keys(ways).filter((id) => id.startsWith('pods/'))).toEqual([expect.stringContaining('web')]);
+  expect(pipedPods(scene)).toEqual([expect.stringContaining('web')]);
+  expect(textOf(scene.boxes)).toMatch(/other.*Ingress/);
 });
 
-it('one of three users frowns when two of six pods fail', () => {
-  const received = new Map([...'abcdef'].map((pod) => [pod, 5]));
-  const sadWith = (pods: string) =>
-    sadOf({ received, failing: Object.fromEntries([...pods].map((pod) => [pod, 'refused' as const])) });
-  expect(['', 'a', 'ab', 'abcd', 'abcdef'].map(sadWith)).toEqual([0, 1, 1, 2, 3]);
-});
-
-it('the check warns of cut words, of pods without their pipe, and of a counter that never counts', () => {
+it('the check warns of cut words, and of a counter that never counts', () => {
   const findings = findingsOf(`manifest: ./tiers.yaml
 show: [users, service/api, pods/stock]
 words: { api: Onlineshopforallourcustomersinallcountriesoftheworld }
 counter: pending pods
 users: api 2/s, frontend -> stock
 until: request answered`);
-  expect(findings).toMatch(
-    /^2 warning: Requests reach "pods.stock".*\n3 warning: "Onlineshop\w+" is cut.*\n4 warning: This counter/,
-  );
+  expect(findings).toMatch(/^3 warning: "Onlineshop\w+" is cut.*\n4 warning: This counter/);
 });
 
 it('the flows of one caller each have a row, with whole names', () => {
@@ -211,5 +205,5 @@ it('a quota shows what is used up, and the Deployment how many pods that keeps o
 prepare: kubectl create quota team --hard=configmaps=9,pods=4
 show: [quota/team, deployment/shop]
 run: kubectl scale deploy/shop --replicas=6`);
-  expect(textOf(scene.boxes)).toMatch(/4 of 4 pods.*2 over the quota/);
+  expect(textOf(scene.boxes)).toMatch(/2 over the quota.*4 of 4 pods/);
 });

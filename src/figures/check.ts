@@ -5,14 +5,13 @@ import { lineIn } from '../lessons/read.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import { isPlayable } from '../model/figures/controls.ts';
 import { type Figure, type FigureCaption, type FigureMistake, plainText } from '../model/figures/figure.ts';
-import { type FigureLayout, isStrip, NARRATED_LETTERS } from '../model/figures/size.ts';
+import { type FigureLayout, NARRATED_LETTERS } from '../model/figures/size.ts';
 import { LessonError } from '../model/lessons/calls.ts';
 import { podState } from '../model/pods/pod-status.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import type { Span, Spans } from '../scene/figure/film.ts';
-import { kindNamed } from '../scene/figure/objects.ts';
+import { kindNamed } from '../scene/figure/kinds.ts';
 import { joined } from '../scene/figure/picture.ts';
-import { drawnJoins, leadsTo } from '../scene/figure/tiers.ts';
 import type { Scene } from '../scene/kit/scene.ts';
 import { startsOf, tryControls } from './controls/trials.ts';
 import { type Fit, type Recorded, record, usualMoves } from './record.ts';
@@ -110,10 +109,7 @@ function* ofPicture(figure: Figure, runs: readonly Recorded[]): Generator<Found>
     const existing = cluster.list(kind ?? '', figure.namespace).map(({ metadata }) => metadata.name);
     yield [`show[${figure.show.indexOf(part)}]`, TEXT.emptyPart(part, existing.join(', ') || undefined)];
   }
-  for (const [i, part] of figure.show.entries())
-    if (runs.some(({ recorder }) => recorder.shots.at(-1)?.scene.unwired?.includes(part)))
-      yield [`show[${i}]`, TEXT.unwired(part), 'warning'];
-  yield* ofPlan(figure, runs);
+  yield* ofParts(figure, runs);
   // That nothing is lost or restarted may well be the point.
   const { counter } = figure;
   if (counter && !(counter.requests ?? counter.restarts) && !runs.some(({ recorder }) => recorder.camera.hasCounted))
@@ -136,29 +132,22 @@ function* ofPicture(figure: Figure, runs: readonly Recorded[]): Generator<Found>
     yield [figure.switches.length > 0 ? 'switch' : 'slider', TEXT.noDifference, 'warning'];
 }
 
-/** Requests that the author has asked for have a pipe, and notes and fields have a card. */
-function* ofPlan({ notes = {}, fields = {}, show }: Figure, runs: readonly Recorded[]): Generator<Found> {
-  const { recorder, cluster } = runs.at(-1) as Recorded;
-  const { plan } = recorder.camera;
-  if (plan === undefined) {
+/** The users that the author shows send requests, and notes and fields have a place. */
+function* ofParts(
+  { notes = {}, fields = {}, show, layers, view }: Figure,
+  runs: readonly Recorded[],
+): Generator<Found> {
+  if (view !== undefined) {
     for (const [key, own] of Object.entries({ notes, fields }))
       if (Object.keys(own).length > 0) yield [key, TEXT.onlyParts(key), 'warning'];
     return;
   }
-  const { parts, joins } = plan;
-  if (
-    parts.includes('users') &&
-    parts.some((one) => one !== 'users' && !isStrip(one)) &&
-    !joins.some(([from]) => parts[from] === 'users')
-  )
-    yield ['show', cluster.users().length > 0 ? TEXT.loneUsers : TEXT.noTraffic, 'warning'];
-  for (const [from, to, by] of joins)
-    if (by === 'call' && leadsTo(drawnJoins(plan), to, from))
-      yield ['show', TEXT.circle(parts[from] ?? '', parts[to] ?? ''), 'warning'];
+  if (layers === undefined && show.includes('users') && runs.every((run) => run.cluster.users().length === 0))
+    yield ['show', TEXT.noTraffic, 'warning'];
   const boxes = runs.flatMap(({ film }) => film.frames.flatMap(({ scene }) => scene.boxes));
   for (const name of Object.keys(notes))
     if (!boxes.some(({ id }) => id === `note/${name}`) && !name.includes('$'))
-      yield ['notes', TEXT.noCard(name, (plan.map ? show : parts).join(', ')), 'warning'];
+      yield ['notes', TEXT.noCard(name, show.join(', ')), 'warning'];
   for (const [part, paths] of Object.entries(fields))
     for (const path of paths)
       if (!runs.some((run) => run.recorder.camera.edited.has(`${part} ${path}`)))

@@ -1,7 +1,7 @@
 /** The fields that an author wants to see on a card. */
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { kindNamed } from '../scene/figure/objects.ts';
+import { kindNamed } from '../scene/figure/kinds.ts';
 import { valuesAt } from '../worker/lessons/fields.ts';
 
 /** The values nearest to the top whose paths end like this. */

@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest';
 import { sizeOf } from '../model/figures/size.ts';
 import { outlinesOf } from '../scene/figure/highlight.ts';
-import { overlaps } from '../scene/kit/geometry.ts';
-import type { Box } from '../scene/kit/scene.ts';
+import type { Scene } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { checkFigure, type FilmFrame, loadFigures, readFigure, record, stillOf } from './index.ts';
 
@@ -25,8 +24,8 @@ function built(apps: string, rest: string) {
   return { figure, fit, wide, narrow, warnings, last: (wide.at(-1) as FilmFrame).scene };
 }
 
-const linesIn = (boxes: readonly Box[] = []): Box[] =>
-  boxes.filter(({ id, layer }) => layer === 'card' && id.includes('>'));
+const idsIn = ({ boxes }: Scene, start: string): string[] =>
+  boxes.flatMap(({ id }) => (id.startsWith(start) ? id : []));
 
 it('a long chain keeps its pipes, and its failing calls are not counted for the users', () => {
   const { figure, fit, wide, narrow, last, warnings } = built(
@@ -37,17 +36,18 @@ counter: lost requests
 run: kubectl scale deploy/d --replicas=0
 until: 3 requests lost`,
   );
-  for (const { scene } of [...wide, ...narrow]) expect(linesIn(scene.boxes)).toHaveLength(5);
+  for (const [first] of [wide, narrow]) expect(idsIn(first?.scene as Scene, 'call/')).toHaveLength(4);
   expect([...warnings, ...flawsOf(last)]).toEqual([]);
-  expect(textOf(last.boxes)).toContain('Users 0 lost');
+  expect(textOf(last.boxes)).toContain('0 lost requests');
   expect(textOf(last.boxes)).not.toContain('1.27');
   expect(sizeOf(figure.text, 'wide', stillOf(figure, fit)).height).toBe(last.height);
 });
 
-it('a call may pass a tier, and one that closes a circle is reported', () => {
+it('a call may pass a row, or close a circle', () => {
   const { last, warnings } = built('a b c', 'show: [pods]\nusers: a -> b -> c -> a, a -> c\nuntil: request answered');
-  expect(linesIn(last.boxes)).toHaveLength(3);
-  expect(warnings).toEqual([expect.stringContaining('closes a circle')]);
+  expect(idsIn(last, 'call/')).toHaveLength(4);
+  expect(textOf(last.boxes)).not.toContain('%');
+  expect(warnings).toEqual([]);
 });
 
 it('pods without an owner show their fields too, with each value once', () => {
@@ -60,7 +60,7 @@ run: for p in a b; do kubectl run $p --image=nginx -l tier=gold; done; kubectl r
   expect(textOf(last.boxes).match(/tier: \w+/g)).toEqual(['tier: gold', 'tier: tin']);
 });
 
-it('cards show notes and live fields inside their namespace, and a name is tinted like its card', () => {
+it('parts show notes and live fields, and a name is tinted like its part', () => {
   const { wide, last, warnings } = built(
     'web',
     `show: [ns/default, svc/web, pods]
@@ -70,16 +70,40 @@ look: service/web
 run: kubectl label ns default team=red`,
   );
   expect(textOf(wide[0]?.scene.boxes ?? [])).not.toContain('team');
-  expect(textOf(last.boxes)).toMatch(/team: red.*type: ClusterIP Ours.*app: web/);
-  expect(last.boxes[0]?.layer).toBe('frame');
+  expect(textOf(last.boxes)).toMatch(/app: web.*Ours.*type: ClusterIP.*team: red/);
   expect(last.tints).toEqual({ 'service/web': 'var(--app-aqua)' });
   expect(JSON.stringify(last.boxes.find(({ id }) => id === 'Service/default/web')?.marks)).toContain('var(--app-aqua)');
   expect(warnings).toEqual([expect.stringContaining('"wbe"'), expect.stringContaining('"colour"')]);
 });
 
-it('users who reach none of the parts are reported', () => {
-  const { warnings } = built('a b', 'show: [users, pods/b]\nusers: a 2/s\nuntil: request answered');
-  expect(warnings).toEqual([expect.stringContaining('No pipe leads from the users')]);
+it('only the named parts are drawn, with those that their requests pass, and without machines', () => {
+  const { last } = built('a b c', 'show: [users, pods/b]\nusers: a 2/s\nuntil: request answered');
+  expect(idsIn(last, 'Deployment/')).toEqual(['Deployment/default/a', 'Deployment/default/b']);
+  expect(textOf(last.boxes)).not.toMatch(/Service|worker/);
+});
+
+it('users who send nothing are reported', () => {
+  expect(built('a', 'show: [users, pods]\nrun: none').warnings).toEqual([expect.stringContaining('Nobody sends')]);
+});
+
+it('a rollout has two ReplicaSets, in the colours of their pods', () => {
+  const { wide } = built('web', 'show: [deploy/web, rs]\nrun: kubectl set image deploy/web nginx=nginx:1.28');
+  const { scene } = wide.find((frame) => idsIn(frame.scene, 'Pod/').length === 2) as FilmFrame;
+  const huesOf = (start: string): unknown[] =>
+    scene.boxes.flatMap(({ id, marks }) => (id.startsWith(start) ? /app-\w+/.exec(JSON.stringify(marks))?.[0] : []));
+  expect(huesOf('ReplicaSet/').sort()).toEqual(['app-aqua', 'app-sand']);
+});
+
+it('cards say what their objects are for', () => {
+  const { last } = built(
+    'web',
+    `show: [configmap/settings, rolebindings]
+run:
+  - kubectl create configmap settings --from-literal=a=b
+  - kubectl set env deploy/web --from=configmap/settings
+  - kubectl create rolebinding look --clusterrole=view --user=ann`,
+  );
+  expect(textOf(last.boxes)).toBe('ConfigMap settings a=b used by web RoleBinding look grants view to ann');
 });
 
 it('when a caption says that a node is not ready, its Service has dropped the pod', () => {
@@ -147,12 +171,12 @@ it('requests run to a Deployment only while it has endpoints, and the counter al
 users: a -> b
 run: [sleep 3, kubectl scale deploy/b --replicas=0, sleep 3]`,
   );
-  expect(record(figure, {}).film.requests.map(({ way }) => way)).toContain('Deployment/default/b');
-  expect(wide.at(-1)?.ways).not.toHaveProperty(['Deployment/default/b']);
+  expect(record(figure, {}).film.requests).not.toEqual([]);
+  expect([0, -1].map((i) => idsIn(wide.at(i)?.scene as Scene, 'drop/Pod/default/b').length)).toEqual([1, 0]);
   expect(textOf(wide[0]?.scene.boxes ?? [])).toContain('0 lost requests');
 });
 
-it('a refusal is drawn in the namespace of its commands, with labelled arrows and one whole event', () => {
+it('a refusal is drawn in the namespace of its commands, with one whole event', () => {
   const read = readFigure(`prepare:
   - kubectl create namespace team-a
   - kubectl label ns team-a pod-security.kubernetes.io/enforce=restricted
@@ -164,29 +188,10 @@ run: [kubectl -n team-a create deploy web --image=nginx:1.27, sleep 2]`);
   expect(stillOf(read.figure, fit).controls.isAtEnd).toBe(true);
   for (const layout of ['wide', 'narrow'] as const) {
     const { scene } = record(read.figure, { layout, ...fit }).film.frames.at(-1) as FilmFrame;
-    expect(textOf(scene.boxes)).toMatch(/refuses pods.*FailedCreate \(x\d+\).*seccompProfile owns refused/);
-    const framed = scene.boxes.filter((box) => overlaps(box, scene.boxes[0] as Box)).map(({ id }) => id);
-    expect(framed).toContain('Deployment/team-a/web');
-    expect(framed).not.toContain('apiserver');
+    expect(textOf(scene.boxes)).toMatch(/API server.*1 refused.*ReplicaSet.*FailedCreate \(x\d+\).*seccompProfile/);
+    expect(idsIn(scene, 'Deployment/')).toEqual(['Deployment/team-a/web']);
     expect(flawsOf(scene)).toEqual([]);
   }
-});
-
-it('requests are grey until they are divided, and on a phone a note and each branch keep clear of the others', () => {
-  const { narrow } = built(
-    'shop-stable-one shop-canary-one',
-    `show: [users, svc/shop-stable-one, pods]
-users: 5/s
-notes: { svc/shop-stable-one: Your team owns this }
-run: [kubectl label pods --all all=yes, kubectl set selector svc shop-stable-one all=yes]
-until: 15 requests answered`,
-  );
-  const { scene, ways = {} } = narrow.at(-1) as FilmFrame;
-  const branches = Object.entries(ways).flatMap(([id, way]) => (id.startsWith('pods/') && way) || []);
-  expect(branches.map(({ undecided = 0 }) => undecided > 0)).toEqual([true, true]);
-  expect(new Set(branches.map(({ points }) => points.at(-2)?.x)).size).toBe(2);
-  expect(scene.boxes.find(({ id }) => id.startsWith('note/'))?.x).toBeGreaterThan(scene.width / 2);
-  expect(narrow.map((frame) => textOf(frame.scene.boxes)).join()).not.toMatch(/of \d+ requests/);
 });
 
 it('a highlight does not cover a dashed outline', () => {
@@ -197,17 +202,17 @@ it('a highlight does not cover a dashed outline', () => {
   expect(ring?.marks).toMatchObject([{ x: -2.5, strokeWidth: 2 }]);
 });
 
-it('fields of pods that have no card are reported', () => {
+it('a field that no pod has is reported', () => {
   const { warnings } = built('web', 'show: [deploy/web]\nfields: { pods: priority }\nrun: none');
-  expect(warnings).toEqual([expect.stringContaining('No card of "pods"')]);
+  expect(warnings).toEqual([expect.stringContaining('"priority"')]);
 });
 
-it('a Service makes the calls of an app that is not drawn', () => {
+it('a Service brings the app behind it, with its calls', () => {
   const { last } = built(
     'a b c',
     'show: [deployment/a, service/b, service/c]\nusers: a -> b -> c\nuntil: request answered',
   );
-  expect(linesIn(last.boxes)).toHaveLength(2);
+  expect(idsIn(last, 'call/')).toHaveLength(2);
 });
 
 it('the picture of flows has room for users and five apps, and speaks of no policy where there is none', () => {

@@ -130,7 +130,7 @@ export const DEFAULTS: Readonly<Partial<Record<IdeaName, Defaults>>> = {
 };
 
 /** The time in which enough requests are sent for their shares to settle. */
-export const samplingMs = ({ users }: Figure): number =>
+const samplingMs = ({ users }: Figure): number =>
   Math.min(40_000, Math.max(2_000, Math.round(400_000 / (users?.[0]?.perSecond ?? 5))));
 
 export function defaultsOf(figure: Figure): Defaults {

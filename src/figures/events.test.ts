@@ -1,5 +1,7 @@
 /** The event that a figure is about can be seen in it, and nothing in the picture contradicts it. */
 import { expect, it } from 'vitest';
+import type { FilmRequest } from '../scene/figure/film.ts';
+import { BAD } from '../scene/kit/colours.ts';
 import { bottom } from '../scene/kit/geometry.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import { workload } from '../scene/kit/sheet/examples.ts';
@@ -52,7 +54,7 @@ captions: { pod evicted: One goes., end: A **batch** pod had to go. }`,
   for (const boxes of frames) expect(textOf(boxes)).toMatch(/CPUs\sfree/);
 });
 
-it('on a phone each Service stands above its pods, and a pipe is as wide as its share', () => {
+it('on a phone each Service stands above its pods, and only one that is called has a pipe from the users', () => {
   const [boxes = []] = framesOf(
     `show: [users, service/one, service/two, pods/one, pods/two]
 prepare: kubectl expose deploy one two --port=80
@@ -61,17 +63,12 @@ users: 2/s`,
     app('two', 1),
   );
   for (const name of ['one', 'two']) {
-    const [service, pods] = [`Service ${name},`, `${name}:`].map((start) =>
-      boxes.find(({ label }) => label?.startsWith(start)),
+    const [service, pod] = [`Service/default/${name}`, `Pod/default/${name}`].map((start) =>
+      boxes.find(({ id }) => id.startsWith(start)),
     ) as [Box, Box];
-    expect(service.x).toBeCloseTo(pods.x);
-    expect(bottom(service)).toBeLessThan(pods.y);
+    expect(bottom(service)).toBeLessThan(pod.y);
   }
-  const [busy = 0, idle = Infinity] = ['one', 'two'].map((name) => {
-    const [pipe] = boxes.find(({ id }) => id.startsWith(`share/Service/default/${name}>`))?.marks ?? [];
-    return pipe && 'strokeWidth' in pipe ? pipe.strokeWidth : undefined;
-  });
-  expect(busy).toBeGreaterThan(5 * idle);
+  expect(boxes.flatMap(({ id }) => /^way\/Service.default.(\w+)/.exec(id)?.[1] ?? [])).toEqual(['one']);
 });
 
 it('the picture of probes has no rows for what the figure lacks', () => {
@@ -88,21 +85,22 @@ it.each(['refs.1.weight', 'rules.refs[1].weight'])('the field %s is that of one 
 });
 
 it('a dead node gets its share of the dots, until one of several phrases comes true', () => {
-  const { requests } = filmOf(
+  const { requests, frames } = filmOf(
     `prepare: kubectl expose deploy web --port=80
 cluster: { workers: 3 }
-show: [pods]
+show: [users, pods]
 users: 10/s
 run: { break: { kind: node-power-off, target: kind-worker } }
 until: { any: [100 requests lost, new pod ready] }`,
     app('web', 3),
   );
-  const since = requests.slice(requests.findIndex(({ isBad }) => isBad));
+  const isBad = ({ way }: FilmRequest): boolean => frames.some(({ ways }) => ways?.[way]?.colour === BAD);
+  const since = requests.slice(requests.findIndex(isBad));
   expect(since.length).toBeGreaterThan(12);
-  expect(since.filter(({ isBad }) => isBad).length / since.length).toBeLessThan(0.5);
+  expect(since.filter(isBad).length / since.length).toBeLessThan(0.5);
 });
 
-it('users do not come in by the machine that is broken, and an outage has a clock and a count', () => {
+it('users do not come in by the machine that is broken, and an outage has a clock', () => {
   const frames = framesOf(
     `prepare: kubectl expose deploy web --port=80
 show: [users, pods]
@@ -111,7 +109,7 @@ run: { break: { kind: node-power-off, target: kind-control-plane } }
 until: 20 requests answered`,
     app('web', 1),
   );
-  expect(textOf(frames.at(-1) ?? [])).toMatch(/ 0 lost requests 0:1\d/);
+  expect(textOf(frames.at(-1) ?? [])).toMatch(/100\s% served.*Time 0:1\d/);
 });
 
 it('a slider gives the rest of 100 to another field', () => {
@@ -142,7 +140,7 @@ run: { break: { kind: node-power-off, target: kind-worker } }
 until: 30 requests lost`,
     app('web', 3),
   );
-  expect(frames.flatMap(({ scene }) => scene.boxes).filter(({ id }) => /^users>.*fails$/.test(id))).toEqual([]);
+  expect(frames.flatMap(({ scene }) => scene.boxes).filter(({ id }) => id.startsWith('lost/'))).toEqual([]);
 });
 
 it('a victim is marked on its node, and is gone before another pod has its room', () => {
@@ -179,6 +177,6 @@ until: request lost`,
       spec: { parentRefs: [{ name: 'edge' }], hostnames: ['shop.example'], rules: [{ backendRefs }] },
     },
   );
-  for (const boxes of frames) expect(textOf(boxes).match(/\S+%/g)).toEqual(['90%', '10%']);
-  expect(frames.at(-1)?.filter(({ id }) => /two.*fails$/.test(id))).toHaveLength(1);
+  for (const boxes of frames) expect(textOf(boxes).match(/\d+%/g)).toEqual(['90%', '10%']);
+  expect(frames.at(-1)?.filter(({ id }) => id === 'lost/Service/default/two')).toHaveLength(1);
 });

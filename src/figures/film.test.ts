@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { type FigureLayout, WIDE_FROM } from '../model/figures/size.ts';
 import { centre, distanceTo, type Point } from '../scene/kit/geometry.ts';
+import type { Box } from '../scene/kit/scene.ts';
 import { flawsOf, textOf } from '../scene/testing/flaws.ts';
 import { type Film, frameAt, loadFigures, readFigure, record, sceneAt } from './index.ts';
 
@@ -26,7 +27,7 @@ const beadsAt = (film: Film, ms: number): Point[] =>
   );
 
 it.each([
-  ['show: [users, service/shop, pods/shop]', CLIENT, /do(es)? not answer/],
+  ['show: [users, service/shop, pods/shop]', CLIENT, /denied by policy/],
   ['view: idea/reach', CLIENT, /deny-all/],
   [
     'view: idea/cluster\nshow: [workers, users]',
@@ -57,7 +58,7 @@ it('the picture of the cluster shows who acts, step by step', () => {
 
 it.each([
   ['users, service/shop, nodes', /worker3.*(\d%|\d.8).*Service shop.*served/],
-  ['deployment/shop, replicasets, pods, output', /Deployment.*ReplicaSet.*Pods.*scaled/],
+  ['deployment/shop, replicasets, pods, output', /Deployment.*8 of 8.*ReplicaSet.*scaled/],
   ['pod, probes, containers, logs', /Running.*No probes.*Container/],
   ['nodes, pods, apiserver, etcd, clock, events', /worker3(?=.*API server)(?=.*etcd).*shop.*Time.*Started/],
 ])('the parts %s can be read in both layouts', (parts, wanted) => {
@@ -85,13 +86,16 @@ run: kubectl scale deploy/db --replicas=0
 until: { requests: unanswered, count: 4.. }`;
 
 it.each(['pods/front, pods/shop, pods/db', 'pods/front, service/shop, pods/shop, service/db'])(
-  'a chain of calls joins %s, and only the call that fails has a cross',
+  'a chain of calls joins %s, and only the call that fails is dashed',
   (parts) => {
     const scenes = filmOf(`show: [${parts}]\n${TIERS}`).frames.map(({ scene }) => scene);
-    const ids = (at: number, pattern: RegExp) => scenes.at(at)?.boxes.flatMap(({ id }) => (pattern.test(id) ? id : []));
-    expect(ids(0, />/)).toHaveLength(parts.split(',').length - 1);
-    expect(ids(-1, /fails$/)).toEqual([expect.stringMatching(/shop.*>.*db/)]);
-    expect(ids(0, /^share/)).toEqual([]);
+    const calls = (at: number) => scenes.at(at)?.boxes.filter(({ id }) => id.startsWith('call/')) ?? [];
+    const pairsOf = (some: readonly Box[]) => [...new Set(some.map(({ id }) => id.replace(/\S*\/| pool/g, '')))];
+    expect(pairsOf(calls(0)).sort()).toEqual(['front shop', 'shop db']);
+    expect(pairsOf(calls(-1).filter(({ marks }) => JSON.stringify(marks).includes('"isDashed":true')))).toEqual([
+      'shop db',
+    ]);
+    expect(textOf(scenes[0]?.boxes ?? [])).not.toContain('%');
     expect(scenes.flatMap(flawsOf)).toEqual([]);
   },
 );
@@ -105,5 +109,7 @@ it('pods that are not admitted are drawn with who refuses them', () => {
   const { frames } = filmOf(`prepare: kubectl label ns default pod-security.kubernetes.io/enforce=restricted
 show: [deployment/old, pods/old]
 run: kubectl create deploy old --image=nginx:1.27 --replicas=2`);
-  expect(frames.at(-1)?.scene.boxes.map(({ label }) => label)).toContain('New pods: 2 refused by Pod Security');
+  expect(frames.at(-1)?.scene.boxes.map(({ label }) => label)).toContainEqual(
+    expect.stringContaining('2 refused by Pod Security'),
+  );
 });

@@ -6,6 +6,7 @@ import { IDEAS } from '../model/view-addresses.ts';
 import { flawsOf } from '../scene/testing/flaws.ts';
 import { fitsIn, galleryEntries } from '../server/figures/gallery.ts';
 import { checkFigure, loadFigures, readFigure, stillOf } from './index.ts';
+import { cardsIn } from './map-parts.ts';
 import { type Films, type Fit, filmsOf } from './record.ts';
 
 await loadFigures();
@@ -47,7 +48,7 @@ it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id
   if (figure.view !== undefined) return;
   expect(new Set(frames.map(({ scene }) => scene.height)).size).toBe(1);
   expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit, onlyNarrow(films))).height);
-  if (!figure.layers)
+  if (cardsIn(figure).length === figure.show.length)
     expect(stillOf(figure, {}, onlyNarrow(filmsOf(figure))).narrow.height).toBe(sizeOf(text, 'narrow').height);
   const marks = frames.flatMap(({ scene }) => scene.boxes.flatMap((box) => box.marks));
   expect(marks.filter((mark) => mark.type === 'text' && mark.size < 14)).toEqual([]);

@@ -3,22 +3,26 @@
 import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
+import { needsMap } from '../model/figures/size.ts';
 import type { Step } from '../model/lessons/lesson.ts';
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../model/map-layers.ts';
 import { type ClusterState, objectsOf } from '../model/protocol/cluster-state.ts';
-import { isComponent, kindNamed } from '../scene/figure/objects.ts';
+import { isComponent, kindNamed } from '../scene/figure/kinds.ts';
+import type { Part } from '../scene/map/parts.ts';
 
 export const kindOfPart = (part: string): string => kindNamed(part.split('/')[0] ?? '') ?? '';
 
 export const WORKLOADS = /^(Deployment|StatefulSet|DaemonSet|Job|CronJob)$/;
 export const ENTRANCES = /^(Service|Ingress|Gateway|HTTPRoute)$/;
 
-/** Any other part is a card below the map. */
-export const isOnMap = (part: string): boolean =>
-  /^(users|pods|nodes?|zones|clock|counter)(\/|$)/.test(part) ||
-  isComponent(part) ||
-  WORKLOADS.test(kindOfPart(part)) ||
-  ENTRANCES.test(kindOfPart(part));
+/** On the map, these are records in the rows that they affect. Without it, they are cards. */
+export const RECORDS = /^(PersistentVolume(Claim)?|NetworkPolicy)$/;
+
+/** The parts of `show` that are cards, below the map if there is one. */
+export function cardsIn({ show, layers }: Figure): string[] {
+  if (layers === undefined && !show.some(needsMap)) return [...show];
+  return show.filter((part) => !needsMap(part) && !/^(clock|counter)$/.test(part) && !RECORDS.test(kindOfPart(part)));
+}
 
 const allActions = (figure: Figure): Step[] => [...(figure.run ?? []), ...controlActions(figure)];
 
@@ -71,6 +75,24 @@ export function layersOf(figure: Figure): MapLayer[] {
     storage: /PersistentVolume|volumeClaimTemplates/.test(all) || /\b(configmaps?|cm|secrets?)[ /]/.test(commands),
   };
   return MAP_LAYERS.filter((layer) => isOn[layer]);
+}
+
+/** A map of some parts has the layers that those need, and the one on which its faults can be seen. */
+export function layersOfParts(figure: Figure): MapLayer[] {
+  const hasStorage = figure.show.some((part) => kindOfPart(part).startsWith('PersistentVolume'));
+  const layers = layersOf(figure).filter((layer) => layer !== 'capacity' && layer !== 'storage');
+  return hasStorage ? [...layers, 'storage'] : layers;
+}
+
+/** What a map of some parts leaves out of its layers. The API server stays, because the other components hang on it. */
+export function unnamedParts(figure: Figure, { users }: ClusterState): Part[] {
+  const { show } = figure;
+  // A call needs the Service that it goes to, and the users' own pipe does not.
+  const hasCalls = users.some(({ spec, isScript }) => !isScript && spec.from?.startsWith('Pod/'));
+  const hasServices = hasCalls || show.some((part) => ENTRANCES.test(kindOfPart(part)));
+  const named = [...show, ...componentsIn(figure), ...(hasServices ? ['services'] : [])];
+  const optional: Part[] = ['users', 'services', 'etcd', 'controller-manager', 'scheduler', 'kubelet', 'trail'];
+  return optional.filter((part) => !named.includes(part));
 }
 
 /** A pod that preempts others for their resources has first been refused in the same words. */

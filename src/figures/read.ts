@@ -8,11 +8,11 @@ import { typeOf } from '../lessons/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { actionListsOf, controlActions } from '../model/figures/controls.ts';
 import { type Figure, type FigureMistake, MAX_FIGURE_BYTES, plainText } from '../model/figures/figure.ts';
-import { partsIn, usesMap } from '../model/figures/size.ts';
+import { isWholeMap, partsIn } from '../model/figures/size.ts';
 import type { Files, Step } from '../model/lessons/lesson.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
-import { kindNamed } from '../scene/figure/objects.ts';
+import { kindNamed } from '../scene/figure/kinds.ts';
 import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
 import { writtenPath } from './controls/spelling.ts';
 import { variablesOf, withValue } from './controls/values.ts';
@@ -79,7 +79,7 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
   const asWritten = (path: string): string =>
     writtenPath(fields, path).replace(/^\[captions\]\[(\d+)\]/, (whole, i) => spelled.captionPaths[i] ?? whole);
   if (ofForm.length > 0) return all(ofForm.map(([path, what]) => [asWritten(path), what]));
-  const isMap = usesMap(text);
+  const isMap = isWholeMap(text);
   const written = (isMap ? { ...spelled.fields, view: undefined } : spelled.fields) as Written;
   if (written.layers && !isMap) return all([['layers', TEXT.layersNeedMap]]);
   const figure = figureOf(

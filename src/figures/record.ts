@@ -23,7 +23,7 @@ import { PATIENCE_MS, Performer } from '../worker/lessons/performer.ts';
 import { TERMINAL } from '../worker/lessons/watch.ts';
 import { errorAmong, sleepMsOf } from './commands.ts';
 import { figureAt } from './controls/values.ts';
-import { defaultsOf, samplingMs } from './defaults.ts';
+import { defaultsOf } from './defaults.ts';
 import { isBeforeFirstFrame, lessonOf, stopsOf, withFlows } from './lesson.ts';
 import { Recorder, type Shot } from './recorder.ts';
 import { emptyCluster, type FigureHost, hostOf, setUp } from './setup.ts';
@@ -254,7 +254,6 @@ class FigureRun {
   }
 
   get #tailMs(): number {
-    if (this.#recorder.shots.at(-1)?.scene.isDivided && !this.#figure.until) return samplingMs(this.#figure);
     return isIdea(this.#figure.view ?? '') ? IDEA_TAIL_MS : TAIL_MS;
   }
 

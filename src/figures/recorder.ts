@@ -16,7 +16,7 @@ import { Captions } from './captions.ts';
 import { Legibility } from './legibility.ts';
 import { touchesIn } from './live/touches.ts';
 import { examinedForFigure, narrationOf, sentenceOf } from './narration.ts';
-import { type Ended, RequestLog } from './requests.ts';
+import { RequestLog } from './requests.ts';
 import { isTold, Story, type StoryMoment } from './story.ts';
 
 export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
@@ -24,9 +24,9 @@ export interface Shot extends Omit<FilmFrame, 'startMs' | 'ways'> {
   /** Its caption is the author's. */
   readonly isWritten?: boolean;
   readonly endsStoryStep?: boolean;
-  /** Since the shot before it. */
-  readonly ended: readonly Ended[];
-  /** The same in the picture of an idea, which says itself where its requests run. */
+  /** How many requests have ended since the shot before it. */
+  readonly ended: number;
+  /** The requests that its picture has begun to show since then. */
   readonly beads: readonly { readonly sentAt: number; readonly way: string }[];
   /** A message of the story sets out. */
   readonly isFlight?: boolean;
@@ -49,11 +49,9 @@ export interface Recording {
   readonly pod?: string;
 }
 
-/** A pipe in the picture of an idea is known by its ends. */
+/** A pipe is known by its ends. */
 const wayOf = ({ points }: Way): string => JSON.stringify([points[0], points.at(-1)]);
 
-/** These boxes change all the time, so a change of them alone is not a step. */
-const RUNNING = /^(users|counter|clock|logs|events|(probe|share|outline|HorizontalPodAutoscaler)\/.*)$/;
 /** Objects that are written all the time, or that only report on others. */
 const NOISE = /^(Lease|Event)\//;
 const NOISE_IN_PICTURES = /^(Lease|Event|HorizontalPodAutoscaler|\w+Metrics)\//;
@@ -89,7 +87,7 @@ export class Recorder {
   readonly #requests = new RequestLog();
   readonly #beadIds = new Set<string>();
   readonly #said = new Set<string>();
-  #ended: Ended[] = [];
+  #ended = 0;
   #isLive = false;
   #moment: StoryMoment | undefined;
   #last = { whole: '', still: '', at: Number.NEGATIVE_INFINITY };
@@ -168,7 +166,7 @@ export class Recorder {
     if (!isEarly || this.#hasChanged || version !== this.#published) cluster.publish();
     this.#published = version;
     if (isEarly && !this.#hasChanged) return;
-    this.#ended.push(...this.#requests.look(cluster.users(), this.#watched.state, show));
+    this.#ended += this.#requests.look(cluster.users(), this.#watched.state, show);
     // When the story is over, nobody acts any more.
     if (cluster.now > (this.#moment?.at ?? 0) + LINGERS_MS && !this.story?.isUnderWay(cluster.now))
       this.#moment = undefined;
@@ -207,7 +205,7 @@ export class Recorder {
     const { cluster, state } = this.#watched;
     const { figure, isMeasuring } = this.#recording;
     cluster.publish();
-    this.#ended.push(...this.#requests.look(cluster.users(), state, figure.show));
+    this.#ended += this.#requests.look(cluster.users(), state, figure.show);
     const moment = this.story?.due(cluster.now).at(-1);
     if (moment || cluster.now > (this.#moment?.at ?? 0) + LINGERS_MS) this.#moment = moment;
     this.#shoot(false, moment?.isFlight);
@@ -221,18 +219,18 @@ export class Recorder {
     const last = this.shots[kept] as Shot;
     this.shots.length = kept + 1;
     this.#last = { ...this.#last, whole: '' };
-    this.#ended = [];
+    this.#ended = 0;
     if (closing === undefined) return;
     this.captions.say(closing);
     const words = { caption: this.captions.sentenceOf(closing), isWritten: true, isFiller: false };
-    // Among parts, only requests move after the last step, so the ending is told while they do.
+    // On the map, only requests move after the last step, so the ending is told while they do.
     const step = this.shots.findLastIndex(({ isStep }) => isStep);
     for (const [i, shot] of this.#recording.figure.view === undefined ? this.shots.entries() : [])
       if (i > step && shot.position.at > this.lastStepAt + LINGERS_MS && shot.moves === this.moves)
         this.shots[i] = { ...shot, scene: this.camera.highlighted(shot.scene, this.#look), ...words };
     const scene = this.camera.highlighted(last.scene, this.#look);
     this.#lookForNames(scene);
-    this.shots.push({ ...last, scene, ...words, isStep: true, isFlight: false, ended: [], beads: [] });
+    this.shots.push({ ...last, scene, ...words, isStep: true, isFlight: false, ended: 0, beads: [] });
   }
 
   get #look(): string[] {
@@ -251,7 +249,7 @@ export class Recorder {
     const { task } = this.#recording.figure;
     const wasDone = this.isDone;
     this.isDone ||= task !== undefined && this.#watch.holds(task.until);
-    const due = this.captions.look(Object.keys(this.#requests.failing).some((pod) => pod !== ''));
+    const due = this.captions.look(this.#requests.failsAtPod);
     const hasEnded = this.#isLive && this.isDone && !wasDone;
     return hasEnded ? [...due, ...this.captions.all.filter(({ when }) => when === 'end')] : due;
   }
@@ -295,7 +293,7 @@ export class Recorder {
       isMeasuring,
       look: this.#look,
       moment: this.#moment,
-      requests: this.#requests,
+      received: this.#requests.received,
     };
     const { live, ...scene } = this.camera.draw(exposure);
     const fresh = live?.beads.filter(({ id }) => !this.#beadIds.has(id)) ?? [];
@@ -304,7 +302,7 @@ export class Recorder {
     if (live) scene.ways = Object.fromEntries(live.beads.map(({ id: _, sentAt: __, ...way }) => [wayOf(way), way]));
     const whole = JSON.stringify(scene);
     const isOwn = figure.view === undefined;
-    const still = scene.gist ?? (isOwn ? JSON.stringify(scene.boxes.filter(({ id }) => !RUNNING.test(id))) : whole);
+    const still = scene.gist ?? whole;
     // A picture also shows what is in no object, such as a container's file, and then has something new to say.
     const said = scene.situation?.lead.replace(/\d+|…\w+/g, '') ?? '';
     const isNews = this.#isPicture && !this.#said.has(said);
@@ -313,7 +311,7 @@ export class Recorder {
     const words = this.#wordsFor(scene);
     const isReworded = words.caption !== this.shots.at(-1)?.caption;
     const isNew =
-      this.#isLive || isReworded || isChange || whole !== this.#last.whole || this.#ended.length + beads.length > 0;
+      this.#isLive || isReworded || isChange || whole !== this.#last.whole || this.#ended + beads.length > 0;
     const before = !figure.interactive && whole === this.#last.whole ? this.shots.at(-1)?.scene : undefined;
     this.#last = { whole, still, at: cluster.now };
     this.#hasChanged = false;
@@ -338,8 +336,9 @@ export class Recorder {
       isFlight,
       moves,
       isDone,
-      ended: this.#ended.splice(0),
+      ended: this.#ended,
       beads,
     });
+    this.#ended = 0;
   }
 }

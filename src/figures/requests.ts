@@ -1,26 +1,28 @@
 import type { Pod } from '../model/api/generated/types.ts';
 import { podState } from '../model/pods/pod-status.ts';
 import type { ClusterState } from '../model/protocol/cluster-state.ts';
-import { endpointsOf } from '../model/traffic/requests.ts';
+import { endpointsOf, mainUsers } from '../model/traffic/requests.ts';
 import type { UsersView } from '../model/views/users.ts';
-import { FAILED_CALL, usersAmong } from '../scene/figure/calls.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 
-type Failure = NonNullable<FigureSight['failing'][string]>;
-const ENDS = ['answered', 'refused', 'lost', 'failed'] as const;
-
-/** Requests of one kind that have ended since the last look. `pod` is '' where no pod was chosen for them. */
-export interface Ended {
-  readonly pod: string;
-  readonly count: number;
-  readonly isBad: boolean;
+/** The flows that the part `users` stands for. The others are calls between apps. */
+export function usersAmong(flows: readonly UsersView[], parts: readonly string[]): readonly UsersView[] {
+  const outer = flows.filter(({ spec }) => !spec.from?.startsWith('Pod/'));
+  if (outer.length > 0 || (flows.length > 1 && !parts.includes('users'))) return outer;
+  return flows.filter(({ spec }) => spec.from === mainUsers(flows)?.spec.from);
 }
 
-/** A failure stays in the picture until the next answer, or until so many more requests have gone elsewhere. */
-const SHOWN_FOR_REQUESTS = 15;
+const ENDS = ['answered', 'refused', 'lost', 'failed'] as const;
+type Failure = Exclude<(typeof ENDS)[number], 'answered'>;
 
-/** So many requests in a row have to reach no pod before the way in counts as closed. */
-const CLOSED_AFTER = 6;
+/** Requests of one kind that have ended since the last look. `pod` is '' where no pod was chosen for them. */
+interface Ended {
+  readonly pod: string;
+  readonly count: number;
+}
+
+/** A failure counts until the next answer, or until so many more requests have gone elsewhere. */
+const SHOWN_FOR_REQUESTS = 15;
 
 /** Shares are those of at most so many requests. */
 const RECENT_REQUESTS = 600;
@@ -31,21 +33,14 @@ const FEW_REQUESTS = 20;
 export class RequestLog {
   #counts = new Map<string, number>();
   #ended = 0;
-  /** The requests that have reached no pod since the last answer. */
-  #stranded = 0;
   /** What each look has found, with the newest first. */
   #recent: (readonly Ended[])[] = [];
   #ready: readonly string[] = [];
   readonly #failures = new Map<string, { readonly how: Failure; readonly after: number }>();
 
-  get failing(): FigureSight['failing'] {
-    return Object.fromEntries([...this.#failures].map(([pod, { how }]) => [pod, how]));
-  }
-
-  get isClosed(): boolean {
-    return (
-      this.#failures.has('') && (this.#ready.length === 0 || this.#stranded >= Math.min(CLOSED_AFTER, this.#ended))
-    );
+  /** The latest request to some pod has failed. */
+  get failsAtPod(): boolean {
+    return [...this.#failures.keys()].some((pod) => pod !== '');
   }
 
   get received(): FigureSight['received'] {
@@ -54,9 +49,9 @@ export class RequestLog {
     return counts;
   }
 
-  look(all: readonly UsersView[], state: ClusterState, parts: readonly string[]): Ended[] {
+  /** Says how many requests have ended since the last look. */
+  look(all: readonly UsersView[], state: ClusterState, parts: readonly string[]): number {
     const users = usersAmong(all, parts).map(({ name }) => name);
-    const calls: Ended[] = [];
     const counts = new Map<string, number>();
     const ended: Ended[] = [];
     for (const { name, since, total, endpoints } of all)
@@ -72,20 +67,13 @@ export class RequestLog {
         }));
         const unsent = grown('all', total[end]) - byPod.reduce((sum, { count }) => sum + count, 0);
         for (const { pod, count } of [...byPod, { pod: '', count: unsent }].filter((one) => one.count > 0)) {
-          if (!users.includes(name)) {
-            calls.push({ pod: end === 'answered' ? pod : FAILED_CALL, count, isBad: end !== 'answered' });
-            continue;
-          }
-          ended.push({ pod, count, isBad: end !== 'answered' });
+          ended.push({ pod, count });
+          if (!users.includes(name)) continue;
           this.#ended += count;
           if (end !== 'answered') this.#failures.set(pod, { how: end, after: this.#ended });
           else this.#failures.delete(pod);
         }
       }
-    if (ended.some(({ isBad }) => !isBad)) {
-      if (this.isClosed) this.#failures.delete('');
-      this.#stranded = 0;
-    } else for (const { pod, count } of ended) this.#stranded += pod === '' ? count : 0;
     for (const [pod, { after }] of this.#failures) {
       // The more pods take turns, the longer each waits for its next request.
       const turns = this.#ready.includes(pod) ? this.#ready.length : 1;
@@ -102,9 +90,8 @@ export class RequestLog {
       const node = state.object<Pod>(pod)?.spec.nodeName ?? '';
       if (how === 'lost' && !ready.includes(pod) && state.machine(node)?.powered === false) this.#failures.delete(pod);
     }
-    ended.push(...calls);
     this.#remember(ended, ready.sort(), hasServices && all.length === 1);
-    return ended;
+    return ended.reduce((sum, { count }) => sum + count, 0);
   }
 
   /** When other pods are ready, older requests no longer say how traffic is divided, unless one Service has only lost some. */

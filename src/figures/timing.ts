@@ -2,7 +2,6 @@
 import { type Film, type FilmFrame, type FilmRequest, LONGEST_TRAVEL_MS } from '../scene/figure/film.ts';
 import type { Box } from '../scene/kit/scene.ts';
 import type { Shot } from './recorder.ts';
-import type { Ended } from './requests.ts';
 
 /** A step is shown at least this long, unless there are so many that the film would drag. */
 const STEP_MS = 380;
@@ -13,7 +12,6 @@ const REQUESTS_MS = 16_000;
 /** No more requests are drawn than the eye can follow. */
 const REQUESTS_APART_MS = 260;
 const MANY_BEADS = 8;
-const RECENT_BEADS = 12;
 
 /** Without its captions and its messages, a film is no longer than this. */
 const LONGEST_MS = 24_000;
@@ -37,16 +35,6 @@ function spans(shots: readonly Shot[], begins: (shot: Shot, i: number) => boolea
   return starts.map((start, i) => [start, starts[i + 1] ?? shots.length]);
 }
 
-/** Multiples of the golden ratio spread evenly, so each pod gets the share of the beads that it has of the requests. */
-function sampled(ended: Shot['ended'], all: number, turn: number): Ended {
-  let left = ((turn * 0.618) % 1) * all;
-  for (const one of ended) {
-    left -= one.count;
-    if (left < 0) return one;
-  }
-  return ended[0] as Ended;
-}
-
 /** What a film keeps of a shot. */
 export function frameOf(shot: Shot): Omit<FilmFrame, 'startMs'> {
   const { caption, isFiller, position, isStep, moves, isDone } = shot;
@@ -56,12 +44,7 @@ export function frameOf(shot: Shot): Omit<FilmFrame, 'startMs'> {
 }
 
 /** For a frame of a live run: one request from each place at which requests set out. */
-export function requestsOf({ beads, ended, scene }: Shot, turn: number): Omit<FilmRequest, 'endMs'>[] {
-  const all = ended.reduce((sum, one) => sum + one.count, 0);
-  if (scene.cardOfPod !== undefined && all > 0) {
-    const { pod, isBad } = sampled(ended, all, turn);
-    return [{ way: scene.cardOfPod[pod] ?? '', isBad }];
-  }
+export function requestsOf({ beads, scene }: Shot): Omit<FilmRequest, 'endMs'>[] {
   const byStart = new Map(beads.map(({ way }) => [JSON.stringify(scene.ways?.[way]?.points[0]), way]));
   return [...byStart.values()].map((way) => ({ way, isBad: false }));
 }
@@ -83,7 +66,7 @@ export function timed(
   };
   const steps = spans(shots, ({ isStep }) => isStep);
   // Requests are worth watching for longer, the more so where little else happens.
-  const hasRequests = shots.some(({ beads, ended }) => beads.length + ended.length > 0);
+  const hasRequests = shots.some(({ beads, ended }) => beads.length + ended > 0);
   const leastMs = Math.min(hasRequests ? STEP_MS : SLOW_STEP_MS, ALL_STEPS_MS / steps.length);
   const realMs = hasRequests ? Math.max(1_000, REQUESTS_MS / steps.length) : 1_000;
   for (const span of steps) stretch(span, (ms) => Math.max(leastMs, shortened(ms, realMs)));
@@ -126,8 +109,7 @@ export function timed(
   const requests: FilmRequest[] = [];
   const lastOnWay = new Map<string, number>();
   const frames = shots.map((shot, i) => {
-    const { ended, beads } = shot;
-    const { cardOfPod } = shot.scene;
+    const { beads } = shot;
     const before = lengths[i - 1] ?? 0;
     const now = shot.position.at;
     // A picture knows only its latest requests. They stand for all since the last shot, or they would come in bursts.
@@ -138,16 +120,6 @@ export function timed(
       if (endMs - (lastOnWay.get(way) ?? -Infinity) < REQUESTS_APART_MS) continue;
       lastOnWay.set(way, endMs);
       requests.push({ endMs, way, isBad: false });
-    }
-    const all = ended.reduce((sum, one) => sum + one.count, 0);
-    const count = Math.min(all, Math.ceil(before / REQUESTS_APART_MS));
-    for (let k = 0; k < count && cardOfPod !== undefined; k++) {
-      // The sample never hides that failures begin. After that they get only their share.
-      const first = requests.slice(-RECENT_BEADS).some((one) => one.isBad) ? undefined : ended.find((one) => one.isBad);
-      const { pod, isBad } = first ?? sampled(ended, all, requests.length);
-      const endMs = Math.round(ms - (before * (count - 1 - k)) / count);
-      if (first || endMs - (requests.at(-1)?.endMs ?? -Infinity) >= REQUESTS_APART_MS * 0.7)
-        requests.push({ endMs, way: cardOfPod?.[pod] ?? '', isBad });
     }
     const startMs = Math.round(ms);
     ms += Math.max(1, lengths[i] as number);

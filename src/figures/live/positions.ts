@@ -4,7 +4,7 @@ import type { Deployment } from '../../model/api/generated/types.ts';
 import type { Fault } from '../../model/cluster.ts';
 import { type FigureSlider, type FigureSwitch, isSlider, type Setting } from '../../model/figures/controls.ts';
 import type { Step } from '../../model/lessons/lesson.ts';
-import { kindNamed } from '../../scene/figure/objects.ts';
+import { kindNamed } from '../../scene/figure/kinds.ts';
 import { isAimedAt } from '../../worker/lessons/performer.ts';
 import { sleepMsOf } from '../commands.ts';
 

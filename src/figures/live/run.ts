@@ -106,7 +106,7 @@ export class LiveRun {
         sequences: this.#sequences.running.map((sequence) => ({ ...sequence })),
       },
       options: figure.cluster,
-      requests: requestsOf(shot, this.#frames),
+      requests: requestsOf(shot),
       shownMs: shot.isFlight ? LONGEST_TRAVEL_MS : shot.endsStoryStep ? STORY_STEP_MS : FRAME_MS,
       elapsedMs: cluster.now - performer.watch.since,
       hasOverruled: hasFollowed || this.failures.length > failuresBefore,

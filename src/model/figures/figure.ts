@@ -27,7 +27,7 @@ export interface Figure extends Controlled {
   /** What is installed before the manifests. */
   readonly install: readonly AddOn[];
   readonly show: readonly string[];
-  /** Only a figure that is the map has them. */
+  /** Only the whole map has them. One that shows some parts takes the layers that those need. */
   readonly layers?: readonly MapLayer[];
   readonly look: readonly string[];
   /** What is left out, and the author's own words for those of the picture. */

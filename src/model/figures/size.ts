@@ -11,7 +11,7 @@ export type FigureLayout = 'wide' | 'narrow';
 export const WIDE_FROM = 620;
 export const PADDING = 16;
 /** Between parts that lie above each other. */
-const ROW_GAP = 28;
+const ROW_GAP = 16;
 export const CAPTION_LINE = 24;
 /** The room for a sentence that is not known beforehand. */
 export const NARRATED_LETTERS = 130;
@@ -21,8 +21,6 @@ export interface FigureSize {
   readonly width: number;
   readonly height: number;
   readonly captionHeight: number;
-  /** The button stands beside the picture. */
-  readonly hasSideButton: boolean;
   /** Several controls stand together in so many rows below the caption. */
   readonly panelRows: number;
   /** What has a row of its own above the bar at the bottom. */
@@ -36,28 +34,13 @@ export interface FigureSize {
 /** These take the whole width, below the other parts. */
 export const isStrip = (part: string): boolean => /^(output|terminal|logs|events)$/.test(part);
 
-/** Neighbours of one kind share a column, such as `pods/stable pods/canary`. The clock stands with the users. */
-const columnsOf = (parts: readonly string[]): string[] =>
-  parts
-    .filter((part) => !isStrip(part) && !(part === 'clock' && parts.includes('users')))
-    .join(' ')
-    .match(/(\w+\/)\S+( \1\S+)*|\S+/g) ?? [];
+export const stripHeight = (part: string): number => (part === 'terminal' ? 170 : 116);
 
-/** Columns stand side by side if each of them gets this much. */
-const areSideBySide = (columns: readonly string[], width: number): boolean =>
-  width >= 500 && columns.length * 160 <= width;
-
-/** The height that a column or a strip gets beside others, or above and below them. */
-export function heightOfPart(part: string, isBeside: boolean, isAlone: boolean): number {
-  const { length } = part.split(' ');
-  if (isStrip(part)) return part === 'terminal' ? 170 : 116;
-  if (/^(users|counter|clock)$/.test(part)) return isBeside ? 132 : 48;
-  if (/^(pods|zones)\b/.test(part) && isBeside && isAlone) return 164;
-  if (part === 'probes') return 80;
-  if (/^(pods|zones)\b/.test(part)) return Math.max(part === 'zones' ? 3 : 2, length) * (isBeside ? 112 : 100);
-  if (/^[a-z]+s$/.test(part) && part !== 'ingress') return isBeside ? 132 : 112;
-  return (isBeside ? 100 : 64) * length;
-}
+/** The parts that the map draws. Any other is a card, or stands on the map only if that is there anyway. */
+export const needsMap = (part: string): boolean =>
+  /^(users|pods|nodes?|zones|apiserver|etcd|scheduler|controller-manager|(deploy(ment)?|(replica|stateful|daemon)set|rs|sts|ds|(cron)?job|cj|service|svc|ing(ress)?|gateway|httproute)(e?s)?)(\/|$)/.test(
+    part,
+  );
 
 /** The lines that belong to a key at the top level, without the key and without comments. */
 const section = (text: string, key: string): string | undefined =>
@@ -77,8 +60,8 @@ export function partsIn(text: string): string[] {
   return [...new Set([...parts, ...more])].filter((part) => part !== false);
 }
 
-/** Pods are drawn on the map as soon as it matters where they run, or whose they are among several workloads. */
-export function usesMap(text: string): boolean {
+/** Whether it is the map with all that the cluster has, and not only with the parts in `show`. */
+export function isWholeMap(text: string): boolean {
   const view = section(text, 'view')?.trim();
   if (view !== undefined) return view === 'map' && section(text, 'show') === undefined;
   const parts = partsIn(text);
@@ -90,8 +73,12 @@ export function usesMap(text: string): boolean {
   );
 }
 
+/** Whether it draws the map or cards, whose height is known only once they have been drawn. */
+export const hasOwnHeight = (text: string): boolean => section(text, 'view') === undefined || isWholeMap(text);
+
 /** Until a map has been measured, it has room for two rows. */
 const MAP_HEIGHT = 360;
+const CARD_HEIGHT = 76;
 
 /** What a build has measured, where the text alone allows only an estimate. */
 export interface Measured extends Readonly<Record<FigureLayout, { readonly height: number }>> {
@@ -105,16 +92,14 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
   const isWide = layout === 'wide';
   const isPicture = /idea\/|labels/.test(section(text, 'view') ?? '');
   const parts = partsIn(text);
-  const isMap = usesMap(text);
-  const cards = columnsOf(parts);
+  const isMap = isWholeMap(text) || (!has('view') && parts.some(needsMap));
+  const cards = parts.filter((part) => !isStrip(part) && !needsMap(part));
   const panelRows = panelRowsOf((key) => section(text, key), layout);
-  const hasSideButton = panelRows === 0 && isWide && has('button') && !has('view') && cards.length < 3 && !isMap;
-  const width = isPicture ? (isWide ? 960 : 480) : hasSideButton ? 540 : isWide ? 680 : isMap ? 340 : 320;
-  const isBeside = areSideBySide(cards, width);
-  const heights = (some: string[]): number[] => some.map((part) => heightOfPart(part, isBeside, cards.length === 1));
+  const width = isPicture ? (isWide ? 960 : 480) : isWide ? 680 : isMap ? 340 : 320;
+  const cardRows = Math.ceil(cards.length / (isWide ? 2 : 1));
   const bands = [
-    ...(isMap ? [MAP_HEIGHT] : isBeside && cards[0] ? [Math.max(...heights(cards))] : heights(cards)),
-    ...heights(parts.filter(isStrip)),
+    ...(isMap ? [MAP_HEIGHT] : Array<number>(cardRows).fill(CARD_HEIGHT)),
+    ...parts.filter(isStrip).map(stripHeight),
   ];
   const needed = bands.reduce((sum, band) => sum + band + ROW_GAP, 2 * PADDING - ROW_GAP);
   const asked = section(text, 'height')?.match(/\d+/g)?.map(Number);
@@ -134,7 +119,7 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     [
       has('task') && !has('button') && 'prompt',
       has('task') && (runs || !isWide) && 'task',
-      panelRows === 0 && has('button') && !hasSideButton && runs && !isWide && 'button',
+      panelRows === 0 && has('button') && runs && !isWide && 'button',
       panelRows === 0 && (has('switch') || has('slider')) && !isWide && 'control',
     ] as const
   ).filter((row) => row !== false);
@@ -144,7 +129,6 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     width,
     height,
     captionHeight,
-    hasSideButton,
     panelRows,
     rows,
     isPicture,

@@ -5,18 +5,17 @@ import { cpuMillis } from '../../model/api/quantity.ts';
 import { usesOf } from '../../model/api/workload-status.ts';
 import { INK, SOFT, TRACK, WARN } from '../kit/colours.ts';
 import { type Point, rect } from '../kit/geometry.ts';
-import type { Colour } from '../kit/scene.ts';
 import { box, type Drawing } from '../kit/sheet/marks.ts';
 import { tightestUse } from '../kit/sheet/quota-use.ts';
 import type { Summary } from '../kit/summaries.ts';
 import type { Gauge } from './context.ts';
 import { WORDS } from './text.ts';
 
-export function gaugeBar({ x, y }: Point, width: number, gauge: Gauge, colour: Colour = SOFT): Drawing {
+export function gaugeBar({ x, y }: Point, width: number, gauge: Gauge): Drawing {
   const { filled, threshold, isAtLimit } = gauge;
   return [
     box(rect(x, y - 5, width, 10), { radius: 5, fill: TRACK }),
-    filled > 0 && box(rect(x, y - 5, width * Math.min(1, filled), 10), { radius: 5, fill: isAtLimit ? WARN : colour }),
+    filled > 0 && box(rect(x, y - 5, width * Math.min(1, filled), 10), { radius: 5, fill: isAtLimit ? WARN : SOFT }),
     threshold !== undefined &&
       box(rect(x + (width - 3) * Math.min(1, threshold), y - 8, 3, 16), { radius: 1, fill: INK }),
   ];

@@ -5,7 +5,7 @@ import { bottom, centre, inset, overlaps, type Rect, rect, right } from '../kit/
 import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';
 import { boundsOf, box, placed } from '../kit/sheet/marks.ts';
 import type { FigureScene } from './index.ts';
-import { kindNamed, PLAIN_KINDS } from './objects.ts';
+import { kindNamed, PLAIN_KINDS } from './kinds.ts';
 
 const MOST_OUTLINED = 16;
 

@@ -4,20 +4,21 @@ import { keyIn } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import { PROBE_HISTORY, type ProbeHistory, type ProbeType } from '../../model/protocol/node-details.ts';
 import { BAD, GOOD, INK, SOFT, TRACK } from '../kit/colours.ts';
-import { bottom, centre, point, type Rect, rect, right } from '../kit/geometry.ts';
+import { centre, point, type Rect, rect, right } from '../kit/geometry.ts';
 import { oneLine, TEXT } from '../kit/node-text.ts';
 import { GLYPHS } from '../kit/sheet/glyphs.ts';
 import { heart } from '../kit/sheet/hearts.ts';
 import { type Drawing, disc, glyph } from '../kit/sheet/marks.ts';
 import { statusOf } from '../kit/sheet/opened-pod.ts';
-import { tile } from '../kit/sheet/pods.ts';
+import { tile, tileOf } from '../kit/sheet/pods.ts';
 import { cross, tick } from '../kit/sheet/shapes.ts';
 import { podLabel } from '../kit/status.ts';
 import { ABSENT, INSET, LINE, line, lines, plainCard, title, words } from './card.ts';
 import type { Card, FigureContext } from './context.ts';
 import { absentCard } from './objects.ts';
-import { podTile } from './pod-group.ts';
 import { WORDS } from './text.ts';
+
+const TILE = 60;
 
 export function lonePodCard(context: FigureContext, pod: Pod | undefined, id: string): Card {
   if (pod === undefined) return absentCard(context, id, 'Pod');
@@ -25,23 +26,21 @@ export function lonePodCard(context: FigureContext, pod: Pod | undefined, id: st
   const { text, look, restarts } = podState(pod);
   const status = text === 'Running' ? WORDS.podStatus(text, look === 'running') : text;
   const colour = look === 'crash-loop' || look === 'failed' ? BAD : look === 'running' ? SOFT : INK;
+  const details = context.fieldsOf(pod);
   const draw = (area: Rect): void => {
-    const size = Math.min(60, area.height - 4);
-    const says =
-      area.height >= 3 * LINE
-        ? [line(status, { colour }), line(WORDS.restarts(restarts))]
-        : [line([`${status} · ${WORDS.restarts(restarts)}`, status], { colour })];
-    const all = [title(['Pod'], pod.metadata.name), ...says];
+    const all = [
+      title(['Pod'], pod.metadata.name),
+      line(status, { colour }),
+      line(WORDS.restarts(restarts)),
+      ...details.map((one) => line(one, { colour: INK })),
+    ];
     const drawing = [
-      tile(point(area.x + size / 2, centre(area).y), size, podTile(context, pod)),
-      lines(
-        rect(area.x + size + INSET, area.y, area.width - size - INSET, area.height),
-        area.height >= 2 * LINE ? all : says,
-      ),
+      tile(point(area.x + TILE / 2, centre(area).y), TILE, tileOf(sheet, pod)),
+      lines(rect(area.x + TILE + INSET, area.y, area.width - TILE - INSET, area.height), all),
     ];
     sheet.add(id, drawing, { area, label: podLabel(sheet.state, pod) });
   };
-  return { id, objects: [pod], height: 80, draw };
+  return { id, object: pod, heightAt: () => 8 + LINE * (3 + details.length), draw };
 }
 
 const TYPES: readonly ProbeType[] = ['startup', 'liveness', 'readiness'];
@@ -60,7 +59,7 @@ export function probeCards(context: FigureContext, pod: Pod | undefined): Card[]
     }),
   );
   const none = { name: WORDS.noProbes, label: WORDS.noProbes, paint: ABSENT };
-  return cards.length > 0 ? cards : [plainCard(context, 'probes', [], none)];
+  return cards.length > 0 ? cards : [plainCard(context, 'probes', none)];
 }
 
 function targetOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
@@ -77,23 +76,19 @@ function probeCard({ sheet }: FigureContext, id: string, type: ProbeType, spec: 
   const failed = inARow === 0 ? '' : WORDS.failed(inARow, status);
   const name = TEXT.probe.names[type];
   const draw = (area: Rect): void => {
-    const { x, y, width, height } = area;
-    const middle = centre(area).y;
+    const { x, width } = area;
+    const { y } = centre(area);
     const indent = 108;
-    const heading = (level: number): Drawing => title([], name)(point(x, level), indent - 4);
-    const atEnd = { width: width - indent, colour: SOFT, align: 'end' } as const;
-    const drawing =
-      height >= 80
-        ? [
-            heading(y + 12),
-            words(point(right(area), y + 12), targetOf(spec), { ...atEnd, isMono: true }),
-            hearts(results, x, right(area), middle),
-            line(failed || passed, { colour: failed ? BAD : SOFT })(point(x, bottom(area) - 12), width),
-          ]
-        : [heading(middle), hearts(results, x + indent, right(area), middle)];
+    const atEnd = { width: width - indent, colour: SOFT, align: 'end', isMono: true } as const;
+    const drawing = [
+      title([], name)(point(x, y - 30), indent - 4),
+      words(point(right(area), y - 30), targetOf(spec), atEnd),
+      hearts(results, x, right(area), y),
+      line(failed || passed, { colour: failed ? BAD : SOFT })(point(x, y + 30), width),
+    ];
     sheet.add(id, drawing, { area, label: `${name} probe: ${failed || passed}` });
   };
-  return { id, objects: [], height: 92, draw };
+  return { id, heightAt: () => 86, draw };
 }
 
 /** The last results, oldest first. */
@@ -112,7 +107,7 @@ export function containerCards(context: FigureContext, pod: Pod | undefined): Ca
     const own = statusOf(pod, container);
     const { says, isBad } = stateOf(own);
     const { running, terminated } = own?.state ?? {};
-    return plainCard(context, `${keyIn(pod)}/${container.name}`, [], {
+    return plainCard(context, `${keyIn(pod)}/${container.name}`, {
       sign: (at) => (isBad ? cross(at) : terminated ? tick(at) : glyph(at, GLYPHS.box, 27, running ? GOOD : SOFT)),
       kinds: [role?.replace(/^./, (first) => first.toUpperCase()) ?? WORDS.container],
       name: container.name,

@@ -1,11 +1,14 @@
 /** How weights, endpoints and the nodes' rules divide a flow of requests. */
 import type { Service } from '../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import { isHttpRoute } from '../../model/network/gateways.ts';
+import { keyOf } from '../../model/objects/keys.ts';
+import { referencesOf } from '../../model/objects/references.ts';
 import { objectsOf } from '../../model/protocol/cluster-state.ts';
 import { endpointsOf, entryOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import { workersOf } from '../kit/sheet/nodes.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
-import { backendsOf } from './weights.ts';
 
 /** A part of a flow, with the keys of its Service and its pod. A Service without endpoints gets its part too. */
 export interface Portion {
@@ -64,4 +67,20 @@ function byRoute({ state }: Sheet, flow: UsersView, key: string): Portion[] | un
     const pods = endpointsOf(state, service).flatMap(({ pod, isReady }) => (isReady ? [pod] : []));
     return evenly(service, pods, weight / all);
   });
+}
+
+type Backend = readonly [service: string, weight: number];
+
+const servicesOf = (route: KubernetesObject): string[] =>
+  referencesOf(route).flatMap(({ kind, namespace, name }) => (kind === 'Service' ? keyOf(kind, namespace, name) : []));
+
+/** Of each rule of an HTTPRoute or an Ingress, by the key of each Service. */
+function backendsOf(route: KubernetesObject): Backend[][] {
+  if (!isHttpRoute(route)) return servicesOf(route).map((service) => [[service, 1]]);
+  return (route.spec.rules ?? []).map(({ backendRefs = [] }) =>
+    backendRefs.map(({ namespace = route.metadata.namespace, name, weight = 1 }) => [
+      keyOf('Service', namespace, name),
+      weight,
+    ]),
+  );
 }

@@ -1,8 +1,5 @@
-/** Which share of the requests a card gets, and how that is written. */
-import type { Pod } from '../../model/api/generated/types.ts';
 import { rateOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
-import { workersOf } from '../kit/sheet/nodes.ts';
 import type { FigureContext, Gauge } from './context.ts';
 import { type Portion, portionsOf } from './routing.ts';
 import { WORDS } from './text.ts';
@@ -15,13 +12,27 @@ export interface Share {
 
 const total = (amounts: readonly number[]): number => amounts.reduce((sum, one) => sum + one, 0);
 
-/** The share of these pods, or of this Service in front of them, among all that their senders send. */
-export function shareOf(
-  { received, sheet }: FigureContext,
-  pods: readonly string[],
-  service?: string,
-): Share | undefined {
-  const { users } = sheet.state;
+/** Pods that may get a share of the requests. While they have no endpoints, their Services get it. */
+export interface Receiver {
+  readonly pods: readonly string[];
+  readonly services?: readonly string[];
+}
+
+export interface Traffic extends Pick<FigureContext, 'received' | 'sheet'> {
+  /** Those whose requests count. */
+  readonly flows: readonly UsersView[];
+}
+
+/** What each of them gets, from long to short. None has a note unless a sender divides its requests between them. */
+export function shareNotes(traffic: Traffic, receivers: readonly Receiver[]): (Gauge['notes'] | undefined)[] {
+  const shares = receivers.map((one) => shareOf(traffic, one));
+  const divided = shares.flatMap((one) => (one && one.share > 0 && one.share < 0.999 ? one : []));
+  const gauges = divided.length > 1 ? gaugesOf(divided) : [];
+  return shares.map((one) => one && gauges[divided.indexOf(one)]?.notes);
+}
+
+/** Among all that their senders send. */
+function shareOf({ received, sheet, flows: users }: Traffic, { pods, services = [] }: Receiver): Share | undefined {
   const senderOf = ({ spec: { from } }: UsersView): string => (from?.startsWith('Pod/') ? from : '');
   const senders = users.filter(({ endpoints }) => endpoints.some(({ pod = '' }) => pods.includes(pod))).map(senderOf);
   const flows = users.filter((one) => senders.length === 0 || senders.includes(senderOf(one)));
@@ -34,23 +45,9 @@ export function shareOf(
         .filter(([pod]) => flows.some(({ endpoints }) => endpoints.some((one) => one.pod === pod)))
         .map(([pod, amount]) => ({ pod, amount }))
     : routed.flatMap((some) => some ?? []);
-  const own = portions.filter((one) =>
-    service && !isSampled ? one.service === service : pods.includes(one.pod ?? ''),
-  );
+  const own = portions.filter(({ pod, service = '' }) => (pod ? pods.includes(pod) : services.includes(service)));
   const [part = 0, all = 0] = [own, portions].map((some) => total(some.map(({ amount }) => amount)));
   return all === 0 ? undefined : { share: part / all, isSampled };
-}
-
-/** What each worker's pods get, from long to short. */
-export function sharesOfNodes(context: FigureContext): [node: string, notes: readonly string[]][] {
-  const { state } = context.sheet;
-  const shares = workersOf(context.sheet).flatMap((node) => {
-    const pods = state.keysOfKind('Pod').filter((key) => state.object<Pod>(key)?.spec.nodeName === node);
-    const share = shareOf(context, pods);
-    return share?.share ? { ...share, node } : [];
-  });
-  const gauges = gaugesOf(shares);
-  return shares.map(({ node }, i) => [node, gauges[i]?.notes ?? []]);
 }
 
 const DENOMINATORS = Array.from({ length: 22 }, (_, i) => i + 3);

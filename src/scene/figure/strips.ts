@@ -101,5 +101,5 @@ export function stripCard(context: FigureContext, strip: Strip, pod: Pod | undef
         one[1] === BAD ? 16 + LINE * Math.min(MOST_LINES, wrapped(one, lettersIn(width)).length) : 0,
       ),
     );
-  return { id: strip, objects: [], height: Number.POSITIVE_INFINITY, heightAt, draw };
+  return { id: strip, heightAt, draw };
 }

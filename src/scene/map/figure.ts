@@ -1,6 +1,7 @@
 /** The map in a figure: whole, without scrolling, and with only what the author has put into the cluster. */
 
-import type { KubernetesObject } from '../../model/api/object.ts';
+import type { PersistentVolume } from '../../model/api/generated/types.ts';
+import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
 import type { MapLayer } from '../../model/map-layers.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
@@ -12,10 +13,12 @@ import { sceneOf } from '../kit/sheet/frame.ts';
 import { isKeptWaiting, isPreempted, takesRoom } from '../kit/sheet/scheduling.ts';
 import { Sheet } from '../kit/sheet/sheet.ts';
 import { SMALL } from '../kit/sheet/type.ts';
+import { type Chip, chipOf } from './contents/chips.ts';
+import { type Pooling, poolsOf } from './contents/columns.ts';
 import { outageOf } from './contents/components.ts';
 import { type Annotations, type Contents, contentsOf, type Remark, type ShownRow } from './contents/index.ts';
 import { columnLabel } from './contents/node-notes.ts';
-import { statusOf } from './contents/notes.ts';
+import { type Note, statusOf } from './contents/notes.ts';
 import type { ShownPod } from './contents/pod-looks.ts';
 import { drawMap } from './draw.ts';
 import type { MapDrawing } from './drawing/shared.ts';
@@ -24,16 +27,25 @@ import { NARROW_SHEET } from './scale.ts';
 import { TEXT } from './text.ts';
 
 /** What a figure asks of the map. */
-export interface FigureOptions extends Pick<Annotations, 'footnotes' | 'readings' | 'nodeNotes'> {
+export interface FigureOptions extends Pick<Annotations, 'footnotes' | 'readings' | 'nodeNotes' | 'usersNote'> {
   readonly layers: readonly MapLayer[];
   /** Without them, all workers are drawn. */
   readonly nodes?: readonly string[];
+  readonly pooling?: Pooling;
+  /** The author has named objects that are records in a row, so none of those is folded away. */
+  readonly hasRecords: boolean;
+  /** The parts of its layers that it does without. */
+  readonly without: readonly Part[];
   /** The nodes that a fault hits in any frame. They are drawn even if they are no workers. */
   readonly struck?: readonly string[];
   /** The agents that each node shows with the layer `components`. */
   readonly agents: readonly string[];
   /** Whether an object may have a row, a pipe or a record. */
   shows(key: string): boolean;
+  /** The keys of more objects that have a record in a row, such as its ReplicaSets. */
+  recordsOf(row: ShownRow): readonly string[];
+  /** What some rows say first beside their status, by their ids. */
+  notesOn(rows: readonly ShownRow[]): ReadonlyMap<string, Note>;
   /** The author's notes and fields. */
   remarksOn(object: KubernetesObject): readonly Remark[];
   /** The author has given the height. Otherwise the rows keep theirs, and a greater one leaves room below them. */
@@ -43,7 +55,7 @@ export interface FigureOptions extends Pick<Annotations, 'footnotes' | 'readings
 }
 
 export interface FigureNeeds {
-  /** The most pods that each row has on one node. */
+  /** The most pods that each row has in one column. */
   readonly perNode: Readonly<Record<string, number>>;
   /** The tags of the images that each workload runs, oldest first. */
   readonly versions: Readonly<Record<string, readonly string[]>>;
@@ -76,7 +88,7 @@ export function figureMap(
   const contents = figureContents(sheet, options);
   const map = drawMap(sheet, contents, { isSnug: !options.fillsHeight, leastEmpty: EMPTY_HEIGHT });
   const scene = sceneOf(sheet, { speed: 'story', examples: [] }, { ...paper, height: paper.height ?? 0 }, 0, scale);
-  return { scene: { ...scene, order: contents.order }, needs: needsOf(contents, options.needs), gist: gistOf(map) };
+  return { scene: { ...scene, order: contents.order }, needs: needsOf(map, options.needs), gist: gistOf(map) };
 }
 
 function figureContents(sheet: Sheet, options: FigureOptions): Contents {
@@ -85,18 +97,39 @@ function figureContents(sheet: Sheet, options: FigureOptions): Contents {
   const hasUsers = state.users.some(({ spec, isScript }) => !isScript && !spec.from?.startsWith('Pod/'));
   const leftOut: Part[] = [
     'kubectl',
+    ...options.without,
     ...AGENTS.filter((agent) => !options.agents.includes(agent)),
     ...(hasUsers && !focus.figure?.hides('users') ? [] : (['users'] as const)),
     ...(parts.has('rules') ? [] : (['rule-dots'] as const)),
   ];
   for (const part of leftOut) parts.delete(part);
   parts.add('steppers');
+  if (options.hasRecords) parts.add('all-objects');
   const all = contentsOf(sheet, { parts, shows: options.shows, nodes: options.nodes });
   // Where the control plane is drawn, it shows its own machines.
   const struck = all.plane || options.nodes ? [] : (options.struck ?? []);
   const nodes = [...struck.filter((node) => state.machine(node) && !all.nodes.includes(node)), ...all.nodes];
-  const rows = all.rows.map((row) => calmRow(sheet, withoutEchoes(row, all), options.needs));
-  return { ...all, nodes, rows, annotations: annotationsOf(state, { ...all, nodes, rows }, options) };
+  const notes = options.notesOn(all.rows);
+  const rows = all.rows.map((row): ShownRow => {
+    const records = options.recordsOf(row).filter((key) => !row.chips.some((chip) => chip.key === key));
+    const calm = calmRow(sheet, withoutEchoes(row, all), options.needs);
+    return {
+      ...calm,
+      chips: [...row.chips, ...records.map((key) => recordOf(state, calm, key))],
+      notes: [notes.get(row.id) ?? [], row.notes].flat(),
+    };
+  });
+  const contents = { ...all, nodes, rows, pooling: options.pooling };
+  return { ...contents, annotations: annotationsOf(state, contents, options) };
+}
+
+/** A ReplicaSet or a Job has the colour of its pods. */
+function recordOf(state: ClusterState, { shown }: ShownRow, key: string): Chip {
+  const { uid } = state.object(key)?.metadata ?? {};
+  const chip = chipOf(state, key);
+  const phase = state.object<PersistentVolume>(key)?.status?.phase;
+  const colour = shown.find(({ pod }) => controllerOf(pod)?.uid === uid)?.tile.colour;
+  return { ...chip, status: chip.status ?? phase, colour };
 }
 
 /** While something that a workload calls is down, the failure is marked there, and not at each healthy caller. */
@@ -132,14 +165,17 @@ function withVersion({ focus }: Sheet, row: ShownRow, shown: ShownPod, tags: rea
   return { ...shown, tag: tags[index], tile: { ...shown.tile, colour } };
 }
 
-function needsOf({ rows }: Contents, known: FigureNeeds | undefined): FigureNeeds {
+function needsOf({ sheet, contents }: MapDrawing, known: FigureNeeds | undefined): FigureNeeds {
+  const { rows, nodes, pooling } = contents;
+  const pools = pooling ? poolsOf(sheet, nodes, pooling) : [];
+  const columnOf = ({ node = '' }: ShownPod): string => pools.find((pool) => pool.nodes.includes(node))?.id ?? node;
   const versions = { ...known?.versions };
   const perNode = { ...known?.perNode };
   for (const { id, apps, shown } of rows) {
     const tags = apps[0]?.revisions.map(({ tag }) => tag).reverse() ?? [];
     if (tags.length > 0) versions[id] = [...new Set([...(versions[id] ?? []), ...tags])];
     const placed = shown.filter(({ node, tile }) => node !== undefined && tile.state !== 'done');
-    const counts = [...groupBy(placed, ({ node }) => node).values()].map(({ length }) => length);
+    const counts = [...groupBy(placed, columnOf).values()].map(({ length }) => length);
     perNode[id] = Math.max(perNode[id] ?? 0, ...counts);
   }
   return { versions, perNode };
@@ -166,8 +202,8 @@ function annotationsOf(
   };
   const remarks = new Map(rows.map((row) => [row.id, row.type === 'band' ? [] : remarksOf(row)]));
   const rest = titled([...nodes.map((node) => `Node//${node}`), ...shelf.map(({ key }) => key)]);
-  const { readings, nodeNotes } = options;
-  return { remarks, footnotes: [...options.footnotes, ...rest].filter(isNew), readings, nodeNotes };
+  const { readings, nodeNotes, usersNote } = options;
+  return { remarks, footnotes: [...options.footnotes, ...rest].filter(isNew), readings, nodeNotes, usersNote };
 }
 
 function gistOf({ sheet, contents, layout }: MapDrawing): string {

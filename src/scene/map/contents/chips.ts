@@ -9,6 +9,7 @@ import { selectsLabels } from '../../../model/objects/relations.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { type App, byAge, templateOf } from '../../kit/apps.ts';
+import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { Parts } from '../parts.ts';
@@ -26,6 +27,8 @@ export interface Chip {
   readonly status?: string;
   readonly isBad: boolean;
   readonly isStorage: boolean;
+  /** Of its own pods, if it has any. */
+  readonly colour?: Colour;
   /** Where it stands for an entrance, which may be a part of a Service. */
   readonly entrance?: Entrance;
 }
@@ -152,7 +155,7 @@ function outsideVolumeOf(state: ClusterState, claim: string): string[] {
   return name ? [keyOf('PersistentVolume', '', name)] : [];
 }
 
-function chipOf(state: ClusterState, key: string): Chip {
+export function chipOf(state: ClusterState, key: string): Chip {
   const { kind, name } = splitKey(key);
   const object = state.object(key);
   const hasStatus = object !== undefined && isBuiltIn(object) && kind !== 'NetworkPolicy';

@@ -1,4 +1,5 @@
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import { groupBy } from '../../kit/group-by.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Parts } from '../parts.ts';
@@ -12,6 +13,18 @@ export interface Column {
   readonly zone?: string;
   /** It keeps this width, and the others share the rest. */
   readonly width?: number;
+  /** It shows the pods of its nodes as if they ran on one. Only a zone's pool has a plate. */
+  readonly isPool?: boolean;
+}
+
+/** Where single machines are beside the point, a column holds all nodes, or those of one zone. */
+export type Pooling = 'all' | 'zones';
+
+export function poolsOf(sheet: Sheet, nodes: readonly string[], pooling: Pooling): Column[] {
+  if (pooling === 'all') return [{ id: 'pool', nodes, isPool: true }];
+  return [...groupBy(nodes, (node) => zoneOf(sheet, node) ?? '–')]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([zone, own]) => ({ id: `zone/${zone}`, nodes: own, zone, isPool: true }));
 }
 
 /** The workers, and any other node that has one of the reader's pods or is asked for. */

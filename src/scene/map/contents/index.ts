@@ -17,7 +17,7 @@ import type { Tiling } from '../tiling.ts';
 import { inBands } from './bands.ts';
 import { type Bar, barsOf, hasRules } from './bars.ts';
 import { type Chip, chipsOf, otherObjects, shelfOf } from './chips.ts';
-import { nodesOf } from './columns.ts';
+import { nodesOf, type Pooling } from './columns.ts';
 import { entrancesOf } from './entrances.ts';
 import { failuresOf } from './failures.ts';
 import { type Note, notesOf } from './notes.ts';
@@ -55,6 +55,7 @@ export interface Contents {
   readonly order: readonly string[];
   readonly arrivals: readonly string[];
   readonly nodes: readonly string[];
+  readonly pooling?: Pooling;
   /** The nodes that should not be folded, the most important first. */
   readonly important: readonly string[];
   /** The newest version of the nodes, while they have different ones. */
@@ -100,7 +101,9 @@ export interface Annotations {
   readonly footnotes: readonly Remark[];
   /** The counter and the clock. */
   readonly readings: readonly Remark[];
-  /** What a node says while nothing is wrong with it. */
+  /** What the users say while none of their requests has failed. */
+  readonly usersNote?: Note;
+  /** What a column says while nothing is wrong with it, by its id. */
   readonly nodeNotes: ReadonlyMap<string, Note>;
 }
 

@@ -33,8 +33,9 @@ export function nodeNotesOf(sheet: Sheet, contents: Contents, column: Column, ha
     );
   const isRepeated = ({ words }: Note): boolean => words === SHARED.node.tainted;
   if (tainted) notes.splice(0, Infinity, ...notes.filter((note) => !isRepeated(note)), tainted);
-  const own = contents.annotations?.nodeNotes.get(node);
+  const own = contents.annotations?.nodeNotes.get(column.id);
   if (own !== undefined) notes.push(own);
+  if (column.isPool) return [...notes, { words: TEXT.node.count(nodes.length), colour: SOFT }];
   const keptBy = verdictOnNode(foremost(replicasOf(state, 'cluster-autoscaler')), node)?.pod;
   if (keptBy !== undefined && contents.parts.has('causes'))
     notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
@@ -88,11 +89,11 @@ function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
 }
 
 /** Without the system's pods, a screen reader hears of as many pods as are drawn. */
-export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone }: Column): string {
+export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone, isPool }: Column): string {
   const versions = spokenVersions(state, nodes, contents.upgradeTarget);
   if (node === undefined) {
     const troubles = foldedTroubles(state, nodes).map(({ words }) => words);
-    const count = contents.tiling ? TEXT.node.count(nodes.length) : TEXT.node.folded(nodes.length);
+    const count = contents.tiling || isPool ? TEXT.node.count(nodes.length) : TEXT.node.folded(nodes.length);
     return [count, zone, ...troubles, ...versions].filter(Boolean).join(', ');
   }
   const drawn = contents.parts.has('system')

@@ -1,7 +1,7 @@
 /** The objects that have no shape of their own: in their rows, on the users' way, and on the shelf. */
 
 import { splitKey } from '../../../model/objects/keys.ts';
-import { BAD, BAD_SURFACE, BRAND, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, mix, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { shorten } from '../../kit/drawing/measure.ts';
 import { centre, point, type Rect, right } from '../../kit/geometry.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
@@ -38,10 +38,11 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
   // On a chip the kind says more than the end of the name does.
   const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2);
   const isWhole = short === name;
+  const ground = chip.colour ? mix(chip.colour, 35) : SURFACE;
   const drawing = [
     box(area, {
       radius: 8,
-      fill: isBad ? BAD_SURFACE : SURFACE,
+      fill: isBad ? BAD_SURFACE : ground,
       stroke: isBad ? BAD : isNamed ? BRAND : OUTLINE,
       strokeWidth: isNamed || isBad ? 2.5 : 1.4,
     }),

@@ -36,6 +36,11 @@ export function addNodes(map: MapDrawing): void {
     const tray = box(column.area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY, isSmooth: true });
     sheet.backdrop(`tray/${column.id}`, tray, { glides: true });
     if (contents.tiling && column.node === undefined) continue;
+    if (column.plate.height === 0) {
+      const words = text(centre(column.area), TEXT.node.noPods, { width: column.area.width, colour: SOFT });
+      if (layout.rows.length === 0) sheet.add('no-rows', words);
+      continue;
+    }
     const verdict = pod && decision && verdictOn(pod, decision, column);
     addPlate(map, column, verdict);
     addNotes(map, column, verdict);
@@ -56,9 +61,12 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const isWhole = sheet.choice('names') === undefined && fits((name) => name, '');
   const form = isWhole ? (name: string): string => name : shortHost;
   const kind = fits(form, TEXT.node.kind) ? TEXT.node.kind : '';
+  const group = column.isPool
+    ? ([TEXT.node.zone, column.zone ?? ''] as const)
+    : (['', TEXT.node.folded(nodes.length)] as const);
   const drawing =
     node === undefined
-      ? plateShape(plate, ['', TEXT.node.folded(nodes.length)], { isDead, width, fill: FOLDED_PLATE })
+      ? plateShape(plate, group, { isDead, width, fill: FOLDED_PLATE })
       : plateShape(plate, [kind, form(node)], { isDead, width, says: isDead ? TEXT.node.isOff : undefined });
   if (isDead) map.drawn.red.add(id);
   map.drawn.spots.set(id, point(plate.x + 4, plate.y + 2));

@@ -12,6 +12,7 @@ import { hasRules, missedLabels, serviceLabel } from '../contents/bars.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Item } from '../layout/cells.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
@@ -57,7 +58,7 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
   const colour = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
   const items = (map.cells.get(row.id) ?? []).flatMap((cell) => cell.items).filter((item) => hasDrop(bar, item));
   const width = pipeWidth(bar);
-  const isEntered = contents.way?.services.includes(bar.id) === true;
+  const isEntered = contents.way?.services.includes(bar.key) === true;
   const rules = hasRuleDots(map, bar) ? [layout.annex ?? [], layout.columns].flat().map(({ ruleX }) => ruleX) : [];
   const stops = [
     ...items.map((item) => dropX(row, bar, item)),
@@ -125,7 +126,8 @@ function signRoom(map: MapDrawing, row: PlacedRow, bar: PlacedBar): { room: Rect
   const strip = rect(row.cells.x + GAP, bar.y - 15, row.cells.width - 2 * GAP, 30);
   if (first === undefined) return { room: strip, x: centre(strip).x, align: 0.5 };
   if (!hasRuleDots(map, bar)) {
-    const x = second ? (right(first.area) + second.area.x) / 2 : right(first.area) - 90;
+    const alone = first.isPool ? (layout.top.landings[0] as Landing).x : right(first.area) - 90;
+    const x = second ? (right(first.area) + second.area.x) / 2 : alone;
     return { room: strip, x, align: 0.5 };
   }
   const reach = ruleReach(first.area.width) + 4;

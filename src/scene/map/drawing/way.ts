@@ -24,7 +24,7 @@ export function addWay(map: MapDrawing): WayIn[] {
   const { exit, laneY, landings } = layout.top;
   if (way === undefined || !users?.isAsking || users.spec.from?.startsWith('Pod/')) return [];
   const targets = layout.rows.flatMap((row) =>
-    row.bars.filter(({ id }) => way.services.includes(id)).map((bar) => ({ row, bar })),
+    row.bars.filter(({ key }) => way.services.includes(key)).map((bar) => ({ row, bar })),
   );
   const isFailing = (users.served?.percent ?? 100) < 100;
   if (targets.length === 0) {

@@ -52,7 +52,7 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedCo
   const podsIn = (column: PlacedColumn): readonly ShownPod[] =>
     (column.node === undefined ? undefined : row.opened) ?? byColumn.get(column) ?? [];
   const groups = new Map(columns.map((column) => [column, withFinishedFolded(podsIn(column))]));
-  const open = columns.filter(({ node }) => node !== undefined);
+  const open = columns.filter(({ node, isPool }) => node !== undefined || isPool);
   const fullest = Math.max(0, ...open.map((column) => groups.get(column)?.length ?? 0));
   const nodes = columns.reduce((sum, column) => sum + column.nodes.length, 0);
   const usual = usualPerNode(sheet, row, nodes);
@@ -62,7 +62,7 @@ export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedCo
     if (own.length === 0) return [];
     const room = roomIn(column);
     const id = `${row.id}/${column.id}`;
-    const isCounted = size === undefined || column.node === undefined;
+    const isCounted = size === undefined || !open.includes(column);
     return {
       column,
       ...(isCounted

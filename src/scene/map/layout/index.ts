@@ -5,7 +5,7 @@
 
 import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { type Column, columnsOf, isOff } from '../contents/columns.ts';
+import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark } from '../contents/index.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
@@ -48,7 +48,7 @@ export interface PlacedColumn extends Column {
 const MOST_COLUMNS = 6;
 const COLUMN = { least: 150, beside: 172, withDots: 240, wide: 300, alone: 700 };
 const PLANE = { least: 380, most: 560 };
-const GUTTER = { least: 250, most: 340, ofList: 440 };
+const GUTTER = { least: 250, most: 340, ofList: 440, ofPool: 300, ofRecords: 380 };
 const ANNEX = 104;
 /** React Flow's credit stands below the last plate. */
 const CREDIT = 20;
@@ -58,7 +58,8 @@ const LIST_LINE = 50;
 
 /** With `fit.isSnug`, the sheet's height is only the least that the map takes. */
 export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
-  const { parts, plane, tiling } = contents;
+  const { parts, plane, tiling, pooling } = contents;
+  const plateHeight = pooling === 'all' ? 0 : PLATE;
   const isLow = !fit.isSnug && sheet.height < LOW_SHEET + LIST_LINE * Math.max(0, contents.rows.length - MOST_ROOMY);
   const margin = sheet.width > 1300 ? 24 : 12;
   const side = sideOf(sheet, contents, margin);
@@ -75,7 +76,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const nodes = entry === undefined || annexWidth > 0 ? contents.nodes : [entry, ...contents.nodes];
   const across = rect(start + annexWidth, 0, end - start - annexWidth, 0);
   const most = clamp(Math.floor((across.width + gap) / (COLUMN.least + gap)), across.width < 420 ? 2 : 3, MOST_COLUMNS);
-  const shown = tiling?.columnsIn(across.width) ?? columnsOf(sheet, nodes, contents.important, most);
+  const pools = pooling && poolsOf(sheet, nodes, pooling);
+  const shown = pools ?? tiling?.columnsIn(across.width) ?? columnsOf(sheet, nodes, contents.important, most);
   const span = shown.length === 1 && !tiling ? alone(across, side) : across;
   const spans = spread(span, shown, gap);
   const columnWidth = spans[0]?.width ?? span.width;
@@ -86,11 +88,12 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const isTight = side.kind === 'none' && plane !== undefined && !fit.isSnug && (isLow || contents.rows.length > 1);
   const ofOpenNodes = shown.some(({ node }) => node !== undefined) ? contents : { ...contents, agents: [] };
   const agents = agentsLayoutOf(sheet, ofOpenNodes, columnWidth, { isTight, hasBus: plane !== undefined });
-  const notesHeight = parts.has('causes') || contents.annotations ? LINE + 6 : 0;
+  const notesHeight = plateHeight > 0 && (parts.has('causes') || contents.annotations) ? LINE + 6 : 0;
   const metersHeight = parts.has('capacity') ? METERS : 0;
   const shelfRoom = side.kind === 'none' ? span : side.inner;
   const shelf = placeShelf(sheet, contents, shelfRoom, fit);
-  const inSide = side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -PLATE);
+  const inSide =
+    side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -plateHeight);
   const foot = Math.max(tilesHeight + notesHeight + metersHeight + agents.height + 4, inSide);
   const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
@@ -99,10 +102,10 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     planeHeight + (side.kind === 'none' ? shelf.height + GAP : 0) + endOf(notesAt(GAP), footerHeight) + CREDIT;
 
   const rowsRoom = { side, span, fit };
-  const spare = sheet.height - below - PLATE - foot - rowsHeight(sheet, contents, rowsRoom);
+  const spare = sheet.height - below - plateHeight - foot - rowsHeight(sheet, contents, rowsRoom);
   const topHeight = topHeightOf(sheet, contents, { isLow, spare, isSnug: fit.isSnug });
   const trayTop = Math.max(topHeight.height, isBeside && plane ? heightAbove(sheet, plane, side.width, isLow) : 0);
-  const free = sheet.height - below - PLATE - foot - trayTop - GAP;
+  const free = sheet.height - below - plateHeight - foot - trayTop - GAP;
   const rows = placeRows(sheet, contents, rowsRoom, trayTop + GAP, free);
   const rowsEnd = endOf(rows, trayTop + GAP + Math.max(free, rows.length === 0 ? fit.leastEmpty : 0));
   const plateY = rowsEnd + foot;
@@ -110,20 +113,20 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const place = (column: Column, area: Rect): PlacedColumn => ({
     ...column,
     area,
-    plate: { ...area, y: plateY, height: PLATE },
+    plate: { ...area, y: plateY, height: plateHeight },
     ruleX: area.x + (area.width >= COLUMN.wide ? 70 : 48),
   });
-  const trays = spans.map((one) => ({ ...one, y: trayTop, height: plateY + PLATE - trayTop }));
+  const trays = spans.map((one) => ({ ...one, y: trayTop, height: plateY + plateHeight - trayTop }));
   const placed = shown.map((column, i) => place(column, trays[i] as Rect));
-  const annexArea = rect(side.x + side.width, trayTop, annexWidth, plateY + PLATE - trayTop);
+  const annexArea = rect(side.x + side.width, trayTop, annexWidth, plateY + plateHeight - trayTop);
   const annex =
     entry !== undefined && annexWidth > 0
       ? place({ id: `node/${entry}`, nodes: [entry], node: entry }, annexArea)
       : undefined;
   const placedAgents = { ...agents, y: plateY - agents.height };
   const capacity = { ...span, y: placedAgents.y - metersHeight, height: metersHeight };
-  const frame = rect(side.x, trayTop, side.width, plateY + PLATE - trayTop);
-  const planeRoom = rect(span.x, plateY + PLATE, span.width, planeHeight);
+  const frame = rect(side.x, trayTop, side.width, plateY + plateHeight - trayTop);
+  const planeRoom = rect(span.x, plateY + plateHeight, span.width, planeHeight);
   const placedPlane =
     plane &&
     (isBeside ? planeBeside(sheet, plane, frame, { isLow, annexWidth }) : planeBelow(sheet, plane, planeRoom, isTight));
@@ -142,13 +145,13 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     agents: placedAgents,
     plane: placedPlane,
     shelf: { ...shelf, y: shelfY },
-    footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + PLATE) + GAP),
-    footer: rect(margin, plateY + PLATE + below - CREDIT - footerHeight, end - margin, footerHeight),
-    height: plateY + PLATE + below,
+    footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + plateHeight) + GAP),
+    footer: rect(margin, plateY + plateHeight + below - CREDIT - footerHeight, end - margin, footerHeight),
+    height: plateY + plateHeight + below,
   };
 }
 
-function sideOf({ width }: Sheet, { plane, parts, nodes, rows }: Contents, x: number): Side {
+function sideOf({ width, isNarrow }: Sheet, { plane, parts, nodes, rows, pooling }: Contents, x: number): Side {
   const left = width - 2 * x - clamp(nodes.length, 2, 3) * COLUMN.beside;
   if (plane && left >= PLANE.least + 24) {
     const own = Math.round(clamp(0.2 * width + 195, PLANE.least, Math.min(PLANE.most, left - 24)));
@@ -156,8 +159,10 @@ function sideOf({ width }: Sheet, { plane, parts, nodes, rows }: Contents, x: nu
   }
   // In a list, a name and its status share one line.
   const [share, most] = rows.length > MOST_ROOMY ? [0.26, GUTTER.ofList] : [0.2, GUTTER.most];
-  const own = Math.round(clamp(share * width, GUTTER.least, most));
-  const hasGutter = !plane && parts.has('workloads') && left >= own + 40;
+  const isWide = pooling === 'all' && !isNarrow;
+  const besidePool = parts.has('all-objects') ? GUTTER.ofRecords : GUTTER.ofPool;
+  const own = isWide ? besidePool : Math.round(clamp(share * width, GUTTER.least, most));
+  const hasGutter = !plane && parts.has('workloads') && (isWide || left >= own + 40);
   return hasGutter
     ? { kind: 'gutter', x, width: own, inner: rect(x, 0, own - GAP, 0) }
     : { kind: 'none', x, width: 0, inner: rect(x, 0, 0, 0) };

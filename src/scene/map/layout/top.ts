@@ -71,7 +71,8 @@ export function topHeightOf(
   const users = way ? topMargin(isLow) + headHeight(isSmall(sheet, isLow)) + entrance + LANE : 0;
   const moreLines = !isSnug && spare > 10 * LINE ? 2 * LINE : 0;
   const rule = parts.has('rules') ? RULE.height + moreLines + topMargin(isLow) + (way && !isLow ? LANE : 14) : 0;
-  const corner = parts.has('causes') ? Math.max(topMargin(isLow), readings + 6) + RECORD + 14 : GAP;
+  const hasAlerts = parts.has('causes') && contents.pooling !== 'all';
+  const corner = hasAlerts ? Math.max(topMargin(isLow), readings + 6) + RECORD + 14 : readings + GAP;
   return { height: Math.max(users + readings, rule + readings, corner), street: 0 };
 }
 
@@ -109,7 +110,8 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
     .filter(({ nodes: own }) => own.some((one) => way?.nodes.includes(one)))
     // In a fleet they enter at a zone, whichever of its nodes is open.
     .filter((column) => !contents.tiling || column.node === undefined || column === given.annex);
-  const real = entered.map((column) => ({ x: column.ruleX, column }));
+  // A pool of all nodes does not say at which of them they enter.
+  const real = contents.pooling === 'all' ? [] : entered.map((column) => ({ x: column.ruleX, column }));
   if (given.street > 0) return { ...streetTop(sheet, contents, given, middle, real), readings };
 
   const small = isSmall(sheet, isLow);
@@ -119,7 +121,8 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const [last, beforeLast] = [columns.at(-1), columns.at(-2)];
   // Between two nodes, the pipe says of neither that the users enter there.
   const between = last && beforeLast ? (right(beforeLast.area) + last.area.x) / 2 : middle;
-  const landings = real.length > 0 ? real : [{ x: between }];
+  const unbent = contents.pooling === 'all' ? Math.min(between, right(room) - width + half) : between;
+  const landings = real.length > 0 ? real : [{ x: unbent }];
   // Users who may turn to another node keep their place when they do.
   const isRoaming = real.length === 1 && (contents.users?.spec.via ?? ANY_NODE) === ANY_NODE;
   const usual = isRoaming ? (columns.at(-1)?.ruleX ?? middle) : (landings[0] as Landing).x;

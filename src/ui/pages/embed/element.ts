@@ -2,7 +2,7 @@
  * `<kube-orrery>`: a figure, or an embed that comes when it is scrolled to. Either has the height that it needs before it
  * loads, and follows its page's theme.
  */
-import { heightRule, type Measuring, sizesOf, usesMap, withoutIndent } from '../../../model/figures/size.ts';
+import { hasOwnHeight, heightRule, type Measuring, sizesOf, withoutIndent } from '../../../model/figures/size.ts';
 import { backgroundOf, channelsOf, hexOf, isLight } from '../../kit/page-colours.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { type FigureCommand, type FigureData, type FigureScope, loadScript, type OpenFigure } from '../figure/api.ts';
@@ -120,9 +120,9 @@ class KubeOrrery extends HTMLElement {
 
   #showFigure(data: FigureData): void {
     const room = this.#reserve('');
-    // Without a build, the height of a map is known only once its first frame has been drawn.
+    // Without a build, the height of the map and of cards is known only once its first frame has been drawn.
     const sizes: Measuring = (drawn) => {
-      const own = sizesOf(data.text, data.still ?? (usesMap(data.text) ? drawn : undefined));
+      const own = sizesOf(data.text, data.still ?? (hasOwnHeight(data.text) ? drawn : undefined));
       room.style.height = heightRule(own);
       return own;
     };

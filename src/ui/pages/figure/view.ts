@@ -13,7 +13,6 @@ import { Touches } from './touches.ts';
 /** A view that needs more room than it has is scaled down this far, and scrolls beyond that. */
 const LEAST_SCALE = 0.85;
 const BORDERS_WIDTH = 2;
-const SIDE_BUTTON_WIDTH = 141;
 
 export class FigureView {
   readonly element = h('figure');
@@ -75,8 +74,8 @@ export class FigureView {
   }
 
   show(drawing: Drawing, sentence = ''): void {
-    const { height, hasSideButton, isPicture } = this.#sizes[this.layout];
-    const room = this.#width - BORDERS_WIDTH - (hasSideButton ? SIDE_BUTTON_WIDTH : 0);
+    const { height, isPicture } = this.#sizes[this.layout];
+    const room = this.#width - BORDERS_WIDTH;
     const fitting = Math.min(1, room / drawing.width, height / drawing.height);
     const scale = drawing.height > height || drawing.width > 680 ? Math.max(LEAST_SCALE, fitting) : fitting;
     const { style } = this.#picture.element;
@@ -111,7 +110,7 @@ export class FigureView {
   }
 
   #arrange(): void {
-    const { captionHeight, hasSideButton, panelRows, rows, isPicture } = this.#sizes[this.layout];
+    const { captionHeight, panelRows, rows, isPicture } = this.#sizes[this.layout];
     const { controls, still, element } = this;
     const { buttons = [], prompt, task } = controls ?? {};
     const settings = controls?.settings.map((setting) => setting.element) ?? [];
@@ -120,12 +119,7 @@ export class FigureView {
     const single = { prompt, task, button: !hasPanel && buttons[0], control: !hasPanel && settings[0] };
     const unlessInOwnRow = (row: (typeof rows)[number]): HTMLElement | false | undefined =>
       !rows.includes(row) && single[row];
-    const stage = h(
-      'div',
-      { className: 'stage' },
-      isPicture ? this.#picture.element : this.#scroller,
-      hasSideButton && single.button,
-    );
+    const stage = h('div', { className: 'stage' }, isPicture ? this.#picture.element : this.#scroller);
     this.#caption.style.height = `${captionHeight}px`;
     element.className = this.layout;
     const isCrowded = this.layout === 'narrow' && Boolean(unlessInOwnRow('button'));
@@ -141,7 +135,7 @@ export class FigureView {
       hasHint && h('span', { className: 'hint of-film' }, TEXT.touch),
       still?.controls.isPlayable && !isCrowded && controls?.clock,
       unlessInOwnRow('control'),
-      !hasSideButton && unlessInOwnRow('button'),
+      unlessInOwnRow('button'),
       unlessInOwnRow('task'),
       again,
       more,
