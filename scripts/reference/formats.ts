@@ -105,11 +105,11 @@ const LAYERS: Readonly<Record<string, string>> = {
 
 const PARTS: Readonly<Record<string, string>> = {
   map: 'The map with its users, as without `show`. `[map, output]` adds a terminal below it.',
-  users: 'Those who send the requests, with the counter.',
-  pods: 'The pods of all workloads, with an outline around each revision. `pods/web` draws those of one.',
-  nodes: 'The map. Parts that it has no place for are cards below it. `node/kind-worker` draws one column.',
-  zones: 'The zones that `cluster.zones` names, each with its pods.',
-  pod: '`$pod` with its status and restarts. `pod/db-0` names another.',
+  users: 'Those who send the requests, with their way to the pods.',
+  pods: 'A row for each workload, with its pods. `pods/web` draws one row.',
+  nodes: 'The whole map. `node/kind-worker` draws one column.',
+  zones: 'A column for each zone that `cluster.zones` names.',
+  pod: 'A card for `$pod`, with its status and restarts. `pod/db-0` names another.',
   probes: 'The last results of the probes of `$pod`.',
   containers: 'The containers of `$pod`.',
   output: 'What the commands print.',
@@ -172,7 +172,8 @@ export function figuresPage(): string {
       explained([...MAP_LAYERS], LAYERS).map(([name, text]) => [code(name), text]),
     ),
     '## Parts',
-    'Without a `view`, `show` lists the parts, and the default is `[map]`. `nodes`, `layers`, or `pods` with two named workloads also bring the map. Any kind is a part too: `replicasets` draws all its objects, and `service/web` one.',
+    'Without a `view`, `show` lists the parts, and the default is `[map]`. `nodes`, `layers`, or `pods` with two named workloads also bring the whole map. Any kind is a part too: `replicasets` draws all its objects, and `service/web` one.',
+    'Otherwise the map has only the named parts, and what requests pass on their way to them. It leaves out the machines, unless the figure breaks something, or shows a component or a volume. ReplicaSets, Jobs, claims, volumes and network policies are listed in the row that they belong to. All other objects are cards below the map, and a figure that has only cards has no map.',
     table(
       ['part', 'draws'],
       explained(PART_WORDS, PARTS).map(([name, text]) => [code(name), text]),

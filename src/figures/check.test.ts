@@ -171,10 +171,11 @@ it('a route has a pipe to the pods behind its Service, and to no others', () => 
   - kubectl expose deployment web --port=80
   - kubectl create ingress front --class=nginx --rule=/*=web:80
 show: [users, ingress/front, pods/web, pods/other]
+look: [ingress/front, other pods]
 users: 5/s
 until: request answered`);
   expect(pipedPods(scene)).toEqual([expect.stringContaining('web')]);
-  expect(textOf(scene.boxes)).toMatch(/other.*Ingress/);
+  expect(outlined(scene).join()).toMatch(/entrance.Ingress.default.front.*Deployment.default.other/);
 });
 
 it('the check warns of cut words, and of a counter that never counts', () => {

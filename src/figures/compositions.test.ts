@@ -203,8 +203,8 @@ it('a highlight does not cover a dashed outline', () => {
 });
 
 it('a field that no pod has is reported', () => {
-  const { warnings } = built('web', 'show: [deploy/web]\nfields: { pods: priority }\nrun: none');
-  expect(warnings).toEqual([expect.stringContaining('"priority"')]);
+  const { warnings } = built('web', 'show: [deploy/web]\nfields: { pods: colour }\nrun: none');
+  expect(warnings).toEqual([expect.stringContaining('"colour"')]);
 });
 
 it('a Service brings the app behind it, with its calls', () => {

@@ -13,7 +13,7 @@ import { cardsScene } from '../scene/figure/cards.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 import { timeOf } from '../scene/figure/counts.ts';
 import type { FigureScene, Paper } from '../scene/figure/index.ts';
-import { objectsNamed } from '../scene/figure/kinds.ts';
+import { isComponent, objectsNamed } from '../scene/figure/kinds.ts';
 import type { Plan } from '../scene/figure/plan.ts';
 import { WORDS } from '../scene/figure/text.ts';
 import { BAD, INK, SOFT } from '../scene/kit/colours.ts';
@@ -137,7 +137,7 @@ export class MapCamera {
       queries: [...(scene.queries ?? []), ...sheet.questions.queries],
       plan: { map: { heights, ...needs, ...(struck.length > 0 && { struck }), ...(lacksRoom && { lacksRoom }) } },
       gist,
-      isBlank: !scene.boxes.some(({ id }) => /^[A-Z]|^apiserver$/.test(id)),
+      isBlank: !this.#figure.show.every(isComponent) && !scene.boxes.some(({ id }) => /^[A-Z]|^bare-pods\//.test(id)),
       empty: this.#figure.show.filter((part) => this.#isMissing(sheet, part)),
     };
   }

@@ -141,7 +141,7 @@ export const FIGURE_SCHEMA: Schema = fields({
   fields: {
     type: 'object',
     additionalProperties: list(text('A label, or the end of a path.'), 4),
-    description: 'The fields or labels that a card shows, by part.',
+    description: 'The fields or labels to show, by part.',
   },
   view: described(
     STOP.view,

@@ -26,32 +26,28 @@ const plain = (name: string): string => name.toLowerCase().replace(/^(the|an?|ea
 const componentNamed = (name: string): string | undefined => COMPONENTS.find(([words]) => words.test(plain(name)))?.[1];
 
 /**
- * The group that has this name; or else by their ids, as in a lesson; or else by the name or the
+ * The zone that has this name; or else by their ids, as in a lesson; or else by the name or the
  * kind of their objects; or else by words that they show; or else by what people call them, such as "new pods".
  */
 export function boxesNamed({ boxes, firstPods }: Pick<FigureScene, 'boxes' | 'firstPods'>, written: string): Box[] {
   const name = plain(written);
-  const isTitled = ({ id, label = '' }: Box): boolean =>
-    /^(pods|zone)\//.test(id) &&
-    [name, `${name}s`, name.replace(/^(pods\/|zone )| pods?$/, '')].some(
-      (one) =>
-        one === plain(label.split(':')[0] ?? '') ||
-        id === `zone/${one}` ||
-        (id.split('/')[3] === one && !/^(old |new )?pods:/i.test(label) && label !== ''),
-    );
   const age = /^(new|replacement|old)( pod)?s?$/.exec(name)?.[1];
   const ways = [
-    () => boxes.filter(isTitled),
+    () => boxes.filter(({ id }) => id === `zone/${name.replace(/^zone /, '')}`),
     () => wholeBoxesNamed(boxes, written) ?? [],
     () => boxes.flatMap((one) => partSaying(one, written) ?? []),
     () => boxes.filter(({ id }) => age && /^Pod(\/[^/]+){2}$/.test(id) && firstPods?.includes(id) === (age === 'old')),
-    () => boxes.filter(({ id, label }) => label !== undefined && isOfKindNamed(id.split('/')[0] ?? '', name)),
+    () => boxes.filter(({ id, label }) => label !== undefined && isOfKindNamed(keyOfBox(id).split('/')[0] ?? '', name)),
+    () => wholeBoxesNamed(boxes, name.replace(/ pods?$/, '')) ?? [],
   ];
   const all = ways.reduce<Box[]>((found, way) => (found.length > 0 ? found : way()), []);
   // Of an app's pods, a sentence means those to which something is happening.
   const active = all.filter(({ id, isActive }) => isActive && id.startsWith('Pod/'));
   return (active.length > 0 && !/^(pods|old\b.*)$/.test(name) ? active : all).slice(0, MOST_OUTLINED);
 }
+
+/** An entrance and a Service may be drawn in several rows, and their ids then say in which. */
+const keyOfBox = (id: string): string => id.replace(/^entrance\/([^/]+\/[^/]*\/[^/]+).*/, '$1').replace(/#.*/, '');
 
 const isOfKindNamed = (kind: string, name: string): boolean =>
   /^[A-Z]/.test(kind) && (PLAIN_KINDS[kind]?.toLowerCase() === name || kindNamed(name) === kind);
@@ -73,7 +69,8 @@ function wholeBoxesNamed(all: readonly Box[], written: string): Box[] | undefine
   const boxes = all.filter(({ layer, marks }) => marks.some(({ type }) => layer !== 'card' || type === 'text'));
   const name = componentNamed(written) ?? plain(written);
   const [kind, own = kind] = name.replace(/^(pods?|deploy(ment)?|sts|statefulset)\//, '').split(/[/ ](?=[^/ ]+$)/);
-  const isOwn = ({ id }: Box): boolean => {
+  const isOwn = (one: Box): boolean => {
+    const id = keyOfBox(one.id);
     const [first = '', ...rest] = id.toLowerCase().split(/[/@]/);
     const last = rest.at(-1) ?? first;
     const isOfKind = kind === own || kind === first;

@@ -122,7 +122,7 @@ class KubeOrrery extends HTMLElement {
     const room = this.#reserve('');
     // Without a build, the height of the map and of cards is known only once its first frame has been drawn.
     const sizes: Measuring = (drawn) => {
-      const own = sizesOf(data.text, data.still ?? (hasOwnHeight(data.text) ? drawn : undefined));
+      const own = sizesOf(data.text, (hasOwnHeight(data.text) && drawn) || data.still);
       room.style.height = heightRule(own);
       return own;
     };

@@ -74,6 +74,9 @@ export class FigureView {
   }
 
   show(drawing: Drawing, sentence = ''): void {
+    // A page from an earlier build, or one without a build, may have kept far too little room.
+    if (this.still && drawing.height * LEAST_SCALE > this.#sizes[this.layout].height)
+      this.#sizes = this.#measure({ ...this.still, [this.layout]: drawing });
     const { height, isPicture } = this.#sizes[this.layout];
     const room = this.#width - BORDERS_WIDTH;
     const fitting = Math.min(1, room / drawing.width, height / drawing.height);
