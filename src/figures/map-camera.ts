@@ -151,6 +151,8 @@ export class MapCamera {
     const hasWorkloads = show.some((part) => /^pods\b/.test(part) || WORKLOADS.test(kindOfPart(part)));
     const sharesColumns = show.includes('users') && !hasWorkloads && this.#pooling !== 'all';
     const traffic = { sheet, received: sight.received, flows: usersAmong(sheet.state.users, show) };
+    const { counter } = this.#figure;
+    const countsLosses = counter ? counter.requests === 'unanswered' : show.includes('counter');
     const named = namedObjects(sheet, this.#figure);
     const keys = isOfParts ? keysOfParts(sheet, this.#figure) : undefined;
     return {
@@ -172,6 +174,7 @@ export class MapCamera {
         .filter(([name]) => show.includes(name) && /^(Node)?$/.test(kindOfPart(name)) && !name.includes('/'))
         .map(([name, words]) => noteOf(name, `${name} · ${words}`)),
       readings: this.#readings(sight),
+      hidesLosses: countsLosses || sheet.focus.figure?.hides('lost requests') === true,
       usersNote: isOfParts ? noteOnUsers(traffic) : undefined,
       nodeNotes: sharesColumns ? notesOnColumns(traffic, this.#pooling) : new Map(),
       needs: { perNode: plan?.map?.perNode ?? {}, versions: plan?.map?.versions ?? {} },

@@ -1,4 +1,4 @@
-/** The type of a figure, and the card that most of its parts are. */
+/** The type of a figure's cards, and the form that most of them have. */
 
 import { BAD, INK, SOFT, SURFACE, WIRE } from '../kit/colours.ts';
 import { centre, type Point, point, type Rect } from '../kit/geometry.ts';

@@ -27,7 +27,8 @@ import { NARROW_SHEET } from './scale.ts';
 import { TEXT } from './text.ts';
 
 /** What a figure asks of the map. */
-export interface FigureOptions extends Pick<Annotations, 'footnotes' | 'readings' | 'nodeNotes' | 'usersNote'> {
+export interface FigureOptions
+  extends Pick<Annotations, 'footnotes' | 'readings' | 'nodeNotes' | 'usersNote' | 'hidesLosses'> {
   readonly layers: readonly MapLayer[];
   /** Without them, all workers are drawn. */
   readonly nodes?: readonly string[];
@@ -115,12 +116,20 @@ function figureContents(sheet: Sheet, options: FigureOptions): Contents {
     const calm = calmRow(sheet, withoutEchoes(row, all), options.needs);
     return {
       ...calm,
+      title: shortTitleOf(sheet, row),
       chips: [...row.chips, ...records.map((key) => recordOf(state, calm, key))],
       notes: [notes.get(row.id) ?? [], row.notes].flat(),
     };
   });
   const contents = { ...all, nodes, rows, pooling: options.pooling };
   return { ...contents, annotations: annotationsOf(state, contents, options) };
+}
+
+/** The usual heading of pods without an owner is too long for a phone, and says little of a single one. */
+function shortTitleOf({ isNarrow }: Sheet, { type, pods, object }: ShownRow): ShownRow['title'] {
+  if (type !== 'bare-pods') return undefined;
+  if (pods.length === 1) return ['Pod', object.metadata.name];
+  return isNarrow ? ['', 'Pods'] : undefined;
 }
 
 /** A ReplicaSet or a Job has the colour of its pods. */
@@ -202,8 +211,15 @@ function annotationsOf(
   };
   const remarks = new Map(rows.map((row) => [row.id, row.type === 'band' ? [] : remarksOf(row)]));
   const rest = titled([...nodes.map((node) => `Node//${node}`), ...shelf.map(({ key }) => key)]);
-  const { readings, nodeNotes, usersNote } = options;
-  return { remarks, footnotes: [...options.footnotes, ...rest].filter(isNew), readings, nodeNotes, usersNote };
+  const { readings, nodeNotes, usersNote, hidesLosses } = options;
+  return {
+    remarks,
+    footnotes: [...options.footnotes, ...rest].filter(isNew),
+    readings,
+    nodeNotes,
+    usersNote,
+    hidesLosses,
+  };
 }
 
 function gistOf({ sheet, contents, layout }: MapDrawing): string {

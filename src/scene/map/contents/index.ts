@@ -103,6 +103,8 @@ export interface Annotations {
   readonly readings: readonly Remark[];
   /** What the users say while none of their requests has failed. */
   readonly usersNote?: Note;
+  /** The users do not count their failed requests, because the counter does or the author hides that. */
+  readonly hidesLosses: boolean;
   /** What a column says while nothing is wrong with it, by its id. */
   readonly nodeNotes: ReadonlyMap<string, Note>;
 }

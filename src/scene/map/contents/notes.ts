@@ -25,7 +25,8 @@ export interface Note {
   readonly share?: number;
 }
 
-export function titleOf({ type, object, isSystem, namespace }: Row): readonly [kind: string, name: string] {
+export function titleOf({ type, object, isSystem, namespace, title }: Row): readonly [kind: string, name: string] {
+  if (title) return title;
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
   return type === 'bare-pods' ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
 }

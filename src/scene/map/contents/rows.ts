@@ -24,6 +24,8 @@ export interface Row {
   readonly pods: readonly Pod[];
   /** Oldest first. */
   readonly services: readonly Service[];
+  /** What its heading says instead of the usual kind and name. */
+  readonly title?: readonly [kind: string, name: string];
   /** The rows that a folded band hides. */
   readonly folded?: readonly Row[];
 }

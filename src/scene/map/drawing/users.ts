@@ -121,8 +121,9 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
   };
   const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';
   const origin = { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT };
+  const showsTotal = lost > 0 && !contents.annotations?.hidesLosses;
   const usual = contents.annotations?.usersNote ?? (isInside && origin);
-  const second = [failed && { words: causeOf(failed), colour: BAD }, lost > 0 && total, usual].find(Boolean);
+  const second = [failed && { words: causeOf(failed), colour: BAD }, showsTotal && total, usual].find(Boolean);
   return second ? [title, second] : [title];
 }
 
