@@ -1,7 +1,16 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toPayload } from '../src/worker/payload.ts';
 import { manifestEditor } from './acts.ts';
-import { breakButton, chooseUnderMore, lowerBar, selectionMenu, storyPlace, togglePanel, upperBar } from './bars.ts';
+import {
+  breakButton,
+  chooseInShowMenu,
+  chooseUnderMore,
+  lowerBar,
+  selectionMenu,
+  storyPlace,
+  togglePanel,
+  upperBar,
+} from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
 import { button, node, object, plug, service } from './locators.ts';
@@ -189,4 +198,51 @@ test('on a phone the bars keep their height, and the editor has room', { tag: '@
   await togglePanel(page, 'yaml');
   // The lines are wider than the screen.
   await expect(manifestEditor(page).locator('.cm-line').nth(16)).toBeInViewport();
+});
+
+for (const width of [1100, 390]) {
+  test(`at ${width} px a command stands above the map, and moves nothing`, { tag: '@long' }, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 });
+    await openThreeTiers(page);
+    const map = (await page.locator('.react-flow').boundingBox())!;
+    await object(page, 'Deployment', 'web,').press('Enter');
+    await button(selectionMenu(page), say('free-play.changes.release')).press('Enter');
+    const note = page.locator('[data-command="done"]');
+    await expect(note).toContainText('kubectl set image');
+    const { y, height } = (await note.boundingBox())!;
+    expect(y + height).toBeLessThanOrEqual(map.y);
+    expect(await page.locator('.react-flow').boundingBox()).toEqual(map);
+  });
+}
+
+test('two clicks connect two workloads, and − and + stay beside one with its details', { tag: '@long' }, async ({
+  page,
+}) => {
+  await openThreeTiers(page);
+  const web = object(page, 'Deployment', 'web,');
+  await web.click();
+  const targets = selectionMenu(page).getByRole('group', { name: say('free-play.menus.connect') });
+  await expect(targets.getByRole('button')).toHaveText(['db']);
+  await button(targets, 'db').click();
+  await expect(upperBar(page)).toContainText('DB_URL=http://db:80');
+
+  await web.click();
+  await button(selectionMenu(page), say('free-play.details')).click();
+  await expect(page.getByRole('complementary', { name: say('app.inspector') })).toBeVisible();
+  await button(page, say('free-play.changes.more')).click();
+  await expect(upperBar(page)).toContainText('--replicas=4');
+});
+
+test('no panel has small type', { tag: '@long' }, async ({ page }) => {
+  await openThreeTiers(page);
+  for (const panel of ['terminal', 'yaml', 'events', 'messages', 'rules', 'trace'] as const) {
+    await chooseInShowMenu(page, say(`app.tabs.${panel}`));
+    await expect(page.getByRole('tabpanel').first()).not.toHaveText(say('app.loading'));
+    await untilDrawn(page);
+    expect(await textBelow(page, 15), panel).toEqual([]);
+  }
+  await object(page, 'Deployment', 'api,').press('Enter');
+  await button(selectionMenu(page), say('free-play.details')).click();
+  await expect(page.getByRole('heading', { name: 'api', exact: true })).toBeVisible();
+  expect(await textBelow(page, 15)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { add } from './acts.ts';
+import { menuItem } from './bars.ts';
 import { findings } from './findings.ts';
 import { button, object } from './locators.ts';
 import { advance } from './time.ts';
@@ -30,9 +31,9 @@ test('a Deployment and its Service are created without typing a manifest', { tag
     object(page, 'Deployment', 'shop,', say('scene.summary.ready', { actual: 3, desired: 3 })),
   ).toBeVisible();
 
-  await add(page, say('free-play.add.image'));
-  await dialog.getByRole('tab', { name: say('create.choices.service') }).click();
-  await apply();
+  await object(page, 'Deployment', 'shop,').click({ button: 'right' });
+  await menuItem(page, say('free-play.changes.expose')).click();
+  await advance(page, 30);
   const rules = like('map.rules.label', { node: 'kind-worker3', service: 'shop', lines: /([^,]*10\.244[\d.]+,?){3}$/ });
   await expect(button(page, rules)).toBeVisible();
   await button(page, say('scene.users.send')).click();

@@ -221,7 +221,8 @@ test('the cook laughs at a failed command, and gives up when his puzzle is solve
   await expect(cook).toContainText(shown(stopAt(DEPLOYMENTS, 8).cook?.taunt), { timeout: 90_000 });
   await run(page, 'kubectl delete deployment cook');
   await expect(cook).toHaveAttribute('data-mood', 'laughing');
-  await run(page, 'kubectl scale deployment shop --replicas=3; kubectl delete deployment helper');
+  // If his pods left before the shop's own are ready, requests would fail, and the step would end otherwise.
+  await run(page, stopAt(DEPLOYMENTS, 8).tasks![0]!.solution.join('; '));
   await waitUntil(page, () => cook.filter({ hasText: shown(stopAt(DEPLOYMENTS, 8).cook?.defeat) }).isVisible());
   expect(await findings(page)).toEqual([]);
 });

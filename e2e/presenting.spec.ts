@@ -121,6 +121,20 @@ test.describe('from the back row', () => {
     await isReadable(page);
   });
 
+  test('a demo takes a command at once, keeps its control plane, and names the app in its hue', {
+    tag: '@long',
+  }, async ({ page }) => {
+    await page.goto('index.html?shop');
+    await expect(page.locator('[data-part^="Pod/default/shop"]').first()).toBeVisible();
+    await page.keyboard.press('p');
+    await page.keyboard.press('t');
+    // The keys do not wait for the terminal.
+    await page.keyboard.type('kubectl scale deployment shop --replicas=4\n');
+    await expect(page.getByRole('log')).toContainText('deployment.apps/shop scaled');
+    await expect(page.locator('header[data-live] [style*="--app-"]').first()).toContainText('shop');
+    await expect(page.locator('[data-part="scheduler"]')).toBeInViewport({ ratio: 1 });
+  });
+
   test('a student’s question takes three clicks or one command, and Escape returns to the slide', {
     tag: '@long',
   }, async ({ page }) => {

@@ -19,8 +19,9 @@ export async function framesOfFleet(page, base) {
     await zone.waitFor();
   });
   const made = await usageOfRenderers(page);
-  await page.getByRole('button', { name: /^Roll out a new version/ }).click();
-  await page.getByText(/of 1\.28 \(new\)/).waitFor();
+  await page.locator('[data-part^="Deployment/"][data-part$="/web"]').first().press('Enter');
+  await page.getByRole('button', { name: /^New version/ }).click();
+  await page.locator('[data-command="done"]').waitFor();
   const rollout = await watch(zone);
   await page.getByRole('button', { name: 'Cut the power of zone-b' }).click();
   await page

@@ -132,7 +132,8 @@ async function taskOfFirstStory(page) {
     await page.evaluate(() =>
       [...document.querySelectorAll('button')].find((button) => /^Deploy /.test(button.textContent)).click(),
     );
-    await shown(page, /Step (\d+) of \1(?!\d)/);
+    // The lower bar suggests this once the story is over.
+    await shown(page, /Pull the plug of worker/);
   });
   return longest * SLOWER;
 }

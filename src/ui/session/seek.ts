@@ -7,6 +7,8 @@ interface Seeking {
   wanted?: number;
   underWay: boolean;
   epochThen: number;
+  /** Time was running when the reader left the newest moment. */
+  wasPlaying?: boolean;
 }
 
 const seekingOf = perSession((): Seeking => ({ underWay: false, epochThen: -1 }), subscribe);
@@ -37,8 +39,18 @@ function send(session: Session): void {
   seeking.wanted = undefined;
 }
 
+/** Stops time for a look into the past. */
+export function pauseToLookBack(session: Session): void {
+  if (!isInPast(session)) seekingOf(session).wasPlaying = session.playback.getState().playing;
+  session.source.pause();
+}
+
+/** Time goes on there if only the look into the past has stopped it. */
 export function returnToNewest(session: Session): void {
+  const seeking = seekingOf(session);
   seek(session, Number.MAX_VALUE);
+  if (seeking.wasPlaying) session.source.play();
+  seeking.wasPlaying = false;
 }
 
 /** To the moment at which the last visible message before this one arrived. */

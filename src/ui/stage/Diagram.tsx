@@ -19,6 +19,7 @@ import type { FlowProps } from './Flow.tsx';
 
 export { useAnswers } from '../session/use-answers.ts';
 export { LegendPanel } from './band/Legend.tsx';
+export { Named } from './band/Named.tsx';
 export { useSaid } from './band/use-said.ts';
 export { Words } from './band/Words.tsx';
 export { layerItems, zoomItems } from './menu-items.ts';

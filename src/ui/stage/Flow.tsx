@@ -46,7 +46,7 @@ export interface FlowProps {
   readonly isEmbedded: boolean;
   perform(action: Action): void;
   renderOver?(scene: Scene): ReactNode;
-  /** It stands beside the selected box. Even null takes the place of the button that looks inside. */
+  /** It stands beside the selected box, in place of the button that looks inside. */
   readonly beside?: ReactNode;
 }
 

@@ -13,6 +13,7 @@ import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../sess
 import { openBreak, openView, showTab } from '../../session/view.ts';
 import { toggleClock } from '../lesson/clock.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
+import { keepKeysForTerminal } from '../terminal/type-ahead.ts';
 import { type Action, connected } from './action.ts';
 import { CLUSTER_ACTIONS } from './cluster-actions.ts';
 import { LABELS } from './labels.ts';
@@ -191,7 +192,10 @@ const VIEW: readonly Action[] = [
     keys: ['`'],
     group: 'view',
     enabled: always,
-    run: (session) => showTab(session, 'terminal'),
+    run: (session) => {
+      keepKeysForTerminal(session);
+      showTab(session, 'terminal');
+    },
   },
   {
     id: 'tab-events',

@@ -5,7 +5,7 @@ import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { TEXT } from '../../kit/free-play-text.ts';
-import { database, documents, workload } from './manifests.ts';
+import { database, documents, password, service, workload } from './manifests.ts';
 
 export type Thing = keyof typeof TEXT.add.things;
 
@@ -35,11 +35,21 @@ function job(name: string): object {
   return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name }, spec: { template } };
 }
 
+function appWithDatabase(name: string): object[] {
+  const db = `${name}-db`;
+  const env = [{ name: 'DB_HOST', value: `${db}:5432` }, password('DB_PASSWORD', db)];
+  return [
+    workload('Deployment', name, 3, { ...server(name, 'nginx:1.27'), env }),
+    service(name, 80, { type: 'NodePort' }),
+    ...database(db),
+  ];
+}
+
 const OBJECTS: Readonly<Record<Thing, (name: string) => readonly object[]>> = {
   web: (name) => [workload('Deployment', name, 3, server(name, 'nginx:1.27'))],
   api: (name) => [workload('Deployment', name, 2, server(name, 'traefik/whoami:v1.10'))],
-  // The StatefulSet comes first, so that the first step of its story already shows its row.
-  db: (name) => database(name).toReversed(),
+  db: database,
+  app: appWithDatabase,
   report: (name) => [job(name)],
   agent: (name) => [
     workload('DaemonSet', name, undefined, {

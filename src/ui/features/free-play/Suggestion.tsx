@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/free-play-text.ts';
 import { Icon } from '../../kit/icons.tsx';
@@ -19,11 +19,18 @@ interface SuggestionProps {
 /** One thing to try, and a menu with the others. */
 export function Suggestion({ items, isPrimary = false }: SuggestionProps): ReactNode {
   const [[first, ...others], handlers] = useHeld(items);
+  const element = useRef<HTMLDivElement>(null);
+  useFadeIn(element, first?.id);
   if (first === undefined) return null;
   return (
-    <div className={styles.suggestion} {...handlers}>
-      <Button look={isPrimary ? 'primary' : 'outlined'} disabled={first.disabled} onClick={first.run}>
-        {first.label}
+    <div ref={element} className={styles.suggestion} {...handlers}>
+      <Button
+        look={isPrimary ? 'primary' : 'outlined'}
+        title={first.label}
+        disabled={first.disabled}
+        onClick={first.run}
+      >
+        <span>{first.label}</span>
       </Button>
       <div data-hidden={others.length === 0}>
         <MenuButton label={TEXT.suggestions} className={styles.others} align="end" up items={() => others}>
@@ -32,6 +39,18 @@ export function Suggestion({ items, isPrimary = false }: SuggestionProps): React
       </div>
     </div>
   );
+}
+
+const FADE_MS = 800;
+
+/** A suggestion that replaces another one takes no clicks while it appears, because those were meant for the old one. */
+function useFadeIn(element: RefObject<HTMLElement | null>, id: string | undefined): void {
+  const before = useRef(id);
+  useEffect(() => {
+    const isReplacement = before.current !== undefined && before.current !== id;
+    before.current = id;
+    if (isReplacement) element.current?.animate({ opacity: [0.3, 1], pointerEvents: ['none', 'none'] }, FADE_MS);
+  }, [element, id]);
 }
 
 /** What an empty cluster offers. It is there before the engine is. */
@@ -45,7 +64,7 @@ export const beginnings = (session: Session): MenuItem[] => [
   {
     id: 'deploy',
     label: TEXT.deploy,
-    run: () => void import('./web-app.ts').then(({ deployWebApp }) => deployWebApp(session)),
+    run: () => void import('./add.ts').then(({ deployWebApp }) => deployWebApp(session)),
   },
   ...actionItems(session, ['import', 'tour']),
 ];

@@ -5,10 +5,11 @@ import type { Session } from '../../session/session.ts';
 import { runAction } from '../actions/actions.ts';
 import type { Thing } from '../create/things.ts';
 
-const KINDS: Readonly<Record<Thing, string>> = {
+const KINDS: Readonly<Record<Thing, string | undefined>> = {
   web: 'Deployment',
   api: 'Deployment',
   db: 'StatefulSet',
+  app: undefined,
   report: 'Job',
   agent: 'DaemonSet',
 };

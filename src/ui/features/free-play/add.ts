@@ -1,8 +1,12 @@
-/** What the items of the Add menu do. */
+/** What the items of the Add menu do, and the first suggestion in an empty cluster. */
 
 import { keyIn } from '../../../model/objects/keys.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import { ANY_NODE } from '../../../model/views/users.ts';
 import type { Session } from '../../session/session.ts';
+import { PER_SECOND } from '../../session/users.ts';
 import { adding, type Thing } from '../create/things.ts';
+import webApp from '../examples/web.yaml?raw';
 import { connect, USERS } from '../selection/connect.ts';
 import { carryOut, isBeingApplied } from '../selection/last-act.ts';
 import { ownWorkloads } from '../selection/workloads.ts';
@@ -10,6 +14,16 @@ import { ownWorkloads } from '../selection/workloads.ts';
 export function addThing(session: Session, thing: Thing): void {
   const change = adding(session.mirror, thing, (title) => isBeingApplied(session, title));
   void carryOut(session, change);
+}
+
+/** The web app of the manual and of the lesson "When a node dies", with its users. */
+export function deployWebApp(session: Session): void {
+  const users = { to: 'Service/default/web', via: ANY_NODE, perSecond: PER_SECOND, waits: true };
+  const acts: Act[] = [
+    { act: 'apply', text: webApp, title: 'web.yaml' },
+    { act: 'ask', users },
+  ];
+  void carryOut(session, { acts });
 }
 
 export const addNode = (session: Session): void =>

@@ -14,6 +14,7 @@ import { createTestSession } from '../../testing/session.ts';
 import { adding, type Thing } from '../create/things.ts';
 import { releases, settings } from '../selection/changes.ts';
 import { type Change, connecting, USERS } from '../selection/connect.ts';
+import { mainActions } from '../selection/main-actions.ts';
 import { offersFor } from '../selection/offers.ts';
 import { selectorRepairs } from '../selection/selectors.ts';
 import type { Workload } from '../selection/workloads.ts';
@@ -49,6 +50,23 @@ it('everything that Add offers runs, also twice', () => {
   expect(pods()).toHaveLength(3 + 2 + 1 + 1 + 3 + 1);
   expect(trouble()).toBeUndefined();
   expect(calmOf(cluster.diagnosis()).lead).toBe('All 6 of your workloads are in the desired state.');
+});
+
+it('the web app with a database answers its users', () => {
+  const { state, doing, pods } = built('app');
+  doing(connecting(state, USERS, 'Deployment/default/app') as Change, 5_000);
+  expect(pods().map((pod) => podState(pod).look)).toEqual(['running', 'running', 'running', 'running']);
+  expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 10 });
+});
+
+it('a mistyped image is offered its way back first, and nothing is offered to break', () => {
+  const { cluster, state, doing } = built('web');
+  cluster.run('kubectl set image deployment/web web=ngnix:1.27');
+  doing({ acts: [] });
+  const session = { ...createTestSession(), mirror: state };
+  diagnosisStore(session).setState(cluster.diagnosis());
+  expect(suggestionsFor(session).map(({ id }) => id)).toEqual([`undo ${WEB}`, 'users']);
+  expect(mainActions(session, { type: 'object', key: WEB }).rows[0]?.choice.id).toBe('undo');
 });
 
 describe('connecting', () => {

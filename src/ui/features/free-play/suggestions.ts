@@ -1,6 +1,6 @@
 /** What is worth trying in the cluster as it is now. */
 
-import type { Deployment, Service } from '../../../model/api/generated/types.ts';
+import type { Service } from '../../../model/api/generated/types.ts';
 import { entrancesIn, knownOf } from '../../../model/apps/app-map.ts';
 import { roleOf } from '../../../model/apps/app-roles.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
@@ -15,11 +15,12 @@ import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
 import { runAction } from '../actions/actions.ts';
 import { switchPower } from '../actions/power.ts';
-import { isBroken, releases } from '../selection/changes.ts';
+import { releases } from '../selection/changes.ts';
 import { type Choice, choiceOf } from '../selection/choice.ts';
 import { connect, USERS } from '../selection/connect.ts';
 import { offersFor } from '../selection/offers.ts';
 import { selectorRepairs } from '../selection/selectors.ts';
+import { isStuck } from '../selection/stuck.ts';
 import { ownWorkloads, type Workload } from '../selection/workloads.ts';
 import { longWait } from './waits.ts';
 
@@ -29,17 +30,17 @@ const MANY_WORKLOADS = 4;
 
 export function suggestionsFor(session: Session): Choice[] {
   const workloads = ownWorkloads(session.mirror);
-  const failure = diagnosisStore(session)
-    .getState()
-    .findings.find(({ harm }) => harm === 'users' || harm === 'fails');
+  const { findings } = diagnosisStore(session).getState();
+  const failure = findings.find(({ harm }) => harm === 'users' || harm === 'fails');
+  const stuck = workloads.filter((one) => isStuck(session, one));
   const all = [
     longWait(session),
     repair(session),
     failure && reselecting(session, failure),
-    ...workloads.filter(isStuck).map((one) => offered(session, one, 'undo', TEXT.suggest.rollBack)),
+    ...stuck.map((one) => offered(session, one, 'undo', TEXT.suggest.rollBack)),
     failure && explaining(session, failure),
     ...building(session, workloads),
-    ...(failure ? [] : breaking(session, workloads)),
+    ...(failure || stuck.length > 0 ? [] : breaking(session, workloads)),
   ];
   return all.filter((one) => one !== undefined).slice(0, MOST);
 }
@@ -55,10 +56,6 @@ function frontOf({ mirror }: Session, workloads: readonly Workload[]): Workload 
     (entered as Workload | undefined) ?? uncalled.find((one) => roleOf(one) === 'front') ?? uncalled[0] ?? workloads[0]
   );
 }
-
-const isStuck = (workload: Deployment): boolean =>
-  isBroken(workload) ||
-  workload.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded') === true;
 
 function offered(
   session: Session,

@@ -16,8 +16,13 @@ export function onwardLabel(state: LessonState): string | undefined {
   return (stop?.question ?? stop?.goal) ? undefined : (stop?.button ?? (stop?.control ? TEXT.conclude : TEXT.showMe));
 }
 
+interface OnwardProps {
+  onFinish(): void;
+  readonly disabled?: boolean;
+}
+
 /** The button that leads on; while beats are told, also those that hold and skip them. */
-export function Onward({ onFinish }: { onFinish(): void }) {
+export function Onward({ onFinish, disabled }: OnwardProps) {
   const session = useSession();
   const label = useLesson(onwardLabel);
   const isLast = useLesson(isAtEnd);
@@ -45,6 +50,7 @@ export function Onward({ onFinish }: { onFinish(): void }) {
         type="button"
         className={styles.press}
         data-quiet={isPlaying || isSkipping}
+        disabled={disabled}
         data-focus=""
         data-space-pauses={isPlaying}
         onClick={isLast ? onFinish : () => void (isPlaying && !hasBeats ? skip : next)(session)}

@@ -102,6 +102,18 @@ export function useOffScript(): OffScript {
   return place === undefined ? ON_SCRIPT : known.place === place ? known : PENDING;
 }
 
+/** Whether the stop is over, but its conclusion cannot be shown yet. Only a page that compares may ask. */
+export function awaitsConclusion(session: Session): boolean {
+  const state = lessonStore(session).getState();
+  const place = placeOf(state);
+  return state.phase === 'reached' && place !== undefined && offScriptStore(session).getState().place !== place;
+}
+
+export function useAwaitsConclusion(): boolean {
+  const { isPending = false } = useOffScript();
+  return useLesson(({ phase }) => phase === 'reached') && isPending;
+}
+
 /** Whether the stop is over, and is known to have ended as its sentences say. */
 export function useEndedAsScripted(): boolean {
   const { ending, isPending } = useOffScript();

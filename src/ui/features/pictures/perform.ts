@@ -2,8 +2,8 @@
 
 import type { Speed } from '../../../model/protocol/playback.ts';
 import { CURRENT_VERSION } from '../../../model/versions/releases.ts';
-import type { Action, Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
-import { attemptOf, commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
+import type { Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
+import { commandOf } from '../../../scene/kit/sheet/acts.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -13,10 +13,9 @@ import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
 import { call, lessonStore } from '../lesson/store.ts';
-import { runInTerminal } from '../terminal/run.ts';
+import { runInTerminal, runToEnd } from '../terminal/run.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
-
-type Scaling = Extract<Action, { do: 'scale' }>;
+import { type Scaling, scaleBy } from './scale.ts';
 
 interface Watching {
   /** The speed of the picture that is open, and the last one that a picture has set. */
@@ -45,7 +44,7 @@ function hasOwnWork(session: Session): boolean {
 }
 
 export async function performInPicture(session: Session, action: PictureAction | Scaling): Promise<void> {
-  if (action.do === 'scale') return carryOut(session, scaleBy(session, action));
+  if (action.do === 'scale') return scaleBy(session, action, (scaling) => carryOut(session, scaling, runToEnd));
   if (action.do === 'pace') return setPace(session, action.speed);
   if (action.do === 'example') return startExample(session, action.example);
   await carryOut(session, action);
@@ -76,13 +75,13 @@ function setPace(session: Session, speed: Speed | undefined): void {
   source.speed(speed);
 }
 
-async function carryOut(session: Session, { acts, choices, command }: Attempt): Promise<void> {
+async function carryOut(session: Session, { acts, choices, command }: Attempt, run = runInTerminal): Promise<void> {
   const { view, mirror } = session;
   const done = acts.length > 0 && { command: command ?? '', actedAt: String(mirror.now) };
   view.setState({ choices: { ...view.getState().choices, ...choices, ...done } });
   // In a lesson the reader sees the command, and a task or a hand-in counts it as if it had been typed.
   const isTyped = view.getState().guided && command !== undefined && acts.every(commandOf);
-  if (isTyped) return runInTerminal(session, command);
+  if (isTyped) return run(session, command);
   if (view.getState().guided) playUnlessPaused(session);
   const isExample = !hasOwnWork(session);
   for (const act of acts) {
@@ -90,21 +89,6 @@ async function carryOut(session: Session, { acts, choices, command }: Attempt): 
     if (view.getState().refusal !== null) return;
   }
   if (isExample) noteAsExampleSoon(session);
-}
-
-/** By then the command has run, and the picture shows its number. */
-const SHOWN_AFTER_MS = 1_500;
-
-/** For each workload, the latest number that was asked for and may not be in the picture yet. */
-const askedOf = perSession(() => new Map<string, { readonly replicas: number }>());
-
-/** The act that adds or removes a replica. Quick clicks add up, although the picture still shows the old number. */
-export function scaleBy(session: Session, { key, replicas, by }: Omit<Scaling, 'do'>): Attempt {
-  const asked = askedOf(session);
-  const own = { replicas: Math.max(0, (asked.get(key)?.replicas ?? replicas) + by) };
-  asked.set(key, own);
-  setTimeout(() => asked.get(key) === own && asked.delete(key), SHOWN_AFTER_MS);
-  return attemptOf(scale(key, own.replicas));
 }
 
 /** While a run is being opened, the cluster that is shown looks unused, and an example would replace the reader's work. */

@@ -13,6 +13,7 @@ import { detourStore, restoreDetour } from '../lesson/detour.ts';
 import { closeLesson, openLesson } from '../lesson/runner.ts';
 import { lessonAsSaved } from '../lesson/source.ts';
 import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
+import { dismissMenu } from '../selection/dismissed.ts';
 import { TEXT } from './later-text.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 import { mayShare, sharing } from './sharing.ts';
@@ -70,6 +71,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   if (sight.view !== undefined) openView(session, sight.view);
   if (sight.layers !== undefined) setChoice(session, 'layers', sight.layers);
   select(session, selection);
+  dismissMenu(session);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
   showWaitingQuestion(session);
 }

@@ -1,6 +1,8 @@
 import { type MouseEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Selection } from '../../../model/protocol/selection.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
@@ -12,34 +14,58 @@ import { useObject, useView } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import type { Choice } from './choice.ts';
 import { USERS } from './connect.ts';
+import { dismissedStore, dismissMenu } from './dismissed.ts';
 import { preview } from './last-act.ts';
 import { type MainActions, mainActions } from './main-actions.ts';
 import styles from './SelectionMenu.module.css';
 import { targets } from './traffic.ts';
 import { useChoices } from './use-choices.ts';
 
+interface SelectionMenuProps {
+  /** The open details have the selection's actions, so that only − and + stand beside it. */
+  readonly hasDetails: boolean;
+}
+
 /** The few actions of the selection, or the workloads at which a call that is being drawn can end. */
-export default function SelectionMenu(): ReactNode {
+export default function SelectionMenu({ hasDetails }: SelectionMenuProps): ReactNode {
   const selection = useView((state) => state.selection);
   const connecting = useView((state) => state.connecting);
   const hasWholeMenu = useView(({ contextMenu }) => contextMenu !== null);
-  // It makes way for what an action sets off, until its thing is clicked again.
-  const [actedOn, setActedOn] = useState<Selection>();
+  const session = useSession();
+  const dismissed = useStore(dismissedStore(session), (state) => state.selection);
   if (connecting !== null) return <Targets from={connecting} />;
-  if (selection === null || selection === actedOn || hasWholeMenu) return null;
-  return <Actions selection={selection} onDone={() => setActedOn(selection)} />;
+  if (selection === null || hasWholeMenu) return null;
+  if (hasDetails) return <OnlyScaling selection={selection} />;
+  if (selection === dismissed) return null;
+  return <Actions selection={selection} onDone={() => dismissMenu(session)} />;
+}
+
+function useMainActions(selection: Selection): MainActions {
+  const session = useSession();
+  const find = useCallback((own: Session) => mainActions(own, selection), [selection]);
+  useEffect(() => () => preview(session, undefined), [session]);
+  return useChoices(find, true);
+}
+
+function OnlyScaling({ selection }: { readonly selection: Selection }): ReactNode {
+  const { scaling } = useMainActions(selection);
+  const isWorkload = selection.type === 'object' && traitsOf(splitKey(selection.key).kind).isScaled;
+  if (scaling === undefined || !isWorkload) return null;
+  return (
+    <fieldset className={styles.menu} aria-label={scaling.label}>
+      <Scaling {...scaling} />
+    </fieldset>
+  );
 }
 
 function Actions({ selection, onDone }: { readonly selection: Selection; onDone(): void }): ReactNode {
   const session = useSession();
-  const find = useCallback((own: Session) => mainActions(own, selection), [selection]);
-  const live = useChoices(find, true);
-  const [{ rows }, handlers] = useHeld(live);
+  const live = useMainActions(selection);
+  const [{ rows, targets: uncalled }, handlers] = useHeld(live);
   const object = useObject(selection.type === 'object' ? selection.key : '');
   const element = useRef<HTMLFieldSetElement>(null);
   useGivesFocusBack(element);
   useOtherControls(onDone);
-  useEffect(() => () => preview(session, undefined), [session]);
   if (selection.type === 'object' && object === undefined && rows.length <= 1) return null;
   const showAll = ({ currentTarget, detail, clientX, clientY }: MouseEvent): void => {
     const isByKey = detail === 0;
@@ -52,6 +78,7 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
     <fieldset ref={element} className={styles.menu} aria-label={TEXT.actionsOf(name)} {...handlers}>
       <p className={styles.name}>{name}</p>
       {live.scaling && <Scaling {...live.scaling} />}
+      {uncalled.length > 0 && <Connections choices={uncalled} onDone={onDone} />}
       {rows.map(({ choice, icon }) => (
         <ChoiceButton key={choice.id} choice={choice} icon={icon} onDone={onDone} />
       ))}
@@ -63,14 +90,17 @@ function Actions({ selection, onDone }: { readonly selection: Selection; onDone(
   );
 }
 
-/** Calls back when a control of the map is used, such as a plug. Only the boxes that can be selected are ever pressed. */
+/** Calls back when a control of the map is used, such as a plug, or when the reader types elsewhere. */
 function useOtherControls(onUse: () => void): void {
   useEffect(() => {
     const hear = ({ target }: Event): void => {
+      // Only the boxes that can be selected are ever pressed.
       if (target instanceof Element && target.matches('[data-part]:not([aria-pressed])')) onUse();
     };
-    document.addEventListener('click', hear);
-    return () => document.removeEventListener('click', hear);
+    const listening = new AbortController();
+    document.addEventListener('click', hear, listening);
+    document.addEventListener('input', onUse, listening);
+    return () => listening.abort();
   }, [onUse]);
 }
 
@@ -84,6 +114,18 @@ function Scaling({ label, fewer, more }: NonNullable<MainActions['scaling']>): R
       <ChoiceButton choice={fewer} icon="minus" isIconOnly />
       <ChoiceButton choice={more} icon="plus" isIconOnly />
     </div>
+  );
+}
+
+function Connections({ choices, onDone }: { readonly choices: readonly Choice[]; onDone(): void }): ReactNode {
+  return (
+    <fieldset className={styles.connections} aria-label={TEXT.menus.connect}>
+      <Icon name="arrowRight" />
+      <span aria-hidden="true">{TEXT.menus.connect}</span>
+      {choices.map((choice) => (
+        <ChoiceButton key={choice.id} choice={choice} onDone={onDone} />
+      ))}
+    </fieldset>
   );
 }
 

@@ -17,6 +17,7 @@ import { PER_SECOND } from '../../session/users.ts';
 import { documents, service } from '../create/manifests.ts';
 import { freeName } from '../create/things.ts';
 import type { Offer } from './choice.ts';
+import { dismissMenu } from './dismissed.ts';
 import { carryOut } from './last-act.ts';
 import { isPublished, mainContainer, portOf, servicesOf, type Workload } from './workloads.ts';
 
@@ -27,6 +28,7 @@ export type Change = Pick<Offer, 'acts'>;
 export function connect(session: Session, from: string, to: string): void {
   const change = connecting(session.mirror, from, to);
   session.view.setState({ connecting: null });
+  dismissMenu(session);
   if (typeof change === 'string') session.view.setState({ refusal: { act: 'patch', message: change } });
   else if (change !== undefined) void carryOut(session, change);
 }
@@ -37,7 +39,7 @@ export function connecting(state: ClusterState, from: string, to: string): Chang
   const caller = state.object<Workload>(from);
   if (called === undefined || (caller === undefined && from !== USERS)) return undefined;
   const services = servicesOf(state, called);
-  if (caller && callsOf(storeOf(state), caller).some((call) => services.map(keyIn).includes(call.service)))
+  if (caller && callsAlready(state, from, called))
     return TEXT.connect.callsAlready(caller.metadata.name, called.metadata.name);
   const existing = (caller ? undefined : services.find(isPublished)) ?? services[0];
   const exposed = existing ? undefined : exposing(state, called, caller ? 'ClusterIP' : 'NodePort');
@@ -45,6 +47,13 @@ export function connecting(state: ClusterState, from: string, to: string): Chang
   if (target === undefined) return TEXT.connect.noLabels(called.metadata.name);
   const call = caller ? calling(state, caller, target).acts : [asking(target)];
   return { acts: [...(exposed?.acts ?? []), ...call] };
+}
+
+/** False for the users, who can always be sent elsewhere. */
+export function callsAlready(state: ClusterState, from: string, called: Workload): boolean {
+  const caller = state.object<Workload>(from);
+  const services = servicesOf(state, called).map(keyIn);
+  return caller !== undefined && callsOf(storeOf(state), caller).some((call) => services.includes(call.service));
 }
 
 /** Undefined if its pods have no labels. */
@@ -61,7 +70,7 @@ export function exposing(
   const wanted = metadata.name.replaceAll('.', '-').replace(/^\d/, 'svc-$&');
   const name = freeName(state, wanted.slice(0, 60), ['Service'], namespace);
   const port = portOf(workload);
-  const made = service({ name, namespace, selector, targetPort: port }, port, { type }) as Service;
+  const made = service(name, port, { namespace, selector, type }) as Service;
   const title = `${name}-service.yaml`;
   return {
     service: { ...made, metadata: { name, namespace } },

@@ -10,27 +10,39 @@ import { choicesFor, type GroupedChoice, MAIN } from './table.ts';
 /** The row that scales counts as one of them, and Details does not. */
 const MOST_ROWS = 3;
 
+/** More of them would hide the map. The handle on the workload's row reaches any number. */
+const MOST_TARGETS = 6;
+
 interface Row {
-  readonly choice: Choice;
+  readonly choice: GroupedChoice;
   readonly icon: IconName;
 }
 
 export interface MainActions {
   readonly scaling?: { readonly label: string; readonly fewer: Choice; readonly more: Choice };
   readonly rows: readonly Row[];
+  /** The workloads that a selected one could begin to call. */
+  readonly targets: readonly Choice[];
 }
 
 export function mainActions(session: Session, selection: Selection): MainActions {
   const all = choicesFor(session, selection);
-  const withId = (id: string): Choice[] => all.filter((choice) => choice.id.split(' ')[0] === id);
+  const withId = (id: string): GroupedChoice[] => all.filter((choice) => choice.id.split(' ')[0] === id);
   const { workload, owner = workload, isUsers } = subjectOf(session, selection);
   const [fewer, more] = withId('scale');
   const label = owner && TEXT.changes.replicas(owner.metadata.name, owner.spec.replicas ?? 1);
   const scaling = label && fewer && more ? { label, fewer, more } : undefined;
   const main = Object.entries(MAIN).flatMap(([id, icon]) => withId(id).map((choice) => ({ choice, icon })));
-  const rows = isUsers && main.length === 0 ? all.flatMap(sendingTo) : main;
+  const isRepair = ({ choice }: Row): number => Number(choice.group === 'repair');
+  const repairsFirst = main.toSorted((one, other) => isRepair(other) - isRepair(one));
+  const rows = isUsers && main.length === 0 ? all.flatMap(sendingTo) : repairsFirst;
   const details = withId('details').map((choice): Row => ({ choice, icon: 'info' }));
-  return { scaling, rows: [...rows.slice(0, scaling ? MOST_ROWS - 1 : MOST_ROWS), ...details] };
+  const targets = workload ? withId('connect') : [];
+  return {
+    scaling,
+    rows: [...rows.slice(0, scaling ? MOST_ROWS - 1 : MOST_ROWS), ...details],
+    targets: targets.length > MOST_TARGETS ? [] : targets,
+  };
 }
 
 /** Users who call nothing yet are offered the workloads. */

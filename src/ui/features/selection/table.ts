@@ -12,8 +12,8 @@ import type { Session } from '../../session/session.ts';
 import { select, showDetails } from '../../session/view.ts';
 import { connected } from '../actions/action.ts';
 import { openPicture } from '../pictures/open.ts';
-import { scaleBy } from '../pictures/perform.ts';
 import { questionsAbout } from '../pictures/questions-about.ts';
+import { scaleBy } from '../pictures/scale.ts';
 import { exposure, releases, requests, serviceTypes, settings } from './changes.ts';
 import { type Choice, choiceOf, type Offer } from './choice.ts';
 import { cloudFaults } from './cloud-faults.ts';
@@ -23,6 +23,7 @@ import { carryOut } from './last-act.ts';
 import { machineOffers, offersFor } from './offers.ts';
 import { mistyping, selectorRepairs } from './selectors.ts';
 import { CONTROL_PLANE, waysToStop } from './stopping.ts';
+import { isStuck } from './stuck.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { sendingUsers, serviceTraffic, targets, usersTraffic } from './traffic.ts';
 import type { Workload } from './workloads.ts';
@@ -39,6 +40,7 @@ type Row = readonly [Group, (subject: Subject) => readonly (Offer | Choice)[] | 
 const TABLE: readonly Row[] = [
   ['repair', repairs],
   ['repair', ({ mirror, service }) => service && selectorRepairs(mirror, service)],
+  ['repair', ({ session, workload, owner = workload }) => owner && rollingBack(session, owner)],
   ['change', ({ session, workload, owner = workload }) => owner && scaling(session, owner)],
   ['change', ({ workload }) => workload && releases(workload)],
   ['change', ({ owner }) => owner && releases(owner).slice(0, 1)],
@@ -103,7 +105,17 @@ export const MAIN: Readonly<Record<string, IconName>> = {
 export function choicesFor(session: Session, selection: Selection, only?: readonly Group[]): GroupedChoice[] {
   const subject = subjectOf(session, selection);
   const rows = TABLE.filter(([group]) => (only?.includes(group) ?? true) && (group === 'look' || connected(session)));
-  return rows.flatMap(([group, find]) => (find(subject) || []).map((one) => ({ ...choiceOf(session, one), group })));
+  const all = rows.flatMap(([group, find]) =>
+    (find(subject) || []).map((one) => ({ ...choiceOf(session, one), group })),
+  );
+  const repairIds = new Set(all.filter(({ group }) => group === 'repair').map(({ id }) => id));
+  return all.filter(({ id, group }) => group === 'repair' || !repairIds.has(id));
+}
+
+/** While a rollout is stuck, going back is its repair. */
+function rollingBack(session: Session, workload: Workload): Offer[] {
+  if (!isStuck(session, workload)) return [];
+  return offersFor(keyIn(workload), session.mirror).filter(({ id }) => id === 'undo');
 }
 
 function scaling(session: Session, workload: Workload): Choice[] {
@@ -114,7 +126,7 @@ function scaling(session: Session, workload: Workload): Choice[] {
     id: `scale ${by}`,
     label: by > 0 ? TEXT.changes.more : TEXT.changes.fewer,
     line: commandOf(scale(key, Math.max(0, replicas + by))),
-    run: () => void carryOut(session, scaleBy(session, { key, replicas, by })),
+    run: () => void scaleBy(session, { key, replicas, by }, (change) => carryOut(session, change)),
   }));
 }
 

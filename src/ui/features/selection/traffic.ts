@@ -9,16 +9,17 @@ import type { Session } from '../../session/session.ts';
 import { sendUsersAway } from '../../session/users.ts';
 import { openPicture } from '../pictures/open.ts';
 import type { Choice, Offer } from './choice.ts';
-import { asking, connect, USERS } from './connect.ts';
+import { asking, callsAlready, connect, USERS } from './connect.ts';
 import { othersThan, type Workload } from './workloads.ts';
 
 const HIGHEST_RATE = 1_000;
 const RATES = [1, 10, 100, HIGHEST_RATE];
 const MOST_TARGETS = 20;
 
-/** The workloads that the users, or the workload with this key, could call. */
+/** The workloads that the users, or the workload with this key, could begin to call. */
 export const targets = (session: Session, from: string): Choice[] =>
   othersThan(session.mirror, from)
+    .filter((to) => !callsAlready(session.mirror, from, to))
     .slice(0, MOST_TARGETS)
     .map((to) => ({
       id: `connect ${keyIn(to)}`,

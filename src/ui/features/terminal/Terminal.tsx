@@ -13,6 +13,7 @@ import { Screen } from './screen.ts';
 import styles from './Terminal.module.css';
 import { followEngine, showTerminal, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
+import { takeTypedAhead } from './type-ahead.ts';
 
 const FileEditor = lazy(() => import('./FileEditor.tsx').then(({ FileEditor }) => ({ default: FileEditor })));
 
@@ -90,6 +91,7 @@ function Session({ id, marked, takesFocus, turn, old }: TerminalProps & { readon
       screen.xterm.blur();
       (focused.shadowRoot?.querySelector<HTMLElement>('[contenteditable]') ?? focused).focus({ preventScroll: true });
     }
+    line.typeText(takeTypedAhead(session));
     return () => {
       line.close();
       screen.close();

@@ -91,6 +91,15 @@ export class CommandLine {
     this.set(before, after.join('…'));
   }
 
+  /** Takes keys that were pressed elsewhere. Each line feed enters its line. */
+  typeText(text: string): void {
+    if (text === '') return;
+    for (const [i, line] of text.split('\n').entries()) {
+      if (i > 0) this.enter();
+      this.set(line, '');
+    }
+  }
+
   eraseWord(): void {
     this.set(this.before.replace(/\S*\s*$/, ''), this.after);
   }

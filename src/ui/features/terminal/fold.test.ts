@@ -8,7 +8,7 @@ it('breaks sentences between words, and a word only if it is wider than the scre
 });
 
 it('keeps the rows of tables whole, and asks for their width', () => {
-  const row = 'web   1/1   Running   app=web';
+  const row = 'web   1/1   Running   10.244.1.2';
   expect(folded(row, 10)).toBe(row);
   expect(tableWidth(`a sentence that is longer than the row\n${row}\n$ echo   ${row}`)).toBe(row.length + 1);
 });
@@ -40,6 +40,7 @@ it('takes columns that are set apart by tabs for a table', () => {
   expect(tableWidth('1\tdeployed\tshop')).toBe(29);
 });
 
-it('puts labels below their row where only they do not fit', () => {
+it('puts labels below their row where they do not fit, however wide the other columns are', () => {
+  expect(folded('web   1/1   Running   app=web', 12)).toBe('web   1/1   Running\n    app=web');
   expect(folded('web   1/1   Running   app=web', 24)).toBe('web   1/1   Running\n    app=web');
 });

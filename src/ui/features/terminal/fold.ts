@@ -23,10 +23,10 @@ function messageIn(line: string): number | undefined {
   return isEvent || line.slice(from).trim().split(' ', 4).length === 4 ? from : undefined;
 }
 
-/** Where a last column of labels begins, if the other columns fit on the screen. Labels are often the evidence. */
-function labelsIn(line: string, columns: number): number | undefined {
+/** Where a last column of labels begins. They are often the evidence, so they must not be out of sight either. */
+function labelsIn(line: string): number | undefined {
   const from = line.search(/(?<= {3})(LABELS|SELECTOR|\S+=\S*)$/);
-  return from > 0 && line.slice(0, from).trimEnd().length <= columns ? from : undefined;
+  return from > 0 ? from : undefined;
 }
 
 /** The columns that the tables in a text need, so that none of their rows wraps. */
@@ -46,7 +46,7 @@ export function folded(printed: string, columns: number): string {
   const line = withoutTabs(printed);
   if (line.length <= columns || line.includes('\x1b')) return line;
   if (!hasColumns(line)) return rowsOf(line, columns).join('\n');
-  const from = messageIn(line) ?? labelsIn(line, columns);
+  const from = messageIn(line) ?? labelsIn(line);
   if (from === undefined) return line;
   const indent = columns - from >= Math.max(LEAST_FOR_MESSAGE, 0.4 * columns) ? from : INDENT;
   const lineBreak = `\n${' '.repeat(indent)}`;

@@ -7,6 +7,8 @@ import { showTerminal, terminalsStore, type } from './terminals.ts';
 
 /** A line waits this long for the one that a click has run just before it, so that quick clicks share a terminal. */
 const PATIENCE_MS = 4_000;
+/** A command that takes longer than this is taken to hang. */
+const LONGEST_COMMAND_MS = 30_000;
 const LOOK_EVERY_MS = 40;
 
 const queueOf = perSession(() => ({ lines: new Queue(), typedAt: Number.NEGATIVE_INFINITY }));
@@ -16,21 +18,37 @@ export function runInTerminal(session: Session, line: string): Promise<void> {
   return queueOf(session).lines.add(() => runNow(session, line));
 }
 
+/** The same for a command that ends by itself. It resolves when that has ended, and later lines wait for it. */
+export function runToEnd(session: Session, line: string): Promise<void> {
+  return queueOf(session).lines.add(async () => {
+    await runNow(session, line);
+    await untilFree(session, terminalsStore(session).getState().current, LONGEST_COMMAND_MS);
+  });
+}
+
 async function runNow(session: Session, line: string): Promise<void> {
   if (!session.source.isConnected()) return;
   const queue = queueOf(session);
   const { current, ids } = terminalsStore(session).getState();
-  const isFree = async (id: string): Promise<boolean> => {
-    const one = await session.source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
-    return one.isClosed || (one.waitsFor === 'command' && one.host === undefined);
-  };
-  while (performance.now() - queue.typedAt < PATIENCE_MS && !(await isFree(current)))
-    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  await untilFree(session, current, PATIENCE_MS);
   const all = [current, ...ids];
-  showTerminal(session, all[(await Promise.all(all.map(isFree))).indexOf(true)]);
+  const areFree = await Promise.all(all.map((id) => isFree(session, id)));
+  showTerminal(session, all[areFree.indexOf(true)]);
   // In Present mode, a slide shows the command and its output by itself.
   const { lesson, isHeld } = lessonStore(session).getState();
   if (!session.view.getState().presenting || !lesson || isHeld) showTab(session, 'terminal');
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
+}
+
+/** Gives up so long after the last line was typed. */
+async function untilFree(session: Session, id: string, mostMs: number): Promise<void> {
+  const { typedAt } = queueOf(session);
+  while (performance.now() - typedAt < mostMs && !(await isFree(session, id)))
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+}
+
+async function isFree({ source }: Session, id: string): Promise<boolean> {
+  const one = await source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
+  return one.isClosed || (one.waitsFor === 'command' && one.host === undefined);
 }

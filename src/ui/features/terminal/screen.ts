@@ -104,7 +104,9 @@ export class Screen {
   private fitIn(): void {
     const { xterm, fit } = this;
     const { fontFamily, fontSize } = getComputedStyle(this.host);
-    xterm.options = { theme: themeIn(this.host), fontFamily, fontSize: Number.parseFloat(fontSize) };
+    // xterm.js counts the spacing in whole pixels of the device.
+    const letterSpacing = this.host.dataset.dense === undefined ? 0 : -Math.floor(devicePixelRatio);
+    xterm.options = { theme: themeIn(this.host), fontFamily, fontSize: Number.parseFloat(fontSize), letterSpacing };
     const proposed = fit.proposeDimensions();
     const { cols, rows } = proposed && proposed.cols + proposed.rows > 0 ? proposed : this.room;
     if (cols !== this.room.cols || rows !== this.room.rows) this.drawn = { edition: -1, length: 0 };
@@ -156,7 +158,7 @@ export class Screen {
     if (!isWide) this.host.scrollTo({ left: 0 });
   }
 
-  /** Large type gives way to the first table that it cannot hold. */
+  /** The letters move closer together for the first table that does not fit. */
   private condenseFor(text: string): void {
     if (this.host.dataset.dense !== undefined || tableWidth(text) <= this.room.cols + 1) return;
     this.host.dataset.dense = '';

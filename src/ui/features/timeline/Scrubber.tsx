@@ -4,7 +4,7 @@ import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
 import { clockText, minuteText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
-import { seek, stepBack, stepOn } from '../../session/seek.ts';
+import { pauseToLookBack, seek, stepBack, stepOn } from '../../session/seek.ts';
 import { useNow, usePlayback } from '../../session/selectors.ts';
 import type { Session } from '../../session/session.ts';
 import styles from './Scrubber.module.css';
@@ -36,7 +36,7 @@ export default function Scrubber() {
   const onPointerDown = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    session.source.pause();
+    pauseToLookBack(session);
     painter.current?.hold(true);
     goTo(event);
   };
@@ -44,6 +44,10 @@ export default function Scrubber() {
     if (event.currentTarget.hasPointerCapture(event.pointerId)) goTo(event);
     const marks = painter.current?.marksAt(xOf(event)).slice(-MOST_IN_TIP) ?? [];
     setTip(marks.length > 0 ? { x: xOf(event), marks } : undefined);
+  };
+  const release = (): void => {
+    painter.current?.hold(false);
+    setTip(undefined);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (!moveByKey(session, event.key)) return;
@@ -65,8 +69,8 @@ export default function Scrubber() {
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
       onPointerLeave={() => setTip(undefined)}
-      onPointerUp={() => painter.current?.hold(false)}
-      onPointerCancel={() => painter.current?.hold(false)}
+      onPointerUp={release}
+      onPointerCancel={release}
       onKeyDown={onKeyDown}
     >
       <canvas ref={canvas} className={styles.canvas} />
@@ -93,7 +97,7 @@ function moveByKey(session: Session, key: string): boolean {
     End: () => seek(session, Number.MAX_VALUE),
   }[key];
   if (move === undefined) return false;
-  if (key !== 'End') session.source.pause();
+  if (key !== 'End') pauseToLookBack(session);
   move();
   return true;
 }

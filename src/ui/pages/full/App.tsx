@@ -30,7 +30,7 @@ import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
 import styles from './App.module.css';
 import { BottomBar } from './bars/BottomBar.tsx';
-import { TopBar, WITH_BREADCRUMB } from './bars/TopBar.tsx';
+import { TopBar, WIDE_BAR } from './bars/TopBar.tsx';
 import { Dialogs } from './dialogs/Dialogs.tsx';
 import { Dock, DockOnPhone } from './parts/Dock.tsx';
 import { closeDetails, useShowsDetails } from './parts/details.ts';
@@ -58,6 +58,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const isPresenting = useView((state) => state.presenting);
   const theme = usePreferences((state) => state.theme);
   const isPhone = useMedia(PHONE);
+  const isBarWide = useMedia(WIDE_BAR);
   const showsGuide = useShowsGuide();
   const hasLesson = useLesson(isOpened);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
@@ -88,7 +89,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   }
   const notices = (
     <Boundary isFloating>
-      <Notices addressProblems={addressProblems} isInBar>
+      <Notices addressProblems={addressProblems} place={isBarWide ? 'inBar' : 'belowBar'}>
         <TimelineNotice />
         <CommandNote />
       </Notices>
@@ -97,8 +98,9 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   return (
     <div className={styles.page}>
       <Boundary>
-        <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={notices} />
+        <TopBar showsGuide={hasLesson ? showsGuide !== undefined : undefined} notices={isBarWide && notices} />
       </Boundary>
+      {!isBarWide && notices}
       {isPhone ? <OnPhone stage={stage} /> : <OnDesk stage={stage} showsGuide={showsGuide} />}
       <Boundary>
         <BottomBar hasLesson={hasLesson} />
@@ -243,7 +245,7 @@ function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly is
 /** The diagram, or two of them. */
 function Stage() {
   const isComparing = useComparison((state) => state.what !== null);
-  const hasBreadcrumb = !useMedia(WITH_BREADCRUMB);
+  const hasBreadcrumb = !useMedia(WIDE_BAR);
   const menu = useSelectionMenu();
   return (
     <Late resetKey={isComparing}>

@@ -18,6 +18,9 @@ export function Bar({ isHome, children }: { readonly isHome?: boolean; readonly 
       {children ?? (
         <>
           <a href="../index.html?shop">{TEXT.freePlay}</a>
+          <a className="manual" href="../index.html?teach">
+            {TEXT.teach}
+          </a>
           {!SINGLE_FILE_SITE && (
             <a className="manual" href="../manual/index.html">
               {TEXT.manual}

@@ -11,10 +11,14 @@ interface NamedProps {
   readonly actor?: string;
   /** The keys of the objects that the text is about, if they are known. */
   readonly objects?: readonly string[];
+  /** Shows each piece of the text. By default, words of the trade are explained. */
+  plain?(words: string): ReactNode;
 }
 
+const explained = (words: string): ReactNode => <Explained text={words} />;
+
 /** A text in which the actor and the apps have the colours that they have on the map. */
-export function Named({ text, actor, objects }: NamedProps): ReactNode {
+export function Named({ text, actor, objects, plain = explained }: NamedProps): ReactNode {
   const { mirror } = useSession();
   const pieces = useMemo(
     () => piecesOf(text, [...(actor === undefined ? [] : [actorName(actor)]), ...appNames(mirror, objects)]),
@@ -28,7 +32,7 @@ export function Named({ text, actor, objects }: NamedProps): ReactNode {
       data-acts={colour && colour === BRAND}
       style={{ background: colour }}
     >
-      <Explained text={piece} />
+      {plain(piece)}
     </span>
   ));
 }

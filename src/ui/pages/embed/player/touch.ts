@@ -1,8 +1,8 @@
 /** Carries out what the reader presses in an embed's picture. It is loaded with the first press. */
-import type { Action } from '../../../../scene/kit/scene.ts';
+import type { Action, Attempt } from '../../../../scene/kit/scene.ts';
 import { perform } from '../../../features/diagram/perform.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
-import { scaleBy } from '../../../features/pictures/perform.ts';
+import { scaleBy } from '../../../features/pictures/scale.ts';
 import { attempt } from '../../../session/cluster.ts';
 import type { Session } from '../../../session/session.ts';
 import type { Director } from './director.ts';
@@ -15,7 +15,7 @@ export async function touch(session: Session, director: Director, action: Action
     // In an exercise the command appears in the terminal. Elsewhere an embed has none.
     const isExercise = lessonStore(session).getState().lesson !== undefined;
     if (isExercise || (action.do !== 'scale' && action.do !== 'acts')) return perform(session, action);
-    const { acts } = action.do === 'scale' ? scaleBy(session, action) : action;
-    for (const act of acts) void attempt(session, act);
+    const send = ({ acts }: Attempt): Promise<unknown> => Promise.all(acts.map((act) => attempt(session, act)));
+    void (action.do === 'scale' ? scaleBy(session, action, send) : send(action));
   });
 }

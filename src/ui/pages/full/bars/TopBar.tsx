@@ -21,8 +21,8 @@ import { TEXT } from '../parts/text.ts';
 import { compactItems, orreryItems, shareItems, showItems, togglePanel } from './menus.ts';
 import styles from './TopBar.module.css';
 
-/** In a narrower window the breadcrumb stands on the stage. */
-export const WITH_BREADCRUMB = '(min-width: 1200px)';
+/** In a narrower window the breadcrumb stands on the stage, and notices below the bar. */
+export const WIDE_BAR = '(min-width: 1200px)';
 
 const Connected = lazy(() =>
   import('../../../features/bridge/Connected.tsx').then(({ Connected }) => ({ default: Connected })),
@@ -126,7 +126,7 @@ function Tools({ showsGuide }: Pick<TopBarProps, 'showsGuide'>): ReactNode {
 
 /** The way back to the map, from a close-up or from the tiles of a small cluster. */
 function WayOut(): ReactNode {
-  const isWide = useMedia(WITH_BREADCRUMB);
+  const isWide = useMedia(WIDE_BAR);
   const isMapAsked = useView(({ address }) => isMap(address));
   return isWide && !isMapAsked && <Breadcrumb isInBar />;
 }

@@ -2,7 +2,7 @@
 import { drawsMap, viewFor } from '../../../../model/view-addresses.ts';
 import { TEXT as DIAGRAM } from '../../../../scene/kit/diagram-text.ts';
 import { LANGUAGES } from '../../../../words/languages.ts';
-import { actionItems } from '../../../features/actions/actions.ts';
+import { actionItems, runAction } from '../../../features/actions/actions.ts';
 import { chooseLanguage } from '../../../kit/language.ts';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { PHONE } from '../../../kit/use-media.ts';
@@ -82,6 +82,7 @@ export const compactItems = (session: Session): MenuItem[] => [
 
 export function togglePanel(session: Session, tab: DockTab): void {
   if (isShown(session, tab)) closePanel(session);
+  else if (tab === 'terminal') runAction(session, 'tab-terminal');
   else showTab(session, tab);
 }
 

@@ -13,16 +13,16 @@ import { TEXT } from './text.ts';
 
 interface NoticesProps {
   readonly addressProblems: readonly string[];
-  /** They stand in the upper bar, and not over the diagram. */
-  readonly isInBar?: boolean;
+  /** Without a place of their own, they lie over the diagram. */
+  readonly place?: 'inBar' | 'belowBar';
   /** Further notices. */
   readonly children?: ReactNode;
 }
 
 /** What the page has to say about itself. */
-export function Notices({ addressProblems, isInBar = false, children }: NoticesProps) {
+export function Notices({ addressProblems, place, children }: NoticesProps) {
   return (
-    <div className={isInBar ? `${styles.notices} ${styles.inBar}` : styles.notices}>
+    <div className={place ? `${styles.notices} ${styles[place]}` : styles.notices}>
       <Stopped />
       <Crashed />
       <Address problems={addressProblems} />

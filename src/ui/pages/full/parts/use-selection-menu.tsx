@@ -5,11 +5,10 @@ import { useShowsDetails } from './details.ts';
 
 const SelectionMenu = lazy(() => import('../../../features/selection/SelectionMenu.tsx'));
 
-/** What stands beside a selection on the map: nothing while its details are open, which have the same actions. */
+/** What stands beside a selection on the map. */
 export function useSelectionMenu(): ReactNode {
   const showsMap = useView(({ address }) => drawsMap(address));
   const isConnecting = useView(({ connecting }) => connecting !== null);
   const showsDetails = useShowsDetails();
-  if (isConnecting || (showsMap && !showsDetails)) return <SelectionMenu />;
-  return showsMap ? null : undefined;
+  return isConnecting || showsMap ? <SelectionMenu hasDetails={showsDetails} /> : undefined;
 }

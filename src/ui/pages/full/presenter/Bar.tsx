@@ -67,12 +67,12 @@ function Place() {
   const waits = (auto === 'nothing' || lesson?.stops[index]?.stepwise) && told?.isShown !== false;
   return (
     <p className={styles.place}>
+      <span>{`${(preparing ?? index) + 1} / ${lesson?.stops.length}`}</span>
       {phase === 'playing' && (
         <b role="img" aria-label={waits ? TEXT.waits : TEXT.plays}>
           {waits ? '→' : '…'}
         </b>
       )}
-      <span>{`${(preparing ?? index) + 1} / ${lesson?.stops.length}`}</span>
     </p>
   );
 }

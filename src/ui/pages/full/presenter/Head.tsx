@@ -20,16 +20,19 @@ import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useDrawnView, useView } from '../../../session/selectors.ts';
 import { Customers } from './Customers.tsx';
-import { coloured } from './coloured.ts';
 import { Fitted } from './Fitted.tsx';
 import { endWait } from './moves.ts';
 import { changeIn, isBrief, withoutEcho } from './output.ts';
 import { Rows } from './Pages.tsx';
+import { Sentence } from './Sentence.tsx';
 import { isTimed, Stopwatch } from './Stopwatch.tsx';
 import styles from './slide.module.css';
 import type { Slide } from './slide.ts';
 
 const HAS_OWN_USERS = /^idea\/(quorum$|entrances)/;
+
+/** In an author's sentence, a name such as "shop" may be an everyday word. */
+const NO_OBJECTS: readonly string[] = [];
 
 export function Head({ slide }: { readonly slide: Slide }) {
   const { stop, page, rows } = slide;
@@ -62,6 +65,7 @@ export function Head({ slide }: { readonly slide: Slide }) {
     lead !== `${stop.name}.` &&
     !(task || stop.goal) &&
     commands.length === 0;
+  const objects = (state.phase === 'playing' && state.beat?.objects) || NO_OBJECTS;
   const showsMap = drawsMap(useDrawnView());
   const drawsUsers = useStore(
     useSession().direction,
@@ -80,8 +84,7 @@ export function Head({ slide }: { readonly slide: Slide }) {
               {letterOf(right)}: <Prose text={answers[right]?.text ?? ''} />
             </b>
           )}
-          {lead && <Prose text={lead} plain={coloured} />}{' '}
-          {rest && <span className={styles.rest}>{coloured(rest)}</span>}
+          <Sentence lead={lead} rest={rest} objects={objects} />
         </div>
         {task && (
           <p className={styles.task}>
@@ -107,7 +110,7 @@ export function ComingHead({ stop: { name, intro, bullets } }: { readonly stop: 
       <Fitted className={styles.words} most={1.9} content={name}>
         {sentence && <h2 className={styles.name}>{name}</h2>}
         <div className={styles.sentence}>
-          <Prose text={sentence ?? name} plain={coloured} />
+          <Sentence lead={sentence ?? name} objects={NO_OBJECTS} />
         </div>
       </Fitted>
     </header>

@@ -3,11 +3,10 @@ import type { Beat } from '../../../../model/protocol/story.ts';
 import type { Situation } from '../../../../scene/kit/scene.ts';
 import { comingText, waitText } from '../../../../scene/kit/sentence.ts';
 import AtRest from '../../../features/health/AtRest.tsx';
-import { Prose } from '../../../features/lesson/Prose.tsx';
 import { wordsOfStep } from '../../../features/lesson/step-words.ts';
 import { useSaid } from '../../../stage/Diagram.tsx';
-import { coloured } from './coloured.ts';
 import { Fitted } from './Fitted.tsx';
+import { Sentence } from './Sentence.tsx';
 import styles from './slide.module.css';
 
 /** During an outage components restart again and again, which would sound like a recovery. */
@@ -22,7 +21,7 @@ export function Narration(): ReactNode {
       case 'step':
       case 'coming': {
         const [lead, rest] = wordsOfStep(said.beat, { isPlain: false, saysWait: said.voice === 'step' });
-        return headline({ lead: said.voice === 'coming' ? comingText(lead) : lead, rest });
+        return headline({ lead: said.voice === 'coming' ? comingText(lead) : lead, rest }, said.beat.objects);
       }
       case 'wait':
         return headline({ lead: waitText(said.beat) });
@@ -45,10 +44,10 @@ export function Narration(): ReactNode {
   );
 }
 
-const headline = ({ lead = '', rest = '' }: Partial<Situation>): ReactNode => (
+const headline = ({ lead = '', rest = '' }: Partial<Situation>, objects?: readonly string[]): ReactNode => (
   <Fitted className={styles.words} most={1.7} content={lead + rest}>
     <div className={styles.sentence}>
-      <Prose text={lead} plain={coloured} /> <span className={styles.rest}>{coloured(rest)}</span>
+      <Sentence lead={lead} rest={rest} objects={objects} />
     </div>
   </Fitted>
 );

@@ -13,18 +13,22 @@ const USUAL: MapLayer = 'components';
 export const layerStore = perSession(() => createImmerStore<{ readonly chosen?: MapLayer }>({}));
 
 export function chooseLayer(session: Session, chosen: MapLayer): void {
-  if (chosen === 'components') preferences.setState({ dockOpen: false });
+  if (chosen === 'components' && hasPanelBeside(session)) preferences.setState({ dockOpen: false });
   layerStore(session).setState({ chosen });
 }
 
 export const toggleRules = (session: Session): void =>
   layerStore(session).setState(({ chosen }) => ({ chosen: chosen === 'rules' ? USUAL : 'rules' }));
 
-/** An open panel takes the place of the control plane, whose outages the map then lists above the nodes. */
+/** A panel beside the map takes the place of the control plane, whose outages the map then lists above the nodes. */
 export function layerNow(session: Session): MapLayer {
   const { chosen = USUAL } = layerStore(session).getState();
-  return chosen === 'components' && preferences.getState().dockOpen ? 'traffic' : chosen;
+  return chosen === 'components' && hasPanelBeside(session) ? 'traffic' : chosen;
 }
+
+/** The terminal stands below the map. */
+const hasPanelBeside = ({ view }: Session): boolean =>
+  preferences.getState().dockOpen && view.getState().dockTab !== 'terminal';
 
 /** Keeps the map to those layers, until the returned function is called. */
 export function limitLayers(session: Session): () => void {
@@ -33,7 +37,8 @@ export function limitLayers(session: Session): () => void {
   const isDetour = lessonStore(session).getState().isHeld;
   const apply = (): void => setChoice(session, 'layers', [...new Set(['traffic', layerNow(session)])].join());
   store.setState(({ chosen }) => ({ chosen: chosen ?? parseLayers(before ?? '')?.at(-1) }));
-  const stops = [store.subscribe(apply), preferences.subscribe(apply)];
+  const onOtherTab = session.view.subscribe(({ dockTab }, earlier) => dockTab === earlier.dockTab || apply());
+  const stops = [store.subscribe(apply), preferences.subscribe(apply), onOtherTab];
   apply();
   return () => {
     for (const stop of stops) stop();

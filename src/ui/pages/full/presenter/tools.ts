@@ -12,7 +12,7 @@ import { leaveView } from '../../../session/inside.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
-import { select, showTab } from '../../../session/view.ts';
+import { select } from '../../../session/view.ts';
 import { toggleRules } from './layers.ts';
 import { move, playOrPause, setBlank } from './moves.ts';
 import { hasNotesWindow, openNotes } from './notes.ts';
@@ -36,7 +36,7 @@ export function toggleTerminal(session: Session): void {
     preferences.setState({ dockOpen: false });
   else {
     select(session, null);
-    showTab(session, 'terminal');
+    runAction(session, 'tab-terminal');
   }
 }
 

@@ -3,7 +3,6 @@
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
-import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';
@@ -18,7 +17,8 @@ import { Actions } from './Actions.tsx';
 import styles from './card.module.css';
 import { GoalCard } from './GoalCard.tsx';
 import { Narration } from './Narration.tsx';
-import { Conclusion } from './OffScript.tsx';
+import { Conclusion, Continue } from './OffScript.tsx';
+import { scrollInColumn } from './steady.ts';
 import { TaskCard } from './TaskCard.tsx';
 import type { ToolChoice } from './use-tools.ts';
 import { isYourTurn, waitsForReader, YourTurn } from './YourTurn.tsx';
@@ -47,8 +47,7 @@ export function Card({ isSet, ...props }: CardProps & { readonly isSet: boolean 
   const card = useRef<HTMLElement>(null);
   // Where the column is too short for everything, the introduction makes room once the reader has got somewhere.
   useEffect(() => {
-    if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question)))
-      card.current?.scrollIntoView({ block: 'start' });
+    if (task > 0 || (isOver && (stop.tasks ?? stop.goal ?? stop.question))) scrollInColumn(card.current, 'start');
   }, [task, isOver, stop]);
   useKeptInSight(card, isSet && isWorkedOn(stop) && !isOpen);
   return (
@@ -77,7 +76,7 @@ function useKeptInSight(card: RefObject<HTMLElement | null>, isAtWork: boolean):
     const column = element.closest('main');
     let height = element.offsetHeight;
     let hasActed = false;
-    const show = (): void => element.scrollIntoView({ block: 'start' });
+    const show = (): void => scrollInColumn(element, 'start');
     const act = (): void => {
       hasActed = true;
     };
@@ -127,7 +126,7 @@ function WatchCard({ stop, homework, onAfresh, onFinish = () => {} }: CardProps)
         {phase === 'reached' && <Said className={styles.say} text={stop.say ?? homework?.ending} />}
       </Conclusion>
       <Actions homework={homework} links={<Praise stop={stop} />}>
-        {!isTurn && !isAsking(state) && <Onward onFinish={onFinish} />}
+        {!isTurn && !isAsking(state) && <Continue onFinish={onFinish} />}
       </Actions>
     </>
   );

@@ -16,6 +16,7 @@ import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
 import { adviceOn, answerToLoss } from './advice.ts';
+import { scrollInColumn } from './steady.ts';
 import { useTrouble } from './use-trouble.ts';
 
 interface FeedbackProps {
@@ -85,8 +86,8 @@ function StartAgain() {
 
 /** On a phone the card has often scrolled away by the time that a command fails. */
 function intoSight(element: HTMLElement | null): void {
-  element?.parentElement?.scrollIntoView({ block: 'start' });
+  scrollInColumn(element?.parentElement, 'start');
   uncover(element);
 }
 
-const uncover = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+const uncover = (element: HTMLElement | null): void => scrollInColumn(element, 'nearest');

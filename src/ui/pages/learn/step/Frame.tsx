@@ -1,10 +1,11 @@
 /** The layout of everything that Learn plays: a slim header, a column to read and work in, and the picture. */
-import type { CSSProperties, ReactNode } from 'react';
+import { type CSSProperties, type ReactNode, useRef } from 'react';
 import { Icon } from '../../../kit/icons.tsx';
 import { SINGLE_FILE_SITE } from '../../../kit/single-file.ts';
 import { useCrop } from './crop.ts';
 import { EarlierVersion } from './EarlierVersion.tsx';
 import styles from './frame.module.css';
+import { useSteadyPicture } from './steady.ts';
 import { TEXT } from './text.ts';
 
 /** `tasks` are done in the picture, and the terminal only echoes them. */
@@ -26,6 +27,8 @@ interface FrameProps {
   readonly holds: Held;
   /** The terminal's place is below the picture, and not in the column. */
   readonly isSplit?: boolean;
+  /** The index of the step, where there are several. */
+  readonly step?: number;
   readonly children: ReactNode;
 }
 
@@ -38,9 +41,12 @@ export function Frame({
   isDocked = false,
   isSplit = false,
   holds,
+  step = 0,
   children,
 }: FrameProps) {
   const crop = useCrop();
+  const page = useRef<HTMLDivElement>(null);
+  useSteadyPicture(page, isDocked ? step : undefined);
   const style = crop?.isNarrow ? ({ '--drawn': crop.height } as CSSProperties) : undefined;
   const tools = below && (
     <section className={styles.below} aria-label={TEXT.panels.label}>
@@ -74,7 +80,7 @@ export function Frame({
         )}
         <EarlierVersion />
       </header>
-      <div className={styles.page}>
+      <div ref={page} className={styles.page}>
         <main className={styles.column}>
           {words}
           {children}

@@ -1,6 +1,5 @@
 import type { Goal as Wanted } from '../../../../model/lessons/lesson.ts';
 import { Goal, Hints } from '../../../features/lesson/Goal.tsx';
-import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { isAtEnd } from '../../../features/lesson/store.ts';
 import { TEXT } from '../../../features/lesson/text.ts';
@@ -12,7 +11,7 @@ import { Aims } from '../stars/Score.tsx';
 import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
-import { Conclusion } from './OffScript.tsx';
+import { Conclusion, Continue } from './OffScript.tsx';
 
 /** A challenge keeps its cause to itself until the goal is met. */
 export function GoalCard({
@@ -57,7 +56,7 @@ export function GoalCard({
             {showsCause ? TEXT.cause.hide : TEXT.cause.show}
           </Button>
         )}
-        {isMet && (isLast ? afterGoal : <Onward onFinish={onFinish} />)}
+        {isMet && (isLast ? afterGoal : <Continue onFinish={onFinish} />)}
       </Actions>
     </>
   );

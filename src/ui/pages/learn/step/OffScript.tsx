@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Difference } from '../../../../model/lessons/comparison.ts';
 import { contradictionsOf, sentencesOn } from '../../../features/lesson/contradictions.ts';
-import { useOffScript } from '../../../features/lesson/off-script.ts';
+import { Onward } from '../../../features/lesson/Onward.tsx';
+import { useAwaitsConclusion, useOffScript } from '../../../features/lesson/off-script.ts';
 import { TEXT as OFF_SCRIPT } from '../../../features/lesson/off-script-text.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';
 import { Paragraphs, Said } from '../../../features/lesson/Said.tsx';
@@ -46,10 +47,10 @@ export function Introduction({ text, onAfresh }: WayBack & { readonly text: stri
 
 /** Its children conclude the step. They wait for the comparison, and give way to the facts where those differ. */
 export function Conclusion({ children, onAfresh }: WayBack & { readonly children: ReactNode }): ReactNode {
-  const { ending, isPending } = useOffScript();
-  const isOver = useLesson(({ phase }) => phase === 'reached');
+  const { ending } = useOffScript();
+  const isAwaited = useAwaitsConclusion();
   const { question, say } = useLesson(stopOf) ?? {};
-  if (isOver && isPending) return null;
+  if (isAwaited) return null;
   if (ending.length === 0) return children;
   const right = question?.answers.find((answer) => answer.right);
   return (
@@ -64,6 +65,11 @@ export function Conclusion({ children, onAfresh }: WayBack & { readonly children
       )}
     </>
   );
+}
+
+/** The way on opens with the conclusion, so that nobody skips that unseen. */
+export function Continue({ onFinish }: { onFinish(): void }): ReactNode {
+  return <Onward onFinish={onFinish} disabled={useAwaitsConclusion()} />;
 }
 
 function Instead({ differences, onAfresh }: WayBack & { readonly differences: readonly Difference[] }): ReactNode {

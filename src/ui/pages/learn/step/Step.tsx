@@ -2,7 +2,7 @@ import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
-import { useComparing } from '../../../features/lesson/off-script.ts';
+import { useAwaitsConclusion, useComparing } from '../../../features/lesson/off-script.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
 import { noteOnReplaced } from '../../../features/lesson/replaced.ts';
@@ -62,7 +62,9 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
   // While a question is open the cluster stands still, or it would give the answer.
   useMarking(isAsking(state), !leading.homework);
   useEffect(() => listenToKeys(session, onFinish), [session, onFinish]);
-  useStepFocus(isSet ? `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}` : '', isAtWork && index);
+  const isAwaited = useAwaitsConclusion();
+  const moment = `${index} ${state.phase} ${isYourTurn(state)} ${openTaskOf(state)}`;
+  useStepFocus(isSet && !isAwaited ? moment : '', isAtWork && index);
   useComparing();
   const replaced = isSet && noteOnReplaced(stop, state.visits.slice(0, index + 1), state.isHomework);
   // The introduction can be read while the cluster starts, unless it names something in that cluster.
@@ -97,6 +99,7 @@ export function Step({ lesson, header, heading, beforeGoal, ...leading }: StepPr
   return (
     <Frame
       words={words}
+      step={index}
       holds={leading.homework ? 'homework' : workIn(stop)}
       isSplit={tools.isSplit && !isAsking(state)}
       isDocked={tools.isDocked}

@@ -1,4 +1,5 @@
-import { lazy, useEffect } from 'react';
+import { lazy, useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
 import { shownAt } from '../../../../model/lessons/lesson.ts';
 import { isLessonMap, type LessonMap, mapAt } from '../../../../model/lessons/lesson-map.ts';
@@ -54,6 +55,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const isHomework = useLesson((state) => state.isHomework);
   const outage = useLesson(stopOf)?.outage;
   const symptom = useLesson(stopOf)?.goal?.symptom;
+  const [picture, setPicture] = useState<HTMLElement | null>(null);
   useGuidance(isWhole || isEarlier);
   useWhole(isWhole);
   useTarget();
@@ -62,7 +64,7 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
   const hasOwnCustomers = isLessonMap(address) && map?.only?.includes('users');
   const shop = <Boundary isFloating>{hasShop && !(isWhole || isEarlier || hasOwnCustomers) && <Shop />}</Boundary>;
   return (
-    <div className={styles.picture}>
+    <div ref={setPicture} className={styles.picture}>
       {isWhole && <Views offersFreePlay={offersFreePlay} />}
       {isEarlier && (
         <b className={styles.earlier}>
@@ -90,7 +92,9 @@ export function StepPicture({ isWhole, isEarlier = false, offersFreePlay }: Step
               <>
                 <KeepCrop scene={scene} />
                 <Furniture scene={scene} />
-                {scene.live?.slowMotion && <SlowMotion notice={scene.live.slowMotion} />}
+                {scene.live?.slowMotion &&
+                  picture &&
+                  createPortal(<SlowMotion notice={scene.live.slowMotion} />, picture)}
                 {map && !isCloseUp && !isLessonMap(own) && <IntoCloseUp address={own} scene={scene} />}
                 {!isWhole && <Pointers scene={scene} />}
                 {!(isWhole || isHomework) && <WayBack key={index} scene={scene} />}

@@ -2,7 +2,6 @@ import { useEffect } from 'react';
 import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { FailureNotice } from '../../../features/lesson/FailureNotice.tsx';
-import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { next, restartStop, solveTask } from '../../../features/lesson/runner.ts';
@@ -24,7 +23,7 @@ import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';
 import styles from './card.module.css';
 import { DamageNotice, Feedback } from './Feedback.tsx';
-import { Conclusion } from './OffScript.tsx';
+import { Conclusion, Continue } from './OffScript.tsx';
 
 const NO_TASK: Task = { text: '', until: [], solution: [] };
 
@@ -153,7 +152,7 @@ export function TaskCard({
             {LESSON.goOn}
           </Button>
         ) : (
-          <Onward onFinish={onFinish} />
+          <Continue onFinish={onFinish} />
         )}
       </Actions>
     </>

@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { isWorkedOn } from '../../../../model/lessons/homework.ts';
+import { awaitsConclusion } from '../../../features/lesson/off-script.ts';
 import { answer, next, previous } from '../../../features/lesson/runner.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
@@ -25,7 +26,7 @@ export function listenToKeys(session: Session, onFinish: (() => void) | undefine
     else if (onFinish === undefined || isWorkedOn(stop) || stop.outage || (target as Element).closest(keepsKeys))
       return;
     else if (key === 'ArrowLeft' || key === 'PageUp') void previous(session);
-    else if (question || (key !== 'ArrowRight' && key !== 'PageDown')) return;
+    else if (question || awaitsConclusion(session) || (key !== 'ArrowRight' && key !== 'PageDown')) return;
     else if (isAtEnd(state)) onFinish();
     else if (!state.isBusy) void next(session);
     event.preventDefault();

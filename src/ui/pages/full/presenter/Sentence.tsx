@@ -1,6 +1,26 @@
 import { createElement, Fragment, type ReactNode } from 'react';
 import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
+import { Prose } from '../../../features/lesson/Prose.tsx';
+import { Named } from '../../../stage/Diagram.tsx';
+import styles from './slide.module.css';
+
+interface SentenceProps {
+  readonly lead?: string;
+  readonly rest?: string;
+  /** The keys of the objects whose names get their app's hue. Without them, all apps' names do. */
+  readonly objects?: readonly string[];
+}
+
+/** A sentence on the wall repeats the colours that its apps and components have in the picture. */
+export function Sentence({ lead, rest, objects }: SentenceProps): ReactNode {
+  const named = (words: string): ReactNode => <Named text={words} objects={objects} plain={coloured} />;
+  return (
+    <>
+      {lead && <Prose text={lead} plain={named} />} {rest && <span className={styles.rest}>{named(rest)}</span>}
+    </>
+  );
+}
 
 const COLOURED =
   'cloud-controller-manager controller-manager apiserver etcd scheduler kubelet containerd kube-proxy'.split(' ');
@@ -16,7 +36,7 @@ const unbroken = (words: string): ReactNode =>
   );
 
 /** The name of a component is blue, as the component is in the picture while it acts. */
-export function coloured(words: string): ReactNode {
+function coloured(words: string): ReactNode {
   const names = COLOURED.map((component) => componentName(component));
   const style = { color: BRAND, whiteSpace: 'nowrap' };
   const pieces = words

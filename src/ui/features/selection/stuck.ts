@@ -1,0 +1,14 @@
+import { keyIn } from '../../../model/objects/keys.ts';
+import { diagnosisStore } from '../../session/diagnosis/store.ts';
+import type { Session } from '../../session/session.ts';
+import { isBroken } from './changes.ts';
+import type { Workload } from './workloads.ts';
+
+/** Whether a workload's rollout cannot end, so that it is worth going back. */
+export function isStuck(session: Session, workload: Workload): boolean {
+  const { replicas = 0, updatedReplicas = 0, conditions = [] } = workload.status ?? {};
+  if (isBroken(workload) || conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded')) return true;
+  const { findings } = diagnosisStore(session).getState();
+  const isAtFault = findings.some(({ subject, harm }) => subject === keyIn(workload) && harm !== 'starts');
+  return isAtFault && updatedReplicas < replicas;
+}
