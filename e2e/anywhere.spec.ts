@@ -89,6 +89,6 @@ test('on a slow connection, Learn keeps what was opened before its script arrive
   const written = await shelf.elementHandle();
   arrive();
   await expect.poll(() => written?.evaluate((element) => element.isConnected)).toBe(false);
-  await expect(page.getByRole('link', { name: say('learn.startPart', { place: 1 }) })).toBeVisible();
+  await expect(page.getByRole('link', { name: say('learn.startWith', { title: 'kubectl' }) })).toBeVisible();
   await expect(shelf).toBeFocused();
 });

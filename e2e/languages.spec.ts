@@ -23,7 +23,7 @@ test('the chosen language tells the story, and is remembered by Learn', { tag: '
 
   await page.goto('learn/index.html#inside');
   await expect(page.getByText(say('learn.machineTranslated', {}, 'de'))).toBeVisible();
-  await page.getByRole('link', { name: say('learn.startPart', { place: 1 }, 'de') }).click();
+  await page.getByRole('link', { name: say('learn.startWith', { title: 'kubectl' }, 'de') }).click();
   await expect(page.getByRole('status').last()).toContainText(say('tasks.count', { done: 0, all: 2 }, 'de'));
 });
 

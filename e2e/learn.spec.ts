@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { COURSE } from '../src/lessons/course.ts';
 import { EXAMPLE } from '../src/lessons/test-example.ts';
 import { findings } from './findings.ts';
 import { webService } from './free-play.ts';
@@ -17,7 +18,7 @@ test('a chapter is finished by keys and the live region alone, and asked about a
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('learn/index.html#inside');
   expect(await findings(page)).toEqual([]);
-  await page.getByRole('link', { name: say('learn.startPart', { place: 1 }) }).press('Enter');
+  await page.getByRole('link', { name: say('learn.startWith', { title: chapter.title }) }).press('Enter');
   const spoken = page.getByRole('status').last();
   await expect(spoken).toContainText(taskText(stopAt(chapter, 1), 1));
   const tasks = chapter.stops.flatMap((stop) => stop.tasks ?? []);
@@ -42,7 +43,9 @@ test('a chapter is finished by keys and the live region alone, and asked about a
   );
   await page.clock.setFixedTime(Date.now() + 2 * 86_400_000);
   await page.getByRole('link', { name: say('learn.end.home') }).click();
-  await expect(page.getByRole('link', { name: say('learn.startPart', { place: 2 }) })).toBeVisible();
+  await expect(
+    page.getByRole('link', { name: say('learn.goOnWith', { title: builtIn(COURSE.chapters[1]).title }) }),
+  ).toBeVisible();
   await page.getByRole('link', { name: say('learn.review.title', { title: chapter.title }) }).click();
   await button(page, rightAnswer(stopAt(chapter, 4))).click();
   await button(page, rightAnswer(deletion)).click();
@@ -106,7 +109,7 @@ test('a chapter is read without JavaScript', async ({ browser, baseURL }) => {
   const stop = stopAt(chapter, 4);
   await page.goto('learn/etcd.html');
   await expect(page).toHaveTitle(pattern`^${chapter.title}: ${shown(chapter.tagline)}`);
-  await expect(page.getByRole('img', { name: like('learn.picture', { parts: /etcd.*/ }) })).toBeVisible();
+  await expect(page.getByRole('link', { name: say('learn.architecture.place') })).toBeVisible();
   await page.getByText(shown(stop.question?.ask)).click();
   await expect(page.getByText(shown(stop.say))).toBeVisible();
   await page.close();

@@ -65,7 +65,7 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
     const phrases = data.id === undefined ? 'index' : `index ${data.id}`;
     const script = `<script type="application/json" id="page-data">${JSON.stringify(data).replaceAll('<', '\\u003c')}</script>`;
     return [
-      data.id ?? 'index',
+      data.id ?? (data.isArchitecture ? 'architecture' : 'index'),
       template
         .replace(/<title>.*<\/title>/, () => `${head}<meta name="orrery-lessons" content="${phrases}">`)
         .replace('<div id="root"></div>', () => `<div id="root">${body}</div>${script}`),
@@ -74,6 +74,7 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
   const withCommands = catalogue.map((listing, i) => ({ ...listing, commands: lessons[i]?.lesson.commands }));
   return new Map([
     pageOf({ catalogue: withCommands }),
+    pageOf({ catalogue: [], isArchitecture: true }),
     ...lessons.map(({ id, lesson }) => pageOf({ catalogue, id, lesson })),
   ]);
 }

@@ -51,6 +51,7 @@ export const CI: readonly string[] = [
   'src/worker/runs/released.test.ts',
   'src/worker/runs/released-c8ab79a5.test.ts',
   'src/figures/released.test.ts',
+  'src/figures/architecture.test.ts',
   // What was recorded in the field, and real programs beside the model.
   'src/engine/programs/kubectl/special-cases.test.ts',
   'src/engine/testing/field-cases.test.ts',

@@ -14,15 +14,14 @@ import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';
 import './ui/pages/learn/learn.css';
 import './ui/pages/learn/ending.css';
-import './ui/pages/learn/parts.css';
 import './ui/pages/learn/practise.css';
 import './ui/pages/learn/ways-in.css';
 
 const root = document.getElementById('root');
 const written = document.getElementById('page-data')?.textContent;
 if (root === null || !written) throw new Error('The page has no elements #root and #page-data.');
-const { id, catalogue, lesson }: PageData = JSON.parse(written);
-const data = { id, catalogue: translated(catalogue), lesson: translated(lesson) };
+const { catalogue, lesson, ...place }: PageData = JSON.parse(written);
+const data = { ...place, catalogue: translated(catalogue), lesson: translated(lesson) };
 document.title = titleOf(data);
 
 const chosen = readPreferences(() => localStorage);

@@ -89,6 +89,8 @@ function usualRun(idea: IdeaName): string {
 const VIEWS: Readonly<Record<string, string>> = {
   map: 'Nodes as columns and workloads as rows, with the `layers` that you choose.',
   machines: 'The map with `traffic`, `components` and `rules`.',
+  architecture:
+    'Every component under its real name. A figure with this view [has its own cluster](../authors/writing-figures.md#the-architecture).',
   fleet: 'The map with its nodes as tiles, by zone. Above 50 workers, `map` and `machines` show this.',
   apps: 'Workloads, Services and what they use.',
   diagram: 'The apps alone, [for a README](../engineers/diagram.md).',

@@ -117,7 +117,8 @@ export class Camera {
       const situation = said && { ...said, lead: reworded(said.lead), rest: reworded(said.rest) };
       return { ...own, boxes: view === 'idea/NAME' ? boxes : this.#kept(boxes), ...(situation && { situation }) };
     });
-    const flight = isLessonMap(this.#figure.view) && moment?.isFlight ? flightIn(scene, moment) : [];
+    const flight =
+      (isLessonMap(this.#figure.view) || view === 'architecture') && moment?.isFlight ? flightIn(scene, moment) : [];
     const firstPods = scene.boxes.flatMap(({ id }) => (this.#firstPods.has(id) ? id : []));
     const boxes = view === '' || view === 'idea/NAME' ? scene.boxes.map(this.#described) : scene.boxes;
     return this.highlighted({ ...scene, firstPods, boxes: [...boxes, ...flight] }, look);

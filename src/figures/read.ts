@@ -13,6 +13,7 @@ import type { Files, Step } from '../model/lessons/lesson.ts';
 import { IDEAS } from '../model/view-addresses.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
+import { asArchitecture, ofArchitecture } from './architecture.ts';
 import { controlsIn, ofControls, type WrittenControls } from './controls/read.ts';
 import { writtenPath } from './controls/spelling.ts';
 import { variablesOf, withValue } from './controls/values.ts';
@@ -34,6 +35,7 @@ const MOST_PARTS = 8;
 type Written = Partial<Figure> &
   WrittenControls & {
     readonly height?: readonly number[];
+    readonly links?: Readonly<Record<string, string>>;
     readonly traffic?: Figure['users'];
   };
 
@@ -73,6 +75,8 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
 
   if (IDEAS.some((idea) => idea === fields.view && idea !== 'labels'))
     return all([['view', TEXT.isPicture(`${fields.view}`)]]);
+  const misplaced = [...ofArchitecture(fields)];
+  if (misplaced.length > 0) return all(misplaced);
   const spelled = spellOut(fields, namespace);
   const ofForm = [...spelled.complaints, ...complaintsOf(spelled.fields, FIGURE_SCHEMA, '', TEXT.whole)];
   // The captions were a list when they were checked.
@@ -90,6 +94,7 @@ export function readFigure(source: string, given: Files = {}): ReadFigure {
     named.map(({ path }) => [path, given[path] ?? '']),
     spelled.captionPaths,
   );
+  if (written.view === 'architecture') return { figure: asArchitecture(figure, written) };
   const complaints = [...ofSense(written, figure), ...ofParts(written, objects), ...ofActs(figure)];
   if (complaints.length > 0) return all(complaints);
   const drawn = isMap ? { ...figure, layers: written.layers ?? layersOf(figure) } : figure;

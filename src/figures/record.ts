@@ -164,7 +164,10 @@ export function record(written: Figure, options: RecordOptions = {}): Recorded {
   const run = new FigureRun(figure, performer, recorder);
   if (controls.canPlay) run.playScript(script);
   for (const move of moves) run.playMove(filledIn(move === true ? figure.buttons[0]?.run : [move].flat()), move);
-  const beginsWithStill = `${value}` === `${firstValueOf(written)}` && !opensAtEnd(written, recorder.shots[0] as Shot);
+  const isFirstValue = `${value}` === `${firstValueOf(written)}`;
+  // In the architecture, each film begins with the sentence about the part that the reader has chosen.
+  const beginsWithStill =
+    (isFirstValue || written.parts !== undefined) && !opensAtEnd(written, recorder.shots[0] as Shot);
   const film = timed(withoutEmptyStart(recorder.shots), beginsWithStill);
   const traffic = audit?.findings(host.cluster, (recorder.shots.at(-1)?.position.at ?? 0) + 200) ?? [];
   return {

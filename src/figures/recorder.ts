@@ -102,7 +102,7 @@ export class Recorder {
     this.#watched = watched;
     this.#watch = watch;
     this.#isPicture = isIdea(view ?? '');
-    this.story = isTold(view, show) ? new Story() : undefined;
+    this.story = isTold(view, show) ? new Story(figure.told) : undefined;
     this.lastStepAt = watched.cluster.now;
     this.changedAt = watched.cluster.now;
     this.captions = new Captions(figure, watch);
@@ -328,7 +328,9 @@ export class Recorder {
     this.#lookForNames(scene);
     const { moves, isDone } = this;
     this.shots.push({
-      scene: before ?? (figure.interactive ? { ...scene, touches: touchesIn(scene, this.#watched.state) } : scene),
+      scene:
+        before ??
+        (figure.interactive || figure.parts ? { ...scene, touches: touchesIn(scene, this.#watched.state) } : scene),
       ...words,
       position: cluster.position,
       // A story has steps of its own.

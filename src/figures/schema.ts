@@ -147,6 +147,11 @@ export const FIGURE_SCHEMA: Schema = fields({
     STOP.view,
     'A picture, or one of the denser views. Without it, the figure is the map, or the parts in "show".',
   ),
+  links: {
+    type: 'object',
+    additionalProperties: text('Where the part is explained.', 500),
+    description: 'With `view: architecture`, your own link for each part, such as `scheduler: "#the-scheduler"`.',
+  },
   choices: described(STOP.choices, 'What is chosen in the picture.'),
   height: described(list({ type: 'number' }, 2), 'In pixels, or `[wide, narrow]`. A build measures it.'),
   run: described({ ...STEPS, minItems: 0 }, 'What happens after Play: actions that run in turn, or `none`.'),

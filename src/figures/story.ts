@@ -2,6 +2,7 @@
 import { Lookahead, type SimulatedCluster } from '../engine/cluster.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import type { Beat } from '../model/protocol/story.ts';
+import { isStepOfStop } from '../stepping/stops.ts';
 import { PATIENCE_MS } from '../worker/lessons/performer.ts';
 
 export interface StoryMoment {
@@ -15,11 +16,17 @@ export interface StoryMoment {
 const PAUSE_MS = 20_000;
 
 export const isTold = (view = '', show: readonly string[]): boolean =>
-  /^(idea\/cluster|machines$)/.test(view) &&
+  /^(idea\/cluster|machines$|architecture$)/.test(view) &&
   !(show.length > 0 && show.every((part) => /^(workers|users|pods|workloads)$/.test(part)));
 
 export class Story {
+  readonly #told: readonly string[] | undefined;
   #moments: StoryMoment[] = [];
+
+  /** With `told`, it has only the steps of these components. */
+  constructor(told?: readonly string[]) {
+    this.#told = told;
+  }
 
   /** When the next moment is. */
   get nextAt(): number | undefined {
@@ -31,7 +38,7 @@ export class Story {
     const look = new Lookahead(cluster.fork(), 'gist', cluster.now + withinMs);
     while (!look.goOn(() => false));
     this.#moments = look.beats
-      .filter(({ isOfRequests }) => !isOfRequests)
+      .filter((step) => !step.isOfRequests && (!this.#told || isStepOfStop(step, Infinity, this.#told)))
       .flatMap((step) => [
         ...mainMessages(step).flatMap(({ sentAt }) =>
           sentAt < step.to ? { at: Math.max(sentAt, step.from), step, isFlight: true } : [],

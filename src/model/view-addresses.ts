@@ -6,6 +6,7 @@ import { LARGE } from './runs/sizes.ts';
 export const VIEW_NAMES = [
   'map',
   'machines',
+  'architecture',
   'fleet',
   'apps',
   'diagram',

@@ -27,6 +27,10 @@ async function diagram(name: 'diagramView' | 'plainDiagramView'): Promise<ViewMa
 const VIEWS: Readonly<Record<ViewName, (name?: string) => ViewMaker | Promise<ViewMaker>>> = {
   map: () => () => mapAt('map'),
   machines: () => () => mapAt('machines'),
+  architecture: async () => {
+    const { architectureView } = await import('./map/architecture.ts');
+    return () => architectureView;
+  },
   fleet: async () => {
     const { fleetView } = await import('./map/fleet/index.ts');
     return () => fleetView;

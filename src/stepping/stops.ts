@@ -2,6 +2,7 @@
 
 import type { Entry, StopData, StopRun } from '../model/lessons/calls.ts';
 import { filled, type Lesson, type Names, type Stop, viewAt } from '../model/lessons/lesson.ts';
+import { shownAs } from '../model/lessons/shown-parts.ts';
 import { filesAt } from '../model/lessons/stop-files.ts';
 import type { TaskMark } from '../model/lessons/tasks.ts';
 import { componentOf } from '../model/machines/address.ts';
@@ -38,13 +39,6 @@ export function stopDataOf({ lesson, visits, variables }: Visited, index: number
   return { stop: lesson?.stops[index] as Stop, files: lesson ? filesAt(lesson, index) : {}, names };
 }
 
-/** Parts that are drawn by the name of something else. */
-const DRAWN_AS: Readonly<Record<string, string>> = {
-  'cloud-controller-manager': 'cloud',
-  machine: 'workers',
-  user: 'kubectl',
-};
-
 /** Whether a stop that is reached at `end` tells this step. It passes over the steps of parts that it does not show. */
 export function isStepOfStop(
   { fact, actors, isOfRequests, to }: Beat,
@@ -53,7 +47,7 @@ export function isStepOfStop(
 ): boolean {
   if (to > end || fact.say === 'nothing-changed') return false;
   if (isOfRequests) return shown?.includes('users') ?? true;
-  return shown === undefined || actors.map(componentOf).some((part) => shown.includes(DRAWN_AS[part] ?? part));
+  return shown === undefined || actors.map(componentOf).some((part) => shown.includes(shownAs(part)));
 }
 
 /** The address of the view that a stop names; undefined until the values of its `$names` are known. */

@@ -14,11 +14,13 @@ import {
 import type { Figure } from '../../model/figures/figure.ts';
 import type { Files, Step } from '../../model/lessons/lesson.ts';
 import { keyOf } from '../../model/objects/keys.ts';
+import { withDemo } from '../architecture.ts';
 import { withUsualRun } from '../defaults.ts';
 import { objectsIn, withField, without, withoutObjects, withUnitOf } from '../files.ts';
 
 /** The figure as it begins with these values, which become the `start` of its settings. */
 export function figureAt(written: Figure, values: Values | undefined = firstValueOf(written)): Figure {
+  if (written.parts) return withDemo(written, values);
   const list = listOfValues(values);
   const { switches, sliders } = written;
   let figure: Figure = {

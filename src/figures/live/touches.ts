@@ -1,5 +1,6 @@
 /** What the reader of an interactive figure can do in its picture. */
 
+import { CHOSEN_PART } from '../../model/architecture.ts';
 import { powerCutsOf } from '../../model/machines/power-cuts.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
@@ -10,8 +11,10 @@ import { remove, scale } from '../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../text.ts';
 
 export function touchesIn({ boxes }: Scene, state: ClusterState): Touch[] {
-  return boxes.flatMap((box) => {
-    const act = actOf(box, state);
+  const isChoice = ({ action }: Box): boolean => action?.do === 'choose' && action.name === CHOSEN_PART;
+  // In the architecture, the reader only chooses.
+  return (boxes.some(isChoice) ? boxes.filter(isChoice) : boxes).flatMap((box) => {
+    const act = isChoice(box) ? (box.action as TouchAct) : actOf(box, state);
     if (act === undefined) return [];
     const { id, x, y, width, height } = box;
     const label = act.do === 'delete' ? TEXT.controls.deletePod(splitKey(act.key).name) : (box.label ?? id);
@@ -32,6 +35,8 @@ function actOf({ id, action, pods = [id] }: Box, state: ClusterState): TouchAct 
 
 export function actsOf(touch: TouchAct, state: ClusterState): Act[] {
   switch (touch.do) {
+    case 'choose':
+      return [];
     case 'delete':
       return [remove(touch.key)];
     case 'heal':

@@ -103,6 +103,8 @@ export interface FigureControls {
   /** The first values of the settings. */
   readonly value?: Values;
   readonly task?: string;
+  /** Only the architecture has them. */
+  readonly parts?: readonly ShownPart[];
   /** A page that was built by an earlier version has one of these instead of the lists. */
   readonly button?: string;
   readonly switch?: ShownSetting;
@@ -114,3 +116,19 @@ export const shownButtons = ({ buttons, button }: FigureControls): readonly stri
 
 export const shownSettings = ({ settings, switch: toggle, slider }: FigureControls): readonly ShownSetting[] =>
   settings ?? [toggle ?? slider ?? []].flat();
+
+/** A component that the reader of the architecture can choose. */
+export interface ShownPart {
+  readonly id: string;
+  readonly says: string;
+  /** The values for which the figure plays it at work, and the cluster without it. */
+  readonly work: number;
+  readonly stop: number;
+  /** The author's link, or else the id of a chapter of Learn. */
+  readonly link?: string;
+  readonly chapter?: string;
+}
+
+/** It has no scheme but that of the web, so a click on it runs no script. */
+export const isSafeLink = (link: unknown): link is string =>
+  typeof link === 'string' && /^(https?:\/\/\S+|[#/]\S*|[^:\s]+)$/.test(link);

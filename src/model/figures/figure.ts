@@ -4,7 +4,7 @@ import type { ClusterOptions, UsersSpec } from '../cluster.ts';
 import type { Conditions } from '../lessons/conditions.ts';
 import type { Files, Finding, Reading, Step } from '../lessons/lesson.ts';
 import type { MapLayer } from '../map-layers.ts';
-import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable } from './controls.ts';
+import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable, type ShownPart } from './controls.ts';
 
 export const MAX_FIGURE_BYTES = 200_000;
 export const MAX_FIGURE_FILE_BYTES = 1_000_000;
@@ -45,6 +45,9 @@ export interface Figure extends Controlled {
   readonly still?: 'start' | 'end';
   readonly counter?: Reading;
   readonly captions: readonly FigureCaption[];
+  /** Of the architecture: what the reader can choose, and the components whose steps of the story are shown. */
+  readonly parts?: readonly ShownPart[];
+  readonly told?: readonly string[];
   readonly task?: { readonly text: string; readonly until: Conditions; readonly solution?: readonly Step[] };
 }
 
@@ -87,6 +90,7 @@ export function controlsOf(figure: Figure, hasUsers: boolean): FigureControls {
     settings: [...switches.map((toggle) => ({ label: toggle.label, isLive: isLive(toggle) })), ...ofSliders],
     value: firstValueOf(figure),
     task: task?.text,
+    ...(figure.parts && { parts: figure.parts }),
   };
 }
 

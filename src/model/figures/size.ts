@@ -24,7 +24,7 @@ export interface FigureSize {
   /** Several controls stand together in so many rows below the caption. */
   readonly panelRows: number;
   /** What has a row of its own above the bar at the bottom. */
-  readonly rows: readonly ('prompt' | 'task' | 'button' | 'control')[];
+  readonly rows: readonly ('prompt' | 'task' | 'button' | 'control' | 'parts')[];
   /** The picture of an idea is scaled to the figure's width. */
   readonly isPicture: boolean;
   /** With the controls and the border, as a sum in CSS. */
@@ -88,6 +88,7 @@ export interface Measured extends Readonly<Record<FigureLayout, { readonly heigh
 
 export function sizeOf(source: string, layout: FigureLayout, measured?: Measured): FigureSize {
   const text = source.replace(/\r/g, '');
+  if (/^['"]?architecture\b/.test(section(text, 'view')?.trim() ?? '')) return architectureSize(layout);
   const has = (key: string): boolean => section(text, key) !== undefined;
   const isWide = layout === 'wide';
   const isPicture = /idea\/|labels/.test(section(text, 'view') ?? '');
@@ -113,7 +114,7 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
   ].flat();
   const letters =
     measured?.letters ?? Math.max(NARRATED_LETTERS, ...captions.map((one) => one.trim().replace(/\s+/g, ' ').length));
-  const captionHeight = letters && Math.ceil(letters / (isWide ? 68 : 33)) * CAPTION_LINE + 8;
+  const captionHeight = letters && captionHeightFor(letters, layout);
   const runs = has('run') || has('until');
   const rows = (
     [
@@ -135,6 +136,19 @@ export function sizeOf(source: string, layout: FigureLayout, measured?: Measured
     total: `${own}px + ${captionHeight + 44 * (rows.length + panelRows) + 52}px`,
   };
 }
+
+/** Its cluster and its sentences are known beforehand. */
+export const ARCHITECTURE = { wide: { width: 680, height: 530 }, narrow: { width: 340, height: 610 }, letters: 160 };
+
+function architectureSize(layout: FigureLayout): FigureSize {
+  const { width, height } = ARCHITECTURE[layout];
+  const captionHeight = captionHeightFor(ARCHITECTURE.letters, layout);
+  const total = `${height}px + ${captionHeight + 44 + 52}px`;
+  return { width, height, captionHeight, panelRows: 0, rows: ['parts'], isPicture: false, total };
+}
+
+const captionHeightFor = (letters: number, layout: FigureLayout): number =>
+  Math.ceil(letters / (layout === 'wide' ? 68 : 33)) * CAPTION_LINE + 8;
 
 export type FigureSizes = Readonly<Record<FigureLayout, FigureSize>>;
 

@@ -36,3 +36,13 @@ export function showsPart(show: readonly string[] | undefined, part: string): bo
   if (part === 'workers' && named.has('services') && !showsControlPlane(show)) return true;
   return named.has(part) || IMPLIED_BY[part]?.some((other) => named.has(other)) === true;
 }
+
+/** Parts that are drawn by the name of something else. */
+const DRAWN_AS: Readonly<Record<string, string>> = {
+  'cloud-controller-manager': 'cloud',
+  machine: 'workers',
+  user: 'kubectl',
+};
+
+/** The name by which a lesson's `show` knows a component. */
+export const shownAs = (component: string): string => DRAWN_AS[component] ?? component;

@@ -23,7 +23,7 @@ export interface Tinted {
 }
 
 export type TouchAct =
-  | Extract<Action, { do: 'power' | 'scale' | 'heal' }>
+  | Extract<Action, { do: 'power' | 'scale' | 'heal' | 'choose' }>
   | { readonly do: 'delete'; readonly key: string };
 
 /** A place in the picture of an interactive figure that the reader can press. */

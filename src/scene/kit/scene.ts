@@ -32,6 +32,8 @@ export interface Scene extends Size {
   readonly beads?: readonly PipeBead[];
   /** The ids of the map's rows. They come back in `Focus.order`, so that no two rows ever change places. */
   readonly order?: readonly string[];
+  /** With the rows that may still move, because their file is being applied. */
+  readonly rows?: readonly string[];
   /** The same for all rows in the order in which they were first seen, which the API's whole seconds do not tell. */
   readonly arrivals?: readonly string[];
   readonly table?: SceneTable;

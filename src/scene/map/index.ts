@@ -31,8 +31,7 @@ export function wantedAt(view: string, state: ClusterState, focus: Focus): Wante
   if (hasDock || guided?.isBesideTask) parts.add('full-names');
   // The users' corner offers to send them. Where nobody could, it would only say that there are none.
   if (state.users.length === 0 && !(focus.hasControls && !guided?.isInFrame)) parts.delete('users');
-  const trailFrom = guided?.isPresented ? undefined : focus.commandsFrom;
-  return { parts, trailFrom };
+  return { parts, trailFrom: focus.commandsFrom };
 }
 
 export function mapScene(
@@ -68,6 +67,6 @@ export function sceneOfContents(
   addMore?.(map);
   if (!sheet.focus.isLive) drawBeads(sheet);
   const { live, ...scene } = sceneOf(sheet, { speed: 'story', examples: [] }, room, 0, scale);
-  const { order, arrivals } = contents;
-  return { ...scene, beads: live?.beads, order, arrivals, table: tableOf(sheet, contents, map.layout) };
+  const { order, arrivals, rowIds: rows } = contents;
+  return { ...scene, beads: live?.beads, order, arrivals, rows, table: tableOf(sheet, contents, map.layout) };
 }

@@ -16,7 +16,8 @@ import { appManifest, denyAll, THREE_TIERS, type Tier } from '../testing/random-
 import { upgradeTargetOf, versionNotes } from './contents/versions.ts';
 import { FAILING_PIPE } from './drawing/shapes.ts';
 import { mapAt } from './index.ts';
-import { falseClaims, hasRing, trailOf } from './test-claims.ts';
+import { falseClaims, trailOf } from './test-claims.ts';
+import { hasRing } from './test-waits.ts';
 
 const WORKERS = ['kind-worker', 'kind-worker2', 'kind-worker3'];
 const WEB: Tier = { name: 'web', replicas: 3, service: 'NodePort' };

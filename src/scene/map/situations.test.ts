@@ -5,11 +5,13 @@ import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { answered } from '../../headless/scene.ts';
 import { MAP_LAYERS } from '../../model/map-layers.ts';
 import { isSystemKey } from '../../model/objects/keys.ts';
-import type { Scene } from '../kit/scene.ts';
+import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { Box, Scene } from '../kit/scene.ts';
 import { pictureView } from '../kit/sheet/frame.ts';
 import { anyFocus, anySize } from '../testing/clusters.ts';
 import { inEachLanguage } from '../testing/languages.ts';
 import { anySituation, momentsOf } from '../testing/situations.ts';
+import { mapAt } from './index.ts';
 import { picture } from './lesson/picture.ts';
 import { falseClaims, orderOf } from './test-claims.ts';
 
@@ -24,6 +26,32 @@ const situations = fc
   })
   .map((one, i) => (files[i] ? { ...one, manifest: readFileSync(`${folder}/${files[i]}`, 'utf8') } : one));
 
+const STEADY = [
+  ['traffic', { width: 1440, height: 750 }],
+  ['traffic,components,rules', { width: 1440, height: 750 }],
+  ['traffic,components', { width: 390, height: 600 }],
+] as const;
+
+const isPlace = ({ id }: Box) => /^(ground|tray)\//.test(id);
+const placesIn = ({ boxes }: Scene) =>
+  Object.fromEntries(boxes.filter(isPlace).map(({ id, x, y, width, height }) => [id, [x, y, width, height]]));
+
+/** All that may move a row or a column: which of them there are, the reader's objects, and whether users come. */
+function structureOf(state: ClusterState, { boxes }: Scene) {
+  const kinds = state
+    .kinds()
+    .filter((kind) => !/^(Pod|ReplicaSet|Event|Lease|Job|ControllerRevision|Endpoint.*)$/.test(kind));
+  const objects = kinds.flatMap((kind) => state.keysOfKind(kind)).filter((key) => !isSystemKey(key));
+  return [
+    boxes
+      .filter(isPlace)
+      .map(({ id }) => id)
+      .sort(),
+    objects.sort(),
+    state.users.length,
+  ].join();
+}
+
 const views = await inEachLanguage(async () => (await import('./index.ts')).mapAt('map'));
 
 it.each(
@@ -31,6 +59,7 @@ it.each(
 )('situation %i is drawn truly at any moment and size: %s with %j', (i, _app, _incidents, situation) => {
   let before: Scene | undefined;
   const wrong: string[] = [];
+  const placesBefore = new Map<string, ReturnType<typeof placesIn>>();
   for (const watched of momentsOf(situation)) {
     for (const parts of ['workers users', 'workers users services workloads', 'kubectl scheduler kubelet']) {
       const [size] = fc.sample(anySize, { seed: seed + i + parts.length, numRuns: 1 });
@@ -38,6 +67,13 @@ it.each(
       const shown = boxes.flatMap(({ pods = [] }) => pods).filter((key) => !watched.state.unboundPods().includes(key));
       const placed = watched.state.machineNames().flatMap((node) => watched.state.podsOnNode(node));
       expect(shown.sort(), `a lesson's map with ${parts}`).toEqual(placed.filter((key) => !isSystemKey(key)).sort());
+    }
+    for (const [layers, size] of STEADY) {
+      const scene = answered(mapAt('map'), watched, { choices: { layers }, order: before?.order }, size);
+      const places = placesIn(scene);
+      const key = `${layers} ${size.width} ${structureOf(watched.state, scene)}`;
+      expect(places, `${layers}, ${size.width} px`).toEqual(placesBefore.get(key) ?? places);
+      placesBefore.set(key, places);
     }
     const looks = fc.tuple(fc.constantFrom(...views), anyFocus(watched.state), anySize, fc.subarray([...MAP_LAYERS]));
     const sampled = fc.sample(fc.noBias(looks), { seed: seed + i + Math.floor(watched.state.now), numRuns: 5 });

@@ -1,5 +1,5 @@
 /** What must hold for the map of any cluster. The truth is read from the objects and from the rules that a node prints. */
-import type { EndpointSlice, Node, Pod } from '../../model/api/generated/types.ts';
+import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { objectsOf } from '../../model/protocol/cluster-state.ts';
@@ -15,14 +15,15 @@ import {
   point,
   pointAt,
   type Rect,
+  rect,
   right,
 } from '../kit/geometry.ts';
-import type { Box, Scene } from '../kit/scene.ts';
+import type { Box, Mark, Scene } from '../kit/scene.ts';
 import { DEAD_BAR } from '../kit/sheet/colours.ts';
 import { placed, pointsOfPath } from '../kit/sheet/marks.ts';
 import type { Watched } from '../testing/clusters.ts';
 import { textOf, wireFlawsOf } from '../testing/flaws.ts';
-import { AMBER } from './drawing/shapes.ts';
+import { waitsWithoutRings } from './test-waits.ts';
 
 export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   // The page has the map's sentence.
@@ -34,7 +35,8 @@ export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   ...hiddenFaults(scene, watched),
   ...unevenPods(scene),
   ...strayBeads(scene),
-  ...unmarkedWaits(scene, watched),
+  ...beadsOnText(scene),
+  ...waitsWithoutRings(scene, watched),
 ];
 
 const named = ({ boxes }: Scene, prefix: string): Box[] => boxes.filter(({ id }) => id.startsWith(prefix));
@@ -131,7 +133,7 @@ function* strayBeads({ beads = [], boxes, wires }: Scene): Generator<string> {
   const areas = marks.flatMap((mark) => (mark.type === 'rect' ? inset(mark, -2) : []));
   for (const { id, points, radius } of beads) {
     const isOnTrack = (at: Point): boolean =>
-      areas.some((area) => at.x >= area.x && at.x <= right(area) && at.y >= area.y && at.y <= bottom(area)) ||
+      areas.some((area) => holds(area, at)) ||
       [...lines, ...wires.map((wire) => wire.points)].some((line) => distanceTo(line, at) <= radius);
     const path = pathOf(points);
     if (!Array.from({ length: 41 }, (_, i) => pointAt(path, i / 40)).every(isOnTrack))
@@ -139,27 +141,33 @@ function* strayBeads({ beads = [], boxes, wires }: Scene): Generator<string> {
   }
 }
 
-export const trailOf = (scene: Scene): string[] =>
-  named(scene, 'trail/').map(({ label = '' }) => label.replaceAll('\u00a0', ' '));
-
-export const hasRing = ({ marks }: Box): boolean => JSON.stringify(marks).includes(AMBER);
-
-/** While the control plane works, a pod that only tolerates its dead node for a while has a ring, or its row has. */
-function* unmarkedWaits(scene: Scene, { state }: Watched): Generator<string> {
-  if (state.faults.some(({ fault }) => fault.kind !== 'node-power-off' || !String(fault.target).includes('worker')))
-    return;
-  for (const tile of tilesOf(scene)) {
-    const { metadata, spec } = state.object<Pod>(tile.id) as Pod;
-    const taints = state.object<Node>(`Node//${spec.nodeName}`)?.spec?.taints ?? [];
-    const waits = spec.tolerations?.some(
-      ({ key, tolerationSeconds }) =>
-        tolerationSeconds !== undefined && taints.some((one) => one.key === key && one.effect === 'NoExecute'),
-    );
-    const row = named(scene, 'ground/').find((one) => isInRow(tile, one));
-    if (waits && !metadata.deletionTimestamp && !scene.boxes.some((box) => row && isInRow(box, row) && hasRing(box)))
-      yield `The wait for the eviction of ${tile.id} has no ring.`;
+/** Beads run above the cards and below all other boxes, so a sign on a pipe hides them. */
+function* beadsOnText({ beads = [], boxes }: Scene): Generator<string> {
+  const marksOf = (box: Box): Mark[] => box.marks.map((mark) => placed(mark, point(-box.x, -box.y), 1));
+  const covers = boxes
+    .filter(({ layer }) => layer === 'item' || layer === 'control')
+    .flatMap(marksOf)
+    .flatMap((mark) => (mark.type === 'rect' && mark.fill && !mark.fill.includes('transparent') ? mark : []));
+  const isHidden = (text: Rect): boolean => covers.some((cover) => holds(inset(cover, -1), centre(text)));
+  const texts = boxes.flatMap(marksOf).flatMap((mark) => {
+    if (mark.type !== 'text') return [];
+    const area = rect(mark.x, mark.y - 0.35 * mark.size, mark.width, 0.7 * mark.size);
+    return isHidden(area) ? [] : { ...area, words: mark.text };
+  });
+  for (const { points, radius } of beads) {
+    const path = pathOf(points);
+    const steps = Math.ceil(path.length / radius);
+    const places = Array.from({ length: steps + 1 }, (_, i) => pointAt(path, i / steps));
+    const crossed = texts.find((text) => places.some((at) => holds(inset(text, 2 - radius), at)));
+    if (crossed) yield `A bead crosses "${crossed.words}".`;
   }
 }
+
+const holds = (area: Rect, { x, y }: Point): boolean =>
+  x >= area.x && x <= right(area) && y >= area.y && y <= bottom(area);
+
+export const trailOf = (scene: Scene): string[] =>
+  named(scene, 'trail/').map(({ label = '' }) => label.replaceAll('\u00a0', ' '));
 
 /** The ids of the rows from top to bottom, and those of the columns from left to right. */
 export const orderOf = (scene: Scene): string[] =>

@@ -19,7 +19,8 @@ export interface RecordedFigure {
   readonly scripts: Files;
 }
 
-function positionsOf({ settings = [], value }: FigureControls): (Values | undefined)[] {
+function positionsOf({ settings = [], value, parts }: FigureControls): (Values | undefined)[] {
+  if (parts) return [value, ...parts.flatMap(({ work, stop }) => [work, stop])];
   let all = [listOfValues(value)];
   for (const [index, { from = 0, to = 1, step = 1, isLive }] of settings.entries()) {
     const length = Math.floor((to - from) / step) + 1;

@@ -13,8 +13,8 @@ import type { Answers } from '../../scene/kit/questions.ts';
 import type { Scene, View } from '../../scene/kit/scene.ts';
 import { loadView } from '../../scene/views.ts';
 import { useSession } from '../session/context.ts';
-import { perSession } from '../session/per-session.ts';
 import { pointingStore } from '../session/pointing.ts';
+import { keepRowOrder, rowOrderOf } from '../session/row-order.ts';
 import { useDrawnView, usePlayback, usePreferences, useView } from '../session/selectors.ts';
 import { useAnswers } from '../session/use-answers.ts';
 import { useReaderFocus, useStoryFocus } from './use-focus.ts';
@@ -25,9 +25,6 @@ export interface Drawn {
   readonly scene: Scene;
   readonly position: Position;
 }
-
-/** The order of the map's rows in each run. */
-const ordersOf = perSession(() => new Map<number, Pick<Focus, 'order' | 'arrivals'>>());
 
 /** The default cluster has about 60 with an app on it. */
 const MANY_BOXES = 90;
@@ -56,14 +53,13 @@ export function useScene(size: Size, hasControls: boolean): Drawn {
   const draw = (): Drawn => {
     const position = mirror.store.getState();
     if (!(isMounted.current && mirror.ready)) return { scene: { ...size, boxes: [], wires: [] }, position };
-    const orders = ordersOf(session);
     const isNarrowed = narrow !== undefined;
     const scene = view(
       narrow?.(mirror) ?? mirror,
-      { ...readerFocus, ...focus, ...orders.get(mirror.run), isNarrowed },
+      { ...readerFocus, ...focus, ...rowOrderOf(session), isNarrowed },
       size,
     );
-    if (scene.order !== undefined) orders.set(mirror.run, { order: scene.order, arrivals: scene.arrivals });
+    keepRowOrder(session, scene);
     return { scene, position };
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the rest is drawn later.

@@ -29,16 +29,24 @@ const ONE_OUTAGE_MS = 60_000;
 
 export function trailOf({ kernel, inputs }: Inspected, { notBefore = 0, outageAt }: QuestionOf<'trail'>): TrailEntry[] {
   const requests = requestsOfPeople(kernel);
+  const sent = [...requests.values()].flatMap((all) => all.map(({ sentAt }) => sentAt));
+  const askedAt = startOfLast(
+    sent.sort((one, other) => one - other),
+    ONE_COMMAND_MS,
+  );
   const changes = recentWrites(kernel, '/registry/').flatMap((write) => changeOf(write, requests) ?? []);
   const entriesOf = (chain: readonly Change[]): TrailEntry[] =>
     merged(chain).map((entry) => withRemover(kernel, entry));
   if (outageAt !== undefined) return entriesOf(ofOutage(changes.filter(({ at }) => at >= outageAt)));
   const cuts = inputs.faults.filter((one) => /power|partition/.test(one.fault.kind) && one.since <= kernel.now);
+  const timesOf = (kinds: RegExp): number[] => changes.filter(({ what }) => kinds.test(what)).map(({ at }) => at);
   const start = Math.max(
     notBefore,
-    startOfLast(changes, /wanted|deleted|applied/, ONE_COMMAND_MS),
-    startOfLast(changes, /silent/, ONE_OUTAGE_MS),
-    startOfLast(changes, /back/, ONE_OUTAGE_MS),
+    startOfLast(timesOf(/wanted|deleted|applied/), ONE_COMMAND_MS),
+    // A command that is still on its way has written nothing yet, but the one before it is history.
+    kernel.now - askedAt < ONE_COMMAND_MS ? askedAt : 0,
+    startOfLast(timesOf(/silent/), ONE_OUTAGE_MS),
+    startOfLast(timesOf(/back/), ONE_OUTAGE_MS),
     ...cuts.map((one) => one.since),
   );
   return entriesOf(withoutEarlierPods(withoutOtherJobs(changes.filter(({ at }) => at >= start))));
@@ -80,8 +88,7 @@ function ofOutage(changes: readonly Change[]): Change[] {
   );
 }
 
-function startOfLast(changes: readonly Change[], kinds: RegExp, apartMs: number): number {
-  const times = changes.filter(({ what }) => kinds.test(what)).map(({ at }) => at);
+function startOfLast(times: readonly number[], apartMs: number): number {
   return times.findLast((at, i) => i === 0 || at - (times[i - 1] as number) > apartMs) ?? 0;
 }
 

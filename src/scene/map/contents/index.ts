@@ -43,6 +43,8 @@ export interface Wanted {
   readonly unplaced?: readonly string[];
   /** Nothing that was written before this time is in the trail. */
   readonly trailFrom?: number;
+  /** As in `ShownRow`, for all rows. */
+  readonly leastPerNode?: number;
 }
 
 export interface Contents {
@@ -53,6 +55,7 @@ export interface Contents {
   /** The folded row of the system's pods, which is a button on the shelf. */
   readonly system?: ShownRow;
   readonly order: readonly string[];
+  readonly rowIds: readonly string[];
   readonly arrivals: readonly string[];
   readonly nodes: readonly string[];
   readonly pooling?: Pooling;
@@ -166,6 +169,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
       chips: chipsOf(state, wanted, row, others, offWay),
       isSelected: selectedRows.includes(row),
       isNamed,
+      leastPerNode: wanted.leastPerNode,
       stepsBack: litRows.some(({ isSystem }) => !isSystem) && !litRows.includes(row) && !hasFault,
     };
   });
@@ -181,7 +185,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     waits,
     rows: shownRows.filter((row) => row !== system && hasSomethingToShow(row, parts)),
     system,
-    order: settledOrder(all, state.now),
+    order: settledOrder(all, state.now, focus.order),
+    rowIds: all.map(({ id }) => id),
     arrivals: unordered.map(({ id }) => id),
     nodes,
     important: importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),

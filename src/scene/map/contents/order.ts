@@ -1,6 +1,6 @@
 /** Who calls whom, and the order of the rows that follows from it. */
 
-import type { Service } from '../../../model/api/generated/types.ts';
+import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
@@ -16,6 +16,8 @@ export interface Call {
   /** A manifest names it, or it is a steady flow of requests. The calls of a script come and go. */
   readonly isLasting: boolean;
   readonly isFailing: boolean;
+  /** Only the workload's present manifest says so. */
+  readonly isOnlyDeclared: boolean;
 }
 
 /** The calls that the manifests name, and those that pods are making. Their Service may be missing. */
@@ -36,14 +38,15 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
       service,
       isLasting: !isScript && spec.times === undefined,
       isFailing,
+      isOnlyDeclared: false,
     };
   });
   const failed = state.users.flatMap((users) => users.calls ?? []).filter(({ lately }) => lately.failed > 0);
   const declared = knownOf(storeOf(state), workloads)
     .calls.filter(({ exists, isOperated }) => exists || !isOperated)
-    .map((call) => ({ ...call, isLasting: true, isFailing: false }));
+    .map((call) => ({ ...call, isLasting: true, isFailing: false, isOnlyDeclared: true }));
   const calls = new Map<string, Call>();
-  for (const { from: key, service, isLasting, isFailing } of [...made, ...declared]) {
+  for (const { from: key, service, isLasting, isFailing, isOnlyDeclared } of [...made, ...declared]) {
     const from = rowWith(sheet, own, key);
     if (from === undefined || hasService(from, service)) continue;
     const id = `${from.id} ${service}`;
@@ -52,10 +55,18 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
       from,
       service,
       isLasting: same?.isLasting || isLasting,
+      isOnlyDeclared: (same?.isOnlyDeclared ?? true) && isOnlyDeclared,
       isFailing: same?.isFailing || isFailing || failed.some((one) => one.from === from.id && one.to === service),
     });
   }
   return [...calls.values()];
+}
+
+/** During a rollout, a pod of an older revision may not know the Service at all. */
+export function makesCall({ state, apps }: Sheet, pod: Pod, { service, isOnlyDeclared }: Call): boolean {
+  const revision = apps.revisionOf(pod);
+  if (!isOnlyDeclared || revision === undefined || revision === apps.ofPod(pod)?.revisions[0]) return true;
+  return knownOf(storeOf(state), [pod]).calls.some((call) => call.service === service);
 }
 
 /**
@@ -110,7 +121,9 @@ const hasNodePort = ({ spec }: Service): boolean => spec.ports?.some(({ nodePort
 const ARRIVAL_MS = 2_000;
 
 /** The ids of the rows whose order is final. */
-export const settledOrder = (rows: readonly Row[], now: number): string[] =>
-  rows
-    .filter(({ object }) => (virtualTime(object.metadata.creationTimestamp) ?? 0) + ARRIVAL_MS <= now)
-    .map(({ id }) => id);
+export function settledOrder(rows: readonly Row[], now: number, seen: readonly string[] = []): string[] {
+  const known = new Set(seen);
+  const hasArrived = ({ object }: Row): boolean =>
+    (virtualTime(object.metadata.creationTimestamp) ?? 0) + ARRIVAL_MS <= now;
+  return rows.filter((row) => known.has(row.id) || hasArrived(row)).map(({ id }) => id);
+}

@@ -185,13 +185,11 @@ function sayingsOf(state: ClusterState, component: Component, outage: string | u
     const time = clockText(Math.floor((state.now - lastRenewal(state)) / 1000));
     return [TEXT.plane.frozen(outage, time), outage];
   }
-  if (outage !== undefined) return [outage];
+  if (outage !== undefined) return component === 'etcd' ? [outage, TEXT.plane.noQuorum] : [outage];
   if (component !== 'etcd') return [];
   const members = replicasOf(state, 'etcd');
-  const up = members.filter(({ running }) => running).length;
-  return members.length > 1
-    ? [TEXT.plane.majority(up, members.length), SHARED.etcd.quorum(up, members.length)]
-    : [TEXT.plane.stores];
+  const { voters = members.length, needed = 1 } = viewOf(foremost(members), 'etcd')?.quorum ?? {};
+  return members.length > 1 ? [TEXT.plane.quorum(needed, voters), TEXT.plane.quorumShort(needed)] : [TEXT.plane.stores];
 }
 
 /** The leaders renew their Leases every two seconds, so the latest renewal tells when the last write got through. */

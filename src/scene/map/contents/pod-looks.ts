@@ -106,14 +106,24 @@ function tileOnNode(sheet: Sheet, pod: Pod): Tile {
   const tile = tileOf(sheet, pod);
   if (tile.state !== 'starting' && tile.state !== 'unknown') return tile;
   const kubelet = viewOf(sheet.state.component(`kubelet@${pod.spec.nodeName}`), 'kubelet');
-  if (kubelet === undefined || kubelet.pods.length < kubelet.podCount) return tile;
   const own = `${pod.metadata.namespace}/${pod.metadata.name}`;
+  if (kubelet === undefined)
+    return tile.state === 'unknown' && runsAlone(sheet, pod) ? { ...tile, state: 'ready' } : tile;
+  if (kubelet.pods.length < kubelet.podCount) return tile;
   const { containers = [] } = kubelet.pods.find(({ key }) => key === own) ?? {};
   if (containers.length === 0)
     return kubelet.pulls.some((one) => one.pod === own) ? tile : { ...tile, state: 'pending' };
   // The API server has lost touch with the node, but the node knows.
   const runs = tile.state === 'unknown' && containers.every(({ state }) => /running/i.test(state));
   return runs ? { ...tile, state: 'ready' } : tile;
+}
+
+/** Its containers have outlived their kubelet. Only the runtime knows that. */
+function runsAlone({ state, questions }: Sheet, { metadata, spec }: Pod): boolean {
+  if (!state.machine(spec.nodeName ?? '')?.running.includes('containerd')) return false;
+  const pod = `${metadata.namespace}/${metadata.name}`;
+  const containers = questions.ask({ ask: 'podDetails', pod, node: spec.nodeName })?.containers;
+  return spec.containers.every(({ name }) => containers?.[name]?.usage !== undefined);
 }
 
 function lookOf({ state }: Sheet, parts: Parts, pod: Pod, tile: Tile): Look {

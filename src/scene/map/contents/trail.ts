@@ -41,19 +41,19 @@ const MANAGER = 'controller-manager';
 export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], waits: Waits): TrailStep[] {
   const { state, focus } = sheet;
   const { parts, trailFrom = 0, unplaced = [] } = wanted;
-  const written = sheet.ask('trail', { notBefore: wanted.trailFrom }) ?? [];
+  // Whatever was broken last begins a story of its own, also if it was over at once.
+  const brokenAt = state.marks.findLast(({ kind, at }) => kind === 'fault' && at <= state.now)?.at ?? 0;
+  const written = sheet.ask('trail', { notBefore: Math.max(trailFrom, brokenAt) }) ?? [];
   const entries = withOneCommand(written).filter(({ what }) => what !== 'placed' || unplaced.length === 0);
   const isOfPerson = entries.some(isCommand);
-  const cut = state.faults.findLast(
+  const cuts = state.faults.filter(
     ({ fault, since, by }) => fault.kind === 'node-power-off' && !by && since >= trailFrom && since <= state.now,
   );
-  const steps: Unnumbered[] = [];
-  // A plug that was pulled before the latest command belongs to an earlier story.
-  if (cut && cut.since + SAME_STORY_MS >= (entries.find(isCommand)?.at ?? 0)) {
-    const node = String(cut.fault.target);
-    const wordings = [TEXT.trail.unplugged(shortHost(node))];
-    steps.push({ who: SHARED.you.title, wordings, actors: [], changed: `node/${node}` });
-  }
+  // A plug that was pulled before the latest command, or before another kind of fault, belongs to an earlier story.
+  const isOfCuts = cuts.some(
+    ({ since }) => since + SAME_STORY_MS >= Math.max(brokenAt, entries.find(isCommand)?.at ?? 0),
+  );
+  const steps = isOfCuts ? [unplugging(cuts.map(({ fault }) => String(fault.target)))] : [];
   for (const entry of entries) {
     steps.push(stepOf(sheet, entry));
     if (entry.what === 'endpoints' && parts.has('kube-proxy')) steps.push(...rewriting(sheet, nodes, entry));
@@ -61,9 +61,16 @@ export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], 
   const isWaiting = !isOfPerson && nodes.some((node) => waits.silenceOf(node));
   if (isWaiting) steps.push({ who: TEXT.trail.nodeController, wordings: [TEXT.trail.awaitsReport], actors: [MANAGER] });
   const isNews = state.now - (entries.at(-1)?.at ?? -Infinity) < NEWS_MS;
-  const isShown = parts.has('whole-trail') || focus.step !== undefined || isNews || isWaiting || cut !== undefined;
+  const isShown = parts.has('whole-trail') || focus.step !== undefined || isNews || isWaiting || cuts.length > 0;
   if (!isShown || outageOf(state, 'apiserver')) return [];
   return steps.map((step, i) => ({ ...step, number: i + 1, isNews: (isNews || isWaiting) && i === steps.length - 1 }));
+}
+
+function unplugging(nodes: readonly string[]): Unnumbered {
+  const [node = '', other] = nodes;
+  const step = { who: SHARED.you.title, actors: [] };
+  if (other !== undefined) return { ...step, wordings: [TEXT.trail.unpluggedSeveral(nodes.length)] };
+  return { ...step, wordings: [TEXT.trail.unplugged(shortHost(node))], changed: `node/${node}` };
 }
 
 const isCommand = ({ what }: TrailEntry): boolean => what === 'wanted' || what === 'applied' || what === 'deleted';

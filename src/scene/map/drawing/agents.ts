@@ -31,12 +31,14 @@ export function agentAreas({ sheet, contents, layout }: MapDrawing, { node, area
   const areas = new Map<string, Rect>();
   if (node === undefined || !sheet.state.machine(node)) return areas;
   const { lines, lineHeight, areIcons, y: top } = layout.agents;
+  const isColumn = lines.every(({ agents }) => agents.length === 1);
+  const shared = isColumn ? Math.max(...contents.agents.map((agent) => agentWidth(sheet, contents, agent))) : undefined;
   for (const { agents, y } of lines) {
-    const widths = agents.map((agent) => (areIcons ? 1 : agentWidth(sheet, contents, agent)));
+    const widths = agents.map((agent) => (areIcons ? 1 : (shared ?? agentWidth(sheet, contents, agent))));
     const needed = widths.reduce((sum, width) => sum + width, 0);
     const gaps = AGENTS_GAP * (agents.length - 1);
     const whole = area.width - 2 * AGENTS_INSET - gaps;
-    const room = areIcons ? whole : Math.min(whole, needed + 60 * agents.length);
+    const room = areIcons ? whole : Math.min(whole, needed + (isColumn ? 24 : 60 * agents.length));
     let x = centre(area).x - (room + gaps) / 2;
     for (const [i, agent] of agents.entries()) {
       const own = rect(x, top + y, (room * (widths[i] as number)) / needed, lineHeight);
@@ -56,7 +58,7 @@ export function agentMode({ sheet: { state, focus }, contents }: MapDrawing, age
 }
 
 function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): void {
-  const { sheet, layout, drawn } = map;
+  const { sheet, contents, layout, drawn } = map;
   const address = `${agent}@${node}`;
   const mode = agentMode(map, agent, node);
   const { ground, ink } = partShape(area, mode);
@@ -65,7 +67,12 @@ function addAgent(map: MapDrawing, agent: string, node: string, area: Rect): voi
   const plate = agent === 'cni' ? area : addSwitch(sheet, { id: address, name, address }, area);
   const title = layout.agents.areIcons
     ? icon(centre(area), ICONS[agent] as IconName, 22, ink)
-    : text(centre(plate), agentName(agent), { width: plate.width - 2, colour: ink, isName: true });
+    : text(centre(plate), agentName(contents, agent), {
+        width: plate.width - 2,
+        colour: ink,
+        isName: true,
+        isBold: contents.parts.has('unabridged'),
+      });
   if (mode === 'down') drawn.red.add(address);
   drawn.spots.set(address, point(right(area) - 4, area.y - 3));
   const runs = mode !== 'down' && sheet.state.machine(node)?.running.includes(agent);

@@ -13,6 +13,7 @@ import { addButton, type MapDrawing } from './shared.ts';
 
 const INDENT = 34;
 const LEAST_WIDTH = 230;
+const LEAST_WORDS = 260;
 
 /** Returns what is left of the corner. Those for which it has no room are counted on a badge. */
 export function addAlerts(map: MapDrawing): Rect {
@@ -60,8 +61,12 @@ export function addAlerts(map: MapDrawing): Rect {
 
 /** Only its button repairs the fault, so that a stray click does not. */
 function addAlert({ sheet }: MapDrawing, { id, words, fault }: Alert, room: Rect): Rect {
-  const hasButton = fault !== undefined && sheet.offers(`repair/${fault}`);
-  const button = hasButton ? widthOf(TEXT.repair) + 20 : 0;
+  const wanted = widthOf(TEXT.repair) + 20;
+  const rest = (room.width - INDENT - GAP - wanted - 4) * Math.floor(room.height / LINE);
+  // The button gives way before the words are cut beyond recognition.
+  const hasRoom = rest >= Math.min(widthOf(words), LEAST_WORDS);
+  const hasButton = fault !== undefined && hasRoom && sheet.offers(`repair/${fault}`);
+  const button = hasButton ? wanted : 0;
   const most = room.width - INDENT - GAP - button - 4;
   const lines = wrap(words, { size: SMALL }, most, room.height / LINE);
   const width = Math.max(...lines.map((one) => widthOf(one)));

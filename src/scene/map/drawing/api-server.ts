@@ -16,8 +16,8 @@ import type { PlaneLayout } from '../layout/plane.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, RECORD_PITCH, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { addReplicas } from './control-plane.ts';
 import { addRecords } from './records.ts';
+import { addReplicas } from './replicas.ts';
 import { ACTING_SURFACE, endpointDot, hueIn } from './shapes.ts';
 import { leftOf, type MapDrawing, noteText, noteWidth, rightOf } from './shared.ts';
 import { addSwitch } from './switches.ts';
@@ -83,15 +83,20 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
 const divider = ({ x, width }: Rect, y: number): Drawing =>
   line([point(x, y), point(x + width, y)], { stroke: RULE, strokeWidth: 1.2 });
 
-/** What the API server knows of the one node that matters most, if anything is wrong. */
+/** What the API server knows of the nodes, if anything is wrong. */
 function newsOfNodes({ sheet: { state }, contents }: MapDrawing): Note | undefined {
-  for (const node of contents.nodes) {
-    const silence = contents.waits.silenceOf(node);
-    const name = shortHost(node);
-    if (silence) {
-      const words = TEXT.node.hasBeenSilent(name, silence.seconds, silence.most);
-      return { words, short: `${name}: ${silence.words}`, colour: WARN, share: silence.share };
-    }
+  const silent = contents.nodes.flatMap((node) => {
+    const wait = contents.waits.silenceOf(node);
+    return wait ? { ...wait, name: shortHost(node) } : [];
+  });
+  const [longest] = silent.toSorted((one, other) => other.seconds - one.seconds);
+  if (longest !== undefined) {
+    const { name, seconds, most, share } = longest;
+    const isAlone = silent.length === 1;
+    const words = isAlone
+      ? TEXT.node.hasBeenSilent(name, seconds, most)
+      : TEXT.node.areSilent(silent.length, seconds, most);
+    return { words, short: `${isAlone ? name : silent.length}: ${longest.words}`, colour: WARN, share };
   }
   const isUnready = (node: string): boolean => {
     const object = state.object<Node>(`Node//${node}`);

@@ -3,6 +3,7 @@
 import { centre, type Point, point } from '../../kit/geometry.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import { isOff } from '../contents/columns.ts';
+import { makesCall } from '../contents/order.ts';
 import type { Cell } from '../layout/cells.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import { isDrawn } from './pipes.ts';
@@ -19,7 +20,8 @@ export function addCalls(map: MapDrawing): CallTracks {
   const { sheet, contents, layout } = map;
   const tracks = new Map<string, readonly Point[]>();
   const bars = layout.rows.flatMap((row) => row.bars.map((bar) => ({ row, bar })));
-  for (const { from: caller, service, isFailing } of contents.calls) {
+  for (const call of contents.calls) {
+    const { from: caller, service, isFailing } = call;
     const from = layout.rows.find(({ id }) => id === caller.id);
     const { row, bar } = bars.find((one) => one.bar.id === service) ?? {};
     if (from === undefined || row === undefined || bar === undefined || !isDrawn(map, row, bar)) continue;
@@ -33,7 +35,8 @@ export function addCalls(map: MapDrawing): CallTracks {
     const isRed = isFailing && contents.parts.has('causes');
     const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);
     for (const cell of map.cells.get(from.id) ?? []) {
-      const points = trackOf(map, from, cell, bar, lane);
+      const items = cell.items.filter(({ pods }) => makesCall(sheet, pods[0].pod, call));
+      const points = trackOf(map, from, { ...cell, items }, bar, lane);
       if (points === undefined) continue;
       const id = `${from.id} ${cell.column.id} ${service}`;
       tracks.set(id, points);

@@ -35,7 +35,12 @@ function stateOf(map: MapDrawing, pod: ShownPod): Note | undefined {
 const linesIn = ({ height }: Rect): number => Math.max(1, Math.floor(height / PITCH));
 
 /** If one pod's state does not fit below it, the worst state of all takes the last line of the whole cell. */
-export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, summary }: Cell): void {
+export function addCaptions(
+  map: MapDrawing,
+  row: PlacedRow,
+  { column, items, summary }: Cell,
+  withKind: boolean,
+): void {
   const states = items.map(({ pods }) => stateOf(map, pods[0]));
   const isCramped = items.some(({ caption }, i) => {
     const state = states[i];
@@ -53,7 +58,7 @@ export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, su
         row,
         item,
         { ...item.caption, height: isSummed ? PITCH : item.caption.height },
-        isSummed ? undefined : states[i],
+        { state: isSummed ? undefined : states[i], withKind },
       );
   }
   if (!isSummed) return;
@@ -66,13 +71,18 @@ export function addCaptions(map: MapDrawing, row: PlacedRow, { column, items, su
 }
 
 /** Beside a terminal, a row calls its pods pods if all of their whole names leave room for that. */
-function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow): boolean {
+export function saysKind({ contents, cells, sheet }: MapDrawing, row: PlacedRow): boolean {
   if (!contents.parts.has('full-names') || row.isThin || sheet.choice('names') === 'plain') return false;
   const items = cells.get(row.id)?.flatMap((cell) => cell.items) ?? [];
   return items.every(({ pods, caption }) => widthOf(`Pod ${pods[0].pod.metadata.name}`) <= (caption?.width ?? 0));
 }
 
-function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, state: Note | undefined): void {
+interface Wording {
+  readonly state: Note | undefined;
+  readonly withKind: boolean;
+}
+
+function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { state, withKind }: Wording): void {
   const { sheet, contents } = map;
   const {
     id,
@@ -84,7 +94,7 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, sta
   const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words) <= room.width;
   const names = row.isThin ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
   const own = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
-  const name = own !== undefined && saysKind(map, row) ? `Pod ${own}` : own;
+  const name = own !== undefined && withKind ? `Pod ${own}` : own;
   const hasAddress = contents.parts.has('rules') && row.services.some((service) => service === contents.service);
   const address = hasAddress && !isCount ? pod.pod.status?.podIP : undefined;
   const detail = [address, fitsOnTile(pod.tag, area.width) ? undefined : pod.tag].find(fits);

@@ -2,13 +2,10 @@
 
 import { programAt } from '../../../model/machines/address.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
-import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { roleOf } from '../../kit/cards/part.ts';
-import { BAD, BAD_SURFACE, FAINT, GOOD, INK, SOFT, SURFACE } from '../../kit/colours.ts';
-import { centre, columns, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { BAD, BAD_SURFACE, FAINT, SOFT } from '../../kit/colours.ts';
+import { centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { TRAY } from '../../kit/sheet/colours.ts';
-import { GLYPHS } from '../../kit/sheet/glyphs.ts';
-import { box, disc, glyph, icon } from '../../kit/sheet/marks.ts';
+import { box, icon } from '../../kit/sheet/marks.ts';
 import { PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import { text } from '../../kit/sheet/type.ts';
 import { nodeLabel, nodeStatus, replicasOf } from '../../kit/status.ts';
@@ -16,9 +13,10 @@ import { isOff } from '../contents/columns.ts';
 import { COMPONENTS } from '../contents/components.ts';
 import { spokenVersions, versionNotes } from '../contents/versions.ts';
 import type { PlacedMember, PlaneLayout } from '../layout/plane.ts';
-import { fitting, GAP, TARGET, widthOf } from '../measures.ts';
+import { fitting, GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addPlug, plateShape } from './nodes.ts';
+import { addReplicas } from './replicas.ts';
 import { partShape } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 import { addSwitch } from './switches.ts';
@@ -130,57 +128,4 @@ function addMember(map: MapDrawing, member: PlacedMember): void {
     isActive: acts,
   });
   if (strip) addReplicas(map, id === 'etcd' ? SHARED.etcd.member : (member.names[0] ?? ''), replicas, strip);
-}
-
-/** Each has a sign, in the order of the machines: a crown for the leader, a tick for the others, or a cross. */
-export function addReplicas(map: MapDrawing, name: string, replicas: readonly ComponentView[], strip: Rect): void {
-  const { sheet, layout, drawn } = map;
-  for (const [i, area] of columns(strip, replicas.length, 2).entries()) {
-    const replica = replicas[i] as ComponentView;
-    const { address, host, running } = replica;
-    const hasPlate = [...(layout.plane?.plates ?? []), ...layout.columns.map(({ node }) => ({ name: node }))].some(
-      (one) => one.name === host,
-    );
-    const switched = addSwitch(sheet, { id: address, name: SHARED.on(name, host), address }, area);
-    const plate = switched === area && !hasPlate ? addMemberPlug(map, host, area) : switched;
-    const sign = running ? (isLeader(replica) ? GLYPHS.crown : GLYPHS.check) : GLYPHS.x;
-    const colour = running ? (isLeader(replica) ? INK : GOOD) : BAD;
-    const drawing = plate.width >= 18 && [
-      disc(centre(plate), 12, { fill: running ? SURFACE : BAD_SURFACE }),
-      glyph(centre(plate), sign, 18, colour, running ? 2.2 : 3),
-    ];
-    if (!running) drawn.red.add(address);
-    const label = `${SHARED.on(name, host)}, ${roleOf(replica)}`;
-    sheet.add(address, drawing, {
-      area: plate,
-      layer: 'control',
-      label,
-      tooltip: label,
-      selects: { type: 'component', address },
-    });
-  }
-}
-
-/** Returns what is left of the member's place. */
-function addMemberPlug({ sheet, drawn }: MapDrawing, machine: string, place: Rect): Rect {
-  if (!sheet.offers(`plug/${machine}`) || place.width < 50) return place;
-  const isDead = isOff(sheet.state, machine);
-  const area = rect(right(place) - TARGET, centre(place).y - TARGET / 2, TARGET, TARGET);
-  const label = isDead ? SHARED.node.plugIn(machine) : SHARED.node.pullPlug(machine);
-  if (isDead) drawn.red.add(`plug/${machine}`);
-  sheet.add(
-    `plug/${machine}`,
-    [
-      disc(centre(area), 13, { fill: isDead ? BAD : INK }),
-      glyph(centre(area), isDead ? GLYPHS.unplug : GLYPHS.plug, 17, SURFACE),
-    ],
-    {
-      area,
-      layer: 'control',
-      label,
-      tooltip: label,
-      action: { do: 'power', machine, isOn: isDead },
-    },
-  );
-  return { ...place, width: place.width - area.width };
 }

@@ -25,7 +25,7 @@ import type { Layout } from '../layout/index.ts';
 import type { PlacedRow } from '../layout/rows.ts';
 import { TARGET } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import { addCaptions, fitsOnTile, waitOn } from './captions.ts';
+import { addCaptions, fitsOnTile, saysKind, waitOn } from './captions.ts';
 import { hueIn, ring } from './shapes.ts';
 import { type MapDrawing, noteText, type PodPlace, selecting } from './shared.ts';
 
@@ -53,9 +53,10 @@ export function placePods(sheet: Sheet, contents: Contents, layout: Layout): Pic
 export function addPods(map: MapDrawing): void {
   for (const row of map.layout.rows) {
     if (row.folded) addFolded(map, row);
+    const withKind = saysKind(map, row);
     for (const cell of map.cells.get(row.id) ?? []) {
       for (const item of cell.items) addItem(map, row, item);
-      addCaptions(map, row, cell);
+      addCaptions(map, row, cell, withKind);
     }
     addVolumes(map, row);
   }

@@ -164,9 +164,9 @@ function addCard(map: MapDrawing, rule: NodeRule, column: PlacedColumn, room: Re
     label: TEXT.rules.spelled(shortHost(node), title, current.join(', ')),
     action: showing(rule, keyIn(service)),
   });
-  if (!isFirst) return;
   const side = Math.sign(centre(area).x - column.ruleX) || 1;
-  const end = point(column.ruleX + side * 22, bar.y - HEIGHT / 2);
+  // A line to a lower row would cross the others, so it ends at the node.
+  const end = point(column.ruleX + side * 22, isFirst ? bar.y - HEIGHT / 2 : column.area.y + 6);
   const start = point(Math.max(area.x + 24, Math.min(right(area) - 24, end.x)), bottom(area));
   const y = column.area.y - 5;
   sheet.lines(

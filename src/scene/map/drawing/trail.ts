@@ -14,22 +14,37 @@ const MOST = 3;
 const MOST_OF_WHOLE = 6;
 const INDENT = 34;
 const HEIGHT = 2 * LINE + 1;
+const BRIEF_HEIGHT = 2 * NUMBER_RADIUS + 3;
 const LEAST_WIDTH = 215;
+
+interface PlacedStep {
+  readonly step: TrailStep;
+  readonly area: Rect;
+}
 
 export function addTrail(map: MapDrawing, corner: Rect): void {
   const { contents, layout } = map;
-  const { trail, parts } = contents;
+  const { trail } = contents;
   const last = trail.at(-1);
   if (last === undefined) return;
   const current = trail.findLast((step) => isCurrent(map, step));
   const isNow = (step: TrailStep): boolean => step === current;
   const news = layout.plane?.news;
-  const placed = news
-    ? []
-    : placeSteps(byWorth(map, trail).slice(0, parts.has('whole-trail') ? MOST_OF_WHOLE : MOST), corner);
+  const placed = news ? [] : placeTrail(map, corner);
   for (const { step, area } of placed) addStep(map, step, area, isNow(step));
   if (news) addLine(map, last, news, isNow(last));
   addNumbers(map, news ? [last] : placed.map(({ step }) => step), isNow);
+}
+
+/** A whole trail lists only who has acted, if it would otherwise have to leave a step out. */
+function placeTrail(map: MapDrawing, corner: Rect): PlacedStep[] {
+  const { trail, parts } = map.contents;
+  const isWhole = parts.has('whole-trail');
+  const wanted = byWorth(map, trail).slice(0, isWhole ? MOST_OF_WHOLE : MOST);
+  const usual = placeSteps(wanted, corner, HEIGHT);
+  if (!isWhole || usual.length === wanted.length) return usual;
+  const brief = placeSteps(wanted, corner, BRIEF_HEIGHT);
+  return brief.length === wanted.length ? brief : usual;
 }
 
 /** The last step stays longest, then the one that is being told, the first, which has caused all, and a turning point. */
@@ -45,12 +60,11 @@ function byWorth(map: MapDrawing, steps: readonly TrailStep[]): TrailStep[] {
 const isCurrent = ({ sheet, contents }: MapDrawing, { actors, isNews }: TrailStep): boolean =>
   sheet.focus.step === undefined ? isNews : actors.some((id) => contents.roles.agentActs(id, sheet.focus));
 
-const widthFor = ({ who, wordings }: TrailStep): number =>
-  INDENT + Math.max(widthOf(who, true), widthOf(wordings[0] ?? ''));
-
 /** In as many columns as fit. Those at the end of the list give way. */
-function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailStep; area: Rect }[] {
-  const lines = Math.floor((corner.height + 2) / HEIGHT);
+function placeSteps(steps: readonly TrailStep[], corner: Rect, height: number): PlacedStep[] {
+  const widthFor = ({ who, wordings }: TrailStep): number =>
+    INDENT + Math.max(widthOf(who, true), height === HEIGHT ? widthOf(wordings[0] ?? '') : 0);
+  const lines = Math.floor((corner.height + 2) / height);
   if (lines < 1 || corner.width < LEAST_WIDTH) return [];
   const fits = (some: readonly TrailStep[], perColumn: number): boolean =>
     [...groupBy(some, (step) => Math.floor(some.indexOf(step) / perColumn)).values()].reduce(
@@ -64,7 +78,7 @@ function placeSteps(steps: readonly TrailStep[], corner: Rect): { step: TrailSte
     const width = Math.min(corner.width, Math.max(...column.map(widthFor)));
     const left = x;
     x += width + 3 * GAP;
-    return column.map((step, i) => ({ step, area: rect(left, corner.y + i * HEIGHT, width, HEIGHT - 2) }));
+    return column.map((step, i) => ({ step, area: rect(left, corner.y + i * height, width, height - 2) }));
   });
 }
 
@@ -76,7 +90,8 @@ function addStep({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: bool
   const drawing = [
     numberBadge(point(area.x + NUMBER_RADIUS, at.y), step.number, isNow),
     text(at, step.who, { ...style, isBold: true, colour: isNow ? BRAND : INK }),
-    text(shifted(at, 0, LINE - 2), fitting(style.width, step.wordings), { ...style, colour: SOFT }),
+    area.height > BRIEF_HEIGHT &&
+      text(shifted(at, 0, LINE - 2), fitting(style.width, step.wordings), { ...style, colour: SOFT }),
   ];
   sheet.add(`trail/${step.number}`, drawing, {
     area,

@@ -24,13 +24,14 @@ const PADDING = 14;
 
 const NAMES: Readonly<Partial<Record<string, string>>> = { containerd: TEXT.plane.runtime, cni: 'CNI' };
 
-export const agentName = (agent: string): string => NAMES[agent] ?? agent;
+export const agentName = ({ parts }: Contents, agent: string): string =>
+  agent === 'containerd' && parts.has('unabridged') ? TEXT.plane.containerRuntime : (NAMES[agent] ?? agent);
 
 /** The width that an agent needs on every node. */
-export const agentWidth = (sheet: Sheet, { nodes }: Contents, agent: string): number =>
-  widthOf(agentName(agent)) +
+export const agentWidth = (sheet: Sheet, contents: Contents, agent: string): number =>
+  widthOf(agentName(contents, agent)) +
   PADDING +
-  (nodes.some((node) => sheet.isAskedFor(`switch/${agent}@${node}`)) ? SWITCH - 6 : 0);
+  (contents.nodes.some((node) => sheet.isAskedFor(`switch/${agent}@${node}`)) ? SWITCH - 6 : 0);
 
 export function agentsLayoutOf(
   sheet: Sheet,
@@ -39,9 +40,11 @@ export function agentsLayoutOf(
   { isTight, hasBus }: { readonly isTight: boolean; readonly hasBus: boolean },
 ): AgentsLayout {
   const { agents } = contents;
+  const isUnabridged = contents.parts.has('unabridged');
   const fits = (some: readonly string[]): boolean =>
+    !isUnabridged &&
     some.reduce((sum, agent) => sum + agentWidth(sheet, contents, agent) + AGENTS_GAP, 0) - AGENTS_GAP <=
-    columnWidth - 2 * AGENTS_INSET;
+      columnWidth - 2 * AGENTS_INSET;
   const areIcons = isTight && !fits(agents) && !agents.some((agent) => sheet.isAskedFor(`switch/${agent}@*`));
   const isOneLine = areIcons || fits(agents);
   // The kubelet stands next to the line, and its runtime beside it or above it.
@@ -59,10 +62,11 @@ export function agentsLayoutOf(
   const hasProxy = agents.includes('kube-proxy');
   const above = isOneLine ? [] : hasProxy ? stacked : stacked.slice(0, -1);
   const below = isOneLine ? [agents] : hasProxy ? [['kube-proxy']] : stacked.slice(-1);
-  const lineHeight = isOneLine && !isTight ? PART : PART - 8;
-  const pitch = lineHeight + AGENTS_GAP;
-  const bus = hasBus ? BUS : 4;
-  const busTop = above.length * pitch - (above.length > 0 ? AGENTS_GAP : 0);
+  const lineHeight = (isOneLine || isUnabridged) && !isTight ? PART : PART - 8;
+  const gap = isUnabridged ? 2 * AGENTS_GAP : AGENTS_GAP;
+  const pitch = lineHeight + gap;
+  const bus = hasBus ? BUS + (isUnabridged ? 26 : 0) : 4;
+  const busTop = above.length * pitch - (above.length > 0 ? gap : 0);
   const lines = [
     ...above.map((line, i) => ({ agents: line, y: i * pitch })),
     ...below.filter(({ length }) => length > 0).map((line) => ({ agents: line, y: busTop + bus })),

@@ -122,9 +122,11 @@ function tiled(
   const lines = Math.ceil(groups.length / across);
   const end = top + lines * (size + 4) - 4;
   const linesBelow = Math.min(2, Math.floor((room.y + room.height - end) / (LINE - 1)));
+  // They leave room for the ring around a pod, if they can.
+  const wordsY = end + clamp(room.y + room.height - end - linesBelow * (LINE - 1), 3, 8);
   // Words keep clear of the calls that run down to the next rule.
   const below = (x: number, width: number): Rect =>
-    inset(rect(x, end + 3, width, linesBelow * (LINE - 1)), Math.max(0, (ruleX ?? -Infinity) + 9 - x), 0);
+    inset(rect(x, wordsY, width, linesBelow * (LINE - 1)), Math.max(0, (ruleX ?? -Infinity) + 9 - x), 0);
   const itemAt = (pods: Group, x: number, y: number, caption?: Rect): Item => ({
     id: pods.length === 1 ? pods[0].key : `pods/${id}/done`,
     pods,

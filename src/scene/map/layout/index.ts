@@ -9,7 +9,8 @@ import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark } from '../contents/index.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
-import { heightAbove, heightBelow, type PlaneLayout, planeBelow, planeBeside, roomBelowRows } from './plane.ts';
+import { heightAbove, type PlaneLayout, planeBeside, roomBelowRows } from './plane.ts';
+import { heightBelow, planeBelow } from './plane-below.ts';
 import { placeRemarks } from './remarks.ts';
 import { type Fit, MOST_ROOMY, type PlacedRow, placeRows, rowsHeight, type Side } from './rows.ts';
 import { placeShelf, type ShelfLayout } from './shelf.ts';
@@ -69,8 +70,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const start = side.kind === 'none' ? margin + 4 : side.x + side.width + (isBeside ? 2 * gap + 8 : gap);
 
   const widthFor = (count: number): number => (end - start + gap) / clamp(count, 1, 4) - gap;
-  const hasRuleDots =
-    parts.has('rule-dots') && (parts.has('rules') || widthFor(contents.nodes.length) >= COLUMN.withDots);
+  const needsRuleDots = parts.has('rules') || parts.has('unabridged');
+  const hasRuleDots = parts.has('rule-dots') && (needsRuleDots || widthFor(contents.nodes.length) >= COLUMN.withDots);
   const entry = entryBesideNodes(sheet, contents, hasRuleDots);
   const annexWidth = entry !== undefined && isBeside && plane?.machines.includes(entry) ? ANNEX : 0;
   const nodes = entry === undefined || annexWidth > 0 ? contents.nodes : [entry, ...contents.nodes];
@@ -85,7 +86,9 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const footerHeight = tiling?.footerHeight(side.kind !== 'none') ?? 0;
 
   // A phone has no room for several rows and all of the architecture.
-  const isTight = side.kind === 'none' && plane !== undefined && !fit.isSnug && (isLow || contents.rows.length > 1);
+  const isBelow = side.kind === 'none' && plane !== undefined;
+  const isTight = isBelow && !fit.isSnug && !parts.has('unabridged') && (isLow || contents.rows.length > 1);
+  const strip = { isTight, hasNews: !isTight && parts.has('trail'), isUnabridged: parts.has('unabridged') };
   const ofOpenNodes = shown.some(({ node }) => node !== undefined) ? contents : { ...contents, agents: [] };
   const agents = agentsLayoutOf(sheet, ofOpenNodes, columnWidth, { isTight, hasBus: plane !== undefined });
   const notesHeight = plateHeight > 0 && (parts.has('causes') || contents.annotations) ? LINE + 6 : 0;
@@ -95,7 +98,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const inSide =
     side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -plateHeight);
   const foot = Math.max(tilesHeight + notesHeight + metersHeight + agents.height + 4, inSide);
-  const planeHeight = plane && !isBeside ? heightBelow(plane, isTight) : 0;
+  const planeHeight = plane && !isBeside ? heightBelow(plane, strip) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
   const below =
@@ -129,7 +132,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const planeRoom = rect(span.x, plateY + plateHeight, span.width, planeHeight);
   const placedPlane =
     plane &&
-    (isBeside ? planeBeside(sheet, plane, frame, { isLow, annexWidth }) : planeBelow(sheet, plane, planeRoom, isTight));
+    (isBeside ? planeBeside(sheet, plane, frame, { isLow, annexWidth }) : planeBelow(sheet, plane, planeRoom, strip));
   const shelfY = shelfTop(side, placedPlane, bottom(planeRoom), shelf.height);
   const topRoom = rect(isBeside ? start : margin, 0, end - (isBeside ? start : margin), trayTop);
   return {

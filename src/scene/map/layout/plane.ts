@@ -1,4 +1,4 @@
-/** The control plane: the first machine where there is room, and otherwise a strip below the nodes. */
+/** The control plane: the first machine, to the left of the nodes. */
 
 import { bottom, centre, columns, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -28,13 +28,13 @@ export interface PlacedMember extends Member {
   readonly strip?: Rect;
 }
 
-const PAD = 14;
+export const PAD = 14;
 const ICON = 30;
 const REPLICAS = 28;
 /** kubectl has no box, and is only its words. */
 const CLIENT = TARGET;
 /** The width of a replica's place beside a name, alone and with a switch or a plug. */
-const REPLICA = { alone: 40, withControl: 64 };
+const REPLICA = { alone: 42, withControl: 64 };
 
 const headerHeight = (isLow: boolean): number => (isLow ? 36 : 44);
 const wireLength = (isLow: boolean): number => (isLow ? 14 : 24);
@@ -82,9 +82,10 @@ export function planeBeside(
 }
 
 /** The place of its members, at its right end. */
-function stripOf(sheet: Sheet, { machines }: Plane, { replicas }: Member, area: Rect): Rect | undefined {
+export function stripOf(sheet: Sheet, { machines }: Plane, { replicas }: Member, area: Rect): Rect | undefined {
   const hasControls = replicas.some(
-    ({ address, host }) => !machines.includes(host) || sheet.isAskedFor(`switch/${address}`),
+    ({ address, host }) =>
+      (!machines.includes(host) && sheet.offers(`plug/${host}`)) || sheet.isAskedFor(`switch/${address}`),
   );
   const width = Math.min(replicas.length * (hasControls ? REPLICA.withControl : REPLICA.alone), area.width - 100);
   return width > 0 ? rect(right(area) - width - 4, area.y + 2, width, area.height - 4) : undefined;
@@ -113,7 +114,7 @@ const widthFor = (sheet: Sheet, { id, replicas }: Member, name: string, hasIcon:
   );
 
 /** Members side by side, with their longest names and their icons as far as those fit. */
-function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap: number): PlacedMember[] {
+export function inLine(sheet: Sheet, members: readonly Member[], room: Rect, gap: number): PlacedMember[] {
   const forms = [0, 0, 1, 2].map((place, i) =>
     members.map((member) => {
       const name = member.names[Math.min(place, member.names.length - 1)] ?? '';
@@ -203,55 +204,4 @@ function above(
     members.push(client(program, right(frame) - PAD + 8 - 8 * programs.indexOf(program) + 2, y, frame.width - 2 * PAD));
   }
   return { members, trayTop, bump };
-}
-
-const STRIP = { wire: 14, header: 40, news: 30, members: 36 };
-
-/** An etcd with several members has a line of its own. */
-const etcdLineOf = ({ etcd }: Plane): number => (etcd?.replicas.length ? STRIP.members + 6 : 0);
-
-export const heightBelow = (plane: Plane, isTight: boolean): number =>
-  2 * STRIP.wire + STRIP.header + STRIP.members + etcdLineOf(plane) + (isTight ? 0 : STRIP.news + PLATE);
-
-/** A tight room has only the API server's first line, and no plates. */
-export function planeBelow(sheet: Sheet, plane: Plane, room: Rect, isTight: boolean): PlaneLayout {
-  const area = rect(room.x, room.y + STRIP.wire, room.width, STRIP.header + (isTight ? 0 : STRIP.news));
-  const header = rect(area.x + PAD, area.y, area.width - 2 * PAD, STRIP.header);
-  const { you, programs, controllers, cloudController, etcd, outside } = plane;
-  const etcdLine = etcdLineOf(plane);
-  const buttons = outside.filter(({ id, mode }) => id === 'add' || mode === 'down');
-  const client = programs.at(-1) ?? (you && { ...you, names: you.names.slice(-1) });
-  const all = [...buttons, client, ...controllers, cloudController, etcdLine > 0 ? undefined : etcd].flatMap(
-    (member) => member ?? [],
-  );
-  const line = rect(room.x, bottom(area) + STRIP.wire - 2, room.width - (etcdLine > 0 ? 2 * PAD : 0), STRIP.members);
-  const members = inLine(
-    sheet,
-    all.map((member) => ({ ...member, replicas: [] })),
-    line,
-    6,
-  ).map((member): PlacedMember => {
-    const { x } = centre(member.area);
-    return buttons.some(({ id }) => id === member.id)
-      ? member
-      : { ...member, wire: [point(x, line.y), point(x, bottom(area))] };
-  });
-  if (etcd && etcdLine > 0) {
-    const own = rect(room.x, bottom(line) + 6, room.width, STRIP.members);
-    const wire = [point(right(own) - PAD, own.y), point(right(own) - PAD, bottom(area))];
-    members.push({ ...etcd, area: own, name: 'etcd', hasIcon: true, wire, strip: stripOf(sheet, plane, etcd, own) });
-  }
-  const plates = columns(
-    rect(room.x, bottom(line) + etcdLine + GAP, room.width, PLATE - GAP),
-    plane.machines.length,
-    4,
-  );
-  return {
-    grounds: [],
-    apiserver: { ...plane.apiserver, replicas: [], area },
-    header,
-    news: isTight ? undefined : { ...header, y: bottom(header) - 4, height: STRIP.news },
-    members,
-    plates: isTight ? [] : plane.machines.map((name, i) => ({ name, area: plates[i] as Rect })),
-  };
 }

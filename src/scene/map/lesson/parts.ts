@@ -88,7 +88,7 @@ export function wantedIn(sheet: Sheet, parts: Parts): Wanted {
     parts,
     shows,
     unplaced: isMaking ? objects.filter((key) => key.startsWith('Pod/')) : [],
-    // With `cards: own`, what has prepared a lesson's stop leaves no trail.
-    trailFrom: isOwnStory ? focus.commandsFrom : undefined,
+    // On a slide, and with `cards: own`, what has prepared the stop leaves no trail.
+    trailFrom: isOwnStory || focus.guided?.isPresented ? focus.commandsFrom : undefined,
   };
 }

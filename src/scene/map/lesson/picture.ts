@@ -43,7 +43,9 @@ function sizeIn(room: Size, sheet: Sheet): Size {
 function draw(sheet: Sheet): void {
   const parts = lessonParts(sheet);
   const own = controlPlaneNode(sheet, parts);
-  const wanted = own ? { parts, nodes: [own], shows: () => false } : wantedIn(sheet, parts);
+  const wanted = own
+    ? { parts: new Set([...parts].filter((part) => part !== 'trail')), nodes: [own], shows: () => false }
+    : wantedIn(sheet, parts);
   const contents = withRunButton(sheet, contentsOf(sheet, wanted));
   // In a figure, the sheet has no height of its own.
   const isSnug = sheet.focus.figure !== undefined;

@@ -28,6 +28,13 @@ export const LESSON_ACTIONS: readonly Action[] = [
     run: () => location.assign('learn/index.html'),
   },
   {
+    id: 'architecture',
+    label: LABELS.lessons.architecture,
+    group: 'cluster',
+    enabled: () => true,
+    run: () => location.assign('learn/architecture.html'),
+  },
+  {
     id: 'figures',
     label: LABELS.lessons.figures,
     group: 'cluster',

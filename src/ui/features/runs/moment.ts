@@ -1,10 +1,12 @@
 /** A moment is a run and how it was looked at: links, files, reloads and "Open in Orrery" carry the same. */
 
+import { isSystemKey } from '../../../model/objects/keys.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
 import { runToPayload } from '../../../worker/run-file.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { preferences } from '../../session/preferences.ts';
+import { keepRowOrder, rowOrderOf } from '../../session/row-order.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
@@ -30,6 +32,15 @@ export async function takeMoment(session: Session, isQuick = false): Promise<Mom
   return { ...run, sight };
 }
 
+/** A link should stay short, and a longer map scrolls anyway. */
+const MOST_ROWS = 40;
+
+function rowsOf(session: Session): Sight['rows'] {
+  const { order = [] } = rowOrderOf(session);
+  const own = order.filter((id) => !isSystemKey(id));
+  return own.length > 1 ? own.slice(0, MOST_ROWS) : undefined;
+}
+
 export function sightNow(session: Session): Sight {
   const lesson = lessonStore(session).getState();
   return {
@@ -37,6 +48,7 @@ export function sightNow(session: Session): Sight {
     selection: session.view.getState().selection ?? undefined,
     view: session.view.getState().address,
     layers: session.view.getState().choices.layers,
+    rows: rowsOf(session),
     camera: session.camera.getState().shown,
     lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
     detour: detourStore(session).getState().detour,
@@ -59,6 +71,7 @@ export async function openMoment(session: Session, text: string): Promise<void> 
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
   const { selection = null, lesson, detour } = sight;
+  keepRowOrder(session, { order: sight.rows, arrivals: sight.rows });
   closeLesson(session);
   if (lesson && source) {
     // A stop that was playing must not go on in the detour's cluster.

@@ -16,6 +16,8 @@ export interface Sight {
   readonly view?: string;
   /** The map's layers, if the reader has chosen them. */
   readonly layers?: string;
+  /** The ids of the map's rows, from the top. */
+  readonly rows?: readonly string[];
   readonly camera?: Camera;
   /** By its name, or with its text. */
   readonly lesson?: { readonly id?: string; readonly text?: string; readonly place: LessonPlace };
@@ -31,12 +33,13 @@ export interface Moment extends Run {
 /** Throws for a run that is wrong. What makes no sense in its sight is left out: the run is what must not be lost. */
 export function readMoment(text: string): Moment {
   const run = readRun(text);
-  const { telling, selection, view, layers, camera, lesson, detour } = Object(JSON.parse(text).sight);
+  const { telling, selection, view, layers, rows, camera, lesson, detour } = Object(JSON.parse(text).sight);
   const sight: Sight = {
     ...(TELLINGS.includes(telling) && { telling }),
     ...(SELECTIONS.has(selection?.type) && has(selection, SELECTIONS.get(selection.type)) && { selection }),
     ...(typeof view === 'string' && isViewAddress(view) && { view }),
     ...(typeof layers === 'string' && { layers }),
+    ...(Array.isArray(rows) && rows.every((id) => typeof id === 'string') && { rows }),
     ...(has(camera, { x: 'number', y: 'number', zoom: 'number' }) && camera.zoom > 0 && { camera }),
     ...(typeof (lesson?.text ?? lesson?.id) === 'string' && isPlace(lesson.place) && { lesson }),
     ...(isDetour(detour) && { detour }),

@@ -24,6 +24,8 @@ export interface FigureData {
 
 export type FigureCommand =
   | { readonly command: 'play' | 'pause' | 'toggle' | 'next' | 'previous' | 'restart' | 'menu' | 'still' }
+  /** Of the architecture: another part has been chosen, or one of its demos. */
+  | { readonly command: 'part' | 'demo' }
   /** The reader's controls go from sentence to sentence, while `next` and `previous` go from step to step. */
   | { readonly command: 'forward' | 'back' }
   /** To a step by its number, or to `start` or `end`. */

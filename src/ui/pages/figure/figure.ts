@@ -19,7 +19,7 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
   const obey = async (command: FigureCommand): Promise<void> => {
     await started;
     if (player === undefined) {
-      if (command.command === 'pause') return;
+      if (command.command === 'pause' || command.command === 'part') return;
       view.element.ariaBusy = 'true';
       await loadScript('player', home).catch(() => view.fail(TEXT.notLoaded));
       view.element.ariaBusy = null;
@@ -27,7 +27,7 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     }
     await player?.obey(command);
   };
-  const view = new FigureView(host, sizes, obey);
+  const view = new FigureView(host, sizes, home, obey);
   const followTheme = (): void => {
     if (view.look !== undefined) view.followTheme();
   };

@@ -11,6 +11,7 @@ export class Touches {
   readonly #buttons = new Map<string, SVGElement>();
   readonly #onTouch: (touch: Touch) => void;
   #shown: readonly Touch[] | undefined;
+  #chosen: string | undefined;
 
   constructor(picture: SVGElement, onTouch: (touch: Touch) => void) {
     this.#picture = picture;
@@ -34,11 +35,18 @@ export class Touches {
     }
   }
 
+  /** Marks the buttons that choose this part. */
+  mark(part: string): void {
+    this.#chosen = part;
+    for (const touch of this.#shown ?? []) this.#put(touch);
+  }
+
   #put(touch: Touch): void {
     const button = this.#buttons.get(touch.id) ?? this.#add(touch.id);
     const [x = 0, y = 0, width = 0, height = 0] = touch.area;
     const area = { x: x - MARGIN, y: y - MARGIN, width: width + 2 * MARGIN, height: height + 2 * MARGIN };
     for (const [name, value] of Object.entries(area)) button.setAttribute(name, `${value}`);
+    if (touch.act.do === 'choose') button.ariaPressed = `${touch.act.value === this.#chosen}`;
     const title = button.firstChild as SVGElement;
     if (title.textContent !== touch.label) title.textContent = touch.label;
     const press = (): void => {

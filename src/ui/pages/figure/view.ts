@@ -2,10 +2,12 @@
 
 import { type FigureLayout, type FigureSizes, type Measuring, WIDE_FROM } from '../../../model/figures/size.ts';
 import type { Drawing, Still } from '../../../scene/figure/drawing.ts';
+import type { Touch } from '../../../scene/figure/film.ts';
 import type { FigureCommand } from './api.ts';
 import { Controls } from './controls.ts';
 import { h, present, prose } from './dom.ts';
 import { lookOf, type SiteLook } from './look.ts';
+import { PartControls } from './parts.ts';
 import { FilmScreen } from './picture.ts';
 import { TEXT } from './text.ts';
 import { Touches } from './touches.ts';
@@ -20,12 +22,14 @@ export class FigureView {
   layout: FigureLayout = 'wide';
   still: Still | undefined;
   controls: Controls | undefined;
+  parts: PartControls | undefined;
   look: SiteLook | undefined;
+  readonly #home: URL;
   #sizes: FigureSizes;
   readonly #measure: Measuring;
   readonly #obey: (command: FigureCommand) => void;
   readonly #picture = new FilmScreen();
-  readonly #touches = new Touches(this.#picture.element, (touch) => this.#obey({ command: 'touch', touch }));
+  readonly #touches = new Touches(this.#picture.element, (touch) => this.#touch(touch));
   readonly #scroller = h('div', { className: 'scroller' }, this.#picture.element);
   readonly #caption = h('figcaption', { ariaLive: 'polite' });
   readonly #note = h('p', { className: 'note', role: 'status' }, TEXT.loading);
@@ -33,10 +37,11 @@ export class FigureView {
   #drawing: Drawing | undefined;
   #sentence: string | undefined;
 
-  constructor(host: HTMLElement, measure: Measuring, obey: (command: FigureCommand) => void) {
+  constructor(host: HTMLElement, measure: Measuring, home: URL, obey: (command: FigureCommand) => void) {
     this.host = host;
     this.#measure = measure;
     this.#sizes = measure();
+    this.#home = home;
     this.#obey = obey;
   }
 
@@ -63,6 +68,7 @@ export class FigureView {
     this.still = still;
     this.#sizes = this.#measure(still);
     this.controls = new Controls(still.controls, this.#obey);
+    this.parts = still.controls.parts && new PartControls(still.controls.parts, this.#home, this.#obey);
     this.element.ariaLabel = still.controls.title;
     if (this.#width) this.#arrange();
     this.tell('ready', { title: still.controls.title });
@@ -70,7 +76,7 @@ export class FigureView {
 
   showFirstFrame(): void {
     const { still } = this;
-    if (still) this.show({ ...still[this.layout], label: still.wide.label }, still.caption);
+    if (still) this.show({ ...still[this.layout], label: still.wide.label }, this.parts?.chosen?.says ?? still.caption);
   }
 
   show(drawing: Drawing, sentence = ''): void {
@@ -112,6 +118,17 @@ export class FigureView {
     );
   }
 
+  #touch(touch: Touch): void {
+    if (touch.act.do !== 'choose') {
+      this.#obey({ command: 'touch', touch });
+      return;
+    }
+    this.parts?.choose(touch.act.value);
+    this.#touches.mark(touch.act.value);
+    this.showFirstFrame();
+    this.#obey({ command: 'part' });
+  }
+
   #arrange(): void {
     const { captionHeight, panelRows, rows, isPicture } = this.#sizes[this.layout];
     const { controls, still, element } = this;
@@ -119,7 +136,13 @@ export class FigureView {
     const settings = controls?.settings.map((setting) => setting.element) ?? [];
     const hasPanel = panelRows > 0 || buttons.length + settings.length > 1;
     const panel = hasPanel && h('div', { className: 'panel' }, ...settings, ...buttons);
-    const single = { prompt, task, button: !hasPanel && buttons[0], control: !hasPanel && settings[0] };
+    const single = {
+      prompt,
+      task,
+      parts: this.parts?.row,
+      button: !hasPanel && buttons[0],
+      control: !hasPanel && settings[0],
+    };
     const unlessInOwnRow = (row: (typeof rows)[number]): HTMLElement | false | undefined =>
       !rows.includes(row) && single[row];
     const stage = h('div', { className: 'stage' }, isPicture ? this.#picture.element : this.#scroller);

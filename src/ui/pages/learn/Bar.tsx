@@ -5,24 +5,32 @@ import { chooseLanguage } from '../../kit/language.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { TEXT } from './text.ts';
 
-/** The bar of Learn; without children it offers free play. */
-export function Bar({ isHome, children }: { readonly isHome?: boolean; readonly children?: ReactNode }) {
+interface BarProps {
+  readonly current?: 'home' | 'architecture';
+  readonly children?: ReactNode;
+}
+
+/** The bar of Learn; without children it offers the architecture and free play. */
+export function Bar({ current, children }: BarProps) {
   return (
     <header className="bar">
       <a className="product" href="../index.html">
         <Logo /> {TEXT.product}
       </a>
-      <a href="index.html" aria-current={isHome ? 'page' : undefined}>
+      <a href="index.html" aria-current={current === 'home' ? 'page' : undefined}>
         {TEXT.learn}
       </a>
       {children ?? (
         <>
+          <a className="wide" href="architecture.html" aria-current={current === 'architecture' ? 'page' : undefined}>
+            {TEXT.architecture.short}
+          </a>
           <a href="../index.html?shop">{TEXT.freePlay}</a>
           <a className="manual" href="../index.html?teach">
             {TEXT.teach}
           </a>
           {!SINGLE_FILE_SITE && (
-            <a className="manual" href="../manual/index.html">
+            <a className="wide" href="../manual/index.html">
               {TEXT.manual}
             </a>
           )}

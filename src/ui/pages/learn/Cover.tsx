@@ -1,23 +1,22 @@
+import { ARCHITECTURE_PARTS, CHAPTERS } from '../../../model/architecture.ts';
 import { filled, type Lesson, type Stop } from '../../../model/lessons/lesson.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Bar } from './Bar.tsx';
-import { onShelf, type PageData, standingOf } from './catalogue.ts';
+import { type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
-import { Parts } from './Parts.tsx';
 import { TEXT } from './text.ts';
 
 /** A lesson before it is started, with all of its text: it needs no script. */
 export function Cover({ data, lesson }: { readonly data: PageData; readonly lesson: Lesson }) {
-  const { title, tagline, description, minutes, parts = ['kubectl'], stops } = lesson;
+  const { title, tagline, description, minutes, stops } = lesson;
   const isExam = stops.some(({ exam }) => exam);
-  const chapters = onShelf(data.catalogue, 'chapters');
-  const shown = chapters.filter((chapter) => chapter.parts?.some((part) => parts.includes(part)));
+  const part = ARCHITECTURE_PARTS.find((one) => CHAPTERS[one] === data.id);
   return (
     <>
       <Bar />
-      <main className="cover" data-part={parts[0]}>
+      <main className="cover">
         <div>
           <p className="place">
             {[standingOf(data).place, minutes && TEXT.minutes(minutes)].filter(Boolean).join(' · ')}
@@ -32,11 +31,9 @@ export function Cover({ data, lesson }: { readonly data: PageData; readonly less
             </a>
             {!isExam && <a href={`../index.html?lesson=${data.id}`}>{TEXT.present}</a>}
             {!isExam && <a href="#handout">{TEXT.handout}</a>}
+            {part && <a href={`architecture.html#${part}`}>{TEXT.architecture.place}</a>}
           </p>
           <noscript>{TEXT.needsScript}</noscript>
-        </div>
-        <div className="picture" role="img" aria-label={TEXT.picture(shown.map((chapter) => chapter.title).join(', '))}>
-          <Parts chapters={chapters} lit={parts} />
         </div>
         <article aria-label={TEXT.asText}>
           {!isExam && <p className="place">{TEXT.asText}</p>}

@@ -9,8 +9,8 @@ export function ExplainedIn({ data, lesson }: { readonly data: PageData; readonl
   return (
     <nav className="explained" aria-label={TEXT.explainedIn}>
       <h2>{TEXT.explainedIn}</h2>
-      {chapters.map(({ id, title, tagline, description, parts }) => (
-        <a key={id} className="card" href={`${id}.html`} data-part={parts?.[0]}>
+      {chapters.map(({ id, title, tagline, description }) => (
+        <a key={id} className="card" href={`${id}.html`}>
           <b>{title}</b> <span>{tagline ?? description}</span>
         </a>
       ))}

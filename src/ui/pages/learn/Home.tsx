@@ -1,4 +1,4 @@
-import { createElement, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
@@ -7,12 +7,12 @@ import { readTextFile } from '../../kit/read-file.ts';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Bar } from './Bar.tsx';
 import { addressOf, type Catalogue, type Listing, OPERATOR_LESSONS, onShelf } from './catalogue.ts';
-import { Done, Parts } from './Parts.tsx';
+import { Done } from './Done.tsx';
 import { Practise } from './Practise.tsx';
 import { keepProgress, type Progress, progress, progressText, takeIn } from './progress/progress.ts';
 import { hasBegun, Shelf } from './Shelf.tsx';
 import { TEXT } from './text.ts';
-import { Course, doneOf, WaysIn } from './WaysIn.tsx';
+import { Course, LessonList, WaysIn } from './WaysIn.tsx';
 
 interface HomeProps {
   readonly catalogue: Catalogue;
@@ -22,18 +22,20 @@ interface HomeProps {
 
 export function Home({ catalogue, onOpen }: HomeProps) {
   const lessons = useStore(progress, (state) => state.lessons);
-  const [lit, setLit] = useState<Listing['parts']>();
   const chapters = onShelf(catalogue, 'chapters');
   const paths = onShelf(catalogue, 'paths');
   const due = catalogue.find(({ id }) => (lessons[id]?.dueAt ?? Number.POSITIVE_INFINITY) <= Date.now());
   return (
     <>
-      <Bar isHome />
+      <Bar current="home" />
       <main className="home">
         <header>
           <h1>{TEXT.heading}</h1>
           <p className="about">{TEXT.about}</p>
           <WaysIn catalogue={catalogue} lessons={lessons} />
+          <a className="card" href="architecture.html">
+            <b>{TEXT.architecture.title}</b> <span>{TEXT.architecture.about}</span>
+          </a>
           {due && (
             <a className="card" href={`${due.id}.html#review`}>
               <b>{TEXT.review.title(due.title)}</b> <span>{TEXT.review.about}</span>
@@ -50,15 +52,15 @@ export function Home({ catalogue, onOpen }: HomeProps) {
         <Shelf
           id="inside"
           title={TEXT.ways.chapters.title}
-          about={TEXT.known(doneOf(chapters, lessons), chapters.length)}
+          about={TEXT.chaptersAbout}
           isOpen={hasBegun([...chapters, ...paths], lessons)}
         >
           <div className="inside">
-            <Parts chapters={chapters} progress={lessons} lit={lit} />
+            <LessonList shelf={chapters} lessons={lessons} />
             <section className="paths">
               <h3>{TEXT.paths}</h3>
               {paths.map((path) => (
-                <Path key={path.id} path={path} lessons={lessons} onPoint={setLit} />
+                <Path key={path.id} path={path} lessons={lessons} />
               ))}
             </section>
           </div>
@@ -77,29 +79,10 @@ export function Home({ catalogue, onOpen }: HomeProps) {
   );
 }
 
-interface PathProps {
-  readonly path: Listing;
-  readonly lessons: Progress;
-  onPoint(parts: Listing['parts']): void;
-}
-
-function Path({ path: { id, title, parts = [], minutes = 0 }, lessons, onPoint }: PathProps) {
-  const point = (): void => onPoint(parts);
-  const leave = (): void => onPoint(undefined);
+function Path({ path: { id, title, minutes = 0 }, lessons }: { readonly path: Listing; readonly lessons: Progress }) {
   return (
-    <a
-      className="path"
-      href={addressOf(id, lessons[id]?.stop)}
-      onPointerEnter={point}
-      onFocus={point}
-      onPointerLeave={leave}
-      onBlur={leave}
-    >
-      <b>
-        {title} {lessons[id]?.isDone && <Done />}
-      </b>
-      {createElement('span', { className: 'dots' }, ...parts.map((part) => createElement('i', { 'data-part': part })))}
-      <small>{TEXT.minutes(minutes)}</small>
+    <a className="path" href={addressOf(id, lessons[id]?.stop)}>
+      <b>{title}</b> {lessons[id]?.isDone ? <Done /> : <small>{TEXT.minutes(minutes)}</small>}
     </a>
   );
 }

@@ -3,6 +3,7 @@ import type { Lesson } from '../../../model/lessons/lesson.ts';
 import { toPayload } from '../../../worker/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { Bar } from './Bar.tsx';
 import { CheatSheet } from './CheatSheet.tsx';
 import { Cover } from './Cover.tsx';
 import type { PageData } from './catalogue.ts';
@@ -12,6 +13,9 @@ import { TEXT } from './text.ts';
 
 let Playing: ComponentType<PlayingProps> = lazy(() =>
   import('./Playing.tsx').then(({ Playing }) => ({ default: Playing })),
+);
+const Architecture = lazy(() =>
+  import('./architecture/Architecture.tsx').then(({ Architecture }) => ({ default: Architecture })),
 );
 const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })));
 const Handout = lazy(() => import('../../features/handout/Handout.tsx').then(({ Handout }) => ({ default: Handout })));
@@ -59,6 +63,15 @@ export function Learn({ data }: { readonly data: PageData }) {
     );
   const isPlayed = lesson ? hash === '#stop' : text !== undefined || namesLesson();
   useEffect(() => (lesson && hash === '' ? getReadyOnUse(lesson) : undefined), [lesson, hash]);
+  if (data.isArchitecture)
+    return (
+      <>
+        <Bar current="architecture" />
+        <Boundary fallback={<p className="starting">{TEXT.starting}</p>}>
+          <Architecture />
+        </Boundary>
+      </>
+    );
   if (/^[?#]homework=/.test(hash || location.search))
     return (
       <Boundary fallback={<p className="starting">{TEXT.starting}</p>}>

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { DIFFICULTIES, DOMAINS, type Domain, TOPICS } from '../../../model/lessons/curriculum.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
-import { Done } from './Parts.tsx';
+import { Done } from './Done.tsx';
 import { PRACTICE } from './practice-text.ts';
 import type { Learnt, Progress } from './progress/progress.ts';
 import { hasBegun, Shelf } from './Shelf.tsx';

@@ -38,16 +38,14 @@ const PICTURES = {
   ),
   chapters: (
     <>
-      <ellipse cx={120} cy={50} rx={100} ry={40} stroke="var(--line-control)" />
-      <ellipse cx={120} cy={50} rx={58} ry={25} stroke="var(--line-control)" />
-      <g stroke="var(--surface)" strokeWidth={3}>
-        <circle cx={64} cy={57} r={12} fill="var(--hue-apiserver)" />
-        <circle cx={172} cy={39} r={10} fill="var(--hue-etcd)" />
-        <circle cx={48} cy={22} r={13} fill="var(--hue-scheduler)" />
-        <circle cx={196} cy={76} r={14} fill="var(--hue-controller-manager)" />
-        <circle cx={92} cy={88} r={9} fill="var(--hue-kubelet)" />
-      </g>
-      {pod(120, 50)}
+      <path d="M42 26V40M84 26V40M106 78H192V70M148 78V70" stroke="var(--brand)" />
+      <rect x={20} y={8} width={42} height={18} rx={6} fill="var(--surface)" />
+      <rect x={68} y={8} width={38} height={18} rx={6} fill="var(--brand)" stroke="var(--brand)" />
+      <rect x={20} y={40} width={86} height={50} rx={9} fill="var(--surface)" stroke="var(--brand)" />
+      <path d="M32 57L36 61L43 53M32 75L36 79L43 71" stroke="var(--good)" />
+      <path d="M52 57H92M52 75H82" stroke="var(--line-control)" />
+      {pod(148, 50)}
+      {pod(192, 50)}
     </>
   ),
   outages: (

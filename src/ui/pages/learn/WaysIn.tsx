@@ -1,6 +1,6 @@
 import { Icon } from '../../kit/icons.tsx';
 import { addressOf, type Catalogue, onShelf } from './catalogue.ts';
-import { Done } from './Parts.tsx';
+import { Done } from './Done.tsx';
 import type { Progress } from './progress/progress.ts';
 import { hasBegun, Shelf } from './Shelf.tsx';
 import { TEXT } from './text.ts';
@@ -14,8 +14,7 @@ const WAYS = [
   ['challenges', 'fix-it'],
 ] as const;
 
-export const doneOf = (shelf: Catalogue, lessons: Progress): number =>
-  shelf.filter(({ id }) => lessons[id]?.isDone).length;
+const doneOf = (shelf: Catalogue, lessons: Progress): number => shelf.filter(({ id }) => lessons[id]?.isDone).length;
 
 /** The ways into Learn, each with the reader's progress and the lesson to take next. */
 export function WaysIn({ catalogue, lessons }: { readonly catalogue: Catalogue; readonly lessons: Progress }) {
@@ -65,21 +64,27 @@ interface CourseProps {
 /** The lessons of a course, in their order. */
 export function Course({ name, catalogue, lessons }: CourseProps) {
   const shelf = onShelf(catalogue, name);
-  const next = shelf.find(({ id }) => !lessons[id]?.isDone);
   if (shelf.length === 0) return null;
   return (
     <Shelf {...COURSES[name]} isOpen={name === 'basics' || hasBegun(shelf, lessons)}>
-      <ol className="basics">
-        {shelf.map(({ id, title, tagline, minutes = 0 }, i) => (
-          <li key={id}>
-            <a href={addressOf(id, lessons[id]?.stop)} data-next={id === next?.id}>
-              <i>{lessons[id]?.isDone ? <Done /> : i + 1}</i> <b>{title}</b>{' '}
-              <small>{lessons[id]?.earned?.length ? `★ ${lessons[id].earned.length}` : TEXT.minutes(minutes)}</small>{' '}
-              <span>{tagline}</span>
-            </a>
-          </li>
-        ))}
-      </ol>
+      <LessonList shelf={shelf} lessons={lessons} />
     </Shelf>
+  );
+}
+
+export function LessonList({ shelf, lessons }: { readonly shelf: Catalogue; readonly lessons: Progress }) {
+  const next = shelf.find(({ id }) => !lessons[id]?.isDone);
+  return (
+    <ol className="basics">
+      {shelf.map(({ id, title, tagline, minutes = 0 }, i) => (
+        <li key={id}>
+          <a href={addressOf(id, lessons[id]?.stop)} data-next={id === next?.id}>
+            <i>{lessons[id]?.isDone ? <Done /> : i + 1}</i> <b>{title}</b>{' '}
+            <small>{lessons[id]?.earned?.length ? `★ ${lessons[id].earned.length}` : TEXT.minutes(minutes)}</small>{' '}
+            <span>{tagline}</span>
+          </a>
+        </li>
+      ))}
+    </ol>
   );
 }

@@ -18,12 +18,13 @@ export interface PageData {
   readonly catalogue: Catalogue;
   readonly id?: string;
   readonly lesson?: Lesson;
+  readonly isArchitecture?: boolean;
 }
 
-export const titleOf = ({ lesson }: PageData): string =>
-  lesson
-    ? TEXT.pageTitle([lesson.title, lesson.tagline].filter(Boolean).join(': '))
-    : `${TEXT.heading} · ${TEXT.product}`;
+export function titleOf({ lesson, isArchitecture }: PageData): string {
+  if (lesson) return TEXT.pageTitle([lesson.title, lesson.tagline].filter(Boolean).join(': '));
+  return isArchitecture ? TEXT.pageTitle(TEXT.architecture.title) : `${TEXT.heading} · ${TEXT.product}`;
+}
 
 /** The lessons in which the reader writes an operator. They lead on to its template in free play. */
 export const OPERATOR_LESSONS = { first: 'custom-resources', last: 'break-an-operator' };

@@ -1,6 +1,1 @@
-import { TEXT as MESSAGES } from './step/text.ts';
-
-export const TEXT = {
-  ...MESSAGES,
-  known: (count: number, all: number) => (count === all ? MESSAGES.allKnown : MESSAGES.known(count, all)),
-};
+export { TEXT } from './step/text.ts';

@@ -63,6 +63,9 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
         <a href={LEARN} onClick={rememberVisit}>
           {TEXT.learn}
         </a>
+        <a href="learn/architecture.html" className={styles.wide} onClick={rememberVisit}>
+          {TEXT.architecture}
+        </a>
         <a href="index.html?teach" className={styles.wide} onClick={rememberVisit}>
           {TEXT.teach}
         </a>

@@ -71,6 +71,7 @@ export class Playback implements FigurePlayer {
     try {
       if (said.command === 'menu') return this.#menu.toggle();
       if (said.command === 'pause' || (said.command === 'toggle' && playing === this)) return this.#setPlaying(false);
+      if (said.command === 'part') return this.#showStill();
       await this.#open();
       if (said.command === 'still') return await this.#check();
       const controls = this.#view.still?.controls;
@@ -216,7 +217,13 @@ export class Playback implements FigurePlayer {
 
   get #options(): Pick<Job, 'spans' | 'plan' | 'value'> & Required<Pick<Job, 'layout' | 'moves'>> {
     const { spans, plan } = this.#data.still ?? {};
-    return { layout: this.#view.layout, spans, plan, value: this.#value, moves: this.#moves };
+    return {
+      layout: this.#view.layout,
+      spans,
+      plan,
+      value: this.#value ?? this.#view.parts?.value,
+      moves: this.#moves,
+    };
   }
 
   #whileBusy<Result>(work: Promise<Result>): Promise<Result> {
@@ -291,7 +298,7 @@ export class Playback implements FigurePlayer {
       return;
     }
     this.#ms = ms;
-    this.#setPlaying(['play', 'toggle', 'press', 'act', 'set'].includes(said.command));
+    this.#setPlaying(['play', 'toggle', 'press', 'act', 'set', 'demo'].includes(said.command));
   }
 
   #setPlaying(isPlaying: boolean): void {

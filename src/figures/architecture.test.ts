@@ -1,0 +1,67 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { AT_WORK, STOPPED, TEXT } from '../lessons/architecture.ts';
+import { COURSE } from '../lessons/course.ts';
+import { ARCHITECTURE_PARTS, CHAPTERS } from '../model/architecture.ts';
+import { plainText } from '../model/figures/figure.ts';
+import { ARCHITECTURE } from '../model/figures/size.ts';
+import { flawsOf, textOf } from '../scene/testing/flaws.ts';
+import { checkFigure, loadFigures, readFigure, record, stillOf } from './index.ts';
+
+beforeAll(loadFigures);
+
+function figureOf(text: string) {
+  const read = readFigure(text);
+  if ('mistakes' in read) throw new Error(JSON.stringify(read.mistakes));
+  return read.figure;
+}
+
+describe('view: architecture', () => {
+  test('passes its check, and has every component under its whole name in both layouts', () => {
+    const figure = figureOf('view: architecture\nlinks:\n  scheduler: "#the-scheduler"');
+    const { mistakes, remarks, fit } = checkFigure(figure);
+    expect([...mistakes, ...remarks]).toEqual([]);
+    const still = stillOf(figure, fit);
+    for (const { groups, touches } of [still.wide, still.narrow]) {
+      const words = groups.flatMap(([, , , shapes]) => shapes.flatMap(([, , text]) => text ?? []));
+      const names = ['API server', 'etcd', 'Controller manager', 'Scheduler', 'Cloud controller manager'];
+      expect(words).toEqual(expect.arrayContaining([...names, 'kubelet', 'Container runtime', 'kube-proxy']));
+      expect(words.join()).toMatch(/quorum: 2/);
+      expect(new Set(touches?.map(({ act }) => act.do === 'choose' && act.value))).toEqual(new Set(ARCHITECTURE_PARTS));
+    }
+    const links = still.controls.parts?.map(({ id, link, chapter }) => [id, link ?? chapter]);
+    expect(Object.fromEntries(links ?? [])).toEqual({ ...CHAPTERS, scheduler: '#the-scheduler' });
+    expect(COURSE.chapters).toEqual(expect.arrayContaining(Object.values(CHAPTERS)));
+  });
+
+  test.each(ARCHITECTURE_PARTS.map((part, i) => [part, i % 2 ? 'narrow' : 'wide'] as const))(
+    '%s is played at work and stopped, and all that is said comes true (%s)',
+    (part, layout) => {
+      const figure = figureOf('view: architecture');
+      const { work, stop } = figure.parts?.find(({ id }) => id === part) ?? {};
+      for (const [value, demo] of [
+        [work, AT_WORK[part]],
+        [stop, STOPPED[part]],
+      ] as const) {
+        const { frames } = record(figure, { value, layout }).film;
+        const said = [...new Set(frames.map(({ caption }) => caption))].filter(Boolean);
+        expect(said).toEqual([TEXT.does[part], ...demo.steps.map(({ say }) => say)]);
+        expect(Math.max(...said.map((one) => plainText(one).length))).toBeLessThanOrEqual(ARCHITECTURE.letters);
+        const scenes = frames.map(({ scene }) => scene);
+        for (const scene of scenes) expect(scene).toMatchObject(ARCHITECTURE[layout]);
+        const [first, last] = [scenes[0]!, scenes.at(-1)!];
+        expect(flawsOf(last)).toEqual([]);
+        expect(JSON.stringify(last.boxes), textOf(last.boxes)).not.toBe(JSON.stringify(first.boxes));
+      }
+    },
+  );
+
+  test.each([
+    ['view: architecture\nrun: kubectl get pods', 2, /its own cluster and actions, so it takes no "run"/],
+    ['view: architecture\nlinks:\n  etcd: "#etcd"\n  shed: "#x"', 4, /no part "shed". Its parts are apiserver, etcd/],
+    ['view: architecture\nlinks:\n  etcd: #etcd', 3, /a heading in quotes/],
+    ['view: architecture\nlinks:\n  etcd: "javascript:alert(1)"', 3, /begins with https/],
+    ['run: kubectl get pods\nlinks:\n  etcd: "#etcd"', 2, /Only "view: architecture"/],
+  ])('says what is wrong with %j', (text, line, what) => {
+    expect(readFigure(text)).toEqual({ mistakes: [{ line, what: expect.stringMatching(what) }] });
+  });
+});

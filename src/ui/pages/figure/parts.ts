@@ -1,0 +1,47 @@
+/** The controls of the architecture. Choosing a part needs neither the player nor the engine. */
+
+import { isSafeLink, type ShownPart } from '../../../model/figures/controls.ts';
+import type { FigureCommand } from './api.ts';
+import { h } from './dom.ts';
+import { TEXT } from './text.ts';
+
+export class PartControls {
+  readonly row: HTMLElement;
+  chosen: ShownPart | undefined;
+  /** The demo that Play shows. */
+  value: number | undefined;
+  readonly #parts: readonly ShownPart[];
+  readonly #home: URL;
+  readonly #buttons: readonly HTMLButtonElement[];
+  readonly #link = h('a', { hidden: true });
+
+  constructor(parts: readonly ShownPart[], home: URL, obey: (command: FigureCommand) => void) {
+    this.#parts = parts;
+    this.#home = home;
+    this.#buttons = (['work', 'stop'] as const).map((demo) => {
+      const onclick = (): void => {
+        if (this.chosen === undefined) return;
+        this.value = this.chosen[demo];
+        obey({ command: 'demo' });
+      };
+      return h('button', { type: 'button', ariaDisabled: 'true', onclick }, TEXT.parts[demo]);
+    });
+    this.row = h('div', { className: 'parts' }, ...this.#buttons, this.#link);
+  }
+
+  choose(id: string): void {
+    const part = this.#parts.find((one) => one.id === id);
+    if (part === undefined) return;
+    this.chosen = part;
+    this.value = part.work;
+    for (const button of this.#buttons) button.ariaDisabled = 'false';
+    // The data comes from an attribute of the page.
+    const own = isSafeLink(part.link) ? part.link : undefined;
+    Object.assign(this.#link, {
+      hidden: false,
+      href: own ?? new URL(`learn/${part.chapter}.html`, this.#home).href,
+      target: own === undefined ? '_blank' : '',
+      textContent: own === undefined ? TEXT.parts.chapter : TEXT.parts.readOn,
+    });
+  }
+}
