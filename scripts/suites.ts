@@ -209,6 +209,7 @@ export const LONG: readonly string[] = [
   'src/ui/features/hand-in/work.test.ts',
   'src/engine/observe/diagnosis/findings.test.ts',
   'src/engine/observe/diagnosis/causes.test.ts',
+  'src/engine/observe/diagnosis/changes.test.ts',
   'src/engine/observe/diagnosis/beginners.test.ts',
   'src/worker/lessons/challenge-causes.test.ts',
   'src/worker/follower.test.ts',

@@ -55,6 +55,12 @@ it('prefers written words, then the picture, an event, a finding and the health'
   expect(moments.map(voiceOf)).toEqual(['written', 'picture', 'event', 'finding', 'health', 'calm', 'none']);
 });
 
+it('says why users fail before it says what else has just happened', () => {
+  expect(voiceOf({ event: {} as Caption, examine: examine([findingOf('Service/default/db', 'users')]) })).toBe(
+    'finding',
+  );
+});
+
 it('a step that comes five minutes later is ahead while those minutes are skipped', () => {
   const eviction = beatOf('pods-given-up', { from: 45_000, laterMs: 300_000, to: 345_500 });
   const progress = [45_000, 200_000, 345_000, 345_500].map((now) => progressOf(eviction, { now, users: [] }));

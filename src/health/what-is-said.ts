@@ -60,9 +60,10 @@ export function whatIsSaid(moment: Moment): Said {
   // Without a diagnosis, nothing can take the place of the last step.
   if (step !== undefined && (!isOver || examine === undefined)) return ofStep(step, moment);
   if (picture !== undefined) return { voice: 'picture', words: picture };
-  if (event !== undefined) return { voice: 'event', event };
   const examined = examine?.();
   const trouble = examined && troubleIn(examined);
+  const areUsersHit = trouble?.voice === 'finding' && trouble.finding.harm === 'users';
+  if (event !== undefined && !areUsersHit) return { voice: 'event', event };
   if (trouble !== undefined) return trouble;
   if (step?.progress === 'read') return { voice: 'step', beat: step.beat };
   return examined ? calmIn(examined) : { voice: 'none' };
@@ -109,6 +110,6 @@ const NEAR_MS = 1_000;
 export function progressOf(beat: Beat, { now, users }: Pick<ClusterState, 'now' | 'users'>): Progress {
   if (now >= beat.to) return 'shown';
   const isSkipping = beat.from + (beat.laterMs ?? 0) - now > NEAR_MS;
-  const awaitsFailure = beat.fact.say === 'requests-fail' && mainUsers(users)?.served?.percent === 100;
+  const awaitsFailure = beat.fact.say === 'requests-fail' && (mainUsers(users)?.served?.percent ?? 100) === 100;
   return isSkipping || awaitsFailure ? 'ahead' : 'moving';
 }

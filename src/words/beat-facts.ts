@@ -38,17 +38,23 @@ export interface WishFacts {
   'nothing-changed': Nothing;
 }
 
+/** Given only while another app waits for pods too: the pods' workload, or the name of a pod that has none. */
+export interface Whose {
+  readonly of?: string;
+  readonly pod?: string;
+}
+
 /** From a wish to a pod that answers, and back. */
 export interface PodFacts {
   /** `had`: pods of the same app that were there before; `placed`: how many of the new ones have a node already. */
   /** `maker`: what their controller is called after. */
   'pods-made': { maker: string; app?: string; set: string; pods: number; had: number; placed: number };
-  'pods-placed': { pods: number; nodes: readonly NodeShare[] };
+  'pods-placed': { pods: number; nodes: readonly NodeShare[] } & Whose;
   /** `short`: the resource that there is too little of. */
-  'pods-unplaced': { pods: number; short?: string };
+  'pods-unplaced': { pods: number; short?: string } & Whose;
   /** `why`: for pods that have just come to these nodes, or because it could not be had before. */
   'images-fetched': { nodes: readonly string[]; images: readonly string[]; why?: 'new' | 'again' };
-  'containers-started': { pods: number; nodes: readonly string[]; isAddressed: boolean; wasFetched: boolean };
+  'containers-started': { pods: number; nodes: readonly string[]; isAddressed: boolean; wasFetched: boolean } & Whose;
   /** `updated`: ready pods of the new version, while there are old ones too. */
   'pods-ready': {
     pods: number;

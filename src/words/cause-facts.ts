@@ -70,6 +70,7 @@ export interface CauseFacts {
   'name-taken': { app: string; pod: string };
   'pod-stuck': { app: string; minutes: number };
   'pods-start': { app: string };
+  'change-awaited': { app: string };
   'pods-refused': { app: string; message: string };
   'quota-reached': { app: string; quota: string; what: string; requested: string; used: string; limit: string };
   'rollout-paused': { app: string };
@@ -106,6 +107,8 @@ export interface CauseFacts {
   'only-local-pods': { service: string; node: string };
   'app-overloaded': { app: string; by: 'workers' | 'cpu_limit' | 'node_cpu'; limit?: string };
   'requests-outlive-pod': { service: string };
+  'stops-before-rules': { app: string };
+  'ready-too-soon': { app: string };
   'requests-get-error': { service: string; status: number };
   'requests-fail': { service: string };
   'requests-recover': { service: string };

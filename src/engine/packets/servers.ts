@@ -2,6 +2,7 @@ import { healthOfProxy } from '../components/kube-proxy/health-ports.ts';
 import type { KubeProxyState } from '../components/kube-proxy/state.ts';
 import { proxyConfigOf } from '../components/runtime/add-ons.ts';
 import type { HttpAnswer } from '../components/runtime/http-answers.ts';
+import { appendLog, lastLineOf } from '../components/runtime/logs.ts';
 import { containersAt, requestOf } from '../components/runtime/network.ts';
 import { listenerOf } from '../components/runtime/processes.ts';
 import { receive } from '../components/runtime/receive.ts';
@@ -147,6 +148,13 @@ export function answerOf(
   afterWork(kernel, machine);
   if (answer.resumesAfterMs !== undefined) setTimer(kernel, machine, `run/${id}`, answer.resumesAfterMs, false);
   return answer;
+}
+
+/** Writes a line into the log of a server's container, unless that ends with it already. */
+export function logComplaint(kernel: Kernel, machine: string, server: string, line: string): void {
+  const { runtime } = networkOf(kernel, machine);
+  const id = idOf(server);
+  if (runtime?.containers.has(id) && lastLineOf(runtime, id) !== line) appendLog(runtime, id, kernel.now, [line]);
 }
 
 /** A container has taken work without a message to its runtime, which may have to follow the consequences. */

@@ -199,14 +199,14 @@ describe('what the page is told', () => {
     cluster.observe((frame) => captions.push(...frame.captions.map(({ text }) => text)));
     cluster.apply(deployment(1));
     expect(captions.slice(0, 2)).toEqual([
-      'kubectl asks the API server whether Deployment web is there already.',
+      'kubectl asks the API server for Deployment web.',
       'The API server has no Deployment web (404), so kubectl creates it.',
     ]);
     cluster.advance(10_000);
     captions.length = 0;
     cluster.apply(deployment(2));
     expect(captions.filter((text) => text.includes('404'))).toEqual([]);
-    expect(captions).toContain('kubectl asks the API server whether Deployment web is there already.');
+    expect(captions).toContain('kubectl asks the API server for Deployment web.');
   });
 
   it('says where new rules send connections to a Service', () => {

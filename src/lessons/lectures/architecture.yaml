@@ -158,7 +158,7 @@ stops:
 
   - name: You write down what you want
     minutes: 2
-    intro: An object describes a result. This Deployment asks for three pods, and names no machine.
+    intro: An object describes a result. This shortened Deployment asks for three pods, and names no machine.
     example: |
       kind: Deployment
       metadata:
@@ -202,7 +202,7 @@ stops:
           reply: Only the API server talks to etcd.
         - text: The node watches the API server
           right: true
-    say: Every part keeps a connection to the API server open, and hears of each change that concerns it. This is called a watch.
+    say: The kubelet keeps a connection to the API server open, and hears of each change that concerns it. This is called a watch.
     notes: 'The first answer is tempting. Let neighbours argue for a minute, and count again. Then name the gain: since no part knows another, each can crash, restart or be replaced by itself.'
 
   - name: 'API server: one door'
@@ -218,7 +218,7 @@ stops:
     do:
       - kubectl scale deployment shop --replicas=4
     until: { pods: app=shop, are: ready, count: 4 }
-    say: Every part sent its HTTP request to the same door.
+    say: You, the controllers, the scheduler and the kubelet all used the same door.
     notes: 'Every object has an address, such as /apis/apps/v1/namespaces/default/deployments/shop. GET reads, POST creates, PATCH changes and DELETE deletes. To show a request, press T and type `kubectl get deployment shop -v=6`. Stress that the API server starts nothing and decides nothing about placement.'
 
   - name: 'API server: checks at the door'
@@ -286,7 +286,7 @@ stops:
     do:
       - break: { kind: component-crash, target: apiserver, stay: true }
     until: { requests: ended, count: 242.. }
-    say: The pods keep running, and requests bypass the API server. But nobody can change the cluster.
+    say: Requests bypass the API server. But nobody can change the cluster, and the scheduler and the controllers stop too.
     notes: 'This is the most important distinction of the day: the control plane changes the cluster, and is not on the customers’ path. Follow one request with your finger. Then press T and type `kubectl get pods`, which is refused. Ask what would hurt now. If a node died, nobody would replace its pods.'
 
   - name: 'etcd: the memory'
@@ -429,7 +429,7 @@ stops:
     do:
       - kubectl delete pod $pod
     until: { pods: app=shop, are: ready, count: 3 }
-    say: It has a new name and a new address. Pods are replaced, never revived.
+    say: It has a new name. Pods are replaced, never revived.
     notes: 'Point out that this is the same loop as for scaling. There is no special code for self-healing. Ask how one would really get rid of a pod: by lowering the number.'
 
   - name: Without the controller manager
@@ -583,7 +583,7 @@ stops:
       - users: stop
       - sh reset.sh shop.yaml
       - kubectl delete pods -l app=shop
-      - wait: { pods: app=shop, are: ready, count: 3 }
+      - wait: [{ pods: app=shop, are: ready, count: 3 }, { rules: shop, count: 3 }]
       - break: { kind: component-crash, target: controller-manager, stay: true }
       - break: { kind: component-crash, target: scheduler, stay: true }
     let:
@@ -783,7 +783,7 @@ stops:
       - sh reset.sh shop.yaml
       - users: { name: internet, to: Service/default/shop, via: cloud, perSecond: 1 }
       - wait: { requests: unanswered, count: 2.. }
-    intro: The shop needs a public address, which only the cloud provider can give.
+    intro: From the internet, nobody can reach these nodes and their ports. Only the cloud provider can give the shop a public address.
     do:
       - kubectl apply -f load-balancer.yaml
     until: [{ objects: Service/shop, where: { status.loadBalancer.ingress: '*' } }, { requests: answered, count: 30.. }]
@@ -838,7 +838,7 @@ stops:
     bullets:
       - You store a desired state. The API server checks it, and etcd keeps it.
       - Controllers create pods, the scheduler places them, and kubelets run them.
-      - No part is in charge. Each watches the API server and closes one gap.
+      - No part is in charge. Those that decide watch the API server, and each closes one gap.
       - Customers need only pods and rules, so they outlast the control plane.
     notes: 'Go back to the list on the board, and let the class name the component for each item. Then hand out the link to the lab, in which they repair a cluster with this method.'
 

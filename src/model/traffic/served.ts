@@ -31,7 +31,7 @@ export interface Backends {
 export const isGood = ({ end, status }: JudgedRequest): boolean =>
   status === undefined ? end === 'answered' : status < 400;
 
-/** Undefined before any request has ended. `past` are the latest requests, oldest first. */
+/** Undefined before any request has ended, and while the answers so far say nothing of the next. `past` are the latest requests, oldest first. */
 export function servedOf(
   seconds: readonly SecondTally[],
   past: readonly JudgedRequest[],
@@ -40,6 +40,7 @@ export function servedOf(
   const counted = percentNow(seconds);
   if (counted === undefined) return undefined;
   const percent = percentServed(past, counted, backends);
+  if (percent === 100 && hasLostItsPods(past, backends)) return undefined;
   const bad = percent < 100 ? past.findLast((one) => !isGood(one)) : undefined;
   return {
     percent,
@@ -58,6 +59,13 @@ function percentServed(past: readonly JudgedRequest[], counted: number, backends
   const latest = past.slice(-LATEST);
   const hasErrorPage = latest.some((one) => one.end === 'answered' && !isGood(one));
   return hasErrorPage || (counted === 0 && sparesSomePod(latest, backends)) ? percentGood(latest) : counted;
+}
+
+/** Neither the API nor the rules that routed the latest request have a pod for the next one. */
+function hasLostItsPods(past: readonly JudgedRequest[], backends: Backends): boolean {
+  const { service, routedBy } = past.at(-1) ?? {};
+  if (service === undefined || routedBy === undefined) return false;
+  return backends.readyPodsOf(service).length + backends.podsInRulesOf(service, routedBy).length === 0;
 }
 
 const percentGood = (requests: readonly JudgedRequest[]): number =>

@@ -3,6 +3,9 @@ import type { Match, Obstacle, Packet } from '../network/packet.ts';
 /** As the sender of requests or as their way in: whichever node is up. */
 export const ANY_NODE = '*';
 
+/** How the page has apps call each other. */
+export const WITH_CALLS = { followsCalls: true, callsForAll: true } as const;
+
 /**
  * Who asks for what, how often and how. It is written into saved runs, so fields may be added, and none may change its
  * meaning.
@@ -60,6 +63,11 @@ export interface UsersSpec {
    * call fails. This is an assumption about the app. At most 100 requests a second.
    */
   readonly followsCalls?: boolean;
+  /**
+   * With `followsCalls`: while these users ask, pods make their calls for the requests of commands such as curl too, and
+   * log those that fail.
+   */
+  readonly callsForAll?: boolean;
   /** With `followsCalls`: each pod keeps the cluster address of a Service for as long as the name server's answer allows. */
   readonly callsKeepNames?: boolean;
   /** Among several users, the page shows these. It changes nothing in the cluster. */
@@ -145,6 +153,8 @@ export interface CallTally {
   readonly lately: { readonly made: number; readonly failed: number };
   /** Why it has failed lately. */
   readonly failure?: Failure;
+  /** What has swallowed one that still waits for its answer. */
+  readonly lostBy?: Failure;
 }
 
 /** How users fare now. Every view and sentence takes its share from here. */

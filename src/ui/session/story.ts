@@ -85,6 +85,8 @@ interface Narrator {
   readonly stories: ToldStories;
   /** Virtual time from which on stories are told. */
   since: number;
+  /** The run and the epoch in which that was decided. */
+  decidedIn?: { readonly run: number; readonly epoch: number };
   /** The run and branch that the list is of. */
   where: string;
   /** Real time at which the present sentence came. */
@@ -122,7 +124,8 @@ export function followStories(session: Session): void {
 
 /** What was done before is not told: it only sets the stage. */
 export function tellSince(session: Session, at: number): void {
-  narratorOf(session).since = at;
+  const { run, epoch } = session.mirror;
+  Object.assign(narratorOf(session), { since: at, decidedIn: { run, epoch } });
   update(session);
 }
 
@@ -138,8 +141,15 @@ const isSamePlace = (one: Told | undefined, other: Told | undefined): boolean =>
   one?.isShown === other?.isShown &&
   one?.isOutdated === other?.isOutdated;
 
+/** A story that is not told does not go on. So nothing is held back in another run, or after a rewind into the preparation. */
+function hasLeftPreparedRun({ mirror }: Session, { since, decidedIn }: Narrator): boolean {
+  if (decidedIn === undefined) return false;
+  return mirror.run !== decidedIn.run || (mirror.epoch !== decidedIn.epoch && mirror.now < since);
+}
+
 function update(session: Session): void {
   const narrator = narratorOf(session);
+  if (hasLeftPreparedRun(session, narrator)) narrator.since = 0;
   const { newest, told: position } = session.playback.getState();
   narrator.where = `${session.mirror.run} ${session.mirror.branch}`;
   const known = session.mirror.run === narrator.stories.run ? narrator.stories.of(session.mirror.branch) : [];

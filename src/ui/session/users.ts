@@ -47,7 +47,11 @@ function changeUsers(session: Session, change: (spec: UsersSpec) => Partial<User
 
 /** What the reader has chosen for a call overrules `defaults`. */
 export const followCalls = (session: Session, followsCalls: boolean, defaults?: UsersSpec['callSwitches']): void =>
-  changeUsers(session, ({ callSwitches }) => ({ followsCalls, callSwitches: { ...defaults, ...callSwitches } }));
+  changeUsers(session, ({ callSwitches }) => ({
+    followsCalls,
+    callsForAll: followsCalls,
+    callSwitches: { ...defaults, ...callSwitches },
+  }));
 
 export const switchCall = (session: Session, id: string, isOn: boolean): void =>
   changeUsers(session, ({ callSwitches }) => ({ callSwitches: { ...callSwitches, [id]: isOn } }));

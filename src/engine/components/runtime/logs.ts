@@ -23,6 +23,11 @@ export function appendLog(state: ContainerdState, id: string, now: number, lines
   state.logLengths.set(id, length);
 }
 
+export function lastLineOf(state: ContainerdState, id: string): string | undefined {
+  const last = (state.logLengths.get(id) ?? 0) - 1;
+  return state.logs.get(`${id} ${Math.floor(last / CHUNK_LINES)}`)?.at(-1)?.[1];
+}
+
 /** Appends a line of a component's process to the logs of the replicas that share it. */
 export function logComponentLine(state: ContainerdState, id: string, now: number, line: string): void {
   for (const row of state.containers.by('component', state.containers.get(id)?.program.component ?? '')) {

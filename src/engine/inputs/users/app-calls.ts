@@ -24,6 +24,8 @@ import type { AppCall, Request, Users, UsersState } from './state.ts';
 const MOST_REPEATED = 64;
 /** A pod gives up a call this long before its own caller does, so that it can still answer with an error. */
 const MARGIN_MS = 50;
+/** A command may wait for minutes, but a pod does not wait longer for a call on its behalf. */
+const FOR_COMMAND_MS = 5_000;
 /** How many of a call's latest results say whether it fails. */
 const RECENT = 10;
 
@@ -35,8 +37,8 @@ export interface StartedCall {
 
 /** The calls for a request that a pod has just received. If there are any, the request waits among those under way. */
 export function startCalls(usersState: UsersState, site: Site, served: Request): StartedCall[] {
-  const users = usersState.users.find(({ id }) => id === served.users);
-  if (!users?.spec.followsCalls || served.calls !== undefined || !served.endpoint?.pod) return [];
+  const users = usersWithCalls(usersState, served);
+  if (users === undefined || served.calls !== undefined || !served.endpoint?.pod) return [];
   const plan = planOf(site, users, served.endpoint.pod);
   if (plan === undefined) return [];
   const { from } = plan;
@@ -49,7 +51,7 @@ export function startCalls(usersState: UsersState, site: Site, served: Request):
   const wanted = made.length < MOST_REPEATED ? plan.calls : plan.calls.filter(({ id }) => !made.includes(id));
   if (wanted.length === 0) return [];
   const { now } = site.kernel;
-  const left = served.until - now;
+  const left = users.id === served.users ? served.until - now : Math.min(served.until - now, FOR_COMMAND_MS);
   const patienceMs = left - Math.min(MARGIN_MS, left / 5);
   const chain = [...callers, from];
   const started = wanted.map((planned): StartedCall => {
@@ -70,6 +72,16 @@ export function startCalls(usersState: UsersState, site: Site, served: Request):
   const waiting = changed(served, { calls: [], openCalls: started.length });
   underWay.set(String(served.id), first === undefined ? changed(waiting, { madeCalls }) : waiting);
   return started;
+}
+
+/** The users by whose assumptions a pod makes calls for this request. */
+export function usersWithCalls({ users }: UsersState, served: Request): Users | undefined {
+  const own = users.find(({ id }) => id === served.users);
+  if (own?.spec.followsCalls) return own;
+  const { script, target } = served.outer ?? served;
+  const isOfCommand = (script?.terminal !== undefined || own?.script !== undefined) && !target.isLoopback;
+  if (!isOfCommand || script?.sent?.benchmark) return undefined;
+  return users.find(({ isAsking, spec }) => isAsking && spec.followsCalls && spec.callsForAll);
 }
 
 /** The workload of a pod, and the calls that the pod makes for each request. */
@@ -206,12 +218,14 @@ function countCall(users: Users, { end, endsAt, failure, inner }: Request, { fro
 /** Results older than this, and than a few of the users' intervals, no longer say how a call fares. */
 const STALE_MS = 10_000;
 
-export function talliesOfCalls({ calls = {}, spec }: Users, now: number): CallTally[] {
+export function talliesOfCalls({ id, calls = {}, spec }: Users, { underWay }: UsersState, now: number): CallTally[] {
+  const lost = [...underWay.values()].filter(({ users, isLost }) => users === id && isLost);
   const since = now - Math.max(STALE_MS, (RECENT * 1_000) / (spec.perSecond ?? 1));
   return Object.values(calls).map(({ recent, lastAt, failure, ...tally }) => {
     const results = lastAt > since ? recent : [];
     const lately = { made: results.length, failed: results.filter(Boolean).length };
-    return { ...tally, lately, ...(lately.failed > 0 && failure && { failure }) };
+    const lostBy = lost.findLast(({ call }) => call?.from === tally.from && call.to === tally.to)?.failure;
+    return { ...tally, lately, ...(lately.failed > 0 && failure && { failure }), ...(lostBy && { lostBy }) };
   });
 }
 

@@ -1,13 +1,15 @@
 /** A request has reached its server, which answers it or first asks others. */
 
+import { splitKey } from '../../../model/objects/keys.ts';
 import type { Failure } from '../../../model/views/users.ts';
 import { extended } from '../../api/share.ts';
 import { ANSWER_MS } from '../../components/runtime/work/take.ts';
+import { OWN_PREFIX } from '../../os/shell/assumptions.ts';
 import { type HttpQuestion, type HttpReply, NO_ANSWER } from '../../os/shell/network.ts';
-import { answerOf, connectFor, isProxy, isServing, withOomKill } from '../../packets/servers.ts';
+import { answerOf, connectFor, isProxy, isServing, logComplaint, withOomKill } from '../../packets/servers.ts';
 import { machineOf, travel } from '../../packets/way.ts';
 import { isOn } from '../../packets/wires.ts';
-import { failedCallOf, startCalls } from './app-calls.ts';
+import { failedCallOf, startCalls, usersWithCalls } from './app-calls.ts';
 import { begin, goOnByName, send } from './connecting.ts';
 import { countEndpoint } from './counting.ts';
 import { endLater, GIVEN_UP_MS, lose, refuse, unlost, usersOf } from './delays.ts';
@@ -34,6 +36,16 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
   const asked = askedBy(request);
   if (upstream === undefined && !isProxy(kernel, machine, request.server, asked.port) && makeCalls(runner, served))
     return;
+  const call = failedCallOf(request);
+  if (call?.call && usersWithCalls(runner.usersState, request)?.spec.callsForAll) {
+    const complaint = complaintAbout(call);
+    logComplaint(kernel, machine, request.server, complaint);
+    // The server itself would answer with its page, and write that into its access log.
+    if (asked.method !== undefined && isServing(kernel, machine, request.server)) {
+      failWith(runner, served, call.call.to, `${complaint}\n`, back);
+      return;
+    }
+  }
   const calledMs = upstream || request.calls ? kernel.now - (request.servedAt ?? kernel.now) : 0;
   const answer = answerOf(
     kernel,
@@ -44,11 +56,8 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
   );
   const users = answer?.route === undefined ? undefined : usersOf(runner, request);
   if (users) users.route = answer?.route;
-  const service = failedCallOf(request)?.call?.to;
-  if (answer !== undefined && service !== undefined) {
-    const failed = answeredWith(unlost(runner, served), 500, '');
-    endLater(runner, ANSWER_MS + back, changed(failed, { failure: { because: 'call-failed', service } }));
-  } else if (answer?.forward?.turn !== undefined) relay(runner, served, machine, answer.forward);
+  if (answer !== undefined && call?.call) failWith(runner, served, call.call.to, '', back);
+  else if (answer?.forward?.turn !== undefined) relay(runner, served, machine, answer.forward);
   else if (answer?.forward) {
     const connect = connectFor(kernel, machine, request.server, answer.forward);
     const { carried } = answer.forward;
@@ -70,6 +79,19 @@ export function serve(runner: Runner, request: Request, upstream?: HttpReply): v
     const waited = answer?.slowedBy ? { ...served, slowedBy: answer.slowedBy } : served;
     refuse(runner, waited, reset, (back + (answer?.waitMs ?? 0)) / 2);
   }
+}
+
+function failWith(runner: Runner, served: Request, service: string, body: string, backMs: number): void {
+  const failed = answeredWith(unlost(runner, served), 500, body);
+  endLater(runner, ANSWER_MS + backMs, changed(failed, { failure: { because: 'call-failed', service } }));
+}
+
+function complaintAbout({ call, end, status, failure }: Request): string {
+  const { name } = splitKey(call?.to ?? '');
+  let why = end === 'lost' ? 'timed out' : 'connection refused';
+  if (status !== null) why = `status ${status}`;
+  if (failure?.because === 'no-name') why = 'no such host';
+  return `${OWN_PREFIX}error: this app is assumed to need ${name} for each request, and that call has failed: ${why}`;
 }
 
 /** Whether the pod first calls other apps. */

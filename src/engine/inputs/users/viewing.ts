@@ -87,7 +87,7 @@ function viewOf(
     seconds: tallies.seconds,
     endpoints,
     nodes,
-    ...(spec.followsCalls && { calls: talliesOfCalls(of, kernel.now) }),
+    ...(spec.followsCalls && { calls: talliesOfCalls(of, usersState, kernel.now) }),
     ...(failure && { failure }),
     ...(latency && { latency }),
     inFlight: [...underWay.values()]

@@ -99,7 +99,7 @@ describe('the apps', () => {
   it('start, and then work', () => {
     const text = app('web', 'image: nginx', 3) + service('web', 'app: web');
     expect(seenIn(0.1, text)).toEqual([
-      ['starts', 'web starts, 0 of 3', 'The pods of Deployment web are on their way.'],
+      ['starts', 'web is starting, 0 of 3 ready', 'The pods of Deployment web are on their way.'],
     ]);
     expect(seenIn(30, '')).toEqual([]);
     expect(cluster.diagnosis().apps).toBe(1);
@@ -215,8 +215,8 @@ describe('the apps', () => {
     expect(seenIn(5, app('big', 'image: nginx, resources: { requests: { cpu: 100 } }'))).toEqual([
       [
         'fails',
-        'big waits, 0 of 1',
-        'Deployment big requests 100 of CPU per pod, but the largest node that it may use has only 4.',
+        'big is stuck, 0 of 1 ready',
+        'Deployment big has a CPU request of 100, but the largest node that it may use has only 4.',
       ],
     ]);
   });
@@ -227,10 +227,10 @@ describe('the apps', () => {
     expect(seenIn(120, text)).toEqual([
       [
         'fails',
-        'bad waits, 0 of 1',
+        'bad is stuck, 0 of 1 ready',
         'Deployment bad uses the image example.com/does-not-exist:1, which the registry does not have.',
       ],
-      ['fails', 'loop waits, 0 of 1', 'The container main of Deployment loop keeps exiting with code 3.'],
+      ['fails', 'loop is stuck, 0 of 1 ready', 'The container main of Deployment loop keeps exiting with code 3.'],
     ]);
   });
 
@@ -258,11 +258,7 @@ describe('the apps', () => {
     seenIn(30, app('web', 'image: nginx', 3));
     cluster.inject({ kind: 'node-power-off', target: 'kind-worker' });
     expect(seenIn(10, '')).toEqual([
-      [
-        'waits',
-        'web has 1 pod without power',
-        'kind-worker has no power. The API still reports the pods there as ready.',
-      ],
+      ['waits', 'web has 1 pod without power', 'kind-worker has no power. The pods there still count as ready.'],
     ]);
     const lines = seenIn(50, '');
     expect(lines).toContainEqual(['waits', 'web has 2 of 3 pods ready', 'kind-worker has no power.']);
@@ -310,13 +306,13 @@ describe('the apps', () => {
   it('wait for volumes, and for who would go on with them', () => {
     const volumes = 'volumeMounts: [{ name: v, mountPath: /x }] }], volumes: [{ name: v, configMap: { name: nope }';
     expect(seenIn(30, app('vol', `image: nginx, ${volumes}`))).toEqual([
-      ['fails', 'vol waits, 0 of 1', 'Deployment vol needs the ConfigMap nope, which does not exist.'],
+      ['fails', 'vol is stuck, 0 of 1 ready', 'Deployment vol needs the ConfigMap nope, which does not exist.'],
     ]);
     cluster.inject({ kind: 'component-crash', target: 'kube-scheduler', stay: true });
     cluster.advance(20_000);
     expect(seenIn(5, app('late', 'image: nginx'))).toContainEqual([
       'fails',
-      'late waits, 0 of 1',
+      'late is stuck, 0 of 1 ready',
       'kube-scheduler is not running on kind-control-plane. No scheduler runs, so a new pod gets no node.',
     ]);
   });
@@ -347,7 +343,7 @@ it('tells of a Job that has given up, an autoscaler without metrics, and a pod t
     [
       [
         "fails",
-        "db waits, 0 of 1",
+        "db is stuck, 0 of 1 ready",
         "kind-worker has no power. Only kind-worker can confirm that db-0 has stopped, and it does not report. Two pods of one name must never run, so there is no replacement until the node returns or somebody deletes the pod by force.",
       ],
       [

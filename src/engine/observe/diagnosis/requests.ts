@@ -1,5 +1,6 @@
 /** Users whose requests fail, and pods that wait for a call, traced to the end of the chain of calls. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { isBeingDeleted } from '../../../model/api/object.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { type Symptom, USERS } from '../../../model/protocol/diagnosis.ts';
@@ -77,9 +78,11 @@ function deepestCallsOf({ calls = [], served }: UsersView, entered: FailedCall):
   const hasReachedPod = entered.failure?.because === 'call-failed' || served?.failingCall !== undefined;
   if (!hasReachedPod) return [entered, ...deepest];
   if (deepest.length > 0) return deepest;
-  // A call that still waits for its answer has no failure yet, so any of them may be the one.
+  // A call that still waits for its answer has not failed yet, so any of them may be the one.
   const isNamed = ({ to }: CallTally): number => Number(to === served?.failingCall);
-  return calls.toSorted((a, b) => isNamed(b) - isNamed(a)).map(({ from, to }) => ({ from, service: to }));
+  return calls
+    .toSorted((a, b) => isNamed(b) - isNamed(a))
+    .map(({ from, to, lostBy }) => ({ from, service: to, failure: lostBy }));
 }
 
 /** The nodes of a workload's pods, or all if the caller is not known. */
@@ -121,9 +124,40 @@ function unexplained(exam: Examination, users: UsersView, call: FailedCall, app:
   const hasLostPod = endpoints.some(({ pod, newest }) => pod === undefined && newest && unansweredOf(newest) > 0);
   if (hasLostPod && failure?.because === 'nobody-there')
     return { subject, fact: { say: 'requests-outlive-pod', service } };
+  const passing = ofPassingPod(exam, users, call);
+  if (passing) return passing;
   const newest = seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
   if (newest && unansweredOf(newest) === 0) return { subject, fact: { say: 'requests-recover', service } };
   if (failure?.because === 'no-route')
     return { subject, fact: { say: 'no-route', machine: failure.machine, address: failure.address }, isUnknown: true };
   return { subject, fact: { say: 'requests-fail', service }, isUnknown: true, ...(failure && { failure }) };
+}
+
+/** For so long after it has become ready, a pod without a readiness probe may not listen yet. */
+const STARTING_MS = 60_000;
+
+/** A pod has refused a connection while it was stopping or starting, and the rules led to it all the same. */
+function ofPassingPod(
+  exam: Examination,
+  { endpoints }: UsersView,
+  { service, failure }: FailedCall,
+): Cause | undefined {
+  if (failure?.because !== 'nobody-listens' && failure?.because !== 'nobody-there' && failure?.because !== 'reset')
+    return undefined;
+  const [ip] = failure.address.split(':');
+  const pod = exam.list<Pod>('Pod').find(({ spec, status }) => status?.podIP === ip && !spec.hostNetwork);
+  if (pod === undefined) {
+    const wasEndpoint =
+      failure.because === 'nobody-there' || endpoints.some(({ address }) => address === failure.address);
+    return wasEndpoint
+      ? { subject: service, fact: { say: 'requests-outlive-pod', service: nameOf(service) } }
+      : undefined;
+  }
+  const subject = keyIn(exam.workloadOf(pod));
+  const about = { subject, through: [subject] };
+  if (isBeingDeleted(pod)) return { ...about, fact: { say: 'stops-before-rules', app: titleOf(subject) } };
+  const readyAt = timeOf(conditionOf(pod, 'Ready')?.lastTransitionTime) ?? Number.NEGATIVE_INFINITY;
+  const isUnprobed = pod.spec.containers.every(({ readinessProbe }) => readinessProbe === undefined);
+  if (!isUnprobed || exam.kernel.now - readyAt > STARTING_MS) return undefined;
+  return { ...about, fact: { say: 'ready-too-soon', app: titleOf(subject) } };
 }

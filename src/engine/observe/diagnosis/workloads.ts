@@ -19,7 +19,7 @@ const LONG_RUNNING = kindsWhere(({ pods }) => pods === 'replicas' || pods === 'p
 /** Of more pods than this, the others will have the same causes. */
 const MOST_EXAMINED = 12;
 /** These are a normal part of starting. */
-const ON_THEIR_WAY: ReadonlySet<string> = new Set(['pods-start', 'init-waits', 'machine-booting']);
+const ON_THEIR_WAY: ReadonlySet<string> = new Set(['pods-start', 'change-awaited', 'init-waits', 'machine-booting']);
 
 interface Counted extends KubernetesObject {
   readonly spec?: { readonly replicas?: number };
@@ -117,12 +117,15 @@ function isChanging(exam: Examination, workload: Counted, wanted: number): boole
 function whyShort(exam: Examination, workload: KubernetesObject, versions: readonly (readonly Pod[])[]): Cause[] {
   const subject = keyIn(workload);
   const app = titleOf(subject);
+  if (awaitsController(exam, workload)) return [{ subject, fact: { say: 'change-awaited', app } }];
   // A StatefulSet and a DaemonSet wait for a pod to go before they replace it.
   const counts = (pod: Pod): boolean => !isBeingDeleted(pod) || /^(StatefulSet|DaemonSet)$/.test(workload.kind);
   const unready = versions.map((pods) => pods.filter((pod) => !isReady(pod) && counts(pod)));
   // While the newest pods are not ready, the older ones are left out: their fault may be the one that was just fixed.
   const suspects = unready[0]?.length ? unready[0] : unready.flat();
-  const causes = causesAmong(exam, workload, suspects);
+  // A mistake in the template of an older version goes with its pods.
+  const areLeaving = !unready[0]?.length && replacesOldPods(exam, workload);
+  const causes = causesAmong(exam, workload, suspects).filter((cause) => !areLeaving || cause.isInfrastructure);
   const missing = whyPodsAreMissing(exam, workload, suspects.length > 0);
   if (missing) causes.push(missing);
   if (causes.length > 0) return causes;
@@ -130,6 +133,18 @@ function whyShort(exam: Examination, workload: KubernetesObject, versions: reado
     return [{ subject, fact: { say: 'rollout-paused', app }, repairs: [resuming(workload)] }];
   return [{ subject, fact: { say: 'pods-start', app } }];
 }
+
+/** A Deployment has another template than its newest pods, whose faults may be the ones that it has just corrected. */
+function awaitsController(exam: Examination, workload: KubernetesObject): boolean {
+  if (!replacesOldPods(exam, workload)) return false;
+  const { metadata, spec, status } = workload as Deployment;
+  if (metadata.generation === status?.observedGeneration) return false;
+  const [newest] = replicaSetsOf(exam, workload);
+  return newest !== undefined && JSON.stringify(newest.spec.template?.spec) !== JSON.stringify(spec.template.spec);
+}
+
+const replacesOldPods = (exam: Examination, workload: KubernetesObject): boolean =>
+  workload.kind === 'Deployment' && !(workload as Deployment).spec.paused && !exam.hasStopped('controllers');
 
 /** Each cause once. Pods on one node are alike, so the sample takes one from each node first. */
 export function causesAmong(exam: Examination, workload: KubernetesObject, pods: readonly Pod[]): Cause[] {

@@ -2,12 +2,12 @@ import type { DaemonSet, Deployment, Event, Lease, Node, Pod, Service } from '..
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { refusalsIn } from '../../../model/machines/node-refusals.ts';
 import { whyContainerFails } from '../../../model/pods/why-pod-waits.ts';
-import type { BeatFact, NodeShare } from '../../../words/beat-facts.ts';
+import type { BeatFact, NodeShare, Whose } from '../../../words/beat-facts.ts';
 import { factOfAct } from '../../inputs/faults/acts.ts';
 import { factOfUsers } from '../../inputs/users/acts.ts';
 import { componentOf, hasType } from '../../kernel/types.ts';
 import { imagesOf, statusesOf } from '../narrate/statuses.ts';
-import { readinessOf } from './apps.ts';
+import { areReady, readinessOf } from './apps.ts';
 import type { Group } from './group.ts';
 import type { Happening, What } from './happening.ts';
 import { appOf, appsOf, distinct } from './lists.ts';
@@ -39,13 +39,18 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
 
   // --- from the desired state to a pod that answers ---
   made: ({ list }, scene) => podsMade(list, scene),
-  placed: ({ list }) => ({ say: 'pods-placed', pods: list.length, nodes: sharesOf(list) }),
+  placed: ({ list }, scene) => ({
+    say: 'pods-placed',
+    pods: list.length,
+    nodes: sharesOf(list),
+    ...whose(list, scene),
+  }),
   unplaced: ({ list }, scene) => {
     // A node that is just becoming ready may take a pod a moment after the scheduler has found none for it.
     const waiting = list.filter(({ key = '' }) => !(scene.find(key) as Pod | undefined)?.spec.nodeName);
     const { short } = refusalsIn(waiting.at(-1)?.detail ?? '');
     const pods = distinct(waiting, ({ key }) => key).length;
-    return pods > 0 ? { say: 'pods-unplaced', pods, short } : undefined;
+    return pods > 0 ? { say: 'pods-unplaced', pods, short, ...whose(waiting, scene) } : undefined;
   },
   containers: ({ list }, scene) => {
     const started = of(list, 'container-started');
@@ -62,7 +67,14 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
         why: whyFetched(asked, scene) ?? (isAddressed ? 'new' : undefined),
       };
     const pods = distinct(started, ({ key }) => key).length;
-    return { say: 'containers-started', pods, nodes, isAddressed, wasFetched: asked.length > 0 };
+    return {
+      say: 'containers-started',
+      pods,
+      nodes,
+      isAddressed,
+      wasFetched: asked.length > 0,
+      ...whose(started, scene),
+    };
   },
   ready: ({ list }, scene) => {
     const readied = of(list, 'pod-ready');
@@ -262,6 +274,15 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     return { say: 'objects-written', who: list[0]?.actor ?? list[0]?.by ?? '', verb, kinds, names };
   },
 };
+
+/** "The pod" would be taken for that of another app which is waiting. */
+function whose(list: readonly Happening[], scene: StoryContext): Whose {
+  const [app, second] = appsOf(list, scene);
+  if (app === undefined || second !== undefined) return {};
+  const others = scene.allApps.filter(({ key }) => key !== app.key);
+  if (areReady(others, scene)) return {};
+  return isPod(app.key) ? { pod: app.name } : { of: app.name };
+}
 
 const whyFetched = (asked: readonly Happening[], scene: StoryContext): 'again' | undefined =>
   asked.length > 0 && asked.every((one) => scene.hasAskedBefore(one)) ? 'again' : undefined;

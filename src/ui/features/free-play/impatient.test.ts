@@ -26,7 +26,7 @@ import { loadRun } from '../../session/load-run.ts';
 import { progressIn, saidIn } from '../../session/narration/moment.ts';
 import { isInPast, seek } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
-import { hasNextBeat, nextBeat, previousBeat } from '../../session/story.ts';
+import { hasNextBeat, nextBeat, previousBeat, tellSince } from '../../session/story.ts';
 import { lastActStore } from '../selection/last-act.ts';
 import { choicesFor } from '../selection/table.ts';
 import { addThing } from './add.ts';
@@ -116,6 +116,7 @@ class Person {
       undo: () => source.undo?.(),
       rewind: () => seek(session, session.mirror.now - dice.pick([10, 2_000, 40_000])),
       reload: () => this.#reload(),
+      'start anew': () => this.#startAnew(),
     };
     const name = session.mirror.keysOfKind('Deployment').every(isSystemKey) ? 'add' : dice.pick(Object.keys(moves));
     this.steps.push(`${name} at ${session.mirror.now} ms`);
@@ -186,6 +187,12 @@ class Person {
     if (!isRefused) expect(lastActStore(session).getState().last?.line ?? '', this.#story).toBe(line);
   }
 
+  /** As after the first visit, whose stories are not told again. */
+  #startAnew(): void {
+    tellSince(this.#session, this.#session.mirror.now);
+    createCluster(this.#session, { seed: 1, workers: 2 }, { playing: true, speed: 'story' });
+  }
+
   async #reload(): Promise<void> {
     const run = await this.#run();
     const digest = isInPast(this.#session) ? undefined : realCluster().digest();
@@ -211,6 +218,8 @@ class Person {
   async #read(): Promise<void> {
     const { mirror, playback } = this.#session;
     expect(playback.getState().stopped, this.#story).toBeUndefined();
+    // The page moves only a story on that it knows, so the clock would stand still.
+    expect(this.#session.story.getState().told, this.#story).toEqual(playback.getState().told);
     for (const said of this.#said()) {
       if (said.voice === 'step' && progressIn(this.#session) === 'shown') {
         this.checked.sentences++;

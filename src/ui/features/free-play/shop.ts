@@ -1,5 +1,5 @@
 import type { Act } from '../../../model/protocol/act.ts';
-import { ANY_NODE } from '../../../model/views/users.ts';
+import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { apply, service, workload } from '../../../scene/kit/sheet/examples.ts';
 import { readyAfter } from '../../../scene/kit/sheet/workloads.ts';
 import type { StartOptions } from '../../kit/start.ts';
@@ -20,7 +20,7 @@ const CONTAINER = {
 
 export const SHOP_SETUP: readonly (readonly [Act, thenMs: number])[] = [
   [apply(workload('shop', { replicas: 3, container: CONTAINER }), service('shop', { type: 'NodePort' })), 40_000],
-  [{ act: 'ask', users: { to: 'Service/default/shop', via: ANY_NODE, perSecond: 6, followsCalls: true } }, 3_000],
+  [{ act: 'ask', users: { to: 'Service/default/shop', via: ANY_NODE, perSecond: 6, ...WITH_CALLS } }, 3_000],
 ];
 
 /** Fills the new cluster with a shop and its customers. How they came there is not told. */

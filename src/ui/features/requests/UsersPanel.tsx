@@ -4,7 +4,7 @@ import type { Tally, UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import { ANY_NODE } from '../../../model/views/users.ts';
+import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { durationText } from '../../../words/duration.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
@@ -132,7 +132,7 @@ function Asking({ users }: { readonly users: UsersView | undefined }) {
               ...(rate === 0 ? { times: 1 } : { perSecond: rate }),
               ...(from && { from }),
               ...client,
-              ...(users?.spec.followsCalls && rate <= MOST_WITH_CALLS && { followsCalls: true }),
+              ...(users?.spec.followsCalls && rate <= MOST_WITH_CALLS && WITH_CALLS),
               ...(users?.spec.callSwitches && { callSwitches: users.spec.callSwitches }),
             })
           }

@@ -9,7 +9,7 @@ import { storeOf } from '../../../model/objects/object-store.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
-import { ANY_NODE } from '../../../model/views/users.ts';
+import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import type { Session } from '../../session/session.ts';
@@ -83,7 +83,7 @@ export function asking(target: Service, perSecond = PER_SECOND): Act {
   const from = isPublished(target) ? {} : { from: ANY_NODE };
   return {
     act: 'ask',
-    users: { to: keyIn(target), ...from, via: ANY_NODE, perSecond, followsCalls: true, waits: true },
+    users: { to: keyIn(target), ...from, via: ANY_NODE, perSecond, ...WITH_CALLS, waits: true },
   };
 }
 
@@ -109,6 +109,6 @@ function calling(state: ClusterState, caller: Workload, target: Service): Change
   ];
   const users = mainUsers(state.users);
   if (users?.isAsking && !users.isScript && !users.spec.followsCalls)
-    acts.push({ act: 'ask', users: { ...users.spec, name: users.name, followsCalls: true } });
+    acts.push({ act: 'ask', users: { ...users.spec, name: users.name, ...WITH_CALLS } });
   return { acts };
 }

@@ -1,5 +1,6 @@
 /** A projector has room for the traffic and one more layer of the map. */
 import { type MapLayer, parseLayers } from '../../../../model/map-layers.ts';
+import { viewOf } from '../../../features/lesson/stop-view.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { perSession } from '../../../session/per-session.ts';
@@ -8,6 +9,9 @@ import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';
 
 const USUAL: MapLayer = 'components';
+
+/** A detour from the picture of an idea begins with the layer that shows the same. */
+const LAYER_OF_IDEA: Readonly<Record<string, MapLayer>> = { capacity: 'capacity', rules: 'rules' };
 
 /** `traffic` stands for no further layer. */
 export const layerStore = perSession(() => createImmerStore<{ readonly chosen?: MapLayer }>({}));
@@ -36,7 +40,8 @@ export function limitLayers(session: Session): () => void {
   const before = session.view.getState().choices.layers;
   const isDetour = lessonStore(session).getState().isHeld;
   const apply = (): void => setChoice(session, 'layers', [...new Set(['traffic', layerNow(session)])].join());
-  store.setState(({ chosen }) => ({ chosen: chosen ?? parseLayers(before ?? '')?.at(-1) }));
+  const [, idea = ''] = (isDetour && viewOf(lessonStore(session).getState())?.split('/')) || [];
+  store.setState(({ chosen }) => ({ chosen: chosen ?? LAYER_OF_IDEA[idea] ?? parseLayers(before ?? '')?.at(-1) }));
   const onOtherTab = session.view.subscribe(({ dockTab }, earlier) => dockTab === earlier.dockTab || apply());
   const stops = [store.subscribe(apply), preferences.subscribe(apply), onOtherTab];
   apply();

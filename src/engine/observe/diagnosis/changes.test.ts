@@ -1,0 +1,82 @@
+/** What is said while a healthy app is being changed under traffic. */
+import { expect, it } from 'vitest';
+import { WITH_CALLS } from '../../../model/views/users.ts';
+import { createCluster, type SimulatedCluster } from '../../index.ts';
+import { bySuite, SEED } from '../../testing/effort.ts';
+import { Dice } from '../../testing/known-causes/random-app.ts';
+
+/** Users call web, which calls api. Neither has a probe or a preStop hook. */
+function shop(seed: number, perSecond: number): SimulatedCluster {
+  const cluster = createCluster({ seed, workers: 2 });
+  for (const name of ['web', 'api']) {
+    cluster.run(`kubectl create deployment ${name} --image=nginx:1.27 --replicas=2`);
+    cluster.run(`kubectl expose deployment ${name} --port=80 --type=NodePort`);
+  }
+  cluster.run('kubectl set env deployment/web API_URL=http://api');
+  cluster.advance(30_000);
+  cluster.ask({ to: 'Service/default/web', perSecond, ...WITH_CALLS });
+  cluster.advance(2_000);
+  return cluster;
+}
+
+const start = shop(1, 20);
+
+const CHANGES = [
+  'kubectl rollout restart deployment $app',
+  'kubectl delete pods -l app=$app --wait=false',
+  'kubectl scale deployment $app --replicas=1',
+  'kubectl scale deployment $app --replicas=4',
+];
+const SEEDS = Array.from({ length: bySuite({ ci: 3, long: 30 }) }, (_, i) => (SEED - 1) * 1_000 + i + 1);
+
+it.each(SEEDS)('every request that a change costs has a cause: seed %i', (seed) => {
+  const dice = new Dice(seed);
+  const cluster = start.fork();
+  for (let change = 0; change < 3; change++) {
+    const line = dice.pick(CHANGES).replace('$app', dice.pick(['web', 'api']));
+    cluster.run(line);
+    for (let look = 0; look < 30; look++) {
+      cluster.advance(dice.between(20, 300));
+      const unknown = cluster.diagnosis().findings.filter(({ isUnknown }) => isUnknown);
+      expect(unknown, `${line}, at ${cluster.now} ms`).toEqual([]);
+    }
+  }
+});
+
+it('an image is no longer blamed from the moment in which it has been rolled back', () => {
+  const cluster = start.fork();
+  const blamesImage = (): boolean => cluster.diagnosis().findings.some(({ fact }) => fact.say === 'image-unavailable');
+  cluster.run('kubectl set image deployment/web nginx=nginx:no-such-tag');
+  cluster.advance(10_000);
+  expect(blamesImage()).toBe(true);
+  cluster.run('kubectl rollout undo deployment web');
+  for (let look = 0; look < 50; look++) {
+    expect(blamesImage(), `after ${look * 5} ms`).toBe(false);
+    cluster.advance(5);
+  }
+});
+
+it.each([
+  'kubectl scale deployment api --replicas=0',
+  'kubectl set selector service api app=typo',
+  'kubectl delete service api',
+])('curl and the log agree with the users after %s', (line) => {
+  const cluster = start.fork();
+  const port = "$(kubectl get service web -o jsonpath='{.spec.ports[0].nodePort}')";
+  const status = (): string => cluster.run(`curl -sI kind-worker:${port}`).text;
+  expect(status()).toContain('200 OK');
+  cluster.run(line);
+  cluster.advance(8_000);
+  expect(cluster.users()[0]?.served?.percent).toBe(0);
+  expect(status()).toContain(' 500 ');
+  expect(cluster.run('kubectl logs deployment/web --tail=1').text).toMatch(/need api .* has failed/);
+});
+
+it('users do not count as served once their Service has no pod in the API or in the rules', () => {
+  const cluster = shop(2, 0.2);
+  cluster.advance(10_000);
+  expect(cluster.users()[0]?.served?.percent).toBe(100);
+  cluster.run('kubectl set selector service web app=typo');
+  cluster.advance(1_500);
+  expect(cluster.users()[0]?.served).toBeUndefined();
+});
