@@ -32,7 +32,7 @@ export async function timesOfClicks(page, base) {
   };
 }
 
-async function boutiqueRun() {
+export async function boutiqueRun() {
   const { module } = await runnerImport('./scripts/bench-apps.ts');
   const documents = module.boutique('default').map((manifest) => JSON.stringify(manifest));
   const users = { to: 'Service/default/frontend', from: '*', perSecond: 10, followsCalls: true };

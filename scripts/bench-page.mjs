@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { serve } from '../bin/serve.mjs';
+import { timesOfCause } from './bench-cause.mjs';
 import { timesOfClicks } from './bench-clicks.mjs';
 import { framesOfFleet } from './bench-fleet.mjs';
 import { framesOfPictures, frameTime } from './bench-frames.mjs';
@@ -22,6 +23,8 @@ const FIGURES = {
   'page-open-run': (page) => openingOfRun(page, base),
   'page-click': async () => (await timesOfClicks(await pageOnline(), base)).acknowledged,
   'page-click-story': async () => (await timesOfClicks(await pageOnline(), base)).story,
+  'page-cause': async () => (await timesOfCause(await pageOnline(), base)).cause,
+  'page-forecast-task': async () => (await timesOfCause(await pageOnline(), base)).task,
   'page-load-task': taskOfLoading,
   'gallery-memory': (page) => memoryOfGallery(page, base),
   'gallery-memory-live': (page) => memoryOfGallery(page, base, true),

@@ -144,6 +144,8 @@ const PAGE: Readonly<Record<string, Omit<Measurement, 'measure'>>> = {
   'page-open-run': { unit: 'times as long as an empty run', target: 1.7 },
   'page-click': { unit: 'ms', target: 100 },
   'page-click-story': { unit: 'ms', target: 500 },
+  'page-cause': { unit: 'ms', target: 300 },
+  'page-forecast-task': { unit: 'ms', target: 50 },
   'page-load-task': { unit: 'CPU ms, 4 times slower', target: 50 },
   'gallery-memory': { unit: 'MB', target: 150 },
   'gallery-memory-live': { unit: 'MB', target: 150 },

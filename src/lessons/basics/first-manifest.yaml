@@ -170,6 +170,11 @@ stops:
   - name: Ask the cluster why
     edit: shop.yaml
     speed: 5
+    prepare:
+      - >-
+        kubectl get pod shop -o jsonpath='{.spec.containers[0].image}' | grep -q 'shop:1[.][01]$'
+        && sed -i "s|image:.*|image: orrery/shop:11|" shop.yaml && kubectl apply -f shop.yaml && sleep 8 || true
+    prepareReason: You were quick to fix it. The typo is back, so that you can see how to find one.
     intro: A real cluster has no picture, but it keeps notes on what happens to each pod. They are called events.
     docker: '`describe` is like `docker inspect`, with the events at the end.'
     tasks:

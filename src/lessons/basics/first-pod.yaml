@@ -68,7 +68,16 @@ stops:
         solution: [kubectl logs shop]
       - text: Ask the container for its name. Your own command comes after the two dashes.
         example: kubectl exec shop -- hostname
-        until: { ran: kubectl exec shop, strict: true }
+        until:
+          any:
+            - { ran: kubectl exec shop hostname, strict: true }
+            - { ran: kubectl exec shop /etc/hostname, strict: true }
+            - { ran: kubectl exec shop printenv HOSTNAME, strict: true }
+            - { ran: kubectl exec shop uname -n, strict: true }
+            - { ran: kubectl exec shop, strict: true, contains: HOSTNAME=shop }
+        hints:
+          - when: { ran: kubectl exec shop, strict: true, latest: true }
+            text: That ran in the container, but it did not ask for its name. Try `hostname`.
         solution: [kubectl exec shop -- hostname]
     say: Most pods hold just one container. Customers find yours through a Service, which is set up for you until lesson 4. Now let's break something.
 

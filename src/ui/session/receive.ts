@@ -60,6 +60,8 @@ function receiveFrame(session: Session, { frame, epoch, playback: state, place, 
     // The first one takes the place of nothing, or of the same cluster as the build recorded it.
     if (run > 0) forgetRun(session);
   }
+  // A refusal belongs to a moment that a rewind has left.
+  if (frame.now < mirror.now && session.view.getState().refusal !== null) session.view.setState({ refusal: null });
   const pointedAt = place === undefined || place.branch === branch ? [] : messagesPointedAt(session);
   mirror.apply(frame, epoch, place, record);
   for (const message of pointedAt)

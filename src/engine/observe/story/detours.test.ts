@@ -78,3 +78,15 @@ it('still says why such an add-on does not start', () => {
   const { words } = told({ act: 'apply', text: metricsServer.replace(/image: .*/, 'image: nginx:1.72') }, AUTOSCALE);
   expect(words.at(-1)).toMatch(/nginx:1\.72 cannot be pulled/);
 });
+
+it.each([0, 100, 700])('a plug that is pulled %i ms into another story is told before that goes on', (ms) => {
+  const cluster = SHOP.fork();
+  cluster.run('kubectl create deployment blog --image=nginx --replicas=3');
+  cluster.advance(ms);
+  const [pod] = (cluster.list('Pod', 'default') as Pod[]).filter(({ metadata }) => metadata.labels?.app === 'shop');
+  cluster.startFault({ kind: 'node-power-off', target: pod?.spec.nodeName });
+  const look = new Lookahead(cluster.fork(), 'gist');
+  look.goOn(() => look.now > cluster.now + 70_000);
+  const steps = look.beats.map(({ fact }) => fact.say);
+  expect(steps.slice(0, 3)).toEqual(['broken', 'requests-fail', 'nodes-silent']);
+});

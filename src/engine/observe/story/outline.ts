@@ -23,6 +23,14 @@ const LONGEST_APPLY_MS = 30_000;
 const AFTERMATH_MS = 60_000;
 
 const READINESS: ReadonlySet<Say> = new Set(['pods-ready', 'apps-ready', 'members-ready']);
+const STARTING: ReadonlySet<Say> = new Set([
+  'pods-made',
+  'apps-pods-made',
+  'pods-placed',
+  'images-fetched',
+  'containers-started',
+  'rules-written',
+]);
 /** Why something does not start matters more than how it would have gone on. */
 const TROUBLES: ReadonlySet<Say> = new Set([
   'pods-unplaced',
@@ -169,6 +177,7 @@ export class Outline {
         : { ...plan, limit: plan.limit + 1 };
       return fact;
     }
+    if (this.isBesideThePoint(fact.say, plan)) return undefined;
     if (TROUBLES.has(fact.say)) this.readyAt = undefined;
     if (READINESS.has(fact.say) && areReady(plan.apps, this.scene)) {
       const isNews = this.readyAt === undefined && !this.told.has('pods-ready');
@@ -181,6 +190,12 @@ export class Outline {
     if (!this.admits(said.say, plan, steps)) return undefined;
     this.told.add(said.say);
     return said;
+  }
+
+  /** Until a lost node is noticed, the start of an earlier act's pods would read as a recovery from that loss. */
+  private isBesideThePoint(say: Say, { isOutage, reserved }: Plan): boolean {
+    const isUnnoticed = isOutage && reserved.includes('nodes-silent') && !this.told.has('nodes-silent');
+    return isUnnoticed && this.unfinished.length > 0 && (STARTING.has(say) || READINESS.has(say));
   }
 
   /** Where acts overlap, each node that is lost or given up gets its steps, whatever has been told of others. */

@@ -51,7 +51,9 @@ export function trafficOf(sheet: Sheet, suits: (request: PastRequest) => unknown
     .find(({ requests }) => requests.length > 0);
   const typedAt = commands.at(-1)?.sentAt;
   if (typedAt === undefined || stream === undefined) return stream ?? { requests: commands };
-  const isFresh = typedAt > (stream.users.isScript ? 0 : stream.users.since) && now - typedAt < TYPED_MS;
+  // A lesson that shows only the requests of its stop speaks of the one that the reader has sent.
+  const isKept = sheet.choice('requests') === 'own' || now - typedAt < TYPED_MS;
+  const isFresh = typedAt > (stream.users.isScript ? 0 : stream.users.since) && isKept;
   return isFresh || typedAt > (stream.requests.at(-1)?.sentAt ?? 0) ? { requests: commands } : stream;
 }
 
