@@ -4,8 +4,8 @@ import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';
 import { BAD, CANVAS, FAINT, INK, mix, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
-import { centre, inset, point, rect, right } from '../../kit/geometry.ts';
-import { boundsOf, box } from '../../kit/sheet/marks.ts';
+import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
@@ -17,10 +17,12 @@ import { addConnector, connectable } from './connectors.ts';
 import { addPodRecords, addWaiting } from './pod-records.ts';
 import { addBand, addStepper, addTab } from './row-controls.ts';
 import { hueIn } from './shapes.ts';
-import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, selecting } from './shared.ts';
+import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 
 /** More rows than this are striped, which leads the eye from a name to its pods. */
 const FEW_ROWS = 4;
+/** A name leaves so much at most for the status that follows it. */
+const MOST_KEPT = 140;
 
 export function addHeadings(map: MapDrawing): void {
   const { sheet, layout, contents } = map;
@@ -48,76 +50,37 @@ export function addHeadings(map: MapDrawing): void {
   }
 }
 
+/** Where a heading's words may stand. In a gutter the status has a line of its own, and otherwise it follows the name. */
+interface Lines {
+  readonly name: Rect;
+  readonly status: Rect;
+  readonly isShared: boolean;
+}
+
 function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
-  const { sheet, contents, layout, drawn } = map;
-  const { title, status: own, records, stepper } = heading;
+  const { sheet, layout, drawn } = map;
+  const { title, stepper } = heading;
   const isInline = layout.side === 'none';
-  const hasAllRecords = layout.side === 'plane' && records !== undefined;
-  const listed = hasAllRecords
-    ? row.shown.filter(({ pod }) => !isTarget(pod))
-    : row.shown.filter(({ node }) => node === undefined);
-  const tab = row.isThin && !isInline ? addTab(map, row, title) : 0;
-  const line = inset({ ...title, x: title.x + tab, width: title.width - tab }, isInline ? 10 : 0, 0);
-  const statusLine = own ?? line;
-  let end = stepper ? stepper.x - GAP : right(statusLine);
-  const [kind, name] = titleOf(row);
-  const nameWidth = Math.min(widthOf(name, true), 0.5 * line.width);
-  if (listed.length > 0) {
-    const start = own ? own.x : line.x + nameWidth + GAP;
-    const room = records ?? rect(start, centre(statusLine).y - RECORD / 2, end - start, RECORD);
-    const taken = addPodRecords(map, row, listed, room, records ? 'start' : 'end');
-    if (records === undefined) end -= taken + GAP;
-  }
-  const { status, note } = wordsOf(map, row, hasAllRecords, end - (own ? own.x : line.x + nameWidth + GAP));
   const isBrief = row.isThin && !isInline;
-  const least = own
-    ? 0
-    : Math.min(noteWidth({ ...(note ?? status), words: (note ?? status).short ?? '' }, 140), 0.4 * line.width);
-  const colours = { colour: row.stepsBack ? SOFT : INK, kindColour: row.stepsBack ? FAINT : SOFT };
-  const titleRoom = (own ? right(line) : end - least - GAP) - line.x;
-  const words = named(leftOf(line), isBrief ? '' : kind, name, {
-    ...colours,
-    width: Math.max(nameWidth, titleRoom),
-    size: SMALL,
-    align: 'start',
-  });
-  const after = own ? own.x : right(boundsOf(words)) + GAP;
-  const { y } = centre(statusLine);
-  // A note takes the status' place where both do not fit.
-  const beside = end - after - widthOf(status.short ?? status.words, status.colour !== SOFT) - 2 * GAP;
-  const fitsBeside = note !== undefined && widthOf(note.short ?? note.words, true) + (note.share ? 26 : 0) <= beside;
-  const noteRoom = note ? noteWidth(note, fitsBeside ? beside : end - after) : 0;
-  const left = end - after - (note ? noteRoom + 2 * GAP : 0);
-  const showsStatus = widthOf(status.short ?? status.words, status.colour !== SOFT) <= left;
-  const isRightAligned = isBrief && note === undefined;
+  const tab = isBrief ? addTab(map, row, title) : 0;
+  const line = inset({ ...title, x: title.x + tab, width: title.width - tab }, isInline ? 10 : 0, 0);
+  const hasAllRecords = layout.side === 'plane' && heading.records !== undefined;
+  const lines = linesBesideRecords(map, row, heading, line, hasAllRecords);
+  const { status, note } = wordsOf(map, row, hasAllRecords, lines.status.width);
+  const name = nameOf(row, lines, note ?? status, isBrief);
+  const start = lines.isShared ? right(boundsOf(name)) + GAP : lines.status.x;
+  const rest = { ...lines.status, x: start, width: right(lines.status) - start };
   const drawing = [
     isInline && box(title, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
-    words,
-    showsStatus && noteText(point(isRightAligned ? end : after, y), status, left, isRightAligned ? 'end' : 'start'),
-    note &&
-      noteText(
-        point(own ? after + (showsStatus ? noteWidth(status, left) + GAP : 0) + noteRoom : end, y),
-        note,
-        noteRoom,
-        'end',
-      ),
+    name,
+    statusIn(rest, status, note, { isAtEnd: isBrief, isNoteAtEnd: lines.isShared }),
   ];
-  const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
-  for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
-  const called = contents.calls.flatMap(({ from, service }) => (from.id === row.id ? splitKey(service).name : []));
-  if (called.length > 0) spoken.push(TEXT.row.calls(called.join(', ')));
-  if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
-  const area = isInline
-    ? title
-    : rect(
-        line.x,
-        title.y,
-        (own ? right(line) : Math.max(end, after - GAP)) - line.x,
-        title.height + (own?.height ?? 0),
-      );
+  const end = lines.isShared ? Math.max(right(rest), start - GAP) : right(line);
+  const own = rect(line.x, title.y, end - line.x, title.height + (heading.status?.height ?? 0));
+  const spoken = spokenOf(map, row, note);
   drawn.spots.set(row.id, point(line.x - tab - 14, centre(title).y));
   sheet.add(row.id, drawing, {
-    area,
+    area: isInline ? title : own,
     glides: true,
     label: spoken.join(', '),
     tooltip: spoken.join('\n'),
@@ -130,6 +93,69 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   });
   if (stepper) addStepper(map, row, stepper);
   if (isSelected(sheet, row.id)) addConnector(map, row);
+}
+
+/** Adds the records of the row's pods, or at least of those without a node, and returns what they leave for the words. */
+function linesBesideRecords(map: MapDrawing, row: PlacedRow, heading: Heading, name: Rect, hasAll: boolean): Lines {
+  const { status: own, records, stepper } = heading;
+  const line = own ?? name;
+  const start = own ? own.x : name.x + leastNameWidth(row, name) + GAP;
+  const end = stepper ? stepper.x - GAP : right(line);
+  const listed = row.shown.filter(({ pod, node }) => (hasAll ? !isTarget(pod) : node === undefined));
+  let width = end - start;
+  if (listed.length > 0 && records) addPodRecords(map, row, listed, records, 'start');
+  else if (listed.length > 0)
+    width -= addPodRecords(map, row, listed, rect(start, centre(line).y - RECORD / 2, width, RECORD), 'end') + GAP;
+  return { name, status: { ...line, x: start, width }, isShared: own === undefined };
+}
+
+const leastNameWidth = (row: PlacedRow, line: Rect): number => Math.min(widthOf(titleOf(row)[1], true), line.width / 2);
+
+/** It leaves room for the short form of what follows it. */
+function nameOf(row: PlacedRow, lines: Lines, following: Note, isBrief: boolean): Drawing {
+  const [kind, name] = titleOf(row);
+  const { name: line, status, isShared } = lines;
+  const kept = Math.min(noteWidth({ ...following, words: following.short ?? '' }, MOST_KEPT), 0.4 * line.width);
+  const room = isShared ? right(status) - kept - GAP - line.x : line.width;
+  return named(leftOf(line), isBrief ? '' : kind, name, {
+    colour: row.stepsBack ? SOFT : INK,
+    kindColour: row.stepsBack ? FAINT : SOFT,
+    width: Math.max(leastNameWidth(row, line), room),
+    size: SMALL,
+    align: 'start',
+  });
+}
+
+/** A note takes the status' place where both do not fit. */
+function statusIn(
+  room: Rect,
+  status: Note,
+  note: Note | undefined,
+  { isAtEnd, isNoteAtEnd }: { readonly isAtEnd: boolean; readonly isNoteAtEnd: boolean },
+): Drawing {
+  const least = widthOf(status.short ?? status.words, status.colour !== SOFT);
+  if (note === undefined) {
+    if (least > room.width) return [];
+    return isAtEnd ? noteText(rightOf(room), status, room.width, 'end') : noteText(leftOf(room), status, room.width);
+  }
+  const beside = room.width - least - 2 * GAP;
+  const fitsBeside = noteWidth({ ...note, words: note.short ?? note.words }, Infinity) <= beside;
+  const noteRoom = noteWidth(note, fitsBeside ? beside : room.width);
+  const statusRoom = room.width - noteRoom - 2 * GAP;
+  const hasStatus = least <= statusRoom;
+  const taken = hasStatus ? noteWidth(status, statusRoom) + GAP : 0;
+  const end = isNoteAtEnd ? rightOf(room) : point(room.x + taken + noteRoom, centre(room).y);
+  return [hasStatus && noteText(leftOf(room), status, statusRoom), noteText(end, note, noteRoom, 'end')];
+}
+
+function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | undefined): string[] {
+  const [kind, name] = titleOf(row);
+  const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
+  for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
+  const called = contents.calls.flatMap(({ from, service }) => (from.id === row.id ? splitKey(service).name : []));
+  if (called.length > 0) spoken.push(TEXT.row.calls(called.join(', ')));
+  if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
+  return spoken;
 }
 
 /** Beside its pods' records, a workload says what it wants. Without them, it says how many are ready. */
