@@ -127,6 +127,13 @@ export function boxesFor(address: string): readonly string[] {
   }
 }
 
+/** It acts, or the sentence names its component, which has no other process that acts. */
+export function takesPart({ actors }: Step, numbered: readonly string[], address: string): boolean {
+  const component = componentOf(address);
+  if (actors.includes(address)) return true;
+  return numbered.includes(component) && !actors.some((actor) => componentOf(actor) === component);
+}
+
 /** Who does what in the current step, by the ids of boxes. */
 export class Roles {
   readonly #acting = new Set<string>();
@@ -140,7 +147,7 @@ export class Roles {
     for (const name of points) this.#acting.add(name === 'cloud' ? 'cloud-controller-manager' : name);
     if (step === undefined) return;
     this.#ofStep = rolesIn(step);
-    for (const address of step.parts) if (numbered.includes(componentOf(address))) this.#acting.add(address);
+    for (const address of step.parts) if (takesPart(step, numbered, address)) this.#acting.add(address);
   }
 
   #isActing(id: string): boolean {

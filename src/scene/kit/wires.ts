@@ -9,7 +9,7 @@ import { BAD, hueOf, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';
 import type { IconName } from './drawing/icons.ts';
 import { centred, icon, SMALL, title } from './drawing/row.ts';
-import { boxesFor, type Step } from './focus.ts';
+import { boxesFor, type Step, takesPart } from './focus.ts';
 import { type Point, point, rect, right } from './geometry.ts';
 import type { Box, Colour, Scene, Wire } from './scene.ts';
 import { TEXT } from './text.ts';
@@ -63,7 +63,7 @@ export function withStep(
     const talker = talkerOf(message);
     const component = componentOf(talker);
     const found = route(message.from, message.to);
-    if (found === undefined || !(step?.actors.includes(talker) || numbered.includes(component))) continue;
+    if (found === undefined || step === undefined || !takesPart(step, numbered, talker)) continue;
     const { wire, isBack } = found;
     const weight = message.failed ? 3 : isWrite(message) ? 2 : message.traffic === 'response' ? 0 : 1;
     if (weight <= (weights.get(wire) ?? -1)) continue;

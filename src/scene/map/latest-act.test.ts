@@ -69,3 +69,10 @@ it('draws a call only from the pods whose revision has its address', () => {
     ).length;
   expect([calls(60), calls(60_000)]).toEqual([0, 3]);
 });
+
+it('lights only the kubelet that acts, although another one sends messages in the same step', () => {
+  const parts = ['kubelet@kind-worker', 'kubelet@kind-worker2'];
+  const step = { ...STORY.step, actors: ['kubelet@kind-worker2'], parts };
+  const lit = after([], 1, { step, numbered: ['kubelet'] }).boxes.filter(({ isActive }) => isActive);
+  expect(lit.map(({ id }) => id)).toEqual(step.actors);
+});
