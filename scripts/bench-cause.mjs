@@ -12,7 +12,7 @@ const HEALTH = 'header button[title^="What works now"]';
  */
 export async function timesOfCause(page, base) {
   await openRun(page, new URL('index.html?view=map', base), await boutiqueRun(), 115);
-  await page.locator(HEALTH, { hasText: 'All is well' }).waitFor();
+  await page.locator(HEALTH).waitFor();
   const plug = page.getByRole('button', { name: /^Pull the plug of/ }).last();
   const symptom = await timeOfClick(page, plug, HEALTH, 'without power|answers');
   const cause = await timeOfClick(page, page.locator(HEALTH), 'header', 'has no power');

@@ -83,7 +83,9 @@ function ofStep({ beat, progress, isStalled }: Step, { examine }: Moment): Said 
     const examined = isStalled ? examine?.() : undefined;
     return (examined && troubleIn(examined)) ?? { voice: 'wait', beat };
   }
-  return { voice: progress === 'moving' && isStalled ? 'coming' : 'step', beat };
+  // What is said of requests holds all through its step.
+  const isComing = progress === 'moving' && isStalled && !beat.isOfRequests;
+  return { voice: isComing ? 'coming' : 'step', beat };
 }
 
 function findingAbout({ fact, objects }: Beat, findings: readonly Finding[]): Finding | undefined {

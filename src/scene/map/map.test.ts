@@ -101,7 +101,7 @@ describe('traffic', () => {
     const unnoticed = look(watched);
     expect(unnoticed.text('nodes-title')).toMatch(/^worker silent for \d\d of 50 s$/);
     expect(hasRing(unnoticed.box('record/Node//kind-worker')!)).toBe(true);
-    expect(unnoticed.text('users')).toMatch(/^\d\d % served/);
+    expect(unnoticed.text('users')).toMatch(/^\d\d % were served/);
     expect(unnoticed.box(`drop/${dead}`)?.marks[0]).toMatchObject({ fill: FAILING_PIPE });
     expect(trailOf(unnoticed)).toEqual([
       '1. You pulled the plug of worker',

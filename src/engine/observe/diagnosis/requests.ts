@@ -1,5 +1,5 @@
 /** Users whose requests fail, and pods that wait for a call, traced to the end of the chain of calls. */
-import type { Pod } from '../../../model/api/generated/types.ts';
+import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../model/api/object.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
@@ -124,7 +124,7 @@ function unexplained(exam: Examination, users: UsersView, call: FailedCall, app:
   const hasLostPod = endpoints.some(({ pod, newest }) => pod === undefined && newest && unansweredOf(newest) > 0);
   if (hasLostPod && failure?.because === 'nobody-there')
     return { subject, fact: { say: 'requests-outlive-pod', service } };
-  const passing = ofPassingPod(exam, users, call);
+  const passing = ofPassingPod(exam, call);
   if (passing) return passing;
   const newest = seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
   if (newest && unansweredOf(newest) === 0) return { subject, fact: { say: 'requests-recover', service } };
@@ -136,19 +136,17 @@ function unexplained(exam: Examination, users: UsersView, call: FailedCall, app:
 /** For so long after it has become ready, a pod without a readiness probe may not listen yet. */
 const STARTING_MS = 60_000;
 
-/** A pod has refused a connection while it was stopping or starting, and the rules led to it all the same. */
-function ofPassingPod(
-  exam: Examination,
-  { endpoints }: UsersView,
-  { service, failure }: FailedCall,
-): Cause | undefined {
+/** The rules have led to a pod that was stopping or starting, or for a moment to none. */
+function ofPassingPod(exam: Examination, { service, failure }: FailedCall): Cause | undefined {
+  if (failure?.because === 'rejected' && failure.service && exam.readyEndpointsOf(service).length > 0)
+    return { subject: service, fact: { say: 'service-was-empty', service: nameOf(service) } };
   if (failure?.because !== 'nobody-listens' && failure?.because !== 'nobody-there' && failure?.because !== 'reset')
     return undefined;
   const [ip] = failure.address.split(':');
   const pod = exam.list<Pod>('Pod').find(({ spec, status }) => status?.podIP === ip && !spec.hostNetwork);
   if (pod === undefined) {
-    const wasEndpoint =
-      failure.because === 'nobody-there' || endpoints.some(({ address }) => address === failure.address);
+    const isNode = exam.list<Node>('Node').some(({ status }) => status?.addresses?.some((one) => one.address === ip));
+    const wasEndpoint = !isNode && exam.object(service) !== undefined;
     return wasEndpoint
       ? { subject: service, fact: { say: 'requests-outlive-pod', service: nameOf(service) } }
       : undefined;

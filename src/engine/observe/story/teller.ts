@@ -191,7 +191,9 @@ export class Teller {
     const atLast = stuckAmong(apps, scene);
     if (atLast === undefined) {
       scene.showAt(this.endOf(untold));
-      if (outline?.isOpen && untold.some(({ topic }) => topic === 'ready')) this.add(readinessOf(apps, scene), untold);
+      const readiness = readinessOf(apps, scene);
+      const isAwaited = outline?.isOpen && untold.some(({ topic }) => topic === 'ready');
+      if (isAwaited || this.hasToldOtherCount(readiness)) this.add(readiness, untold);
       return [refusedIn(scene), brokenIn(scene)].filter((closing) => this.close(closing)).length > 0;
     }
     // What was refused is often what a pod waits for.
@@ -214,6 +216,12 @@ export class Teller {
       ...(beat.to - beat.from >= LATER_MS && { laterMs: beat.to - beat.from }),
     });
     return true;
+  }
+
+  /** The last step stands until the end, but it may have counted the extra pod of a rollout. */
+  private hasToldOtherCount(now: BeatFact): boolean {
+    const told = this.beats.at(-1)?.fact;
+    return told?.say === 'apps-ready' && now.say === 'apps-ready' && told.apps === now.apps && told.ready > now.ready;
   }
 
   /** Adds a step that no message leads to; false when there is none. */

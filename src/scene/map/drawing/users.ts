@@ -107,7 +107,7 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
   const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
   const isKeptWaiting = isUndecided || (users?.spec.waits && users.total.sent === 0);
   const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
-  // A share between none and all varies around the one that the pods lead the reader to expect.
+  // The past tense tells a measured share from the expected ones in the rules beside it.
   const measured = isBad && percent > 0 ? TEXT.users.measured(percent) : share;
   const title: Note = front
     ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }

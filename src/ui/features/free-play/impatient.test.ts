@@ -4,6 +4,8 @@
  */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { SimulatedCluster } from '../../../engine/index.ts';
+// It brings the parts of the engine that a page loads on first use.
+import '../../../engine/index.ts';
 import { Observer } from '../../../engine/testing/claims/observer.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { Dice } from '../../../engine/testing/known-causes/random-app.ts';

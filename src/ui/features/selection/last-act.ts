@@ -3,6 +3,7 @@ import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attemptAll } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
+import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 
 /** What the reader has just done, as the upper bar shows it. */
@@ -16,9 +17,16 @@ export interface LastAct {
 
 export const lastActStore = perSession(
   () => createImmerStore<{ readonly last?: LastAct; readonly pointed?: string }>({}),
-  // After an undo, or in another run, it has not happened.
-  (session) => session.past.subscribe(({ view }, before) => view?.current === before.view?.current || show(session)),
+  // After an undo, or in another run, it has not happened. But a click in the past begins its own branch.
+  (session) =>
+    session.past.subscribe(({ view }, before) => {
+      if (view?.current === before.view?.current) return;
+      if (!branching(session).isAwaited) show(session);
+      branching(session).isAwaited = false;
+    }),
 );
+
+const branching = perSession(() => ({ isAwaited: false }));
 
 export const show = (session: Session, last?: LastAct): void => lastActStore(session).setState({ last });
 
@@ -46,11 +54,13 @@ export async function carryOut(
   const line = commandLineOfAll(acts);
   const manifest = acts.findLast((act) => act.act === 'apply')?.text;
   show(session, line === '' ? undefined : { line, manifest, remark });
+  branching(session).isAwaited ||= isInPast(session);
   for (const act of acts) underWay(session).add(act);
   const refusal = await attemptAll(session, acts).finally(() => {
     for (const act of acts) underWay(session).delete(act);
   });
   if (refusal === undefined) return;
+  branching(session).isAwaited = false;
   show(session);
   session.view.setState({ refusal: { act: first.act, message: refusal } });
 }
