@@ -127,6 +127,7 @@ test.describe('from the back row', () => {
     await page.goto('index.html?shop');
     await expect(page.locator('[data-part^="Pod/default/shop"]').first()).toBeVisible();
     await page.keyboard.press('p');
+    await expect(page.locator('header[data-live]')).toBeVisible();
     await page.keyboard.press('t');
     // The keys do not wait for the terminal.
     await page.keyboard.type('kubectl scale deployment shop --replicas=4\n');

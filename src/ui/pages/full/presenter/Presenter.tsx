@@ -1,6 +1,5 @@
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { isLessonMap } from '../../../../model/lessons/lesson-map.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { skip } from '../../../features/lesson/runner.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
@@ -55,8 +54,6 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
   const page = coming ? undefined : slide.page;
   const showsStops = useView((state) => state.dialog === 'stops');
   const isComparing = useComparison((state) => state.what !== null);
-  // kubectl's tables need the whole width. The map can do with a low room, but the picture of an idea cannot.
-  const isStacked = useView(({ dockTab, address }) => dockTab === 'terminal' && isLessonMap(address));
   useMarking(isAsking(lesson));
   useRehearsal();
   useLayoutEffect(() => clearWall(session), [session]);
@@ -85,7 +82,7 @@ export function Presenter({ comparison, below, details }: PresenterProps) {
       {coming && <ComingHead stop={coming} />}
       {live && !isComparing && <Narration />}
       {!(live || coming || isComparing || isAsked || page === 'bullets') && <Head slide={slide} />}
-      <div className={styles.columns} data-stacked={isStacked}>
+      <div className={styles.columns}>
         <div
           className={styles.diagram}
           onClickCapture={tool === 'spotlight' ? (event) => aim(session, event) : undefined}

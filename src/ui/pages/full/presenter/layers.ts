@@ -4,7 +4,6 @@ import { viewOf } from '../../../features/lesson/stop-view.ts';
 import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { perSession } from '../../../session/per-session.ts';
-import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';
 
@@ -16,23 +15,12 @@ const LAYER_OF_IDEA: Readonly<Record<string, MapLayer>> = { capacity: 'capacity'
 /** `traffic` stands for no further layer. */
 export const layerStore = perSession(() => createImmerStore<{ readonly chosen?: MapLayer }>({}));
 
-export function chooseLayer(session: Session, chosen: MapLayer): void {
-  if (chosen === 'components' && hasPanelBeside(session)) preferences.setState({ dockOpen: false });
-  layerStore(session).setState({ chosen });
-}
+export const chooseLayer = (session: Session, chosen: MapLayer): void => layerStore(session).setState({ chosen });
 
 export const toggleRules = (session: Session): void =>
   layerStore(session).setState(({ chosen }) => ({ chosen: chosen === 'rules' ? USUAL : 'rules' }));
 
-/** A panel beside the map takes the place of the control plane, whose outages the map then lists above the nodes. */
-export function layerNow(session: Session): MapLayer {
-  const { chosen = USUAL } = layerStore(session).getState();
-  return chosen === 'components' && hasPanelBeside(session) ? 'traffic' : chosen;
-}
-
-/** The terminal stands below the map. */
-const hasPanelBeside = ({ view }: Session): boolean =>
-  preferences.getState().dockOpen && view.getState().dockTab !== 'terminal';
+export const layerNow = (session: Session): MapLayer => layerStore(session).getState().chosen ?? USUAL;
 
 /** Keeps the map to those layers, until the returned function is called. */
 export function limitLayers(session: Session): () => void {
@@ -42,11 +30,10 @@ export function limitLayers(session: Session): () => void {
   const apply = (): void => setChoice(session, 'layers', [...new Set(['traffic', layerNow(session)])].join());
   const [, idea = ''] = (isDetour && viewOf(lessonStore(session).getState())?.split('/')) || [];
   store.setState(({ chosen }) => ({ chosen: chosen ?? LAYER_OF_IDEA[idea] ?? parseLayers(before ?? '')?.at(-1) }));
-  const onOtherTab = session.view.subscribe(({ dockTab }, earlier) => dockTab === earlier.dockTab || apply());
-  const stops = [store.subscribe(apply), preferences.subscribe(apply), onOtherTab];
+  const stop = store.subscribe(apply);
   apply();
   return () => {
-    for (const stop of stops) stop();
+    stop();
     store.setState({ chosen: undefined });
     const state = lessonStore(session).getState();
     // After a detour, the lesson has put back the slide's own choices.

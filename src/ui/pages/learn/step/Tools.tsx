@@ -1,4 +1,4 @@
-import { type CSSProperties, lazy, type RefObject, useEffect, useState } from 'react';
+import { type CSSProperties, lazy, type RefObject, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Stop } from '../../../../model/lessons/lesson.ts';
 import { editedIn } from '../../../../model/lessons/stop-files.ts';
@@ -75,6 +75,13 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
   const old = useLesson(({ visits, index }) => visits[index]?.printed);
   const isEarlier = usePlayback(isPast);
   const [isLarge, setIsLarge] = useState(false);
+  const [hasTouchedCode, setTouchedCode] = useState(false);
+  // The code is in a shadow root, and the buttons around it are not.
+  const touch = ({ target }: SyntheticEvent): void => {
+    if ((target as Element).shadowRoot) setTouchedCode(true);
+    wake();
+  };
+  if (hasTouchedCode && !isWriting) setTouchedCode(false);
   /** Whether the step was over when the reader last asked for a tool. */
   const [chosenWhenMet, setChosenWhenMet] = useState<boolean>();
   const [first] = stop.tasks ?? [];
@@ -121,6 +128,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
       data-resting={isResting}
       data-met={isMet}
       data-begun={hasBegun}
+      data-tall={hasTouchedCode || takesTurns || tab === 'yaml'}
       // Without a marked line, the reader has to look through the file.
       data-writing={isWriting || (!hasBegun && marked === undefined)}
       data-dark={isSplit || tab === 'terminal' ? '' : undefined}
@@ -170,8 +178,8 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
             <div
               className={styles.editing}
               data-shown={file !== undefined}
-              onClickCapture={isResting ? undefined : wake}
-              onKeyDownCapture={wake}
+              onClickCapture={isResting ? undefined : touch}
+              onKeyDownCapture={touch}
               // A tap has to place the cursor before the editor grows.
               onFocusCapture={({ target }) => target.shadowRoot && setTimeout(wake)}
             >
