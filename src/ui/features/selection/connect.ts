@@ -12,12 +12,12 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { patch, refOf, targetOf } from '../../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
+import { dismissMenu } from '../../session/dismissed-menu.ts';
 import type { Session } from '../../session/session.ts';
 import { PER_SECOND } from '../../session/users.ts';
 import { documents, service } from '../create/manifests.ts';
 import { freeName } from '../create/things.ts';
 import type { Offer } from './choice.ts';
-import { dismissMenu } from './dismissed.ts';
 import { carryOut } from './last-act.ts';
 import { isPublished, mainContainer, portOf, servicesOf, type Workload } from './workloads.ts';
 

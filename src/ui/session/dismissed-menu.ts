@@ -1,8 +1,8 @@
 /** The menu beside a selection makes way for what follows, until its thing is selected again. */
-import type { Selection } from '../../../model/protocol/selection.ts';
-import { createImmerStore } from '../../kit/immer-store.ts';
-import { perSession } from '../../session/per-session.ts';
-import type { Session } from '../../session/session.ts';
+import type { Selection } from '../../model/protocol/selection.ts';
+import { createImmerStore } from '../kit/immer-store.ts';
+import { perSession } from './per-session.ts';
+import type { Session } from './session.ts';
 
 export const dismissedStore = perSession(() => createImmerStore<{ readonly selection?: Selection | null }>({}));
 
