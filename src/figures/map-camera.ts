@@ -130,8 +130,7 @@ export class MapCamera {
     const measured = isFinal ? planned : undefined;
     const { scene, needs, gist } = drawAt(paper.height ?? measured ?? (isMeasuring ? undefined : estimate()));
     this.#order = scene.order;
-    const needed = (): number => (isMeasuring && paper.height === undefined ? scene : drawAt().scene).height;
-    const heights = { ...plan?.map?.heights, ...(!isFinal && { [layout]: Math.max(planned ?? 0, needed()) }) };
+    const heights = { ...plan?.map?.heights, ...(isMeasuring && { [layout]: Math.max(planned ?? 0, scene.height) }) };
     return {
       ...scene,
       queries: [...(scene.queries ?? []), ...sheet.questions.queries],
