@@ -46,7 +46,7 @@ export function frameOf(shot: Shot): Omit<FilmFrame, 'startMs'> {
 /** For a frame of a live run: one request from each place at which requests set out. */
 export function requestsOf({ beads, scene }: Shot): Omit<FilmRequest, 'endMs'>[] {
   const byStart = new Map(beads.map(({ way }) => [JSON.stringify(scene.ways?.[way]?.points[0]), way]));
-  return [...byStart.values()].map((way) => ({ way, isBad: false }));
+  return [...byStart.values()].map((way) => ({ way }));
 }
 
 /** If it `beginsWithStill`, the reader has read its first sentence before pressing Play. */
@@ -119,7 +119,7 @@ export function timed(
       const endMs = Math.round(ms - before * Math.min(1, (now - sentAt) / Math.max(1, now - since)));
       if (endMs - (lastOnWay.get(way) ?? -Infinity) < REQUESTS_APART_MS) continue;
       lastOnWay.set(way, endMs);
-      requests.push({ endMs, way, isBad: false });
+      requests.push({ endMs, way });
     }
     const startMs = Math.round(ms);
     ms += Math.max(1, lengths[i] as number);

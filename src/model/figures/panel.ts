@@ -17,7 +17,7 @@ function lettersIn(controls: string): number[] {
   return Array.from({ length: count }, (_, i) => labels[i] ?? USUAL_LETTERS);
 }
 
-/** It is 0 for a single control that stands in the bar or beside the picture. */
+/** It is 0 for a single control that stands in the bar. */
 export function panelRowsOf(section: Section, layout: keyof typeof ROOM): number {
   const widths = Object.entries(EXTRA_WIDTH).flatMap(([key, extra]) => {
     const controls = section(key);

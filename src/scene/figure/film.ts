@@ -9,7 +9,7 @@ import { MOST_TRAVELLERS, travelMs, wayOf } from '../kit/travel.ts';
 
 /** Where a bead runs, and what it looks like. */
 export type Way = Pick<PipeBead, 'points' | 'colour' | 'radius'> & {
-  /** For so many pixels it is grey, because its destination has not been chosen yet. */
+  /** For so many pixels it is grey. Only the films that earlier releases have recorded have this. */
   readonly undecided?: number;
 };
 
@@ -53,7 +53,7 @@ export interface Film {
 
 export interface FilmFrame {
   readonly scene: Scene & Tinted & Touchable;
-  /** The pipes that requests take now. Among parts, a way has the id of the card at its end, and the first also has ''. */
+  /** The pipes that requests take now. */
   readonly ways?: Readonly<Partial<Record<string, Way>>>;
   readonly caption: string;
   /** The caption only stands in for one of the author's, so nothing waits until it has been read. */
@@ -74,7 +74,8 @@ export interface FilmRequest {
   readonly endMs: number;
   /** It is drawn in the frames that have a way with this id. */
   readonly way: string;
-  readonly isBad: boolean;
+  /** It turns red at its end. Only the films that earlier releases have recorded have this. */
+  readonly isBad?: boolean;
 }
 
 const PIXELS_A_MS = 0.15;
