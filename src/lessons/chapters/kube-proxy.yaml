@@ -1,5 +1,5 @@
 lesson: 1
-revision: 3
+revision: 4
 marking: strict
 title: kube-proxy
 tagline: Who writes the rules?
@@ -42,7 +42,7 @@ stops:
   - name: One address, three pods
     view: map
     choices: { layers: 'traffic,components,rules' }
-    show: [workers, kube-proxy, users]
+    show: [apiserver, workers, kube-proxy, users]
     touch: [scale-up/Deployment/default/shop]
     prepare:
       - apply: shop.yaml
@@ -54,7 +54,7 @@ stops:
       - text: Press + to add a third pod, and watch the list.
         until: { rules: shop, count: 3.. }
         solution: [kubectl scale deployment shop --replicas=3]
-    say: kube-proxy saw the new pod, and added a rule for it. It does the same on every node.
+    say: A Service’s pods are listed in an EndpointSlice. On every node, kube-proxy saw the new endpoint and added a rule.
     notes: Mention that these are iptables or nftables rules in the node’s kernel.
 
   - name: Stop it
@@ -104,7 +104,7 @@ stops:
         - text: All fail until the list is right
           reply: Two of the three rules still lead to a pod.
           happens: { requests: answered, count: 0 }
-      evidence: { text: The list still has a rule for the pod that is gone. }
+      evidence: { text: 'The EndpointSlice has two endpoints, but the node still has three rules.' }
     tasks:
       - text: Press − once, and watch the customers.
         until:

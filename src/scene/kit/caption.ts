@@ -1,5 +1,5 @@
 /** The band with a sentence below a picture, as a scene. The page has it as HTML; exported pictures use this one. */
-import { hueOf, INK, LINE, SOFT, SURFACE } from './colours.ts';
+import { INK, LINE, SOFT, SURFACE } from './colours.ts';
 import { wrap } from './drawing/measure.ts';
 import { row, stepNumber, text } from './drawing/row.ts';
 import { clamp } from './geometry.ts';
@@ -52,7 +52,7 @@ export function captionScene({ lines, note }: Caption, width: number, height?: n
     ...row(margin, width - margin, first + NOTE / 2 - 1, [note && text(note, { colour: SOFT })]),
     ...rowsAt(size).flatMap(({ words, component, isBold, isFirst }, i) => {
       const y = Math.round(first + top + (i + 0.5) * size * LEADING);
-      const number = isFirst && component !== undefined && stepNumber(++numbers, hueOf(component), undefined, size + 3);
+      const number = isFirst && component !== undefined && stepNumber(++numbers, size + 3);
       return [
         ...(number ? number.draw(margin, y) : []),
         ...text(words, { size, isBold, colour: INK }).draw(margin + indent, y),

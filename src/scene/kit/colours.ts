@@ -15,8 +15,6 @@ export const WIRE = 'var(--line-control)';
 export const BRAND = 'var(--brand)';
 export const ON_BRAND = 'var(--on-brand)';
 export const ON_APP = 'var(--on-app)';
-export const GROUND_CONTROL = 'var(--ground-control)';
-export const GROUND_WORKERS = 'var(--ground-workers)';
 
 /** Red and amber say that something is wrong, and nothing else. They always come with a sign or a word. */
 export const GOOD = 'var(--good)';
@@ -24,7 +22,7 @@ export const WARN = 'var(--warn)';
 export const BAD = 'var(--bad)';
 export const BAD_SURFACE = 'var(--bad-surface)';
 
-/** Apps are light fills, unlike the components' strong hues. None is green, amber or red like a status, or pink like a Service. */
+/** Only apps have hues, as light fills. None is green, amber or red like a status. */
 export const APP_COLOURS: readonly Colour[] = ['aqua', 'lilac', 'sand', 'sky', 'iris', 'ocean'].map(
   (name) => `var(--app-${name})`,
 );
@@ -37,15 +35,7 @@ export const mix = (colour: Colour, percent: number, rest: Colour = SURFACE): Co
 /** An app's colour for what belongs to an older revision. */
 export const pale = (colour: Colour): Colour => mix(colour, 22);
 
-const HUES: Readonly<Partial<Record<string, string>>> = {
-  cloud: 'cloud-controller-manager',
-  kindnet: 'cni',
-  operator: 'controller-manager',
-  'load-balancer': 'apiserver',
-};
-const WITH_HUE =
-  'apiserver etcd scheduler controller-manager cloud-controller-manager kubelet containerd cni kube-proxy machine';
-
-/** A component's strong hue, for icons, outlines and wires. It is the same wherever the component is named. */
-export const hueOf = (component: string): Colour =>
-  `var(--hue-${HUES[component] ?? (WITH_HUE.split(' ').includes(component) ? component : 'user')})`;
+/** A line to the API server on which nothing happens. */
+export const IDLE_WIRE = mix(BRAND, 50, CANVAS);
+/** The ground of what Kubernetes is working on. */
+export const ACTING_SURFACE = mix(BRAND, 11);

@@ -83,8 +83,6 @@ export interface Guidance {
   readonly wrongPage?: string;
   /** It is in a frame in somebody's page, where it should be seen whole. */
   readonly isInFrame?: boolean;
-  /** On a phone it shares the screen with an editor. */
-  readonly hasEditor?: boolean;
   /** Its room is larger than a phone's, and about as tall as it is wide. */
   readonly isSquare?: boolean;
   /** What the picture has needed of its sheet so far. */

@@ -30,10 +30,7 @@ export function programBoxes(addresses: readonly string[], roles: Roles, area: R
       ...cell,
       isActive,
       label: TEXT.you.program({ name }),
-      marks: [
-        ground(cell, 8, isActive ? acting(CARD, INK) : CARD),
-        ...centred(6, cell.width - 6, cell.height / 2, words),
-      ],
+      marks: [ground(cell, 8, isActive ? acting(CARD) : CARD), ...centred(6, cell.width - 6, cell.height / 2, words)],
     };
   });
 }

@@ -72,9 +72,9 @@ export function nodeStatus(state: ClusterState, name: string): NodeStatus {
 }
 
 /** A node's status for a row. The sign stays when the words have to go; a healthy node's words go first. */
-export function statusItem({ word, belief, colour, icon: sign }: NodeStatus, size = 13): Item {
-  const alone = icon(sign, colour, 14);
-  const worded = (words: string): Item => group([alone, text(words, { colour, size, isBold: colour !== FAINT })]);
+export function statusItem({ word, belief, colour, icon: sign }: NodeStatus, size = 13, ink = colour): Item {
+  const alone = icon(sign, ink, 14);
+  const worded = (words: string): Item => group([alone, text(words, { colour: ink, size, isBold: colour !== FAINT })]);
   const wordings = belief === undefined ? [] : [worded(`${word} · ${belief}`)];
   const [first, ...rest] = [...wordings, worded(word), alone];
   return either(colour === FAINT ? 4 : 1, first, ...rest);
@@ -120,6 +120,13 @@ export function replicasOf(state: ClusterState, component: string): ComponentVie
     .filter((address) => componentOf(address) === component)
     .flatMap((address) => state.component(address) ?? [])
     .sort((one, other) => order.indexOf(one.host) - order.indexOf(other.host));
+}
+
+export function roleOf(replica: ComponentView): string {
+  if (!replica.running) return TEXT.down;
+  if (replica.component === 'etcd') return TEXT.replica[replica.view.role];
+  const leads = isLeader(replica);
+  return leads === undefined ? TEXT.running : leads ? TEXT.replica.leader : TEXT.replica.standby;
 }
 
 /** The one of several processes that speaks for all: the leader, or else one that runs. */

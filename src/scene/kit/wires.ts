@@ -5,13 +5,13 @@ import { componentOf, hostOf, isNodeAgent } from '../../model/machines/address.t
 import { isBetween, LINK_FAULTS } from '../../model/machines/links.ts';
 import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { brokenText } from '../../words/first-words.ts';
-import { BAD, hueOf, INVERSE, SURFACE } from './colours.ts';
+import { BAD, BRAND, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';
 import type { IconName } from './drawing/icons.ts';
 import { centred, icon, SMALL, title } from './drawing/row.ts';
 import { boxesFor, type Step, takesPart } from './focus.ts';
 import { type Point, point, rect, right } from './geometry.ts';
-import type { Box, Colour, Scene, Wire } from './scene.ts';
+import type { Box, Scene, Wire } from './scene.ts';
 import { TEXT } from './text.ts';
 
 /** A wire, and whether a message goes against its direction. */
@@ -44,18 +44,13 @@ export function router(wires: readonly Wire[]): (from: string, to: string) => Ro
   };
 }
 
-/** The component that talks with the API server. That one is on every wire, and would give all the same colour. */
+/** The component that talks with the API server. That one is on every wire. */
 function talkerOf({ from, to }: Pick<MessageView, 'from' | 'to'>): string {
   return ['apiserver', 'load-balancer'].includes(componentOf(from)) ? to : from;
 }
 
 /** Draws the wires of the parts that act as thick arrows, pointing the way of their last write or else of their news. */
-export function withStep(
-  wires: readonly Wire[],
-  step: Step | undefined,
-  numbered: readonly string[] = [],
-  hue?: Colour,
-): Wire[] {
+export function withStep(wires: readonly Wire[], step: Step | undefined, numbered: readonly string[] = []): Wire[] {
   const route = router(wires);
   const told = new Map<Wire, Wire>();
   const weights = new Map<Wire, number>();
@@ -70,7 +65,7 @@ export function withStep(
     weights.set(wire, weight);
     const isRefusal = message.failed === true && !message.label.startsWith('404');
     if (message.failed && !isRefusal) weights.set(wire, 0);
-    const colour = isRefusal ? BAD : (hue ?? hueOf(component));
+    const colour = isRefusal ? BAD : BRAND;
     const ends = isBack ? { start: 'arrow' as const, end: undefined } : { start: undefined, end: 'arrow' as const };
     told.set(wire, { ...wire, ...ends, colour, width: wire.width < 1.5 ? 2 : 3.5, isDashed: false });
   }

@@ -2,7 +2,7 @@
 let probe: HTMLElement | undefined;
 const known = new Map<string, string>();
 
-/** The computed colour of a CSS value such as `var(--hue-etcd)`. */
+/** The computed colour of a CSS value such as `var(--ink-teal)`. */
 export function colour(value: string): string {
   let found = known.get(value);
   if (found === undefined) {

@@ -1,10 +1,9 @@
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { componentOf } from '../../model/machines/address.ts';
-import { hueOf } from '../../scene/kit/colours.ts';
 import { boxesFor } from '../../scene/kit/focus.ts';
 import { inset, svgPath } from '../../scene/kit/geometry.ts';
-import type { Scene } from '../../scene/kit/scene.ts';
+import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { router } from '../../scene/kit/wires.ts';
 import { useSession } from '../session/context.ts';
 import type { Hop } from '../session/trail.ts';
@@ -17,26 +16,22 @@ export function TrailLayer({ scene }: { readonly scene: Scene }): ReactNode {
   const route = router(scene.wires);
   const byId = new Map(scene.boxes.map((box) => [box.id, box]));
   const ends = hops.flatMap((hop) => (isDoneToPart(hop) ? [hop.to] : [hop.from, hop.to]));
-  const boxes = new Map(
-    ends.map((end) => [
-      boxesFor(end)
-        .map((id) => byId.get(id))
-        .find(Boolean),
-      end,
-    ]),
+  const boxOf = (end: string): Box | undefined =>
+    boxesFor(end)
+      .map((id) => byId.get(id))
+      .find(Boolean);
+  const boxes = new Set(ends.flatMap((end) => boxOf(end) ?? []));
+  const wires = new Set(
+    hops.filter((hop) => !isDoneToPart(hop)).flatMap(({ from, to }) => route(from, to)?.wire ?? []),
   );
-  const wires = new Map(hops.filter((hop) => !isDoneToPart(hop)).map(({ from, to }) => [route(from, to)?.wire, from]));
-  const hue = (address: string): CSSProperties => ({ '--hue': hueOf(componentOf(address)) });
   return (
     <svg className={styles.layer} width={scene.width} height={scene.height} aria-hidden="true" data-trail={hops.length}>
-      {[...wires].map(
-        ([wire, from]) =>
-          wire && <path key={wire.id} d={svgPath(wire.points)} className={styles.line} style={hue(from)} />,
-      )}
-      {[...boxes].map(
-        ([box, end]) =>
-          box && <rect key={box.id} {...inset(box, -3)} rx={12} className={styles.part} style={hue(end)} />,
-      )}
+      {[...wires].map((wire) => (
+        <path key={wire.id} d={svgPath(wire.points)} className={styles.line} />
+      ))}
+      {[...boxes].map((box) => (
+        <rect key={box.id} {...inset(box, -3)} rx={12} className={styles.part} />
+      ))}
     </svg>
   );
 }

@@ -3,14 +3,15 @@ import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { RequestPath, RequestStage } from '../../../model/views/request-path.ts';
 import {
+  ACTING_SURFACE,
   BAD,
   BAD_SURFACE,
+  BRAND,
   FAINT,
   GOOD,
   LINE as HAIRLINE,
-  hueOf,
+  IDLE_WIRE,
   INK,
-  mix,
   SOFT,
   SUNKEN,
   WIRE,
@@ -29,7 +30,6 @@ import { type Finding, findingsOf, findingText, refusalOf, refusingStage, STAGES
 import { WORDS } from './text.ts';
 import { WATCHES_HEIGHT, watchBoxes } from './watches.ts';
 
-const HUE = hueOf('apiserver');
 const LINE = 16;
 /** Between two stages there is room for an arrow. */
 const GAP = 7;
@@ -83,7 +83,7 @@ function pathBoxes(context: Context, room: Rect): Box[] {
 }
 
 const LOOKS: Readonly<Record<'passed' | 'refused' | 'idle', Paint>> = {
-  passed: { fill: mix(HUE, 12), stroke: mix(HUE, 45) },
+  passed: { fill: ACTING_SURFACE, stroke: IDLE_WIRE },
   refused: { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 2 },
   idle: INSET,
 };
@@ -104,7 +104,7 @@ function stageBox(
   const high = Math.min(15, area.height / lines.length);
   const top = (area.height - lines.length * high) / 2;
   const d = `M${area.width / 2} ${area.height}v${GAP - 1}m-3-3 3 3 3-3`;
-  const arrow: Mark = { type: 'path', d, stroke: look === 'passed' ? HUE : WIRE, strokeWidth: 1.5 };
+  const arrow: Mark = { type: 'path', d, stroke: look === 'passed' ? BRAND : WIRE, strokeWidth: 1.5 };
   const marks = [
     ground(area, 7, LOOKS[look]),
     ...linesIn(rect(pad, top, width, lines.length * high + 1), lines, high),
@@ -159,7 +159,7 @@ function requestLines({ record, method, path, client }: RequestPath): Line[] {
   ];
 }
 
-const SIGNS = { plus: HUE, check: GOOD, cross: BAD } as const;
+const SIGNS = { plus: BRAND, check: GOOD, cross: BAD } as const;
 
 function linesOf(finding: Finding, width: number, isRefused: boolean): Line[] {
   const sign = finding.sign && icon(finding.sign, SIGNS[finding.sign], 11);

@@ -1,18 +1,18 @@
 /** The card of one component: folded to its name, or open with its inside. A component that is down says so. */
 import type { Lease } from '../../../model/api/generated/types.ts';
 import { isLeader } from '../../../model/views/components.ts';
-import { replicaBoxes } from '../../kit/cards/part.ts';
-import { BAD, FAINT, hueOf, INK, SOFT } from '../../kit/colours.ts';
+import { BAD, BRAND, FAINT, INK, SOFT } from '../../kit/colours.ts';
 import { ABSENT, acting, CARD, DOWN, ground } from '../../kit/drawing/boxes.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import { either, type Items, icon, optional, row, stepNumber, title } from '../../kit/drawing/row.ts';
 import { bottom, type Rect, rect } from '../../kit/geometry.ts';
-import type { Box, Mark } from '../../kit/scene.ts';
+import type { Box, Mark, Paint } from '../../kit/scene.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import { addressOfPart, type Context, type ControlPlaneComponent } from './context.ts';
 import { type ComponentArea, REPLICAS_HEIGHT } from './layout.ts';
 import { type Line, linesIn, sentence, small } from './lines.ts';
+import { replicaBoxes } from './replicas.ts';
 import { WORDS } from './text.ts';
 
 export interface Card {
@@ -69,7 +69,7 @@ export function cardBoxes(context: Context, { area, isFolded }: ComponentArea, c
   const isDown = !shown.running;
   const summary = isDown ? TEXT.notRunning : card.summary;
   const acts = roles.acts(part);
-  const paper = ground(area, 12, isDown ? DOWN : acts ? acting(CARD, hueOf(part)) : CARD);
+  const paper = ground(area, 12, isDown ? DOWN : paintOf(part, acts));
   const box = { id: part, layer: 'card', ...area, term, label: `${name}, ${summary}` } as const;
   if (isFolded) {
     const marks = [paper, ...foldedMarks(context, part, area, summary, isDown || card.isBad === true)];
@@ -108,6 +108,12 @@ export function cardBoxes(context: Context, { area, isFolded }: ComponentArea, c
   ];
 }
 
+/** As on the map, the API server always has a blue outline, and a thicker one while it acts. */
+function paintOf(part: ControlPlaneComponent, acts: boolean): Paint {
+  if (part === 'apiserver') return { ...acting(CARD), strokeWidth: acts ? 3 : 1.8 };
+  return acts ? { ...acting(CARD), strokeWidth: 3 } : CARD;
+}
+
 function headingMarks(
   { roles }: Context,
   part: ControlPlaneComponent,
@@ -117,8 +123,9 @@ function headingMarks(
   note: Items,
 ): Mark[] {
   const number = roles.numberOf(part);
-  const left = [icon(ABOUT[part].icon, isBad ? BAD : hueOf(part), 18), title(ABOUT[part].name), ...note];
-  return row(PAD + 2, area.width - PAD, y, left, [number !== undefined && stepNumber(number, hueOf(part))]);
+  const name = title(ABOUT[part].name, 14, part === 'apiserver' && !isBad ? BRAND : INK);
+  const left = [icon(ABOUT[part].icon, isBad ? BAD : BRAND, 18), name, ...note];
+  return row(PAD + 2, area.width - PAD, y, left, [number !== undefined && stepNumber(number)]);
 }
 
 function foldedMarks(
@@ -134,13 +141,13 @@ function foldedMarks(
   const isTab = area.height < 60;
   const room = isTab ? rect(6, 4, area.width - 12, 36) : rect(PAD, 10, area.width - 2 * PAD, area.height - 16);
   const number = context.roles.numberOf(part);
-  const sign = icon(isBad ? 'warning' : ABOUT[part].icon, isBad ? BAD : hueOf(part), 18);
+  const sign = icon(isBad ? 'warning' : ABOUT[part].icon, isBad ? BAD : BRAND, 18);
   const name = isTab && part === 'cloud-controller-manager' ? TEXT.cloudController.short : ABOUT[part].name;
   const names = sentence(name, room.width, { size: isTab ? 12 : 13, colour: isBad ? BAD : INK, isBold: true });
   if (isTab) return linesIn(room, [...names, ...(names.length < 2 ? [{ left: [sign] }] : [])]);
   const head = {
     left: [sign],
-    right: [number ? stepNumber(number, hueOf(part), undefined, 18) : icon('next', FAINT, 14)],
+    right: [number ? stepNumber(number, 18) : icon('next', FAINT, 14)],
   };
   return linesIn(
     room,

@@ -4,7 +4,7 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import { operatorsIn } from '../../../model/operators.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { aboutController } from '../../kit/about-controller.ts';
-import { hueOf, INK, mix, SOFT } from '../../kit/colours.ts';
+import { BRAND, INK, mix, SOFT } from '../../kit/colours.ts';
 import { controllerOfKind, controllerPart } from '../../kit/controllers.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';
 import { centred, icon, title } from '../../kit/drawing/row.ts';
@@ -44,7 +44,7 @@ export function controllersBoxes(context: Context, place: ComponentArea, part: M
   return cardBoxes(context, place, {
     part,
     summary: leading ? heading : TEXT.replica.standby,
-    note: leading ? [icon('next', SOFT, 12), title(heading, 14, hueOf(part))] : [],
+    note: leading ? [icon('next', SOFT, 12), title(heading, 14, context.roles.acts(part) ? BRAND : INK)] : [],
     inside(room) {
       const own = controllers.find((one) => one.name === name);
       if (process === undefined || own === undefined) return [];
@@ -123,7 +123,7 @@ function chipBoxes(context: Context, part: Manager, pages: readonly string[][][]
     label,
     action,
     marks: [
-      ground(area, CHIP / 2, isOpen ? { fill: mix(hueOf(part), 14), stroke: hueOf(part) } : CARD),
+      ground(area, CHIP / 2, isOpen ? { fill: mix(BRAND, 14), stroke: BRAND } : CARD),
       ...centred(4, area.width - 4, CHIP / 2, [small(words, { colour: isOpen ? INK : SOFT, isBold: isOpen })]),
     ],
   });

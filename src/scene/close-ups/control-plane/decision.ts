@@ -1,6 +1,6 @@
 /** One scheduling decision: each node's filter verdict and total score, and the best nodes' scores by plugin. */
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
-import { FAINT, GOOD, hueOf, INK, SOFT, WIRE } from '../../kit/colours.ts';
+import { BRAND, FAINT, GOOD, INK, SOFT, WIRE } from '../../kit/colours.ts';
 import { rule } from '../../kit/drawing/boxes.ts';
 import { either, type Item, icon, optional, row, space, title } from '../../kit/drawing/row.ts';
 import { bottom, type Rect, right } from '../../kit/geometry.ts';
@@ -8,7 +8,6 @@ import type { Mark } from '../../kit/scene.ts';
 import { LINE, type Line, linesIn, mono, type Panel, remark, sentence, small } from './lines.ts';
 import { WORDS } from './text.ts';
 
-const HUE = hueOf('scheduler');
 const SAID = WORDS.scheduler;
 const MOST_SPOKEN = 12;
 
@@ -80,7 +79,7 @@ function nodeLines(
         ? [optional(1, small(SAID.onlyOne))]
         : [
             bar(one.total / best, room.width * 0.22, wins),
-            mono(`${one.total}`, { colour: wins ? HUE : SOFT, isBold: wins }),
+            mono(`${one.total}`, { colour: wins ? BRAND : SOFT, isBold: wins }),
           ];
     return {
       left: [
@@ -89,7 +88,7 @@ function nodeLines(
         optional(2, small(isTie ? SAID.tie : SAID.fits, { colour: SOFT }), small(SAID.fits, { colour: SOFT })),
       ],
       right: score,
-      tint: wins ? HUE : undefined,
+      isLit: wins,
     };
   };
   if (nodes.length <= most)
@@ -109,7 +108,9 @@ function nodeLines(
 /** Bars start at zero. */
 const bar = (share: number, width: number, wins: boolean): Item => ({
   width,
-  draw: (x, y) => [{ type: 'rect', x, y: y - 4, width: width * share, height: 8, radius: 3, fill: wins ? HUE : WIRE }],
+  draw: (x, y) => [
+    { type: 'rect', x, y: y - 4, width: width * share, height: 8, radius: 3, fill: wins ? BRAND : WIRE },
+  ],
 });
 
 /** Plugins that tell the nodes apart come first. */

@@ -1,6 +1,6 @@
 /** etcd: its newest keys with their revisions, and with several members their logs. */
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import { FAINT, hueOf, INK, SOFT } from '../../kit/colours.ts';
+import { BRAND, FAINT, INK, SOFT } from '../../kit/colours.ts';
 import { rule } from '../../kit/drawing/boxes.ts';
 import { either, type Item, optional, space } from '../../kit/drawing/row.ts';
 import { bottom, columns, type Rect, rect } from '../../kit/geometry.ts';
@@ -15,7 +15,6 @@ import { LINE, linesIn, mono, remark, sentence, small } from './lines.ts';
 import { groupBoxes, groupOf } from './raft.ts';
 import { WORDS } from './text.ts';
 
-const HUE = hueOf('etcd');
 const KEY_HEIGHT = 26;
 const MOST_KEYS = 14;
 /** With fewer keys than this, those of the system fill the list. */
@@ -82,16 +81,16 @@ function keyBoxes(context: Context, room: Rect): Box[] {
   };
   const keys = shown.map(({ key, path, revision }, i): Box => {
     const isOwn = own ? path === own.path : !request && i === shown.length - 1;
-    const style = { colour: isOwn ? HUE : key && context.roles.concerns(key) ? INK : SOFT, isBold: isOwn };
+    const style = { colour: isOwn ? BRAND : key && context.roles.concerns(key) ? INK : SOFT, isBold: isOwn };
     const name = (words: string): Item => mono(words, { ...style, isName: true });
     const left = [
-      ...padded(mono(`${revision}`, { ...style, colour: isOwn ? HUE : FAINT })),
+      ...padded(mono(`${revision}`, { ...style, colour: isOwn ? BRAND : FAINT })),
       either(1, name(path), name(path.replace(/\/[^/]+\/(?=[^/]+$)/, '/…/'))),
     ];
     const line = {
       left,
       right: [key === undefined && optional(1, small(WORDS.etcd.deleted))],
-      tint: isOwn ? HUE : undefined,
+      isLit: isOwn,
     };
     const label = `/registry/${path}, ${TEXT.etcd.revisionIs(revision)}${key ? '' : `, ${WORDS.etcd.deleted}`}`;
     return {

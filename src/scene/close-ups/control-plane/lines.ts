@@ -1,16 +1,16 @@
 /** Panels whose content is a list of lines. What does not fit is counted in the last line, and spoken in full. */
-import { BAD, FAINT, INK, mix } from '../../kit/colours.ts';
+import { ACTING_SURFACE, BAD, BRAND, FAINT, INK } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { wrap } from '../../kit/drawing/measure.ts';
 import { type Item, type Items, optional, row, SMALL, type TextStyle, text, title } from '../../kit/drawing/row.ts';
 import { type Rect, rect, right } from '../../kit/geometry.ts';
-import type { Box, Colour, Mark } from '../../kit/scene.ts';
+import type { Box, Mark } from '../../kit/scene.ts';
 
 export interface Line {
   readonly left: Items;
   readonly right?: Items;
-  /** It lies on a tint of this colour. */
-  readonly tint?: Colour;
+  /** Kubernetes is working on it, so it lies on blue. */
+  readonly isLit?: boolean;
   /** It continues the line before it, and is not counted when it is left out. */
   readonly continues?: boolean;
 }
@@ -32,13 +32,13 @@ export function linesIn(room: Rect, lines: readonly Line[], height = LINE, unlis
   const shown = lines.slice(0, Math.max(0, Math.floor(room.height / height)));
   const rest = lines.slice(shown.length);
   const hidden = rest.filter(({ continues }) => !continues).length + unlisted;
-  return shown.flatMap(({ left, right: end = [], tint }, i): Mark[] => {
+  return shown.flatMap(({ left, right: end = [], isLit }, i): Mark[] => {
     const y = room.y + i * height;
     const isCut = i === shown.length - 1 && rest.length + unlisted > 0;
     const more = isCut && small(hidden > 0 ? `+${hidden}` : '…');
     const band = rect(room.x - 4, y, room.width + 8, height);
     return [
-      ...(tint ? [{ type: 'rect', ...band, radius: 5, fill: mix(tint, 14) } as const] : []),
+      ...(isLit ? [{ type: 'rect', ...band, radius: 5, fill: ACTING_SURFACE } as const] : []),
       ...row(room.x, right(room), y + height / 2, left, [...end, more], 5),
     ];
   });
@@ -49,19 +49,18 @@ export interface Panel {
   readonly note?: Items;
   /** Everything that it holds, for its spoken name and its tooltip. */
   readonly says: readonly (string | false | undefined)[];
-  /** The colour of its outline while it is at work. */
-  readonly hue?: Colour | false;
+  readonly isAtWork?: boolean;
   content(room: Rect): Mark[];
 }
 
 export const PANEL_HEADING = 28;
 
 /** One step of a part's work, with a heading. */
-export function panel(id: string, area: Rect, { name, note = [], says, hue, content }: Panel): Box {
+export function panel(id: string, area: Rect, { name, note = [], says, isAtWork, content }: Panel): Box {
   const pad = area.width >= 200 ? 10 : 7;
   const room = rect(pad, PANEL_HEADING, area.width - 2 * pad, area.height - PANEL_HEADING - 3);
   const marks = [
-    ground(area, 8, hue ? { ...INSET, stroke: hue, strokeWidth: 1.5 } : INSET),
+    ground(area, 8, isAtWork ? { ...INSET, stroke: BRAND, strokeWidth: 1.5 } : INSET),
     ...row(pad, area.width - pad, 15, [title(name, 13)], note),
     ...content(room),
   ];

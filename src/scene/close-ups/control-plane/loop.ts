@@ -3,7 +3,7 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import type { ControllerLoop } from '../../../model/views/controller-loop.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { aboutController } from '../../kit/about-controller.ts';
-import { BAD, FAINT, hueOf, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';
+import { BAD, BRAND, FAINT, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';
 import { either, optional, row, title } from '../../kit/drawing/row.ts';
 import { columns, type Rect, right } from '../../kit/geometry.ts';
 import type { Box, Colour, Mark } from '../../kit/scene.ts';
@@ -21,23 +21,22 @@ const ROUTINE = [404, 409];
 
 export function loopBoxes(context: Context, part: string, address: string, own: ControllerView, room: Rect): Box[] {
   const loop = context.questions.ask({ ask: 'controller', address, name: own.name, about: context.about }) ?? undefined;
-  const hue = hueOf(part);
   const height = (room.height - GAP) / 2;
   // The cache and the write are on the side of the API server.
   const isMirrored = part === 'cloud-controller-manager';
   const halves = columns({ ...room, height }, 2, GAP);
   const [near, far] = (isMirrored ? halves.reverse() : halves) as [Rect, Rect];
   const lower = (area: Rect): Rect => ({ ...area, y: area.y + height + GAP });
-  const colour = context.roles.acts(part) || loop?.queueLength ? hue : WIRE;
+  const colour = context.roles.acts(part) || loop?.queueLength ? BRAND : WIRE;
   const step = (name: string, area: Rect, content: Panel, towards?: 'left' | 'right' | 'up'): Box => {
     const box = panel(`${part}/${name}`, area, content);
     return towards ? { ...box, marks: [...box.marks, arrow(area, towards, colour)] } : box;
   };
   return [
-    step('cache', lower(near), cachePanel(loop, hue), isMirrored ? 'left' : 'right'),
-    step('queue', lower(far), queuePanel(loop, own, hue), 'up'),
+    step('cache', lower(near), cachePanel(loop), isMirrored ? 'left' : 'right'),
+    step('queue', lower(far), queuePanel(loop, own), 'up'),
     step('compare', far, comparePanel(loop, own.name), isMirrored ? 'right' : 'left'),
-    step('write', near, writePanel(context, loop, hue)),
+    step('write', near, writePanel(context, loop)),
   ];
 }
 
@@ -63,15 +62,15 @@ function nameOf(key: string): string {
   return namespace === '' || namespace === 'default' ? name : `${namespace}/${name}`;
 }
 
-function cachePanel(loop: ControllerLoop | undefined, hue: Colour): Panel {
+function cachePanel(loop: ControllerLoop | undefined): Panel {
   const { subject, related = [], relatedCount = 0, caches = [] } = loop ?? {};
-  const objectLine = (key: string, tint?: Colour): Line => ({
-    left: [optional(1, small(splitKey(key).kind, { colour: tint ?? FAINT, isBold: tint !== undefined }))],
-    right: [mono(nameOf(key), { colour: tint ?? SOFT, isBold: tint !== undefined, isName: true })],
-    tint,
+  const objectLine = (key: string, isLit = false): Line => ({
+    left: [optional(1, small(splitKey(key).kind, { colour: isLit ? BRAND : FAINT, isBold: isLit }))],
+    right: [mono(nameOf(key), { colour: isLit ? BRAND : SOFT, isBold: isLit, isName: true })],
+    isLit,
   });
   const counts = caches.filter(({ count }) => count > 0 || caches.length <= 4);
-  const objects = [subject && objectLine(subject, hue), ...related.map((key) => objectLine(key))].filter(
+  const objects = [subject && objectLine(subject, true), ...related.map((key) => objectLine(key))].filter(
     (line) => typeof line === 'object',
   );
   const kinds = counts.map(({ kind, count }) => ({
@@ -86,16 +85,16 @@ function cachePanel(loop: ControllerLoop | undefined, hue: Colour): Panel {
   };
 }
 
-function queuePanel(loop: ControllerLoop | undefined, { lastSync }: ControllerView, hue: Colour): Panel {
+function queuePanel(loop: ControllerLoop | undefined, { lastSync }: ControllerView): Panel {
   const { queue = [], queueLength = 0 } = loop ?? {};
   const keys = queue.length === 0 && lastSync ? [{ key: lastSync.key, state: 'done' } as const] : queue;
   const lines = keys.map(({ key, state }): Line => {
-    const colour = { working: hue, waiting: INK, failing: WARN, done: FAINT }[state];
+    const colour = { working: BRAND, waiting: INK, failing: WARN, done: FAINT }[state];
     const left = [mono(key, { colour, isBold: state === 'working', isName: true })];
     return {
       left,
       right: [optional(1, small(LOOP.states[state], { colour }))],
-      tint: state === 'working' ? hue : undefined,
+      isLit: state === 'working',
     };
   });
   const more =
@@ -103,7 +102,7 @@ function queuePanel(loop: ControllerLoop | undefined, { lastSync }: ControllerVi
   return {
     name: LOOP.queue,
     note: [remark(queueLength > 1 ? `${queueLength}` : LOOP.queueNote)],
-    hue: queueLength > 0 && hue,
+    isAtWork: queueLength > 0,
     says: [...keys.map(({ key, state }) => `${key} ${LOOP.states[state]}`), queueLength === 0 && LOOP.emptyQueue],
     content: (room) =>
       linesIn(room, [...lines, ...more, ...(queueLength === 0 ? sentence(LOOP.emptyQueue, room.width) : [])]),
@@ -130,7 +129,7 @@ function comparePanel(loop: ControllerLoop | undefined, controller: string): Pan
   };
 }
 
-function writePanel({ focus }: Context, loop: ControllerLoop | undefined, hue: Colour): Panel {
+function writePanel({ focus }: Context, loop: ControllerLoop | undefined): Panel {
   const { writes = [], account = '' } = loop ?? {};
   const told = new Set(focus.step?.messages.map(({ id }) => id));
   // A controller writes its object's status again and again, which would push everything else out of sight.
@@ -139,7 +138,7 @@ function writePanel({ focus }: Context, loop: ControllerLoop | undefined, hue: C
   );
   const lines = distinct.map(({ message: { id, label }, status }): Line => {
     const isCurrent = told.has(id) || status === undefined;
-    const colour = status !== undefined && status >= 400 && !ROUTINE.includes(status) ? BAD : isCurrent ? hue : SOFT;
+    const colour = status !== undefined && status >= 400 && !ROUTINE.includes(status) ? BAD : isCurrent ? BRAND : SOFT;
     const times = writes.filter((one) => one.message.label === label && one.status === status).length;
     const said = (words: string) => mono(words, { colour, isBold: isCurrent, isName: true });
     const left = [
@@ -149,14 +148,14 @@ function writePanel({ focus }: Context, loop: ControllerLoop | undefined, hue: C
     return {
       left,
       right: [small(`${status ?? LOOP.sent}`, { colour })],
-      tint: isCurrent ? hue : undefined,
+      isLit: isCurrent,
       continues: true,
     };
   });
   return {
     name: LOOP.write,
     note: [loop && remark(LOOP.writeNote(account))],
-    hue: lines.some(({ tint }) => tint) && hue,
+    isAtWork: lines.some(({ isLit }) => isLit),
     says:
       writes.length > 0
         ? writes.map(({ message, status }) => `${message.label} ${status ?? LOOP.sent}`)

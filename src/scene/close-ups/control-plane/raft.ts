@@ -2,7 +2,7 @@
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import type { EtcdLogEntry, EtcdView } from '../../../model/views/etcd.ts';
-import { BAD, BAD_SURFACE, FAINT, hueOf, INK, INVERSE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, GOOD, INK, INVERSE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { DOWN, ground, INSET } from '../../kit/drawing/boxes.ts';
 import { centred, icon, optional, row } from '../../kit/drawing/row.ts';
 import { type Rect, rect } from '../../kit/geometry.ts';
@@ -13,8 +13,8 @@ import type { Context } from './context.ts';
 import { MEMBER_HEIGHT } from './layout.ts';
 import { LINE, type Line, linesIn, mono, sentence, small, spoken } from './lines.ts';
 import { WORDS } from './text.ts';
+import { OUTLINE } from '../../kit/colours.ts';
 
-const HUE = hueOf('etcd');
 const PAD = 8;
 const MOST_ENTRIES = 10;
 
@@ -76,7 +76,7 @@ export function groupBoxes(context: Context, group: Group, room: Rect): Box[] {
     height: LINE,
     tooltip: WORDS.etcd.index,
     marks: indexes.flatMap((index, i) => {
-      const style = index === followed?.index ? { colour: HUE, isBold: true } : { colour: FAINT };
+      const style = index === followed?.index ? { colour: BRAND, isBold: true } : { colour: FAINT };
       return centred(PAD + i * cell - 2, PAD + (i + 1) * cell - 2, LINE / 2, [mono(`${index}`, style)]);
     }),
   };
@@ -118,7 +118,7 @@ function entryLines({ voters, needed }: Group, views: readonly EtcdView[], entry
   const stored =
     isCommitted(entry) && count < needed ? WORDS.etcd.committed : WORDS.etcd.stored(count, voters, isCommitted(entry));
   return [
-    { left: [small(WORDS.etcd.entry(index), { colour: HUE, isBold: true }), small(stored, { colour: INK })] },
+    { left: [small(WORDS.etcd.entry(index), { colour: BRAND, isBold: true }), small(stored, { colour: INK })] },
     { left: [mono(label.replace('/registry/', ''), { colour: SOFT, isName: true })] },
   ];
 }
@@ -132,7 +132,7 @@ function verdictBox({ voters, needed, present, canWrite, verdict }: Group, room:
   const area = { ...room, height: 36 + lines.length * 16 };
   const step = 20;
   const pips = Array.from({ length: voters }, (_, i): Mark => {
-    const paint = i < present ? { fill: HUE } : { fill: SURFACE, stroke: canWrite ? FAINT : BAD, isDashed: true };
+    const paint = i < present ? { fill: GOOD } : { fill: SURFACE, stroke: canWrite ? FAINT : BAD, isDashed: true };
     return { type: 'rect', ...rect(PAD + 4 + i * step, 10, 14, 14), radius: 7, ...paint };
   });
   const marks: Mark[] = [
@@ -153,7 +153,7 @@ function memberBox(member: ComponentView, group: Group, area: Rect, indexes: rea
   const isRemoved = group.speaker?.members.every((one) => one.host !== host) === true && view === undefined;
   const role = view ? TEXT.replica[view.role] : isRemoved ? TEXT.replica.removed : TEXT.down;
   const leads = view?.role === 'leader';
-  const colour = !view ? BAD : leads ? HUE : view.election ? WARN : SOFT;
+  const colour = !view ? BAD : leads ? INK : view.election ? WARN : SOFT;
   const ballot = view?.election
     ? WORDS.etcd.votes(votesOf(view), group.needed)
     : view?.vote && !view.leader && WORDS.etcd.votedFor(view.vote);
@@ -167,8 +167,8 @@ function memberBox(member: ComponentView, group: Group, area: Rect, indexes: rea
   const entries = view?.log.filter(({ index }) => indexes.includes(index)) ?? [];
   const cells = entries.flatMap((entry): Mark[] => {
     const x = PAD + indexes.indexOf(entry.index) * cell;
-    const paint = isCommitted(entry) ? { fill: HUE } : { fill: SURFACE, stroke: HUE, isDashed: true };
-    const digit = mono(`${entry.term}`, { colour: isCommitted(entry) ? INVERSE : HUE, isBold: true });
+    const paint = isCommitted(entry) ? { fill: OUTLINE } : { fill: SURFACE, stroke: WARN, isDashed: true };
+    const digit = mono(`${entry.term}`, { colour: isCommitted(entry) ? INK : WARN, isBold: true });
     return [
       { type: 'rect', ...rect(x, 21, cell - 4, 16), radius: 4, ...paint },
       ...centred(x, x + cell - 4, 29, [digit]),
@@ -176,7 +176,7 @@ function memberBox(member: ComponentView, group: Group, area: Rect, indexes: rea
   });
   const end = view ? WORDS.etcd.endsAt(view.lastIndex ?? 0) : WORDS.etcd.isDown;
   const marks = [
-    ground(area, 8, !view ? DOWN : leads ? { fill: SURFACE, stroke: HUE, strokeWidth: 1.5 } : INSET),
+    ground(area, 8, !view ? DOWN : leads ? { fill: SURFACE, stroke: INK, strokeWidth: 1.5 } : INSET),
     ...row(PAD, area.width - PAD, 11, [small(host, { colour: INK, isBold: true, isName: true })], state),
     ...(entries.length > 0 ? cells : row(PAD, area.width - PAD, 29, [small(end)])),
   ];

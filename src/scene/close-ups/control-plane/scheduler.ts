@@ -3,7 +3,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { SchedulerView, SchedulingDecision, WaitingPod } from '../../../model/views/scheduler.ts';
-import { FAINT, hueOf, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';
+import { BRAND, FAINT, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';
 import { optional } from '../../kit/drawing/row.ts';
 import { bottom, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Box } from '../../kit/scene.ts';
@@ -17,7 +17,6 @@ import { LINE, type Line, linesIn, mono, PANEL_HEADING, type Panel, panel, sente
 import { arrow } from './loop.ts';
 import { WORDS } from './text.ts';
 
-const HUE = hueOf('scheduler');
 const SAID = WORDS.scheduler;
 const QUEUES = ['active', 'backoff', 'unschedulable'] as const;
 const GAP = 14;
@@ -32,10 +31,7 @@ export function schedulerBoxes(context: Context, place: ComponentArea): Box[] {
   return cardBoxes(context, place, {
     part: 'scheduler',
     summary: view?.leading ? summary : TEXT.replica.standby,
-    note: [
-      decision && small(SAID.about),
-      decision && mono(podName(decision.pod), { colour: HUE, isBold: true, isName: true }),
-    ],
+    note: [decision && small(SAID.about), decision && mono(podName(decision.pod), { isBold: true, isName: true })],
     inside: (room) => (view === undefined ? [] : stepBoxes(context, view, decision, room)),
   });
 }
@@ -82,7 +78,7 @@ function stepBoxes(context: Context, view: SchedulerView, decision: SchedulingDe
   return Object.entries(panels).map(([name, content], i): Box => {
     const area = areas[i] as Rect;
     const box = panel(`scheduler/${name}`, area, content);
-    const onward = arrow(area, isWide ? 'right' : 'down', context.roles.acts('scheduler') ? HUE : WIRE, GAP);
+    const onward = arrow(area, isWide ? 'right' : 'down', context.roles.acts('scheduler') ? BRAND : WIRE, GAP);
     return name === 'bind' ? box : { ...box, marks: [...box.marks, onward] };
   });
 }
@@ -91,7 +87,7 @@ function queuePanel(view: SchedulerView, isUpright: boolean): Panel {
   const count = (queue: (typeof QUEUES)[number]) => {
     const isFilled = view.counts[queue] > 0;
     const item = small(`${view.counts[queue]} ${SAID.queues[queue]}`, {
-      colour: isFilled ? HUE : FAINT,
+      colour: isFilled ? WARN : FAINT,
       isBold: isFilled,
     });
     return isFilled ? item : optional(1, item);
@@ -111,7 +107,7 @@ function queuePanel(view: SchedulerView, isUpright: boolean): Panel {
   return {
     name: SAID.queue,
     note: isUpright ? [] : QUEUES.map(count),
-    hue: pods.length > 0 && HUE,
+    isAtWork: view.counts.active > 0,
     says: QUEUES.flatMap((queue) => [
       `${view.counts[queue]} ${SAID.queues[queue]}`,
       ...view[queue].slice(0, 5).map((pod) => `${pod.pod} (${why(pod)})`),
@@ -134,7 +130,7 @@ function bindPanel(
   const remark = isUnderWay ? SAID.binding : field === undefined ? SAID.noNode : undefined;
   const preempts = preemption && SAID.preempts(preemption.node, preemption.priority);
   const victims = preemption?.victims ?? [];
-  const style = { colour: HUE, isBold: true };
+  const style = { colour: BRAND, isBold: true };
   const lines = (width: number): Line[] => [
     ...(field ? sentence(field, width, { ...style, isMono: true }) : []),
     ...(remark ? sentence(remark, width, { colour: isUnderWay ? SOFT : WARN }) : []),
@@ -146,7 +142,7 @@ function bindPanel(
   ];
   return {
     name: SAID.bind,
-    hue: node !== undefined && HUE,
+    isAtWork: node !== undefined,
     note: [isLow && (field ? mono(field, style) : small(SAID.noNode, { colour: WARN }))],
     says: [field, remark, preempts, ...victims.map((victim) => `${victim.pod}, ${SAID.victim(victim.priority)}`)],
     content: (room) => linesIn(room, lines(room.width)),

@@ -1,13 +1,14 @@
 /** What lies around the components: the frame, kubectl above it, the workers below it, and the wires. */
 import { componentOf, programAt } from '../../../model/machines/address.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
-import { GROUND_CONTROL, GROUND_WORKERS, hueOf, INK, mix, SOFT, WIRE } from '../../kit/colours.ts';
+import { BRAND, IDLE_WIRE, INK, SOFT } from '../../kit/colours.ts';
 import { CARD, ground } from '../../kit/drawing/boxes.ts';
 import { centred, group, icon, optional, row, text, title } from '../../kit/drawing/row.ts';
 import { Roles } from '../../kit/focus.ts';
 import { bottom, centre, clamp, point, type Rect, right } from '../../kit/geometry.ts';
 import { programBoxes } from '../../kit/outside-programs.ts';
 import type { Box, Wire } from '../../kit/scene.ts';
+import { TRAY } from '../../kit/sheet/colours.ts';
 import { nodePlate, nodeStatus, replicasOf, statusItem } from '../../kit/status.ts';
 import { TEXT } from '../../kit/text.ts';
 import type { Context, ControlPlaneComponent } from './context.ts';
@@ -28,7 +29,7 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
     ...row(name.width + 24 < wire ? 14 : wire + 14, frame.width - 14, 18, [name], []),
     ...row(Math.max(wire, 0) + name.width + 40, frame.width - 14, 18, [], hosts.map(machine), 16),
   ];
-  const paint = { fill: GROUND_CONTROL, stroke: mix(hueOf('apiserver'), 30) };
+  const paint = { fill: TRAY };
   // Later commands have nothing to do with the request that is shown.
   const earlier = state.marks.filter(({ messageId = 0 }) => !request || messageId <= request.id);
   const [command] = earlier
@@ -83,7 +84,7 @@ export function surroundingBoxes(context: Context, { frame, kubectl, workers, is
   );
   return [
     ...boxes,
-    { id: 'workers', layer: 'frame', ...workers, marks: [ground(workers, 12, { fill: GROUND_WORKERS }), ...marks] },
+    { id: 'workers', layer: 'frame', ...workers, marks: [ground(workers, 12, { fill: TRAY }), ...marks] },
   ];
 }
 
@@ -95,7 +96,7 @@ export function wiresOf(context: Context, { places, kubectl, isNarrow }: Layout,
   const middleOf = (id: string): number | undefined => byId.get(id) && centre(byId.get(id) as Rect).y;
   const addresses = (part: ControlPlaneComponent): string[] =>
     replicasOf(context.state, part).map(({ address }) => address);
-  const plain = { carries: 'control', colour: WIRE, width: 1.5, to: 'apiserver', end: 'plug' } as const;
+  const plain = { carries: 'control', colour: IDLE_WIRE, width: 1.8, to: 'apiserver' } as const;
   const { x } = centre(kubectl);
   const wires: Wire[] = [
     { ...plain, id: 'kubectl', from: 'kubectl', points: [point(x, bottom(kubectl)), point(x, hub.y)] },
@@ -119,7 +120,7 @@ export function wiresOf(context: Context, { places, kubectl, isNarrow }: Layout,
     const to = middleOf(`${part}/cache`) ?? bottom(area) - 14;
     const lane = far + (part === 'scheduler' ? 20 : 12);
     const points = [point(right(watch), from), point(lane, from), point(lane, to), point(near, to)];
-    wires.push({ id: watch.id, from: watch.id, to: part, points, colour: hueOf('apiserver'), width: 2, end: 'arrow' });
+    wires.push({ id: watch.id, from: watch.id, to: part, points, colour: BRAND, width: 2, end: 'arrow' });
   }
   return wires;
 }

@@ -1,6 +1,6 @@
 /** Who has heard of a request's write through a watch. */
 import { componentOf } from '../../../model/machines/address.ts';
-import { FAINT, hueOf, INK, mix, SOFT } from '../../kit/colours.ts';
+import { ACTING_SURFACE, BRAND, FAINT, INK, SOFT } from '../../kit/colours.ts';
 import { ground, INSET } from '../../kit/drawing/boxes.ts';
 import { either, row } from '../../kit/drawing/row.ts';
 import type { Rect } from '../../kit/geometry.ts';
@@ -26,19 +26,18 @@ export function watchBoxes({ request }: Context, room: Rect): Box[] {
     );
     const name = watcher === 'others' ? names.join(', ') || WORDS.watches.others : nameOfPart(watcher);
     const types = [...new Set(own.map(({ type }) => type))].join(', ');
-    const hue = hueOf('apiserver');
     const heard = types
-      ? mono(types, { colour: hue, isBold: true })
+      ? mono(types, { colour: BRAND, isBold: true })
       : either(1, small(WORDS.watches.nothing), small('–'));
     const branch: Mark = {
       type: 'path',
       d: `M-8 ${area.height / 2}H0`,
-      stroke: types ? hue : FAINT,
+      stroke: types ? BRAND : FAINT,
       strokeWidth: types ? 2 : 1,
     };
     const marks = [
       branch,
-      ground(area, 6, types ? { fill: mix(hue, 12), stroke: hue } : INSET),
+      ground(area, 6, types ? { fill: ACTING_SURFACE, stroke: BRAND } : INSET),
       ...row(
         8,
         area.width - 8,

@@ -2,8 +2,8 @@
 import { hostOf } from '../../../model/machines/address.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { BAD, BAD_SURFACE, BRAND, FAINT, hueOf, INK, LINE, ON_BRAND, SURFACE, WARN } from '../../kit/colours.ts';
-import { acting, DOWN, ground, INSET } from '../../kit/drawing/boxes.ts';
+import { ACTING_SURFACE, BAD, BAD_SURFACE, BRAND, FAINT, INK, LINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { ABSENT, acting, CARD, DOWN, ground } from '../../kit/drawing/boxes.ts';
 import {
   chip,
   code,
@@ -29,7 +29,7 @@ import { CardWriter, note, type Slot } from './sheet.ts';
 export function apiServerBar({ state, focus, node, roles }: NodeContext, area: Rect): Box {
   const shown = foremost(replicasOf(state, 'apiserver'));
   const isDown = shown?.running !== true;
-  const ink = isDown ? BAD : ON_BRAND;
+  const ink = isDown ? BAD : BRAND;
   const said = focus.step?.messages.findLast(
     ({ from, to, traffic }) => ['request', 'watch'].includes(traffic) && [from, to].map(hostOf).includes(node),
   );
@@ -41,10 +41,10 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
   const heading = [
     icon('apiserver', ink),
     title(SCENE.apiServer.title, 14, ink),
-    number !== undefined && stepNumber(number, ON_BRAND, BRAND, 18),
-    optional(1, text(isDown ? SCENE.notRunning : TEXT.apiServer, { size: SMALL, colour: ink })),
+    number !== undefined && stepNumber(number, 18),
+    optional(1, text(isDown ? SCENE.notRunning : TEXT.apiServer, { size: SMALL, colour: isDown ? BAD : SOFT })),
   ];
-  const message = said && chip(code(said.label, { size: SMALL }), { fill: SURFACE });
+  const message = said && chip(code(said.label, { size: SMALL }), { fill: ACTING_SURFACE });
   const warning = trouble && chip(note(trouble, BAD), { fill: BAD_SURFACE });
   return {
     id: 'apiserver',
@@ -53,7 +53,7 @@ export function apiServerBar({ state, focus, node, roles }: NodeContext, area: R
     term: 'API server',
     opens: 'control-plane',
     marks: [
-      ground(area, 9, isDown ? DOWN : { fill: BRAND }),
+      ground(area, 9, isDown ? DOWN : acting(CARD)),
       ...row(12, area.width - 6, area.height / 2, heading, [message, warning], 8),
     ],
     label: [SCENE.apiServer.title, isDown ? SCENE.down : SCENE.running, trouble].filter(Boolean).join(', '),
@@ -71,24 +71,26 @@ export function agentBox(context: NodeContext, agent: Agent, slot: Slot, service
   const address = `${agent}@${node}`;
   const isRunning = isPowered && state.component(address)?.running === true;
   const acts = isRunning && roles.agentActs(address, focus);
-  const hue = isRunning ? hueOf(agent) : BAD;
   const number = acts ? roles.numberOf(agent) : undefined;
   const isDeaf = viewOf(state.component(address), 'kube-proxy')?.hears === false;
   const stopped = agent === 'kube-proxy' && isPowered ? TEXT.proxyDown : SCENE.notRunning;
   const trouble = !isRunning ? stopped : isDeaf ? TEXT.proxyDeaf : undefined;
+  // Without power, the node's red plate says why nothing runs.
+  const alarm = isPowered ? BAD : SOFT;
   const { long, short } = JOBS[agent];
-  const says = trouble === undefined ? either(1, note(long), note(short)) : note(trouble, isRunning ? WARN : BAD);
-  const sign = icon(!isRunning ? 'warning' : agent === 'kube-proxy' ? 'filter' : agent, hue);
-  const heading = [sign, title(agent, 14, isRunning ? INK : BAD)];
-  const badge = [number !== undefined && stepNumber(number, hue, undefined, 18)];
+  const says = trouble === undefined ? either(1, note(long), note(short)) : note(trouble, isRunning ? WARN : alarm);
+  const sign = icon(!isRunning ? 'warning' : agent === 'kube-proxy' ? 'filter' : agent, isRunning ? BRAND : alarm);
+  const heading = [sign, title(agent, 14, isRunning ? INK : alarm)];
+  const badge = [number !== undefined && stepNumber(number, 18)];
   const sheet = new CardWriter(slot, 10);
   sheet.line([...heading, service !== undefined && says], badge);
   if (service === undefined) sheet.line([says], [], 18);
   else endpointLine(context, sheet, service);
-  const paint = !isRunning ? DOWN : acts ? acting(INSET, hue) : INSET;
+  const working = acts ? { ...acting(CARD), fill: ACTING_SURFACE } : CARD;
+  const stoppedPaint = isPowered ? DOWN : ABSENT;
   const label = `${SCENE.on(agent, node)}, ${trouble ?? long}`;
   const selects = { type: 'component', address } as const;
-  return sheet.finish({ id: address, layer: 'card', label, term: agent, isActive: acts, selects }, paint)[0];
+  return sheet.finish({ id: address, layer: 'card', label, term: agent, isActive: acts, selects }, isRunning ? working : stoppedPaint)[0];
 }
 
 const ENDPOINT_WIDTH = 125;
@@ -105,8 +107,7 @@ function endpointLine({ state }: NodeContext, sheet: CardWriter, service: string
   }
   const chips = all.map(({ ip, isReady }) => {
     const address = code(ip, { size: SMALL, colour: isReady ? INK : FAINT });
-    if (!isReady)
-      return chip(group([address, note(TEXT.notReady, INK)]), { stroke: hueOf('kube-proxy'), isDashed: true });
+    if (!isReady) return chip(group([address, note(TEXT.notReady, INK)]), { stroke: WARN, isDashed: true });
     const paint = { fill: SURFACE, stroke: LINE };
     return either(2, chip(group([address, note(TEXT.ready)]), paint), chip(address, paint));
   });

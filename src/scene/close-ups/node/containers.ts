@@ -96,7 +96,7 @@ export function containerCard(
   const verdict = text(state.says, { size: SMALL, colour: COLOURS[state.is], isBold: isWrong });
   sheet.line(
     [
-      stepNumber(place + 1, TRACK, INK, 18),
+      stepNumber(place + 1, 18, TRACK, INK),
       title(spec.name, 13),
       optional(role === 'main' ? 5 : 2, note(WORDS.roles[role])),
     ],

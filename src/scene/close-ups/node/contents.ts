@@ -1,4 +1,5 @@
 /** What a node holds: its pods, its images, and what the pods have reserved of it. */
+
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
@@ -7,8 +8,8 @@ import { objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { byAge } from '../../kit/apps.ts';
 import { podCells, podRow, SHAPE_GAP } from '../../kit/cards/pods.ts';
-import { BAD, hueOf, INK, LINE, SOFT, WARN } from '../../kit/colours.ts';
-import { INSET } from '../../kit/drawing/boxes.ts';
+import { BAD, INK, OUTLINE, SOFT, WARN, WIRE } from '../../kit/colours.ts';
+import { CARD } from '../../kit/drawing/boxes.ts';
 import { code, icon, optional, SMALL, text, title } from '../../kit/drawing/row.ts';
 import { columns, type Rect } from '../../kit/geometry.ts';
 import { cpuText, memoryText, TEXT } from '../../kit/node-text.ts';
@@ -57,7 +58,7 @@ export function podsCard(context: NodeContext, pods: readonly Pod[], slot: Slot,
     sheet.boxes.push(...pods.map(boxOf));
     sheet.take(lines(rows.width) * rows.pitch);
   }
-  const paint = { stroke: LINE, isDashed: !isPowered };
+  const paint = { stroke: OUTLINE, isDashed: !isPowered };
   return sheet.finish({ id: `pod-list/${node}`, layer: 'card' }, paint, open === undefined ? height : 0);
 }
 
@@ -71,8 +72,7 @@ const familiar = (image: string): string => image.replace(/^docker\.io\/(library
 export function imagesCard({ state, focus, node, details, isPowered }: NodeContext, slot: Slot): Card {
   const sheet = new CardWriter(slot);
   const words = TEXT.images;
-  const hue = hueOf('containerd');
-  sheet.line([icon('containerd', hue, 14), title(words.title, 13), optional(1, note(words.note))], [], HEADING_HEIGHT);
+  sheet.line([icon('containerd', SOFT, 14), title(words.title, 13), optional(1, note(words.note))], [], HEADING_HEIGHT);
   if (!isPowered) sheet.paragraph(TEXT.unknownWithoutPower);
   const pulls = viewOf(state.component(`kubelet@${node}`), 'kubelet')?.pulls ?? [];
   const coming = pulls
@@ -80,7 +80,7 @@ export function imagesCard({ state, focus, node, details, isPowered }: NodeConte
     .map(({ image, pulling, doneBytes, totalBytes }) => {
       const fraction = totalBytes > 0 ? doneBytes / totalBytes : 0;
       const says = pulling ? words.pulling(Math.round(100 * fraction)) : words.queued;
-      return { name: image, says, end: [pulling && optional(1, bar(48, fraction, hue)), note(says, INK)] };
+      return { name: image, says, end: [pulling && optional(1, bar(48, fraction, WARN)), note(says, INK)] };
     });
   const stored = (details?.images ?? []).map(({ name, sizeBytes }) => {
     const says = memoryText(sizeBytes);
@@ -93,7 +93,7 @@ export function imagesCard({ state, focus, node, details, isPowered }: NodeConte
   sheet.foldControl(fold, all.length);
   const label = `${words.title}: ${shown.map(({ name, says }) => `${familiar(name)}, ${says}`).join('; ')}`;
   const selects = { type: 'component', address: `containerd@${node}` } as const;
-  return sheet.finish({ id: `images/${node}`, layer: 'card', label, selects }, INSET, SUMMARY_HEIGHT);
+  return sheet.finish({ id: `images/${node}`, layer: 'card', label, selects }, CARD, SUMMARY_HEIGHT);
 }
 
 /** The bar is what the pods request of what the node has for them, and the tick is the sum of their limits. */
@@ -122,14 +122,11 @@ export function resourcesCard({ state, node }: NodeContext, slot: Slot): Card {
     sheet.line([text(name, { size: SMALL, colour: INK, isBold: true }), note(says, SOFT)]);
     const length = sheet.width - LIMITS_WIDTH;
     const tick = limited > 0 ? limited / whole : undefined;
-    sheet.line(
-      [bar(length, requested / whole, hueOf('scheduler'), tick)],
-      [note(limit, limited > whole ? WARN : SOFT)],
-    );
+    sheet.line([bar(length, requested / whole, WIRE, tick)], [note(limit, limited > whole ? WARN : SOFT)]);
     return `${name}: ${says}, ${limit}`;
   });
   const label = [words.title, ...spoken].join('. ');
-  return sheet.finish({ id: `resources/${node}`, layer: 'card', label }, INSET, SUMMARY_HEIGHT);
+  return sheet.finish({ id: `resources/${node}`, layer: 'card', label }, CARD, SUMMARY_HEIGHT);
 }
 
 const LIMITS_WIDTH = 88;

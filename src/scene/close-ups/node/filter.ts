@@ -5,8 +5,8 @@ import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import type { PortTree } from '../../../model/protocol/node-details.ts';
 import { decidingStop, endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { hueOf, INK, OUTLINE, SOFT } from '../../kit/colours.ts';
-import { button, INSET } from '../../kit/drawing/boxes.ts';
+import { BRAND, INK, OUTLINE, SOFT, WIRE } from '../../kit/colours.ts';
+import { button, CARD } from '../../kit/drawing/boxes.ts';
 import { textWidth } from '../../kit/drawing/measure.ts';
 import { code, icon, optional, SMALL, space, title } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';
@@ -61,7 +61,7 @@ export function filterCard(context: NodeContext, filter: Filter, slot: Slot, hei
   else if (details !== undefined) tree(context, filter, sheet, height);
   const selects = { type: 'component', address: `kube-proxy@${node}` } as const;
   const handle = rect(0, 0, Math.min(140, slot.width), HEADING_HEIGHT + 6);
-  return sheet.finish({ id: `filter/${node}`, layer: 'card', label: WORDS.title, handle, selects }, INSET, height);
+  return sheet.finish({ id: `filter/${node}`, layer: 'card', label: WORDS.title, handle, selects }, CARD, height);
 }
 
 function heading(context: NodeContext, filter: Filter, sheet: CardWriter): void {
@@ -73,7 +73,7 @@ function heading(context: NodeContext, filter: Filter, sheet: CardWriter): void 
       button('follow', rect(x, y + 1, width, CONTROL_HEIGHT), offer.caption, offer.action, { size: SMALL }),
     );
   const mode = context.details?.mode;
-  const name = [icon('filter', hueOf('kube-proxy')), title(WORDS.title)];
+  const name = [icon('filter', SOFT), title(WORDS.title)];
   sheet.line([...name, mode && optional(1, note(WORDS[mode]), note(mode))], [space(width)], HEADING_HEIGHT);
 }
 
@@ -112,7 +112,7 @@ function tree(context: NodeContext, filter: Filter, sheet: CardWriter, height: n
   const trunk: Mark[] = [];
   if (port !== undefined) {
     const middle = openPort(context, sheet, port, options);
-    trunk.push(branch(sheet.left + BRANCH, top, middle, hueOf('kube-proxy'), isMet(port) ? 3 : 1.5));
+    trunk.push(branch(sheet.left + BRANCH, top, middle, isMet(port) ? BRAND : WIRE, isMet(port) ? 3 : 1.5));
   }
   const rows = Math.floor((height - sheet.y - 10) / CONTROL_HEIGHT);
   const others = [

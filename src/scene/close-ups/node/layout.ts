@@ -1,12 +1,14 @@
 /** Where the parts of a node stand. */
+
 import { keyIn } from '../../../model/objects/keys.ts';
-import { BAD, SOFT, WARN } from '../../kit/colours.ts';
-import { CARD, ground } from '../../kit/drawing/boxes.ts';
-import { code, optional, row, SMALL, space } from '../../kit/drawing/row.ts';
+import { BAD, BAD_SURFACE, WARN } from '../../kit/colours.ts';
+import { ground } from '../../kit/drawing/boxes.ts';
+import { code, optional, row, SMALL, text } from '../../kit/drawing/row.ts';
 import { bottom, clamp, columns, type Rect, rect, right, type Size } from '../../kit/geometry.ts';
 import { TEXT } from '../../kit/node-text.ts';
 import type { Box, Mark, Scene } from '../../kit/scene.ts';
-import { nodeLabel, nodePlate, nodeStatus, statusItem } from '../../kit/status.ts';
+import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, TRAY } from '../../kit/sheet/colours.ts';
+import { nodeLabel, nodeStatus, statusItem } from '../../kit/status.ts';
 import { agentBox, apiServerBar } from './agents.ts';
 import { imagesCard, podsCard, podsOf, resourcesCard, SUMMARY_HEIGHT } from './contents.ts';
 import type { NodeContext } from './context.ts';
@@ -14,12 +16,13 @@ import { type Filter, filterCard, filterOf } from './filter.ts';
 import { otherNodes, routesCard, usersOf } from './network.ts';
 import { podCard } from './pod.ts';
 import { type Card, CardWriter, type Slot } from './sheet.ts';
-import { CRI_GAP, GUTTER, type NodeBoxes, PAD, WIRED, Wiring } from './wiring.ts';
+import { CRI_GAP, GUTTER, type NodeBoxes, OUTLET, PAD, WIRED, Wiring } from './wiring.ts';
 
 export const MARGIN = 8;
 export const TAB_HEIGHT = 28;
 const BAR_HEIGHT = 32;
-const HEADER = 32;
+/** The node's name plate, at its foot as on the map. */
+const PLATE = 34;
 const GAP = 10;
 /** From these widths on, the two halves stand side by side, and so do the images and the requests. */
 const SIDE_BY_SIDE = 700;
@@ -45,9 +48,10 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
   const hasBoth = shown.running && shown.steering;
   const isSideBySide = hasBoth && size.width >= SIDE_BY_SIDE;
   const bar = apiServerBar(context, rect(MARGIN, MARGIN, size.width - 2 * MARGIN, BAR_HEIGHT));
-  const top = bottom(bar) + PAD;
-  const whole = { x: bar.x + PAD, y: top + HEADER, width: bar.width - 2 * PAD };
-  const below = MARGIN + TAB_HEIGHT + PAD + GAP + (shown.routes ? routesCard(context, whole)[0].height + WIRED : 0);
+  const top = bottom(bar) + GAP;
+  const whole = { x: bar.x + PAD, y: top + GAP, width: bar.width - 2 * PAD };
+  const below =
+    MARGIN + TAB_HEIGHT + PAD + PLATE + GAP + (shown.routes ? routesCard(context, whole)[0].height + WIRED : 0);
   const floorOf = ({ y }: Slot): number => (hasBoth && !isSideBySide ? y + STACKED_HEIGHT : size.height - below);
 
   const filter = filterOf(context);
@@ -65,7 +69,7 @@ export function nodeScene(context: NodeContext, size: Size): Scene {
   const steering = beside ?? steeringAt(running ? runningEnd + WIRED : whole.y);
   const end = Math.max(runningEnd, steering ? bottom(steering.rules[0]) : 0);
   const routes = shown.routes ? routesCard(context, { ...whole, y: end + WIRED }) : undefined;
-  const area = rect(bar.x, top, bar.width, (routes ? bottom(routes[0]) : end) + GAP - top);
+  const area = rect(bar.x, top, bar.width, (routes ? bottom(routes[0]) : end) + GAP + PLATE - top);
   const tabsArea = rect(bar.x, bottom(area) + PAD, bar.width, TAB_HEIGHT);
   const tabs = otherNodes(context, tabsArea, steering && filter.open);
 
@@ -132,19 +136,16 @@ function noticeOf({ state, node, isPowered }: NodeContext, slot: Slot): Card[] {
   return [sheet.finish({ id: 'notice', layer: 'card', label }, { stroke: colour })];
 }
 
-function nodeFrame(context: NodeContext, area: Rect, { crossings, labels }: Wiring): Box {
+function nodeFrame(context: NodeContext, area: Rect, { labels }: Wiring): Box {
   const { state, node, isPowered } = context;
-  const ip = optional(3, code(state.machine(node)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
-  const name = [nodePlate(state, node, 15), ip];
-  const status = [...usersOf(context), space(6), statusItem(nodeStatus(state, node))];
-  const y = HEADER / 2 + 1;
-  const end = area.width - PAD;
-  const first = Math.min(...crossings) - area.x;
-  const last = Math.max(...crossings) - area.x;
-  const heading =
-    crossings.length > 0
-      ? [...row(PAD, first - 8, y, name), ...row(last + 8, end, y, [], status)]
-      : row(PAD, end, y, name, status);
+  const plate = rect(0, area.height - PLATE, area.width, PLATE);
+  const status = nodeStatus(state, node);
+  const name = [
+    text(node, { size: 15, colour: ON_NODE_BAR, isBold: true, isName: true }),
+    optional(3, code(state.machine(node)?.internalIP ?? '', { size: SMALL, colour: ON_NODE_BAR })),
+    statusItem(status, 13, ON_NODE_BAR),
+  ];
+  const heading = row(PAD, area.width - PAD - OUTLET - GAP, plate.y + PLATE / 2, name, usersOf(context), GAP);
   const words = labels.flatMap(({ x, y: middle, width, item }): Mark[] =>
     row(x - area.x, x - area.x + width, middle - area.y, [optional(1, item)]),
   );
@@ -154,8 +155,13 @@ function nodeFrame(context: NodeContext, area: Rect, { crossings, labels }: Wiri
     ...area,
     label: nodeLabel(state, node),
     opens: `node/${node}`,
-    marks: [ground(area, 14, isPowered ? CARD : { ...CARD, stroke: BAD, isDashed: true }), ...heading, ...words],
-    handle: rect(0, 0, area.width, HEADER),
+    marks: [
+      ground(area, 14, { fill: isPowered ? TRAY : BAD_SURFACE }),
+      { type: 'rect', ...plate, radius: 12, fill: isPowered ? NODE_BAR : DEAD_BAR },
+      ...heading,
+      ...words,
+    ],
+    handle: plate,
     selects: { type: 'object', key: `Node//${node}` },
   };
 }

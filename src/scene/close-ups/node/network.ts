@@ -3,12 +3,25 @@
 import { entryOf, rateOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
-import { BAD, hueOf, INK, LINE, SOFT, SURFACE } from '../../kit/colours.ts';
-import { acting, CARD, ground, INSET } from '../../kit/drawing/boxes.ts';
-import { chip, code, group, type Item, type Items, icon, optional, row, SMALL, title } from '../../kit/drawing/row.ts';
+import { BAD, BAD_SURFACE, BRAND, INK, LINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { acting, CARD, ground } from '../../kit/drawing/boxes.ts';
+import {
+  chip,
+  code,
+  group,
+  type Item,
+  type Items,
+  icon,
+  optional,
+  row,
+  SMALL,
+  text,
+  title,
+} from '../../kit/drawing/row.ts';
 import { clamp, columns, type Rect } from '../../kit/geometry.ts';
 import { TEXT } from '../../kit/node-text.ts';
 import type { Box } from '../../kit/scene.ts';
+import { ON_NODE_BAR } from '../../kit/sheet/colours.ts';
 import { nodePlate, nodeStatus, statusItem } from '../../kit/status.ts';
 import type { NodeContext } from './context.ts';
 import { type Card, CardWriter, CONTROL_HEIGHT, foldOf, note, type Slot } from './sheet.ts';
@@ -39,10 +52,9 @@ function routesOf({ details, open }: NodeContext): Route[] {
 export function routesCard(context: NodeContext, slot: Slot): Card {
   const { state, focus, roles, node, isPowered } = context;
   const address = `cni@${node}`;
-  const hue = hueOf('cni');
   const sheet = new CardWriter(slot);
   const device = group([title('eth0', 13), code(state.machine(node)?.internalIP ?? '', { size: SMALL })], GAP);
-  const heading = [icon('cni', hue), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
+  const heading = [icon('cni', BRAND), title(TEXT.network.title, 13), optional(3, note(TEXT.network.note))];
   sheet.line(heading, [device], 22);
   const routes = routesOf(context);
   const chips = routes.map(({ to, by }) =>
@@ -67,7 +79,7 @@ export function routesCard(context: NodeContext, slot: Slot): Card {
   const selects = { type: 'component', address } as const;
   return sheet.finish(
     { id: address, layer: 'card', label, term: 'CNI', selects, isActive: acts },
-    acts ? acting(INSET, hue) : INSET,
+    acts ? acting(CARD) : CARD,
   );
 }
 
@@ -77,10 +89,11 @@ export function usersOf({ state, users, node }: NodeContext): Items {
   const entry = entryOf(state, users);
   const rate = Math.round(rateOf(users));
   const failing = 100 - (users.served?.percent ?? 100);
+  const style = { size: SMALL, colour: ON_NODE_BAR };
   return [
-    optional(1, icon('users', SOFT)),
-    optional(2, note(entry === node ? TEXT.network.usersHere(rate) : TEXT.network.users(rate, entry), INK)),
-    failing > 0 && optional(1, note(TEXT.network.failing(failing), BAD)),
+    optional(1, icon('users', ON_NODE_BAR)),
+    optional(2, text(entry === node ? TEXT.network.usersHere(rate) : TEXT.network.users(rate, entry), style)),
+    failing > 0 && optional(1, chip(note(TEXT.network.failing(failing), BAD), { fill: BAD_SURFACE })),
   ];
 }
 
@@ -123,8 +136,7 @@ export function otherNodes({ state, node }: NodeContext, area: Rect, service?: s
     }
     const ip = optional(2, code(state.machine(name)?.internalIP ?? '', { size: SMALL, colour: SOFT }));
     const endpoints = service && viewOf(state.component(`machine@${name}`), 'machine')?.endpoints?.[service];
-    const rules =
-      endpoints && group([icon('filter', hueOf('kube-proxy'), 13), note(TEXT.network.rules(endpoints.length))]);
+    const rules = endpoints && group([icon('filter', SOFT, 13), note(TEXT.network.rules(endpoints.length))]);
     return {
       id: `node/${name}`,
       ...tab(

@@ -3,7 +3,7 @@
 import type { Match } from '../../../model/network/packet.ts';
 import type { EndpointRule, Picker, PortTree } from '../../../model/protocol/node-details.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
-import { FAINT, hueOf, INK, LINE, mix, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { ACTING_SURFACE, BRAND, FAINT, INK, LINE, SOFT, SURFACE, WARN, WIRE } from '../../kit/colours.ts';
 import { ground } from '../../kit/drawing/boxes.ts';
 import { centred, code, group, type Item, icon, optional, row, SMALL, text, title } from '../../kit/drawing/row.ts';
 import { TEXT } from '../../kit/node-text.ts';
@@ -13,7 +13,6 @@ import type { NodeContext } from './context.ts';
 import { type CardWriter, CONTROL_HEIGHT, foldOf, note } from './sheet.ts';
 
 const WORDS = TEXT.filter;
-const HUE = hueOf('kube-proxy');
 
 /** Each level of the tree is indented by so much, and its line begins so far into the level above. */
 export const INDENT = 16;
@@ -65,7 +64,7 @@ export function openPort(context: NodeContext, sheet: CardWriter, port: PortTree
   const label = [called, first, ...ways].join(', ');
   sheet.add([{ id: key, layer: 'item', ...area, marks, label, selects: { type: 'object', key } }], 0);
   const way = wayOf(port, options.met);
-  if (way.length > 0) sheet.paragraph(WORDS.way(way.join(', ')), { colour: HUE }, 2, INDENT);
+  if (way.length > 0) sheet.paragraph(WORDS.way(way.join(', ')), { colour: BRAND }, 2, INDENT);
   const refusal = entries.find(({ jump }) => jump === 'REJECT' || jump === 'DROP');
   if (refusal !== undefined) {
     const says = `${refusal.jump}: ${refusal.jump === 'REJECT' ? WORDS.rejects : WORDS.drops}`;
@@ -135,7 +134,14 @@ function pickerRules(
     const thickness = isTaken(line) ? 3 : 1.5;
     const isGone = line.now === undefined;
     sheet.marks.push(
-      branch(sheet.left + INDENT + BRANCH, top, sheet.y + height / 2, HUE, isGone ? 1 : thickness, isGone),
+      branch(
+        sheet.left + INDENT + BRANCH,
+        top,
+        sheet.y + height / 2,
+        thickness > 1.5 ? BRAND : WIRE,
+        isGone ? 1 : thickness,
+        isGone,
+      ),
     );
     sheet.add([ruleBox(context, line, picker, columns, { ...sheet.next(2 * INDENT), height }, isNft)], 3);
   }
@@ -198,7 +204,7 @@ function figureOf({ now, before }: Line, { name }: Column, isChanged: boolean, h
   const was = read(before) ?? none;
   const is = read(now) ?? none;
   const differs = isChanged && was !== is;
-  const figure = text(is, { colour: differs ? HUE : INK, isBold: differs || name === 'share' });
+  const figure = text(is, { colour: differs ? BRAND : INK, isBold: differs || name === 'share' });
   if (differs) return group([note(was), icon('arrow', FAINT, 11), figure], 3);
   return hasReach && !isChanged ? group([note(name === 'share' ? '=' : '×'), figure], 6) : figure;
 }
@@ -217,7 +223,7 @@ function ruleBox(
   const isNews = isAddedOrRemoved(line, picker);
   const isOpenPod = pod !== undefined && pod === open?.key;
   const where = isOpenPod ? WORDS.openPod : rule.node === node ? WORDS.here : rule.node && WORDS.on(rule.node);
-  const aside = isNews ? note(now ? WORDS.new : WORDS.removed, HUE) : where && note(where, isOpenPod ? INK : FAINT);
+  const aside = isNews ? note(now ? WORDS.new : WORDS.removed, BRAND) : where && note(where, isOpenPod ? INK : FAINT);
   const y = isTall ? 12 : area.height / 2;
   const hasReach = columns[0]?.name === 'reach';
   const figures = columns.map((column) => figureOf(line, column, picker.before !== undefined, hasReach));
@@ -225,8 +231,8 @@ function ruleBox(
   const outcome = match && outcomeOf(match, isNft);
   const below = outcome ? note(outcome, INK) : code(chain, { size: SMALL, colour: FAINT, isName: false });
   const paint = isTaken(line)
-    ? { fill: mix(HUE, 12), stroke: HUE, strokeWidth: 2 }
-    : { fill: SURFACE, stroke: isNews || match ? HUE : LINE, isDashed: now === undefined };
+    ? { fill: ACTING_SURFACE, stroke: BRAND, strokeWidth: 2 }
+    : { fill: SURFACE, stroke: isNews || match ? BRAND : LINE, isDashed: now === undefined };
   const spoken =
     now && (isNft ? WORDS.mapped({ address, number: now.place, share: now.share }) : WORDS.rule({ address, ...now }));
   return {

@@ -2,7 +2,7 @@
 import type { ContainerTermination, Termination } from '../../../model/protocol/node-details.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
-import { FAINT, hueOf, INK, LINE, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { FAINT, INK, LINE, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { row, title } from '../../kit/drawing/row.ts';
 import { rect } from '../../kit/geometry.ts';
 import { secondsText, TEXT, timeLeftText } from '../../kit/node-text.ts';
@@ -10,7 +10,6 @@ import type { NodeContext } from './context.ts';
 import { bar, type Card, CardWriter, LINE_HEIGHT, note, type Slot } from './sheet.ts';
 
 const WORDS = TEXT.termination;
-const HUE = hueOf('kubelet');
 const SAME_MOMENT_MS = 25;
 const KILLED = 137;
 const TIME_WIDTH = 40;
@@ -40,7 +39,7 @@ export function terminationCard(
   const left = !isOver && WORDS.left(timeLeftText(Math.max(0, deadline - now)));
   const heading = title(WORDS.title, 13);
   const length = sheet.width - heading.width - LEFT_WIDTH - 16;
-  sheet.line([heading, bar(length, elapsed / (deadline - beganAt), isOver ? HUE : WARN)], [left && note(left, INK)]);
+  sheet.line([heading, bar(length, elapsed / (deadline - beganAt), isOver ? SOFT : WARN)], [left && note(left, INK)]);
   const all = [
     { at: beganAt, says: WORDS.begins(secondsText(deadline - beganAt)), isPast: true },
     ...endpointMoments(context, service, termination.ip),
@@ -57,7 +56,7 @@ export function terminationCard(
     const time = at !== undefined && note(secondsText(Math.max(0, at - beganAt)), SOFT);
     sheet.marks.push(
       ...row(sheet.left, sheet.left + TIME_WIDTH, y, [], [time]),
-      { type: 'rect', ...rect(x, y - DOT / 2, DOT, DOT), radius: DOT / 2, fill: isPast ? HUE : SURFACE, stroke: HUE },
+      { type: 'rect', ...rect(x, y - DOT / 2, DOT, DOT), radius: DOT / 2, fill: isPast ? SOFT : SURFACE, stroke: SOFT },
       ...row(x + DOT + 8, sheet.right, y, [note(says, isPast ? INK : FAINT)]),
     );
   }

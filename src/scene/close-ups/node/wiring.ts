@@ -1,5 +1,5 @@
 /** The wires between the parts of a node, and the words beside them. */
-import { hueOf, SOFT, WIRE } from '../../kit/colours.ts';
+import { IDLE_WIRE, SOFT, WIRE } from '../../kit/colours.ts';
 import { code, type Item, SMALL } from '../../kit/drawing/row.ts';
 import { bottom, centre, type Point, point, right } from '../../kit/geometry.ts';
 import { TEXT } from '../../kit/node-text.ts';
@@ -15,8 +15,8 @@ export const GUTTER = 26;
 export const CRI_GAP = 38;
 /** How far from a box's corner a wire meets it. */
 export const INSET = 22;
-/** Above a narrower kubelet, a wire from the API server would cross the node's name. */
-const NAME_WIDTH = 280;
+/** The wire to the other nodes leaves the routes so far from their right end. */
+export const OUTLET = 2 * INSET;
 
 /** The parts that are drawn. A lesson may leave out a half, or the routes. */
 export interface NodeBoxes {
@@ -34,13 +34,11 @@ export interface Label extends Point {
   readonly width: number;
 }
 
-const CALL = { carries: 'control', end: 'arrow' } as const;
+const CALL = { carries: 'control', colour: IDLE_WIRE, width: 1.8, end: 'arrow' } as const;
 
 export class Wiring {
   readonly wires: Wire[] = [];
   readonly labels: Label[] = [];
-  /** Where wires from the API server cross the node's heading. */
-  readonly crossings: number[] = [];
   readonly #context: NodeContext;
   readonly #parts: NodeBoxes;
 
@@ -55,7 +53,7 @@ export class Wiring {
   #running({ kubelet, runtime, cards }: NonNullable<NodeBoxes['running']>): void {
     const { open, details } = this.#context;
     const { isSideBySide, steering, routes: [routes] = [] } = this.#parts;
-    this.#fromApiServer(kubelet, isSideBySide && kubelet.width >= NAME_WIDTH ? right(kubelet) - INSET : undefined);
+    this.#fromApiServer(kubelet, kubelet.x + INSET);
     const { y } = centre(kubelet);
     this.#join(kubelet, runtime, [point(right(kubelet), y), point(runtime.x, y)], CALL);
     this.labels.push({ x: right(kubelet) + 8, y: y - 14, width: CRI_GAP - 8, item: note('CRI') });
@@ -63,7 +61,7 @@ export class Wiring {
     if (first.id !== 'notice') {
       this.#drop(runtime, first, runtime.x + INSET, { end: 'arrow' });
       if (open?.pod?.spec.containers.some(hasProbes))
-        this.#drop(kubelet, first, kubelet.x + INSET, { end: 'arrow', colour: hueOf('kubelet') }, note(TEXT.probes));
+        this.#drop(kubelet, first, kubelet.x + INSET, { end: 'arrow' }, note(TEXT.probes));
     }
     if (routes === undefined) return;
     const rail = right(runtime) + (isSideBySide ? GUTTER : PAD) / 2;
@@ -80,14 +78,14 @@ export class Wiring {
     const { isSideBySide, routes } = this.#parts;
     const mode = this.#context.details?.mode;
     const tool = mode && note(TEXT.atOnce(mode === 'nftables' ? 'nft' : 'iptables-restore'));
-    this.#fromApiServer(proxy, isSideBySide ? proxy.x + INSET : undefined);
-    this.#drop(proxy, rules, proxy.x + INSET, { end: 'arrow', colour: hueOf('kube-proxy') }, tool);
+    this.#fromApiServer(proxy, isSideBySide || this.#parts.running === undefined ? proxy.x + INSET : undefined);
+    this.#drop(proxy, rules, proxy.x + INSET, { end: 'arrow' }, tool);
     if (routes) this.#drop(rules, routes[0], rules.x + INSET, {}, note(TEXT.network.order));
   }
 
   /** The routes lead out through eth0, whose name stands at their right end. */
   #network(routes: Box): void {
-    const out = right(routes) - 2 * INSET;
+    const out = right(routes) - OUTLET;
     for (const tab of this.#parts.tabs) {
       const level = tab.y - PAD / 2;
       const x = tab.x + INSET;
@@ -99,14 +97,13 @@ export class Wiring {
   #fromApiServer(agent: Box, x: number | undefined): void {
     const { bar } = this.#parts;
     const link = { from: [agent.id], to: [bar.selects?.type === 'component' ? bar.selects.address : bar.id] };
-    const style = { carries: 'control', colour: hueOf('apiserver'), width: 1.5, end: 'plug', link } as const;
+    const style = { carries: 'control', colour: IDLE_WIRE, width: 1.8, link } as const;
     if (x === undefined) {
       const rail = bar.x + PAD / 2 - 1;
       const y = agent.y + INSET;
       this.#join(bar, agent, [point(rail, bottom(bar)), point(rail, y), point(agent.x, y)], style);
       return;
     }
-    this.crossings.push(x);
     this.#drop(bar, agent, x, style);
   }
 

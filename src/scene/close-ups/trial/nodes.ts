@@ -11,7 +11,7 @@ import { APP_COLOURS, BAD, BAD_SURFACE, GOOD, INK, ON_APP, SOFT, SURFACE, SYSTEM
 import { point, rect } from '../../kit/geometry.ts';
 import type { Colour } from '../../kit/scene.ts';
 import { scaleOf, span } from '../../kit/sheet/charts.ts';
-import { SERVICE, TRAY } from '../../kit/sheet/colours.ts';
+import { TRAY } from '../../kit/sheet/colours.ts';
 import { box } from '../../kit/sheet/marks.ts';
 import { shortPodName, TILE_STATES, tile } from '../../kit/sheet/pods.ts';
 import { pill, selected } from '../../kit/sheet/shapes.ts';
@@ -113,7 +113,7 @@ export function drawPods(figure: Rows, { nodes, pods, listed, made }: Trial): vo
         text(
           point(x + 66, y + 21),
           [shortPodName(key), ...(isLit ? [listed ? TEXT.pods.listed : TEXT.pods.fresh] : [])].join(' '),
-          { ...style, isBold: true, colour: isLit && listed ? SERVICE : INK },
+          { ...style, isBold: true, colour: isLit && listed ? SOFT : INK },
         ),
         text(point(x + 66, y + 45), listed ? labels.join(' ') : (status?.podIP ?? ''), { ...style, colour: SOFT }),
       ]);
@@ -135,7 +135,7 @@ export function drawRules(figure: Rows, { rules, listed = [] }: Trial): void {
     const chips = rows.cells(all.length, 290, 42).map(({ x, y, width }, i) => {
       const address = all[i] as string;
       const look = !addresses.includes(address) ? 'missing' : listed.includes(address) ? 'leads' : 'gone';
-      const paint = look === 'leads' ? { stroke: SERVICE } : { isDashed: look === 'missing' };
+      const paint = look === 'leads' ? { stroke: SOFT } : { isDashed: look === 'missing' };
       return pill(point(x, y + 18), `${address}: ${TEXT.rules[look]}`, {
         width: width - 6,
         align: 'start',

@@ -2,7 +2,7 @@
 import type { Trial } from '../../../model/lessons/calls.ts';
 import type { Control } from '../../../model/lessons/lesson.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
-import { BAD, BRAND, GOOD, hueOf, INK, OUTLINE, SOFT } from '../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, OUTLINE, SOFT } from '../../kit/colours.ts';
 import { point, rect } from '../../kit/geometry.ts';
 import { scaleOf, span } from '../../kit/sheet/charts.ts';
 import { TRAY } from '../../kit/sheet/colours.ts';
@@ -26,7 +26,7 @@ export function drawMembers(rows: Rows, { members }: Trial): void {
     .cells(members.length, Math.max(132, rows.width / members.length - 1), 152)
     .map(({ x, y, width }, i) => {
       const { role, revision } = members[i] as Trial['members'][number];
-      const { accent, paint } = partColours(hueOf('etcd'), role === 'down' ? 'down' : isLed ? 'acting' : 'idle');
+      const { accent, paint } = partColours(role === 'down' ? 'down' : isLed ? 'acting' : 'idle');
       const at = point(x + width / 2, y + 36);
       const words = ((isLed || role === 'down') && ROLES[role]) || TEXT.members.searching;
       return [

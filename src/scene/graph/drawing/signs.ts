@@ -1,5 +1,5 @@
 /** The small shapes on cards. A pod and a Service look as they do on the map. */
-import { hueOf, INK, mix, ON_APP, SOFT, SYSTEM_COLOUR } from '../../kit/colours.ts';
+import { INK, mix, ON_APP, SOFT, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { chip, type Item } from '../../kit/drawing/row.ts';
 import { point, rect } from '../../kit/geometry.ts';
 import type { Colour, Mark, Paint } from '../../kit/scene.ts';
@@ -20,7 +20,7 @@ const SIGNS: Readonly<Record<Sign, readonly [d: string, colour: Colour]>> = {
   secret: [GLYPHS.keyRound, SOFT],
   outside: [GLYPHS.cloud, INK],
   calls: [GLYPHS.arrowRight, SOFT],
-  volume: [GLYPHS.hardDrive, hueOf('etcd')],
+  volume: [GLYPHS.hardDrive, SOFT],
 };
 
 export const signOf = (sign: Sign): Item => glyph(...SIGNS[sign], 15);

@@ -1,5 +1,5 @@
 /** How the arrows look. */
-import { hueOf, INK, SOFT } from '../../kit/colours.ts';
+import { BRAND, INK, SOFT } from '../../kit/colours.ts';
 import type { Point } from '../../kit/geometry.ts';
 import type { Colour, Wire } from '../../kit/scene.ts';
 import { crossingsOf } from '../layout/crossings.ts';
@@ -30,7 +30,7 @@ export function withDashesInStep(wire: Wire, _: number, all: readonly Wire[]): W
   return { ...wire, from: wire.to, to: wire.from, points: wire.points.toReversed(), start: 'arrow', end: undefined };
 }
 
-export const HUES: readonly Colour[] = ['apiserver', 'etcd', 'scheduler', 'cni'].map(hueOf);
+export const HUES: readonly Colour[] = [BRAND, ...['teal', 'violet', 'olive'].map((name) => `var(--ink-${name})`)];
 
 /** So many lines are not searched for crossings. They have some. */
 const MOST_SEARCHED = 100;

@@ -6,7 +6,7 @@ import type { Caption } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { hueOf, INVERSE } from '../../kit/colours.ts';
+import { BRAND, INVERSE } from '../../kit/colours.ts';
 import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
 import { either } from '../../kit/drawing/row.ts';
 import type { Step } from '../../kit/focus.ts';
@@ -119,6 +119,6 @@ export function changeBlock(change: Change | undefined, id: string): Block | und
     strong(wording(short), INVERSE),
     strong(change.values ?? short, INVERSE),
   );
-  const pill = painted({ fill: hueOf('controller-manager') }, LINE_HEIGHT / 2, stack([line([words])], 8));
+  const pill = painted({ fill: BRAND }, LINE_HEIGHT / 2, stack([line([words])], 8));
   return yielding(boxed({ id: `change/${id}`, label, tooltip: label }, pill));
 }

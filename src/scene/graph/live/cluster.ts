@@ -1,7 +1,7 @@
 /** The control plane and the nodes belong to the map. Here one is named only while it is in trouble, or if a lesson shows it. */
 import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import { BAD, FAINT, hueOf, INK, INVERSE } from '../../kit/colours.ts';
+import { BAD, BRAND, FAINT, INK, INVERSE } from '../../kit/colours.ts';
 import { CARD } from '../../kit/drawing/boxes.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';
 import { icon } from '../../kit/drawing/row.ts';
@@ -55,11 +55,7 @@ export function clusterBlocks(context: AppsContext): Blocks {
     };
     return (
       (isStopped || isShown(id)) &&
-      pill(
-        behaviour,
-        [icon(id, hueOf(id)), strong(name), isStopped && note(TEXT.notRunning, BAD)],
-        paintOf(id, isStopped),
-      )
+      pill(behaviour, [icon(id, BRAND), strong(name), isStopped && note(TEXT.notRunning, BAD)], paintOf(id, isStopped))
     );
   });
   return [

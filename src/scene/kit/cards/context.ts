@@ -16,18 +16,13 @@ export interface Context {
   readonly focus: Focus;
   readonly roles: Roles;
   readonly apps: Apps;
-  /** The workload that is open in the list, and the Service whose endpoints the packet filters show. */
-  readonly app: App | undefined;
+  /** The Service whose endpoints the packet filters show. */
   readonly service: string | undefined;
   /** The keys of the Services, oldest first, with the system's when those are shown. */
   readonly services: readonly string[];
   readonly users: UsersView | undefined;
-  /** Whether the pods and Services of the cluster itself are drawn. */
-  readonly showsSystem: boolean;
   readonly hasControls: boolean;
-  /** Whether a part has a place in the picture, by its name in a lesson. */
-  has(part: string): boolean;
-  /** Whether it is drawn there already. */
+  /** Whether a part is drawn, by its name in a lesson. */
   shows(part: string): boolean;
 }
 
@@ -63,7 +58,7 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
   const askedFirst = (keys: readonly string[]): string[] => [...keys.filter((key) => key === users?.service), ...keys];
   const wanted = [...selected, ...askedFirst(ofSelection), ...askedFirst(told), users?.service, ...ofApp];
   const isPresented = focus.guided?.isPresented === true;
-  const has = (part: string): boolean =>
+  const shows = (part: string): boolean =>
     isPresented && (AROUND_MACHINES.includes(part) || (part === 'cloud' && !named && !addressOf(state, 'cloud')))
       ? false
       : showsPart(only, part);
@@ -71,15 +66,12 @@ export function contextOf(state: ClusterState, focus: Focus): Context {
     state,
     focus,
     apps,
-    app,
     services,
     users,
-    showsSystem,
-    has,
     roles: new Roles(focus),
     service: [...wanted, ...services].find((key) => key !== undefined && services.includes(key)),
     hasControls: focus.hasControls === true,
-    shows: has,
+    shows,
   };
 }
 
@@ -94,5 +86,5 @@ function serviceOf(state: ClusterState, key: string): string {
 export const machinesOf = (state: ClusterState, ...roles: readonly string[]): string[] =>
   state.machineNames().filter((name) => roles.includes(state.machine(name)?.role ?? ''));
 
-export const addressOf = (state: ClusterState, component: string): string | undefined =>
+const addressOf = (state: ClusterState, component: string): string | undefined =>
   state.addresses().find((address) => componentOf(address) === component);

@@ -1,7 +1,7 @@
 /** The looks that boxes share in all views. */
 import { BAD, BAD_SURFACE, BRAND, INK, LINE, ON_BRAND, OUTLINE, SUNKEN, SURFACE } from '../colours.ts';
 import type { Rect, Size } from '../geometry.ts';
-import type { Action, Box, Colour, Mark, Paint } from '../scene.ts';
+import type { Action, Box, Mark, Paint } from '../scene.ts';
 import type { IconName } from './icons.ts';
 import { centred, icon, optional, text } from './row.ts';
 
@@ -20,7 +20,7 @@ export const ABSENT: Paint = { stroke: OUTLINE, isDashed: true };
 export const DOWN: Paint = { fill: BAD_SURFACE, stroke: BAD, strokeWidth: 1.5, isDashed: true };
 
 /** The outline of a part that acts in the current step. */
-export const acting = (paint: Paint, hue: Colour): Paint => ({ ...paint, stroke: hue, strokeWidth: 2 });
+export const acting = (paint: Paint): Paint => ({ ...paint, stroke: BRAND, strokeWidth: 2 });
 
 export const rule = (from: number, to: number, y: number): Mark => ({
   type: 'path',

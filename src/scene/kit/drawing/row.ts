@@ -1,6 +1,6 @@
 /** Lays out a line of text, icons and tags. When room is short it says less; nothing gets smaller or overlaps. */
 import type { PodLook } from '../../../model/pods/pod-status.ts';
-import { FAINT, INK, INVERSE, SOFT, SURFACE, WIRE } from '../colours.ts';
+import { BRAND, FAINT, INK, INVERSE, ON_BRAND, SOFT, SURFACE, WIRE } from '../colours.ts';
 import type { Colour, Mark, Paint } from '../scene.ts';
 import type { IconName } from './icons.ts';
 import { shorten, type Type, textWidth } from './measure.ts';
@@ -89,12 +89,12 @@ export const versionTag = (version: string, isOld: boolean): Item =>
   );
 
 /** The number that ties a part to a line of the current sentence. */
-export function stepNumber(number: number, hue: Colour, ink: Colour = INVERSE, size = 22): Item {
+export function stepNumber(number: number, size = 22, fill: Colour = BRAND, ink: Colour = ON_BRAND): Item {
   const digit = title(String(number), size < 20 ? SMALL : TEXT_SIZE, ink);
   return {
     width: size,
     draw: (x, y) => [
-      { type: 'rect', x, y: y - size / 2, width: size, height: size, radius: size / 2, fill: hue },
+      { type: 'rect', x, y: y - size / 2, width: size, height: size, radius: size / 2, fill },
       ...digit.draw(x + (size - digit.width) / 2, y),
     ],
   };

@@ -1,5 +1,5 @@
 /** The colours that only pictures use. Each has one meaning: see "Pictures" in ARCHITECTURE.md. */
-import { CANVAS, hueOf, mix } from '../colours.ts';
+import { CANVAS, mix } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 
 export const NODE_BAR = 'var(--node-bar)';
@@ -13,10 +13,6 @@ export const WARN_SURFACE = 'var(--warn-surface)';
 export const MANILA = '#f2b84b';
 export const SHADOW = mix('#0b1626', 15, 'transparent');
 export const GLOSS = mix('#ffffff', 65, 'transparent');
-export const SERVICE = hueOf('kube-proxy');
-export const SERVICE_SURFACE = mix(SERVICE, 11);
-export const CONTROLLER = hueOf('controller-manager');
-export const SCHEDULER = hueOf('scheduler');
 
 /** An app's colour, thinned with white. Dark ink can be read on it in every theme. */
 export const washed = (colour: Colour): Colour => mix(colour, 20, '#ffffff');

@@ -3,12 +3,13 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import {
   BAD,
   BAD_SURFACE,
+  BRAND,
   GOOD,
-  hueOf,
   INK,
   INVERSE,
   mix,
   ON_APP,
+  ON_BRAND,
   OUTLINE,
   SOFT,
   SURFACE,
@@ -18,7 +19,7 @@ import {
 import type { IconName } from '../drawing/icons.ts';
 import { centre, inset, type Point, point, type Rect, rect } from '../geometry.ts';
 import type { Colour, Paint } from '../scene.ts';
-import { GOOD_SURFACE, pipeColour, SERVICE, SHADOW, WARN_SURFACE } from './colours.ts';
+import { GOOD_SURFACE, pipeColour, SHADOW, WARN_SURFACE } from './colours.ts';
 import { GLYPHS } from './glyphs.ts';
 import {
   around,
@@ -98,7 +99,7 @@ export const serviceSign = (sheet: Sheet, key: string, at: Point, width = 200, h
 ];
 
 /** The dotted line around the pods that a selector matches. */
-export const selected = (area: Rect, colour: Colour = SERVICE): Drawing =>
+export const selected = (area: Rect, colour: Colour = SOFT): Drawing =>
   box(area, { radius: 26, stroke: colour, strokeWidth: 3.5, isDotted: true, isSmooth: true });
 
 /** A namespace or a workload, with its kind and name in the upper left corner. Its contents begin 52 lower. */
@@ -110,45 +111,42 @@ export const grouping = (area: Rect, kind: string, name: string): Drawing => [
 export interface PartOptions {
   /** What it does, in a few words below its name. */
   readonly job?: string;
-  /** `acting` is filled with its hue, `absent` is not installed, and `down` should run and does not. */
+  /** `acting` is filled with blue, `absent` is not installed, and `down` should run and does not. */
   readonly mode?: 'idle' | 'acting' | 'absent' | 'down';
   readonly icon?: IconName;
   readonly size?: number;
 }
 
-/** A component of Kubernetes, such as `scheduler`, in its hue. */
+/** A component of Kubernetes. As on the map, it is quiet unless it acts or is down. */
 export function part(
   area: Rect,
-  component: string,
   name: string,
   { job, mode = 'idle', icon: sign, size = BODY }: PartOptions = {},
 ): Drawing {
-  const hue = hueOf(component);
-  const { ink, accent, paint } = partColours(hue, mode);
+  const { ink, accent, paint } = partColours(mode);
   const indent = sign === undefined ? 0 : area.height < 50 ? 38 : 48;
   const at = sign === undefined ? centre(area) : point(area.x + indent, centre(area).y);
   const style = { width: area.width - indent - 8, size, colour: ink, isBold: true, align: sign && ('start' as const) };
   const words = job === undefined ? text(at, name, style) : captioned(at, name, job, style);
   return [
-    box(inset(area, mode === 'acting' ? -6 : 0), { radius: 20, fill: mix(hue, 25, 'transparent') }),
+    box(inset(area, mode === 'acting' ? -6 : 0), { radius: 20, fill: mix(BRAND, 25, 'transparent') }),
     mode !== 'absent' && ornament(box({ ...area, y: area.y + 4 }, { fill: SHADOW })),
     box(area, { radius: 14, ...paint }),
-    mode === 'idle' && ornament(box(inset(area, 1), { radius: 13, fill: mix(hue, 9) })),
     sign && icon(point(area.x + indent / 2 + 2, at.y), sign, area.height < 50 ? 22 : 27, accent),
     mode === 'acting' || mode === 'down' ? words.map((mark) => ({ ...mark, colour: ink })) : words,
   ];
 }
 
-export function partColours(hue: Colour, mode: PartOptions['mode']): { ink: Colour; accent: Colour; paint: Paint } {
-  if (mode === 'acting') return { ink: INVERSE, accent: INVERSE, paint: { fill: hue, stroke: hue } };
+export function partColours(mode: PartOptions['mode']): { ink: Colour; accent: Colour; paint: Paint } {
+  if (mode === 'acting') return { ink: ON_BRAND, accent: ON_BRAND, paint: { fill: BRAND, stroke: BRAND } };
   if (mode === 'down') return { ink: BAD, accent: BAD, paint: { fill: BAD_SURFACE, stroke: BAD } };
   if (mode === 'absent') return { ink: SOFT, accent: SOFT, paint: { fill: SURFACE, stroke: OUTLINE, isDashed: true } };
-  return { ink: INK, accent: hue, paint: { fill: SURFACE, stroke: hue } };
+  return { ink: INK, accent: BRAND, paint: { fill: SURFACE, stroke: OUTLINE } };
 }
 
 /** The face of a part that acts by itself. It is `size` wide and high. */
-export function robot(at: Point, size: number, hue: Colour, mode: PartOptions['mode'] = 'idle'): Drawing {
-  const paint = { fill: mix(mode === 'down' ? SOFT : hue, 34, '#ffffff'), stroke: ON_APP, strokeWidth: 2.2 };
+export function robot(at: Point, size: number, mode: PartOptions['mode'] = 'idle'): Drawing {
+  const paint = { fill: mix(mode === 'down' ? SOFT : BRAND, 34, '#ffffff'), stroke: ON_APP, strokeWidth: 2.2 };
   const light = { stroke: mode === 'down' ? '#ff8a75' : '#9ff3ff', strokeWidth: 2.6 };
   const eye = (x: number): Drawing =>
     mode === 'down'

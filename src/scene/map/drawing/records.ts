@@ -1,6 +1,18 @@
 /** Objects as the API server has them: a tick, a ring or a cross, and a few words. */
 
-import { BAD, BAD_SURFACE, BRAND, FAINT, GOOD, INK, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import {
+  ACTING_SURFACE,
+  BAD,
+  BAD_SURFACE,
+  BRAND,
+  FAINT,
+  GOOD,
+  INK,
+  OUTLINE,
+  SOFT,
+  SURFACE,
+  WARN,
+} from '../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Colour, Paint } from '../../kit/scene.ts';
 import { WARN_SURFACE } from '../../kit/sheet/colours.ts';
@@ -10,7 +22,7 @@ import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { text } from '../../kit/sheet/type.ts';
 import type { ApiRecord } from '../contents/records.ts';
 import { type Placed, RECORD, RECORD_PITCH, widthOf } from '../measures.ts';
-import { ACTING_SURFACE, AMBER, ring } from './shapes.ts';
+import { AMBER, ring } from './shapes.ts';
 import type { MapDrawing } from './shared.ts';
 
 type Style = Paint & { readonly ink: Colour; readonly sign: string; readonly accent: Colour };

@@ -3,7 +3,7 @@
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { ageText } from '../../kit/api-time.ts';
-import { BAD, BAD_SURFACE, BRAND, FAINT, INK, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
+import { ACTING_SURFACE, BAD, BAD_SURFACE, BRAND, FAINT, INK, OUTLINE, SOFT, SURFACE } from '../../kit/colours.ts';
 import { bottom, centre, overlaps, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Action, Colour } from '../../kit/scene.ts';
 import { SHADOW } from '../../kit/sheet/colours.ts';
@@ -17,7 +17,7 @@ import { fitting, LINE, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { agentMode } from './agents.ts';
 import { hasRuleDots, ruleReach } from './pipes.ts';
-import { ACTING_SURFACE, endpointDot, hueIn } from './shapes.ts';
+import { endpointDot, hueIn } from './shapes.ts';
 import { isSelected, type MapDrawing } from './shared.ts';
 
 const DOT_PITCH = 17;

@@ -22,9 +22,6 @@ import { box, type Drawing, disc, line } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
 
 export const AMBER = '#f0a92b';
-/** A line to the API server on which nothing happens. */
-export const IDLE_WIRE = mix(BRAND, 50, CANVAS);
-export const ACTING_SURFACE = mix(BRAND, 11);
 
 /** What the sentence does not name loses most of its hue, and none of its weight. */
 export const hueIn = ({ stepsBack }: { readonly stepsBack: boolean }, colour: Colour): Colour =>

@@ -2,7 +2,7 @@
 
 import { programAt } from '../../../model/machines/address.ts';
 import { isBetween, linkBetween } from '../../../model/machines/links.ts';
-import { BAD, BRAND, WARN } from '../../kit/colours.ts';
+import { BAD, BRAND, IDLE_WIRE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
@@ -17,14 +17,13 @@ import type { PlacedColumn } from '../layout/index.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
 import { agentAreas, agentMode } from './agents.ts';
 import { hasRuleDots, ruleReach } from './pipes.ts';
-import { IDLE_WIRE } from './shapes.ts';
 import type { MapDrawing } from './shared.ts';
 
 export function addWires(map: MapDrawing, plane: PlaneLayout): void {
   const { sheet, layout } = map;
   const { step, numbered } = sheet.focus;
   const all = [...memberWires(sheet, plane), ...layout.columns.flatMap((column) => nodeWires(map, plane, column))];
-  const wires = withStep(all, step, numbered, BRAND).map((wire) => withFault(sheet, wire));
+  const wires = withStep(all, step, numbered).map((wire) => withFault(sheet, wire));
   // Whole wires lie on top, so that the shared line stays whole while anything uses it.
   sheet.wires.push(...wires.filter(({ isDashed }) => isDashed), ...wires.filter(({ isDashed }) => !isDashed));
   for (const column of layout.columns) {

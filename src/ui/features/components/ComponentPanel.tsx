@@ -59,7 +59,6 @@ export function ComponentPanel({ address }: { readonly address: string }) {
       <Head
         kicker={address === CLOUD ? TEXT.outsideOfCluster : `${TEXT.component} ${TEXT.onHost(host)}`}
         title={componentName(component)}
-        component={component}
         badge={<State process={process} />}
       >
         {about !== undefined && (

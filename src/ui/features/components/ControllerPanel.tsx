@@ -1,4 +1,4 @@
-import { componentOf, hostOf } from '../../../model/machines/address.ts';
+import { hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { aboutController } from '../../../scene/kit/about-controller.ts';
@@ -28,11 +28,7 @@ export function ControllerPanel({ address, controller }: ControllerPanelProps) {
   const fields = manager?.controllers.find((one) => one.name === controller);
   return (
     <>
-      <Head
-        kicker={TEXT.inManager(hostOf(address))}
-        title={TEXT.controllerNamed(name)}
-        component={componentOf(address)}
-      >
+      <Head kicker={TEXT.inManager(hostOf(address))} title={TEXT.controllerNamed(name)}>
         <Lead>{does}</Lead>
       </Head>
       <Section title={TEXT.busyWith}>

@@ -121,9 +121,9 @@ export const theme = EditorView.theme({
   },
   '.key': { color: 'var(--focus)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },
-  '.string': { color: 'var(--hue-kubelet)' },
-  '.number': { color: 'var(--hue-controller-manager)' },
-  '.special': { color: 'var(--hue-scheduler)' },
+  '.string': { color: 'var(--ink-green)' },
+  '.number': { color: 'var(--ink-orange)' },
+  '.special': { color: 'var(--ink-violet)' },
   // What was said of the line above it. It wraps within the visible width, however long the lines beside it are.
   '.remark': {
     position: 'sticky',

@@ -69,10 +69,10 @@ const theme = EditorView.theme({
   // To YAML the code is one string.
   '.cm-line.js :is(.string, .key, .number, .comment, .special)': { color: 'inherit', fontStyle: 'inherit' },
   '.js-comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },
-  '.js-string': { color: 'var(--hue-kubelet)' },
-  '.js-number': { color: 'var(--hue-controller-manager)' },
+  '.js-string': { color: 'var(--ink-green)' },
+  '.js-number': { color: 'var(--ink-orange)' },
   '.js-key': { color: 'var(--focus)' },
-  '.js-keyword': { color: 'var(--hue-scheduler)' },
+  '.js-keyword': { color: 'var(--ink-violet)' },
   '.remark.log': { backgroundColor: 'var(--surface-sunken)', color: 'var(--ink-soft)', fontFamily: 'var(--mono)' },
 });
 

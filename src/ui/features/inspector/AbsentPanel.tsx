@@ -15,7 +15,7 @@ export function AbsentPanel({ component }: { readonly component: string }) {
   const about = DESCRIPTIONS[component];
   return (
     <>
-      <Head kicker={TEXT.absent} title={componentName(component)} component={component}>
+      <Head kicker={TEXT.absent} title={componentName(component)}>
         {about !== undefined && (
           <Lead>
             {about.does} {about.doesNot}

@@ -1,4 +1,3 @@
-import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
@@ -32,7 +31,6 @@ export function MessagePanel({ id }: { readonly id: number }) {
       <Head
         kicker={TEXT.message}
         title={label}
-        component={componentOf(from)}
         badge={
           failed === true && (
             <Badge tone="bad">

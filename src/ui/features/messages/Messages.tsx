@@ -2,7 +2,6 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import type { MessageView, Traffic } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { componentName } from '../../../scene/kit/components.ts';
-import { Hue } from '../../kit/Hue.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import panel from '../../kit/Panel.module.css';
 import { clockText } from '../../kit/time.ts';
@@ -174,12 +173,9 @@ function Rows({ messages }: { readonly messages: readonly MessageView[] }) {
 function End({ address, actor }: { readonly address: string; readonly actor?: string }) {
   const component = componentOf(address);
   return (
-    <>
-      <Hue component={component} />
-      <span className={styles.who}>
-        {actor ?? component}
-        {actor === undefined && <span className={styles.host}>{address.slice(component.length)}</span>}
-      </span>
-    </>
+    <span className={styles.who}>
+      {actor ?? component}
+      {actor === undefined && <span className={styles.host}>{address.slice(component.length)}</span>}
+    </span>
   );
 }

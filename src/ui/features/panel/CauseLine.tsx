@@ -1,7 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { componentName } from '../../../scene/kit/components.ts';
-import { Hue } from '../../kit/Hue.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { type Hop, pointsOut } from '../../session/trail.ts';
@@ -11,7 +10,7 @@ import styles from './Why.module.css';
 interface CauseLineProps {
   readonly messageId: number;
   readonly time: string;
-  /** Whose hue it takes. */
+  /** Who did it. */
   readonly component: string;
   readonly text: string;
   /** What it points out on the diagram. */
@@ -45,7 +44,7 @@ export function CauseLine({
     >
       <span className={styles.offset}>{time}</span>
       <span className={styles.dot}>
-        {isFault ? <Icon name="bolt" size={11} /> : <Hue component={component} />}
+        {isFault ? <Icon name="bolt" size={11} /> : <i className={styles.bullet} />}
         <span className="visually-hidden">{componentName(component)}: </span>
       </span>
       <span className={styles.text}>

@@ -4,7 +4,6 @@ import { splitKey } from '../../../model/objects/keys.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
-import { Hue } from '../../kit/Hue.tsx';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { Explained, Label } from '../../kit/terms/Term.tsx';
 import { useSession } from '../../session/context.ts';
@@ -17,19 +16,17 @@ import { TEXT } from './text.ts';
 interface HeadProps {
   readonly kicker: string;
   readonly title: string;
-  readonly component?: string;
   readonly badge?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** What is shown: its name, what it is, and a plain sentence. */
-export function Head({ kicker, title, component, badge, children }: HeadProps) {
+export function Head({ kicker, title, badge, children }: HeadProps) {
   return (
     <header className={styles.head}>
       <p className={styles.kicker}>{kicker}</p>
       <div className={styles.titleRow}>
         <h2 className={styles.title}>
-          {component !== undefined && <Hue component={component} />}
           <span className={styles.titleText}>{title}</span>
         </h2>
         {badge}
@@ -162,7 +159,6 @@ export function ComponentLink({ address, short }: { readonly address: string; re
   const text = short || host === '' ? componentName(component) : `${componentName(component)} · ${host}`;
   return (
     <span className={styles.component}>
-      <Hue component={component} />
       {session.mirror.component(address) === undefined ? (
         <span className={styles.name}>{text}</span>
       ) : (

@@ -7,7 +7,7 @@ export interface Chapter {
   readonly messageId: number;
   /** Virtual ms since the beginning of the chain. */
   readonly offsetMs: number;
-  /** Whose hue it takes: who did it. */
+  /** Who did it. */
   readonly component: string;
   readonly text: string;
   /** Several messages that say the same. */

@@ -35,7 +35,7 @@ export function UsersPanel() {
   const users = mainUsers(useUsers());
   return (
     <>
-      <Head kicker={TEXT.kicker} title={TEXT.title} component="user">
+      <Head kicker={TEXT.kicker} title={TEXT.title}>
         <Lead>{TEXT.lead}</Lead>
       </Head>
       {users !== undefined && users.total.sent > 0 && (

@@ -1,6 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useRef, useState } from 'react';
 import { say } from '../../../words/index.ts';
-import { Hue } from '../../kit/Hue.tsx';
 import { clockText } from '../../kit/time.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
@@ -15,14 +14,13 @@ import { TEXT } from './text.ts';
 export function Lanes() {
   const session = useSession();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const hues = useRef<HTMLUListElement>(null);
   const painter = useRef<Painter>(undefined);
   const [pointed, setPointed] = useState<Shown>();
   const [spoken, setSpoken] = useState<Shown>();
   const option = useId();
   useEffect(() => {
-    if (canvas.current === null || hues.current === null) return;
-    const made = new Painter(session, canvas.current, hues.current);
+    if (canvas.current === null) return;
+    const made = new Painter(session, canvas.current);
     painter.current = made;
     const stop = made.start();
     return () => {
@@ -56,12 +54,9 @@ export function Lanes() {
 
   return (
     <section aria-label={TEXT.lanesOf} className={styles.timeline}>
-      <ul className={styles.lanes} ref={hues} style={{ height: HEIGHT }} aria-hidden="true">
-        {LANES.map(({ id, component }) => (
-          <li key={id}>
-            <Hue component={component} />
-            {TEXT.lanes[id]}
-          </li>
+      <ul className={styles.lanes} style={{ height: HEIGHT }} aria-hidden="true">
+        {LANES.map((id) => (
+          <li key={id}>{TEXT.lanes[id]}</li>
         ))}
       </ul>
       <div

@@ -15,7 +15,6 @@ export const RIGHT = 14;
 
 /** Colours as the canvas needs them: resolved. */
 export interface Palette {
-  readonly lanes: readonly string[];
   readonly line: string;
   readonly ink: string;
   readonly faint: string;
@@ -125,10 +124,10 @@ function drawGaps(
   }
 }
 
-function drawBins(context: CanvasRenderingContext2D, { bins }: TimelineContents, { lanes, bad }: Palette): void {
+function drawBins(context: CanvasRenderingContext2D, { bins }: TimelineContents, { brand, bad }: Palette): void {
   for (const { lane, x, count, failed } of bins) {
     const half = Math.min(LANE_HEIGHT / 2 - 0.5, 3 + count * 0.5);
-    context.fillStyle = failed ? bad : (lanes[lane] as string);
+    context.fillStyle = failed ? bad : brand;
     context.fillRect(x - 1, middleOf(lane) - half, 2, 2 * half);
   }
 }

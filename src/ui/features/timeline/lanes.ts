@@ -1,22 +1,16 @@
 import { componentOf } from '../../../model/machines/address.ts';
 import type { TEXT } from './text.ts';
 
-export interface Lane {
-  readonly id: keyof typeof TEXT.lanes;
-  /** Whose hue it takes. */
-  readonly component: string;
-}
-
 /** From the person at the top down to the nodes, as on the diagram. */
-export const LANES: readonly Lane[] = [
-  { id: 'user', component: 'user' },
-  { id: 'apiserver', component: 'apiserver' },
-  { id: 'etcd', component: 'etcd' },
-  { id: 'scheduler', component: 'scheduler' },
-  { id: 'controllers', component: 'controller-manager' },
-  { id: 'kubelets', component: 'kubelet' },
-  { id: 'proxies', component: 'kube-proxy' },
-  { id: 'requests', component: 'user' },
+export const LANES: readonly (keyof typeof TEXT.lanes)[] = [
+  'user',
+  'apiserver',
+  'etcd',
+  'scheduler',
+  'controllers',
+  'kubelets',
+  'proxies',
+  'requests',
 ];
 
 const LANE_OF: Readonly<Record<string, number>> = {

@@ -1,5 +1,4 @@
 import type { ActiveFault, Mark, MessageView } from '../../../model/cluster.ts';
-import type { Session } from '../../session/session.ts';
 import { draw, HEIGHT, LANE_HEIGHT, type Label, MARKS_LANE, type Palette, RIGHT } from './draw.ts';
 import { laneOf } from './lanes.ts';
 import { resolveColours } from './palette.ts';
@@ -24,18 +23,11 @@ const MARK_REACH_PX = 3;
 
 /** Draws the mirror's messages and marks on a canvas when they change; keeps only what is visible. */
 export class Painter extends Strip {
-  readonly #probes: HTMLElement;
   #palette: Palette | undefined;
   #shown: readonly Shown[] = [];
   #labels: readonly Label[] = [];
   #pointed: string | undefined;
   #merged: Past | undefined;
-
-  /** The lanes' labels also say which colours the theme gives. */
-  constructor(session: Session, canvas: HTMLCanvasElement, probes: HTMLElement) {
-    super(session, canvas);
-    this.#probes = probes;
-  }
 
   protected override forgetColours(): void {
     this.#palette = undefined;
@@ -116,9 +108,8 @@ export class Painter extends Strip {
   }
 
   #readPalette(): Palette {
-    const lanes = [...this.#probes.querySelectorAll('i')].map((hue) => getComputedStyle(hue).backgroundColor);
     const font = `15px ${getComputedStyle(this.canvas).fontFamily}`;
-    return { lanes, font, ...resolveColours(this.canvas, COLOURS) };
+    return { font, ...resolveColours(this.canvas, COLOURS) };
   }
 }
 

@@ -6,7 +6,6 @@ import { componentName } from '../../../scene/kit/components.ts';
 import { say } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { copyText, saveFile } from '../../kit/files.ts';
-import { Hue } from '../../kit/Hue.tsx';
 import { useSession } from '../../session/context.ts';
 import { say as notify } from '../../session/said.ts';
 import { useMirror, useView } from '../../session/selectors.ts';
@@ -97,7 +96,6 @@ function Told({ trace, pathOnly }: { readonly trace: TraceData; readonly pathOnl
         </span>
         {shares.slice(0, 5).map(({ component, waits, ms }) => (
           <span key={`${component} ${waits}`} className={styles.share}>
-            <Hue component={component} />
             {waits ? TEXT.waits(componentName(component)) : componentName(component)} {lengthText(ms)}
           </span>
         ))}

@@ -1,10 +1,8 @@
-import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import type { Span } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
-import { hueOf } from '../../../scene/kit/colours.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Hue } from '../../kit/Hue.tsx';
 import { useSession } from '../../session/context.ts';
 import { pointOut } from '../../session/trail.ts';
 import { selectMessage } from '../../session/view.ts';
@@ -161,7 +159,6 @@ function Line({ id, row: { span, depth }, place, count, range, isSelected, onSel
       onPointerEnter={() => pointOut(session, hopOf(span))}
     >
       <span className={styles.name} style={{ paddingLeft: Math.min(depth, DEEPEST) * 8 }}>
-        <Hue component={component} />
         <span className={styles.who}>{span.actor ?? componentName(component)}</span>
         <span className={styles.what}>{nameOf(span)}</span>
         <span className="visually-hidden">
@@ -172,13 +169,7 @@ function Line({ id, row: { span, depth }, place, count, range, isSelected, onSel
         {isVisible && (
           <span
             className={[styles.piece, styles[span.kind], span.failed && styles.failed].filter(Boolean).join(' ')}
-            style={
-              {
-                left: `${left * 100}%`,
-                width: `${Math.max(0, right - left) * 100}%`,
-                '--hue': hueOf(component),
-              } as CSSProperties
-            }
+            style={{ left: `${left * 100}%`, width: `${Math.max(0, right - left) * 100}%` }}
           />
         )}
         {isVisible && (

@@ -1,9 +1,8 @@
 /** The autoscaler: what it has last measured, how many pods that takes, and what it does about it. */
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { BAD, GOOD, INK, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, clamp, point, type Rect } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { box, line, shifted } from '../../../kit/sheet/marks.ts';
 import { robot } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -59,14 +58,14 @@ export function addCalculation(
   sheet.add(
     'autoscaler',
     [
-      box(area, { radius: 18, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      box(area, { radius: 18, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
       !sheet.isNarrow &&
-        robot(point(area.x + 32, area.y + 29), 40, CONTROLLER, stage === 'up' || stage === 'down' ? 'acting' : 'idle'),
+        robot(point(area.x + 32, area.y + 29), 40, stage === 'up' || stage === 'down' ? 'acting' : 'idle'),
       !sheet.isNarrow &&
         level !== undefined &&
         y !== undefined &&
         line([point(area.x, y - 12), point(area.x - 26, level), point(area.x, y + 12)], {
-          fill: CONTROLLER,
+          fill: BRAND,
           radius: 0,
         }),
       sheet.by(
@@ -75,14 +74,14 @@ export function addCalculation(
             width,
             size: TITLE,
             isBold: true,
-            colour: CONTROLLER,
+            colour: BRAND,
           }),
           text(middle(70), measured, { width, size: BODY }),
           text(middle(128), reason, { width, size: BODY, lines: 2, colour: trouble ? BAD : INK }),
           text(middle(180), result, { width, size: 30, isBold: true }),
         ],
         [
-          text(shifted(area, 12, 24), TEXT.autoscaler, { ...side, width: 140, align: 'start', colour: CONTROLLER }),
+          text(shifted(area, 12, 24), TEXT.autoscaler, { ...side, width: 140, align: 'start', colour: BRAND }),
           text(shifted(area, area.width - 12, 24), measured, { width: 280, size: BODY, align: 'end' }),
           text(middle(56), [reason, result].filter(Boolean).join(': '), {
             width,
@@ -96,7 +95,7 @@ export function addCalculation(
         size: BODY,
         isBold: true,
         lines: sheet.by(3, 2),
-        colour: trouble ? BAD : (COLOURS[stage] ?? CONTROLLER),
+        colour: trouble ? BAD : (COLOURS[stage] ?? BRAND),
       }),
     ],
     {

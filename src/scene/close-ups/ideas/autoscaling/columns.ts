@@ -1,11 +1,10 @@
 /** A column for each pod that shows how busy it is, and across them the target with its tolerance. */
 import { cpuMillis } from '../../../../model/api/quantity.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { BAD, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';
 import { bar, scaleOf } from '../../../kit/sheet/charts.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { knob, wasTried } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, glyph, line, shifted } from '../../../kit/sheet/marks.ts';
@@ -65,7 +64,7 @@ export function addColumns(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rec
     );
     addPod(sheet, pod, at, size);
     if (stage === 'holding' && i >= needed)
-      sheet.add(`spare/${i}`, badge(shifted(at, size * 0.36, -size * 0.36), GLYPHS.clock, CONTROLLER, 12), {
+      sheet.add(`spare/${i}`, badge(shifted(at, size * 0.36, -size * 0.36), GLYPHS.clock, BRAND, 12), {
         layer: 'control',
       });
   }
@@ -89,13 +88,13 @@ function addTarget(sheet: Sheet, scaler: Scaler, area: Rect): void {
   sheet.add(
     'band',
     [
-      box(rect(area.x - 8, top, area.width + 16, low - top), { radius: 3, fill: mix(CONTROLLER, 30, 'transparent') }),
-      line([point(area.x - 8, y), point(right(area) + 8, y)], { stroke: CONTROLLER, strokeWidth: 3 }),
+      box(rect(area.x - 8, top, area.width + 16, low - top), { radius: 3, fill: mix(BRAND, 30, 'transparent') }),
+      line([point(area.x - 8, y), point(right(area) + 8, y)], { stroke: BRAND, strokeWidth: 3 }),
       pill(point(right(area), isPercent && target > 70 ? low + 22 : top - 22), words, {
         width: 220,
         align: 'end',
-        colour: CONTROLLER,
-        paint: { fill: SURFACE, stroke: CONTROLLER },
+        colour: BRAND,
+        paint: { fill: SURFACE, stroke: BRAND },
       }),
     ],
     { label: words },

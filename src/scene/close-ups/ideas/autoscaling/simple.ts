@@ -5,7 +5,6 @@ import { hasCondition } from '../../../../model/pods/pod-status.ts';
 import { BAD, BRAND, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { bar } from '../../../kit/sheet/charts.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { button } from '../../../kit/sheet/controls.ts';
 import { addCrowd, type Crowd } from '../../../kit/sheet/crowd.ts';
 import { around, box, line, shifted } from '../../../kit/sheet/marks.ts';
@@ -53,7 +52,7 @@ function addPods(sheet: Sheet, scaler: Scaler, area: Rect): void {
     for (const request of requests) if (request.pod === key) sheet.bead(request, way, colour);
     addPod(sheet, pod, at, size);
     const meter = around(point(at.x, area.y + 177), size, 16);
-    const mark = box(around(centre(meter), 4, 24), { fill: CONTROLLER });
+    const mark = box(around(centre(meter), 4, 24), { fill: BRAND });
     sheet.backdrop(`use/${i}`, [bar(meter, use / (2 * target), use > BUSY * target ? HOT : CALM), mark], {
       label: figureOf(scaler, use),
     });
@@ -73,10 +72,10 @@ function addAutoscaler(sheet: Sheet, scaler: Scaler, stage: Stage, area: Rect): 
   sheet.add(
     'autoscaler',
     [
-      robot(shifted(area, 70, 40), 68, CONTROLLER, desired === current ? 'idle' : 'acting'),
-      text(shifted(area, 70, 88), TEXT.autoscaler, { width: 144, isBold: true, colour: CONTROLLER }),
-      line([shifted(tail, 0, -10), shifted(tail, -22), shifted(tail, 0, 10)], { fill: CONTROLLER, radius: 0 }),
-      box(bubble, { radius: 18, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      robot(shifted(area, 70, 40), 68, desired === current ? 'idle' : 'acting'),
+      text(shifted(area, 70, 88), TEXT.autoscaler, { width: 144, isBold: true, colour: BRAND }),
+      line([shifted(tail, 0, -10), shifted(tail, -22), shifted(tail, 0, 10)], { fill: BRAND, radius: 0 }),
+      box(bubble, { radius: 18, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
       text(centre(bubble), words, {
         width: bubble.width - 28,
         size: TITLE,

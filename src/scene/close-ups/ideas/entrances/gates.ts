@@ -4,7 +4,7 @@ import type { Service } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BRAND, GOOD, INK, mix, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { type Point, point } from '../../../kit/geometry.ts';
-import { GOOD_SURFACE, SERVICE } from '../../../kit/sheet/colours.ts';
+import { GOOD_SURFACE } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, curve, line, shifted } from '../../../kit/sheet/marks.ts';
 import { addPod, appTile, tile } from '../../../kit/sheet/pods.ts';
@@ -118,7 +118,7 @@ export function addGates(sheet: Sheet, service: Service, ways: readonly Way[]): 
         'gate/inside',
         [
           (isIn ? tick : cross)(gate),
-          text(shifted(sign, 0, 46), way.address ?? '', { width: 150, colour: SERVICE, isName: true }),
+          text(shifted(sign, 0, 46), way.address ?? '', { width: 150, colour: SOFT, isName: true }),
         ],
         { label: `${TEXT.gate.inside}: ${way.address}` },
       );
@@ -189,7 +189,7 @@ function addGate(
   const corner = shifted(at, -width / 2 + sheet.by(0, 16), sheet.by(0, -height / 2));
   const paint = isPending
     ? { fill: SURFACE, stroke: SOFT, isDashed: true }
-    : { fill: isIn ? GOOD_SURFACE : SURFACE, stroke: isIn ? GOOD : SERVICE };
+    : { fill: isIn ? GOOD_SURFACE : SURFACE, stroke: isIn ? GOOD : SOFT };
   sheet.add(
     `gate/${name}`,
     [

@@ -1,9 +1,9 @@
 /** Only the way from the internet, and the controller that orders its load balancer. Drawn where a lesson shows `cloud`. */
 import type { Service } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { BAD, BRAND, GOOD, hueOf, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, mix, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
-import { GOOD_SURFACE, SERVICE } from '../../../kit/sheet/colours.ts';
+import { GOOD_SURFACE } from '../../../kit/sheet/colours.ts';
 import { arrow, box, curve, shifted } from '../../../kit/sheet/marks.ts';
 import { addPod } from '../../../kit/sheet/pods.ts';
 import { part, person, pipe, serviceSign } from '../../../kit/sheet/shapes.ts';
@@ -43,7 +43,7 @@ export function addOrder(sheet: Sheet, service: Service, way: Way): void {
   if (isIn) sheet.lines('in/internet', pipe([point(right(BALANCER), SIGN.y), shifted(SIGN, -90)], colour));
   const { name } = service.metadata;
   sheet.add(key, serviceSign(sheet, key, SIGN, 200), { label: `Service ${name}`, selects: { type: 'object', key } });
-  const style = { width: 300, size: TITLE, isBold: true, isName: true, colour: SERVICE };
+  const style = { width: 300, size: TITLE, isBold: true, isName: true, colour: SOFT };
   sheet.add('type', text(shifted(SIGN, 0, 58), `type: ${service.spec?.type}`, style));
   sheet.add('caller/internet', person(CALLER, !isIn, 1.7), { label: TEXT.who.internet });
   addBalancer(sheet, way);
@@ -72,16 +72,11 @@ function addController(sheet: Sheet, { address, isPending }: Way): void {
   if (!replicasOf(sheet.state, NAME).some(({ running }) => running)) return;
   const isOrdered = isPending || address !== undefined;
   const job = TEXT.controller[isPending ? 'orders' : isOrdered ? 'ordered' : 'idle'];
-  sheet.add(
-    NAME,
-    part(CONTROLLER, NAME, TEXT.controller.name, { job, size: 30, mode: isOrdered ? 'acting' : 'idle' }),
-    {
-      label: `${TEXT.controller.name}, ${job}`,
-    },
-  );
-  sheet.lines('watch', arrow([shifted(SIGN, 0, -30), point(SIGN.x, bottom(CONTROLLER) + 10)], SERVICE, 4.5));
+  sheet.add(NAME, part(CONTROLLER, TEXT.controller.name, { job, size: 30, mode: isOrdered ? 'acting' : 'idle' }), {
+    label: `${TEXT.controller.name}, ${job}`,
+  });
+  sheet.lines('watch', arrow([shifted(SIGN, 0, -30), point(SIGN.x, bottom(CONTROLLER) + 10)], SOFT, 4.5));
   const { x } = centre(BALANCER);
   const { y } = centre(CONTROLLER);
-  if (isOrdered)
-    sheet.lines('order', arrow([point(CONTROLLER.x, y), point(x, y), point(x, BALANCER.y - 6)], hueOf(NAME), 6));
+  if (isOrdered) sheet.lines('order', arrow([point(CONTROLLER.x, y), point(x, y), point(x, BALANCER.y - 6)], BRAND, 6));
 }

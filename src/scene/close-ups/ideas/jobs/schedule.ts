@@ -2,12 +2,12 @@
 import type { CronJob } from '../../../../model/api/generated/types.ts';
 import type { JobRun } from '../../../../model/pictures/workloads.ts';
 import type { App } from '../../../kit/apps.ts';
-import { BAD, INK, LINE, mix, SOFT, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, LINE, mix, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, point, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
 import { doing, patch } from '../../../kit/sheet/acts.ts';
 import { scaleOf, span } from '../../../kit/sheet/charts.ts';
-import { CONTROLLER, TRAY } from '../../../kit/sheet/colours.ts';
+import { TRAY } from '../../../kit/sheet/colours.ts';
 import { segments } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { line } from '../../../kit/sheet/marks.ts';
@@ -53,7 +53,7 @@ export function addSchedule(sheet: Sheet, app: App, all: readonly JobRun[]): voi
         text(point(area.x - 24, y), name, {
           width: 124,
           align: 'end',
-          colour: run.key ? CONTROLLER : SOFT,
+          colour: run.key ? BRAND : SOFT,
           isBold: run.key !== undefined,
         }),
       );
@@ -82,8 +82,8 @@ function addRun(sheet: Sheet, timeline: Timeline, run: JobRun, y: number, id: st
     sheet.lines(
       `frame/${id}`,
       span(xOf(createdAt) - 6, xOf(run.endedAt ?? now) + 6, y, 62, {
-        fill: mix(CONTROLLER, 10),
-        stroke: CONTROLLER,
+        fill: mix(BRAND, 10),
+        stroke: BRAND,
         radius: 14,
       }),
     );

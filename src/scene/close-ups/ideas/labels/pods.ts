@@ -8,7 +8,6 @@ import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, INK, SOFT, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, clamp, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
-import { SERVICE } from '../../../kit/sheet/colours.ts';
 import { note } from '../../../kit/sheet/controls.ts';
 import { curve, shifted } from '../../../kit/sheet/marks.ts';
 import { addPod, appTile, fewOf, tileOf } from '../../../kit/sheet/pods.ts';
@@ -81,7 +80,7 @@ export function addPods(sheet: Sheet, selection: Selection, shown: Shown, asked:
   const inside = groups.filter((one) => one.isMatching);
   const outside = groups.filter((one) => !one.isMatching);
   const isService = object.kind === 'Service';
-  const colour = isService ? SERVICE : INK;
+  const colour = isService ? SOFT : INK;
   sheet.backdrop(
     'selected',
     inside.map(({ area }) => selected(area, colour)),

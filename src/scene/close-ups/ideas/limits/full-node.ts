@@ -89,7 +89,7 @@ export function addFullNode(sheet: Sheet, name: string): void {
   const evicted = all.filter(wasEvicted).length;
   if (!sheet.isNarrow) {
     const options = { job: TEXT.kubelet, mode: evicted > 0 ? 'acting' : 'idle' } as const;
-    sheet.add('kubelet', part(rect(gauge.x, 420, gauge.width, 58), 'kubelet', 'kubelet', options));
+    sheet.add('kubelet', part(rect(gauge.x, 420, gauge.width, 58), 'kubelet', options));
   }
   sheet.say(TEXT.nodeLead(evicted, nodeName(sheet, name)), TEXT.nodeRest);
 }

@@ -1,7 +1,7 @@
 import type { PastRequest } from '../../../../model/pictures/past.ts';
-import { BAD, BRAND, GOOD, INK } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, SOFT } from '../../../kit/colours.ts';
 import { centre, point, type Rect } from '../../../kit/geometry.ts';
-import { SERVICE, TRAY } from '../../../kit/sheet/colours.ts';
+import { TRAY } from '../../../kit/sheet/colours.ts';
 import { box, type Drawing, disc, shifted } from '../../../kit/sheet/marks.ts';
 import { cross, pill, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -46,7 +46,7 @@ export function addReading(sheet: Sheet, area: Rect, { host, names = [], lookUp 
     'search',
     [
       box(area, { radius: 18, fill: TRAY }),
-      part(first, service, TEXT.whichService, SERVICE),
+      part(first, service, TEXT.whichService, SOFT),
       disc(point(dot, y + 12), 6, { fill: INK }),
       part(second, namespace, written ? TEXT.written : TEXT.implied, BRAND, !written),
       (isFound ? tick : cross)(verdict, sheet.by(20, 14)),

@@ -2,7 +2,7 @@
 import type { Deployment, Pod, ReplicaSet } from '../../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { APP_COLOURS, hueOf, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { APP_COLOURS, BRAND, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { arrow, box, shifted } from '../../../kit/sheet/marks.ts';
 import { addMore, addPod, fewOf, grid, shortPodName, type Tile, tagOf } from '../../../kit/sheet/pods.ts';
@@ -42,7 +42,7 @@ export function drawChain(sheet: Sheet): void {
     addPods(sheet, set, pods, area, sets.length > 1 ? area : room, look);
   }
   if (!sheet.isNarrow) {
-    const style = { width: 176, lines: 2, size: TITLE, isBold: true, colour: hueOf('controller-manager') };
+    const style = { width: 176, lines: 2, size: TITLE, isBold: true, colour: BRAND };
     const x = (areas[0] ?? top).x - 98;
     sheet.add('writer/sets', text(point(x, SETS_TOP - 36), TEXT.chain.controller('Deployment'), style));
     sheet.add('writer/pods', text(point(x, PODS_TOP - 36), TEXT.chain.controller('ReplicaSet'), style));
@@ -77,7 +77,7 @@ function addOwner(sheet: Sheet, owner: Deployment | ReplicaSet, title: string, a
 function addArrow(sheet: Sheet, owned: KubernetesObject, from: Rect, to: Point): void {
   const start = point(centre(from).x, bottom(from));
   const bends = Math.abs(start.x - to.x) < 1 ? [] : [shifted(start, 0, 30), point(to.x, start.y + 30)];
-  sheet.lines(`owns/${keyIn(owned)}`, arrow([start, ...bends, shifted(to, 0, -4)], hueOf('controller-manager')));
+  sheet.lines(`owns/${keyIn(owned)}`, arrow([start, ...bends, shifted(to, 0, -4)], BRAND));
 }
 
 function addPods(

@@ -1,6 +1,6 @@
-import { INK, SOFT } from '../../../kit/colours.ts';
+import { BRAND, INK, SOFT } from '../../../kit/colours.ts';
 import { centre, point, type Rect, right } from '../../../kit/geometry.ts';
-import { CONTROLLER, TRAY } from '../../../kit/sheet/colours.ts';
+import { TRAY } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, arrow, box, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { appTile, shortPodName, tile } from '../../../kit/sheet/pods.ts';
@@ -24,7 +24,7 @@ function hasNewDisk({ state }: Sheet, { places, successor }: Row): boolean {
 
 export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   const { kind, app, gone, successor, places } = row;
-  const style = { size: TITLE, isBold: true, colour: CONTROLLER, lines: 2 };
+  const style = { size: TITLE, isBold: true, colour: BRAND, lines: 2 };
   const remark = remarkOf(row) ?? (row.hasSpread ? TEXT.joined : undefined);
   if (remark !== undefined) {
     sheet.add(
@@ -64,7 +64,7 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
   sheet.add('outcome', [
     text(shifted(from, 0, size / 2 + 17), shortPodName(gone.key), { ...name, colour: SOFT }),
     successor && [
-      arrow([shifted(from, size / 2 + 8), shifted(to, -size / 2 - 8)], CONTROLLER),
+      arrow([shifted(from, size / 2 + 8), shifted(to, -size / 2 - 8)], BRAND),
       tile(to, size, appTile(app)),
       text(shifted(to, 0, size / 2 + 17), shortPodName(successor.key), { ...name, colour: INK }),
     ],
@@ -73,7 +73,7 @@ export function addOutcome(sheet: Sheet, row: Row, area: Rect): void {
       width: right(area) - left - 10,
       lines: 3,
       align: 'start',
-      colour: successor ? CONTROLLER : SOFT,
+      colour: successor ? BRAND : SOFT,
     }),
   ]);
 }

@@ -1,9 +1,9 @@
 import { shortHost } from '../../../../model/machines/short-host.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { BAD, INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, mix, ON_APP, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { doing, remove } from '../../../kit/sheet/acts.ts';
-import { CONTROLLER, MANILA, washed } from '../../../kit/sheet/colours.ts';
+import { MANILA, washed } from '../../../kit/sheet/colours.ts';
 import { note } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, arrow, box, glyph, line, shifted } from '../../../kit/sheet/marks.ts';
@@ -25,11 +25,11 @@ export function addPlaces(sheet: Sheet, row: Row, area: Rect): void {
   sheet.backdrop(
     'list',
     [
-      box(list, { radius: 18, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      box(list, { radius: 18, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
       named(title, kind, app.object.metadata.name, {
         width: sheet.by(250, 440),
         align: 'start',
-        kindColour: CONTROLLER,
+        kindColour: BRAND,
       }),
       text(sheet.by(shifted(title, 912), shifted(title, 0, 30)), TEXT.meanings[kind], {
         width: sheet.by(650, 448),
@@ -89,14 +89,14 @@ function addEntry(
   const words =
     name ??
     (node === undefined ? TEXT.any : pitch > 160 ? TEXT.on(nodeName(sheet, node, pitch - 90, BODY)) : shortHost(node));
-  const paint = { stroke: CONTROLLER, isDashed: pod === undefined, strokeWidth: isNew ? 4 : 2 };
+  const paint = { stroke: BRAND, isDashed: pod === undefined, strokeWidth: isNew ? 4 : 2 };
   sheet.add(`entry/${i}`, pill(at, words, { width: pitch - 16, size: BODY, isName: true, paint }));
   const way = [shifted(at, 0, 20), shifted(to, 0, -SIZE / 2 - 4)];
-  if (pod !== undefined) sheet.lines(`link/${i}`, arrow(way, isNew ? CONTROLLER : OUTLINE, isNew ? 5 : 3));
+  if (pod !== undefined) sheet.lines(`link/${i}`, arrow(way, isNew ? BRAND : OUTLINE, isNew ? 5 : 3));
   if (isNew && !sheet.isNarrow)
     sheet.add(
       'created',
-      text(shifted(at, 12, 46), TEXT.created, { width: 100, align: 'start', isBold: true, colour: CONTROLLER }),
+      text(shifted(at, 12, 46), TEXT.created, { width: 100, align: 'start', isBold: true, colour: BRAND }),
     );
 }
 
@@ -122,7 +122,7 @@ function addOne(
   }
   const key = keyIn(pod);
   const isNew = pod.metadata.uid === successor?.uid;
-  const style = { width: pitch - 16, size: BODY, isMono: true, isName: true, colour: isNew ? CONTROLLER : INK };
+  const style = { width: pitch - 16, size: BODY, isMono: true, isName: true, colour: isNew ? BRAND : INK };
   sheet.add(
     `name/${key}`,
     text(shifted(at, 0, SIZE / 2 + 18), podName(sheet, key, style.width * 0.85), { ...style, isBold: isNew }),
@@ -150,12 +150,11 @@ function addDisk(sheet: Sheet, { successor }: Row, { claim = '', name = '', pod 
   const disk = around(shifted(at, 0, 100), 124, 54);
   const isTakenOver = pod !== undefined && pod.metadata.uid === successor?.uid;
   const way = [at, shifted(at, 72), shifted(at, 72, 100), shifted(at, 60, 100)];
-  if (pod)
-    sheet.lines(`mount/${claim}`, line(way, { stroke: isTakenOver ? CONTROLLER : INK, strokeWidth: 4, radius: 10 }));
+  if (pod) sheet.lines(`mount/${claim}`, line(way, { stroke: isTakenOver ? BRAND : INK, strokeWidth: 4, radius: 10 }));
   sheet.add(
     claim,
     [
-      cylinder(disk, { fill: washed(MANILA), stroke: isTakenOver ? CONTROLLER : SOFT }),
+      cylinder(disk, { fill: washed(MANILA), stroke: isTakenOver ? BRAND : SOFT }),
       text(shifted(at, 0, 110), name.length <= 5 ? TEXT.dataOf(name) : TEXT.disk(name.replace(/.*-/, '')), {
         width: 116,
         colour: ON_APP,

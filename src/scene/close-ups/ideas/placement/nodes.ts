@@ -2,11 +2,11 @@ import type { Node, Taint } from '../../../../model/api/generated/types.ts';
 import { shortHost } from '../../../../model/machines/short-host.ts';
 import { isSystemKey, keyIn } from '../../../../model/objects/keys.ts';
 import { podsBy } from '../../../../model/pods/pod-groups.ts';
-import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { amountText, parseAmount } from '../../../kit/sheet/amounts.ts';
 import { bar } from '../../../kit/sheet/charts.ts';
-import { ON_NODE_BAR, SCHEDULER, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
+import { ON_NODE_BAR, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { box, curve, line, shifted } from '../../../kit/sheet/marks.ts';
 import { addNode, BAR_HEIGHT } from '../../../kit/sheet/nodes.ts';
@@ -92,7 +92,7 @@ function addPoints(sheet: Sheet, placement: Placement, name: string, verdict: Ve
       ? TEXT.roomScore(points, most)
       : TEXT.score(points);
   const drawing = [
-    bar(area, points / most, mix(SCHEDULER, is === 'chosen' ? 50 : 25, SURFACE)),
+    bar(area, points / most, mix(BRAND, is === 'chosen' ? 50 : 25, SURFACE)),
     text(point(area.x + 10, centre(area).y), words, { width: area.width - 14, align: 'start', isBold: true }),
   ];
   sheet.add(`points/${name}`, drawing, { label: reasons, tooltip: reasons });

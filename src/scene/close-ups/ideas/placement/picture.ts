@@ -1,6 +1,5 @@
-import { BAD, INK, INVERSE, mix, SOFT } from '../../../kit/colours.ts';
+import { BAD, BRAND, INK, INVERSE, mix, SOFT } from '../../../kit/colours.ts';
 import { bottom, columns, point, type Rect, rect, right } from '../../../kit/geometry.ts';
-import { SCHEDULER } from '../../../kit/sheet/colours.ts';
 import { box, type Drawing, shifted } from '../../../kit/sheet/marks.ts';
 import { nodeName } from '../../../kit/sheet/nodes.ts';
 import { addPod } from '../../../kit/sheet/pods.ts';
@@ -47,7 +46,7 @@ function addScheduler(sheet: Sheet, placement: Placement, area: Rect): void {
     const at = sheet.by(shifted(area, 16, 62 + i * 34), shifted(area, 136, 20 + i * 30));
     const width = sheet.by(240, 326);
     return [
-      isOn && box(rect(at.x - 8, at.y - 15, width + 12, 30), { radius: 8, fill: SCHEDULER }),
+      isOn && box(rect(at.x - 8, at.y - 15, width + 12, 30), { radius: 8, fill: BRAND }),
       text(at, words, { width, align: 'start', isBold: true, colour: isOn ? INVERSE : INK }),
     ];
   };
@@ -57,13 +56,13 @@ function addScheduler(sheet: Sheet, placement: Placement, area: Rect): void {
   sheet.add(
     'scheduler',
     [
-      box(area, { radius: 18, fill: mix(SCHEDULER, 10), stroke: SCHEDULER }),
+      box(area, { radius: 18, fill: mix(BRAND, 10), stroke: BRAND }),
       text(shifted(area, sheet.by(16, 10), sheet.by(26, 20)), 'Scheduler', {
         width: 116,
         size: BODY,
         align: 'start',
         isBold: true,
-        colour: SCHEDULER,
+        colour: BRAND,
       }),
       step(0, TEXT.steps.filter, stage === 'filter'),
       step(1, TEXT.steps.score, stage === 'score'),
@@ -74,7 +73,7 @@ function addScheduler(sheet: Sheet, placement: Placement, area: Rect): void {
           size: BODY,
           align: 'start',
           isBold: true,
-          colour: isStuck ? BAD : SCHEDULER,
+          colour: isStuck ? BAD : BRAND,
         }),
     ],
     { layer: 'card' },

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
-import { BAD, BAD_SURFACE, GOOD, hueOf, INK, INVERSE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, GOOD, INK, INVERSE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { TRAY } from '../../../kit/sheet/colours.ts';
 import { crate } from '../../../kit/sheet/crate.ts';
@@ -65,7 +65,7 @@ export function addCard(
         isName: true,
       }),
       text(rowAt(1), TEXT.roles[role], { ...heading, colour: SOFT }),
-      isRestarted && box(area, { radius: 16, stroke: hueOf('kubelet'), strokeWidth: 5 }),
+      isRestarted && box(area, { radius: 16, stroke: BRAND, strokeWidth: 5 }),
       look === 'runs' && crate(sign, radius * 2.3, look, ownGlyph),
       look === 'done' && tick(sign, radius * 0.9),
       look === 'fails' && cross(sign, radius * 0.9),

@@ -1,6 +1,6 @@
 import type { Pod, Volume } from '../../../../model/api/generated/types.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
-import { hueOf, SOFT } from '../../../kit/colours.ts';
+import { BRAND, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, right } from '../../../kit/geometry.ts';
 import type { Action } from '../../../kit/scene.ts';
 import { attemptOf, doing } from '../../../kit/sheet/acts.ts';
@@ -128,7 +128,7 @@ export function addAftermath(sheet: Sheet, pod: Pod, placed: readonly Placed[]):
   const crashed = placed.find(({ container }) => container.name === before.container);
   if (!wasCrashed(sheet, pod) || crashed === undefined || pod.spec.restartPolicy !== 'Always') return;
   const words = TEXT.restarts(crashed.look === 'runs' && crashed.restarts > 0);
-  const colour = hueOf('kubelet');
+  const colour = BRAND;
   sheet.add('kubelet', pill(at, words, { ...style, colour, paint: { stroke: colour } }), {
     label: words,
     term: 'kubelet',

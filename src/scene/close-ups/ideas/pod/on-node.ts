@@ -5,7 +5,7 @@ import { podsBy } from '../../../../model/pods/pod-groups.ts';
 import type { ContainerDetails } from '../../../../model/protocol/node-details.ts';
 import { viewOf } from '../../../../model/views/components.ts';
 import { oldestFirst } from '../../../kit/apps.ts';
-import { BAD, BAD_SURFACE, hueOf, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, INK, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { arrow, box, line, shifted } from '../../../kit/sheet/marks.ts';
@@ -78,7 +78,7 @@ const runs = ({ state }: Sheet, address: string): boolean => state.component(add
 function addApiServer(sheet: Sheet, node: string, area: Rect): void {
   const { isReady } = nodeStatus(sheet.state, node);
   const { y } = centre(area);
-  const colour = hueOf('apiserver');
+  const colour = BRAND;
   const size = sheet.by(28, BODY);
   const status = `Node: ${isReady ? 'Ready' : 'NotReady'}`;
   sheet.add(
@@ -98,11 +98,11 @@ function addAgent(sheet: Sheet, agent: 'kubelet' | 'containerd', node: string, a
   const isCalled = actors.includes(`kubelet@${node}`) && /^(images-fetched|containers-started)$/.test(fact?.say ?? '');
   const mode = !runs(sheet, address) ? 'down' : actors.includes(address) || isCalled ? 'acting' : 'idle';
   const job = TEXT.node.jobs[mode === 'down' ? 'down' : agent];
-  const style = { width: area.width - 16, colour: partColours(hueOf(agent), mode).ink };
+  const style = { width: area.width - 16, colour: partColours(mode).ink };
   sheet.add(
     address,
     [
-      part(area, agent, '', { mode }),
+      part(area, '', { mode }),
       text(shifted(centre(area), 0, -26), agent, { ...style, size: sheet.by(HUGE, TITLE), isBold: true }),
       text(shifted(centre(area), 0, 24), job, { ...style, size: sheet.by(23, BODY), lines: 2 }),
     ],
@@ -126,8 +126,8 @@ function addCalls(sheet: Sheet, node: string): void {
   );
   const isUp = runs(sheet, `kubelet@${node}`);
   sheet.lines('calls', [
-    [up, over].map((way) => (isUp ? arrow(way, hueOf('kubelet'), 5) : line(way, { stroke: SOFT, isDashed: true }))),
-    runs(sheet, `containerd@${node}`) && arrow(into, hueOf('containerd'), 5),
+    [up, over].map((way) => (isUp ? arrow(way, BRAND, 5) : line(way, { stroke: SOFT, isDashed: true }))),
+    runs(sheet, `containerd@${node}`) && arrow(into, BRAND, 5),
   ]);
   const style = { width: 320, size: BODY, align: 'start', colour: isUp ? SOFT : BAD } as const;
   sheet.add('reports', text(point(from.x + 22, bottom(apiserver) + 21), TEXT.node[isUp ? 'reports' : 'silent'], style));

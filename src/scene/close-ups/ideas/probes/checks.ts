@@ -2,7 +2,7 @@
 
 import { keyIn } from '../../../../model/objects/keys.ts';
 import type { ProbeCheck, ProbeType } from '../../../../model/protocol/node-details.ts';
-import { BAD, GOOD, hueOf, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, mix, OUTLINE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
 import { centre, type Point, point, rect, right } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
@@ -15,7 +15,6 @@ import type { Layout } from './layout.ts';
 import { checksOf, failuresOf, isStarting, type Past, PROBE_TYPES, probeOf, runOf, waitsOf } from './past.ts';
 import { TEXT } from './text.ts';
 
-const HUE = hueOf('kubelet');
 const IDS: Readonly<Record<ProbeType, string>> = { startup: 'startup', readiness: 'ready', liveness: 'alive' };
 /** The arrow to a pod is bold for so long after a check. */
 const ASKING_MS = 1_000;
@@ -69,7 +68,7 @@ export function addChecks(
 function addKubelet(sheet: Sheet, { card, rows }: Layout, nodes: number): void {
   const borders = rows.slice(1).map((y, i) => (y + (rows[i] as number)) / 2);
   sheet.backdrop('card', [
-    box(card, { radius: 20, fill: mix(HUE, 6, SURFACE), stroke: HUE }),
+    box(card, { radius: 20, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
     borders.map((y) => line([point(card.x + 16, y), point(right(card) - 16, y)], { stroke: TRACK, strokeWidth: 2 })),
   ]);
   const at = sheet.by(point(card.x + 76, card.y - 4), point(card.x + 62, card.y + 24));
@@ -78,8 +77,8 @@ function addKubelet(sheet: Sheet, { card, rows }: Layout, nodes: number): void {
   sheet.add(
     'kubelet',
     [
-      !sheet.isNarrow && box(ground, { fill: SURFACE, stroke: HUE }),
-      robot(shifted(at, -30), sheet.by(40, 34), HUE, 'acting'),
+      !sheet.isNarrow && box(ground, { fill: SURFACE, stroke: BRAND }),
+      robot(shifted(at, -30), sheet.by(40, 34), 'acting'),
       title,
     ],
     { term: 'kubelet' },
@@ -97,7 +96,7 @@ function addArrow(sheet: Sheet, { card, tileSize, columnWidth }: Layout, past: P
   const { httpGet } = probeOf(past.container, type) ?? {};
   const style = { width: 186, align: 'start', colour: SOFT, isName: true } as const;
   sheet.add(`asks/${keyIn(past.pod)}`, [
-    arrow([from, to], HUE, isAsking ? 6 : 3),
+    arrow([from, to], BRAND, isAsking ? 6 : 3),
     httpGet &&
       !sheet.isNarrow &&
       columnWidth >= 300 &&

@@ -15,7 +15,8 @@ import { EXAMPLES } from './examples.ts';
 import { type Group, groupOf, type Member, type Side } from './members.ts';
 import { addSaving, priceOf } from './price.ts';
 import { TEXT } from './text.ts';
-import { addMember, discY, ETCD } from './towers.ts';
+import { addMember, discY } from './towers.ts';
+import { BRAND } from '../../../kit/colours.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 
@@ -41,7 +42,7 @@ function draw(sheet: Sheet): void {
   if (sheet.focus.guided?.isPresented && room > 200)
     sheet.add(
       'name',
-      text(point(left + 16, top + 26), 'etcd', { width: 76, size: TITLE, align: 'start', colour: ETCD, isBold: true }),
+      text(point(left + 16, top + 26), 'etcd', { width: 76, size: TITLE, align: 'start', isBold: true }),
     );
   const price = priceOf(sheet, group);
   const xOf = (one: Member): number => left + (members.indexOf(one) + 0.5) * room;
@@ -60,7 +61,7 @@ function draw(sheet: Sheet): void {
             point(xOf(one), y - 76),
             point(xOf(one), y - 40),
           ];
-          return arrow(way, side.is === 'saves' ? ETCD : OUTLINE, 4);
+          return arrow(way, side.is === 'saves' ? BRAND : OUTLINE, 4);
         }),
       );
     for (const one of side.members) addMember(sheet, group, one, xOf(one), room, side, price);
@@ -107,7 +108,7 @@ function addSide(sheet: Sheet, group: Group, { votes, is }: Side, place: number)
       box(rect(from, top, to - from, y - top - 6), { radius: 18, fill: group.sides.length > 1 ? fill : TRAY }),
       box(rect(start, y, end - start, height), { radius: 18, fill, stroke: ink }),
       Array.from({ length: voters }, (_, i) =>
-        disc(placeOf(i), pitch * 0.32, i < votes ? { fill: ETCD } : { stroke: SOFT, isDashed: true }),
+        disc(placeOf(i), pitch * 0.32, i < votes ? { fill: GOOD } : { stroke: SOFT, isDashed: true }),
       ),
       box(majority, { radius: 18, stroke: ink }),
       text(point(x, y + 58), count, { width, size: BODY, colour: ink, isBold: true }),

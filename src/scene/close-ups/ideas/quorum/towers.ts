@@ -1,6 +1,6 @@
 import { shortHost } from '../../../../model/machines/short-host.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
-import { BAD, FAINT, hueOf, INK, INVERSE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
+import { BAD, BRAND, FAINT, INK, INVERSE, SOFT, SURFACE, TRACK, WARN } from '../../../kit/colours.ts';
 import { centre, point } from '../../../kit/geometry.ts';
 import { doing } from '../../../kit/sheet/acts.ts';
 import { NOTE, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
@@ -13,7 +13,6 @@ import type { Group, Member, Side } from './members.ts';
 import type { Price } from './price.ts';
 import { TEXT } from './text.ts';
 
-export const ETCD = hueOf('etcd');
 export const discY = (sheet: Sheet): number => sheet.by(222, 256);
 
 /** A follower hears of a commit a moment after its leader, which does not make it behind. */
@@ -75,11 +74,11 @@ export function addMember(
           { ...(role === 'oldLeader' ? { stroke: FAINT, isDashed: true } : { fill: NOTE, stroke: INK }), radius: 0 },
         ),
       disc(at, radius, {
-        fill: view === undefined ? TRACK : isLed ? ETCD : SURFACE,
-        stroke: view ? ETCD : FAINT,
+        fill: view === undefined ? TRACK : SURFACE,
+        stroke: isLed ? BRAND : FAINT,
         strokeWidth: 3,
       }),
-      glyph(at, GLYPHS.database, radius * 1.1, view === undefined ? FAINT : isLed ? INVERSE : ETCD),
+      glyph(at, GLYPHS.database, radius * 1.1, view === undefined ? FAINT : isLed ? BRAND : SOFT),
       view === undefined && cross(shifted(at, radius * 0.7, -radius * 0.7), 13),
       role === 'candidate' && badge(shifted(at, radius * 0.7, -radius * 0.7), GLYPHS.question, WARN, 13),
     ],
@@ -119,7 +118,7 @@ export function addMember(
   sheet.add(
     `copy/${address}`,
     [
-      box(copy, { radius: 10, ...(isOld ? { fill: WARN_SURFACE, stroke: WARN, isDashed: true } : { fill: ETCD }) }),
+      box(copy, { radius: 10, ...(isOld ? { fill: WARN_SURFACE, stroke: WARN, isDashed: true } : { fill: SOFT }) }),
       text(centre(copy), words, {
         width: copy.width - 6,
         size: TITLE,

@@ -1,8 +1,7 @@
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { traitsOf } from '../../../../model/objects/kinds.ts';
-import { BAD, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BAD, BRAND, GOOD, INK, INVERSE, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { type Point, point, rect } from '../../../kit/geometry.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { button } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { arrow, box, glyph, shifted } from '../../../kit/sheet/marks.ts';
@@ -31,7 +30,7 @@ export function addDesired(sheet: Sheet, { object, comparison }: Loop): void {
   if (object.kind === 'Deployment' && !sheet.isNarrow)
     sheet.backdrop(
       'replica-set',
-      box(rect(6, 56, 220, 286), { radius: 24, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
+      box(rect(6, 56, 220, 286), { radius: 24, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
       { tooltip: TEXT.stored },
     );
   sheet.add('desired', [
@@ -70,7 +69,7 @@ const areaOf = (sheet: Sheet) => sheet.by(rect(262, 430, 410, 84), rect(30, 132,
 export function addNoController(sheet: Sheet): void {
   sheet.add(
     'controller',
-    part(areaOf(sheet), 'controller-manager', TEXT.noController, {
+    part(areaOf(sheet), TEXT.noController, {
       job: TEXT.nobodyCounts,
       mode: 'absent',
       size: TITLE,
@@ -87,14 +86,14 @@ export function addController(sheet: Sheet, loop: Loop): void {
   const area = areaOf(sheet);
   const mode = isDown ? 'down' : correction ? 'acting' : 'idle';
   const job = isDown ? TEXT.stopped : TEXT.compares;
-  const ink = isDown ? BAD : correction ? INVERSE : CONTROLLER;
+  const ink = isDown ? BAD : correction ? INVERSE : BRAND;
   const words = rect(area.x + 64, area.y, area.width - 66, area.height);
   const face = point(area.x + 34, area.y + area.height / 2);
   sheet.add(
     'controller',
     [
-      part(area, 'controller-manager', '', { mode }),
-      sheet.focus.figure ? glyph(face, GLYPHS.refreshCw, 32, ink) : robot(shifted(face, 4), 56, CONTROLLER, mode),
+      part(area, '', { mode }),
+      sheet.focus.figure ? glyph(face, GLYPHS.refreshCw, 32, ink) : robot(shifted(face, 4), 56, mode),
       [job, name].map((one, i) =>
         text(point(words.x + 8, words.y + words.height / 2 + (i === 0 ? -14 : 15)), one, {
           width: words.width - 10,
@@ -110,7 +109,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
   );
   const isIdle =
     correction === undefined && awaited.length === 0 && comparison?.desired === comparison?.actual && !loop.isUpdating;
-  const colour = isDown ? OUTLINE : CONTROLLER;
+  const colour = isDown ? OUTLINE : BRAND;
   const ways: Point[][] = sheet.by(
     [
       [point(116, 346), point(116, 472), point(250, 472)],
@@ -128,7 +127,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
     ways.map((way, i) => arrow(way, i === 2 && isIdle ? OUTLINE : colour, 4.5)),
   );
   if (isDown || comparison === undefined) return;
-  const style = { size: TITLE, colour: CONTROLLER, isBold: true, align: 'start', lines: 2 } as const;
+  const style = { size: TITLE, colour: BRAND, isBold: true, align: 'start', lines: 2 } as const;
   const counted = TEXT.counts(comparison.actual - awaited.length);
   const did =
     awaited.length > 0
@@ -159,7 +158,7 @@ export function addController(sheet: Sheet, loop: Loop): void {
     text(sheet.by(point(746, 386), point(272, 250)), did, {
       ...style,
       width: 204,
-      colour: isIdle ? GOOD : awaited.length > 0 ? BAD : CONTROLLER,
+      colour: isIdle ? GOOD : awaited.length > 0 ? BAD : BRAND,
     }),
   );
   sheet.isSlowed = awaited.length > 0;

@@ -1,10 +1,9 @@
 /** The custom resource itself: what it asks for, and what its operator reports. */
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { mix, SURFACE, WARN } from '../../../kit/colours.ts';
+import { BRAND, mix, SURFACE, WARN } from '../../../kit/colours.ts';
 import { shorten, textWidth } from '../../../kit/drawing/measure.ts';
 import { clamp, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { box, type Drawing, shifted } from '../../../kit/sheet/marks.ts';
 import { pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -68,7 +67,7 @@ function fitted(fields: readonly string[], width: number, most: number): Line[] 
 }
 
 const section = (at: Point, heading: string, lines: readonly Line[], width: number): Drawing => [
-  text(at, heading, { width, align: 'start', colour: CONTROLLER, isBold: true }),
+  text(at, heading, { width, align: 'start', colour: BRAND, isBold: true }),
   lines.map(({ words, indent }, i) =>
     text(shifted(at, indent, PITCH * (i + 1)), words, { width: width - indent, align: 'start', isName: true }),
   ),
@@ -104,7 +103,7 @@ export function addParent(sheet: Sheet, object: KubernetesObject): void {
   const area = parentArea(sheet);
   const key = keyIn(object);
   const isEnding = metadata.deletionTimestamp !== undefined;
-  const colour = isEnding ? WARN : CONTROLLER;
+  const colour = isEnding ? WARN : BRAND;
   const reported = fieldsOf(status);
   sheet.add(
     key,

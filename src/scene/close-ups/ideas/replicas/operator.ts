@@ -1,9 +1,8 @@
 /** The same loop for a kind of one's own: the object says what is wanted, and an operator makes its children match. */
 import type { KubernetesObject } from '../../../../model/api/object.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
-import { GOOD, OUTLINE } from '../../../kit/colours.ts';
+import { BRAND, GOOD, OUTLINE } from '../../../kit/colours.ts';
 import { columns, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { arrow } from '../../../kit/sheet/marks.ts';
 import { part, pill } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
@@ -38,9 +37,7 @@ export function drawOperator(sheet: Sheet, object: KubernetesObject): void {
   );
   const children = present.map((child): Child => {
     const found = childOf(sheet, child);
-    return created.includes(child) && found.word === undefined
-      ? { ...found, word: TEXT.new, colour: CONTROLLER }
-      : found;
+    return created.includes(child) && found.word === undefined ? { ...found, word: TEXT.new, colour: BRAND } : found;
   });
   // A child of a kind that the code no longer watches is still there, but the operator does not find it.
   const actual = present.filter((child) => loops.some((one) => one.childKinds.includes(splitKey(child).kind))).length;
@@ -73,7 +70,7 @@ function addOperators(
   const area: Rect = sheet.by(rect(230, 404, 500, 80), rect(20, 222, 440, 76));
   const [first] = loops;
   if (first === undefined) {
-    sheet.add('controller', part(area, 'controller-manager', TEXT.absent, { job: TEXT.nobodyActs, mode: 'absent' }));
+    sheet.add('controller', part(area, TEXT.absent, { job: TEXT.nobodyActs, mode: 'absent' }));
     return;
   }
   for (const [i, place] of columns(area, loops.length, 18).entries()) {
@@ -84,7 +81,7 @@ function addOperators(
     const name = loop.name.length > most ? `${loop.name.slice(0, most - 1)}…` : loop.name;
     sheet.add(
       i === 0 ? 'controller' : `controller/${i}`,
-      part(place, 'controller-manager', name, { job: loops.length > 1 ? TEXT.operator : TEXT.job, mode }),
+      part(place, name, { job: loops.length > 1 ? TEXT.operator : TEXT.job, mode }),
       { label: `${TEXT.operator} ${loop.name}`, selects: { type: 'object', key: loop.pod } },
     );
   }
@@ -103,9 +100,9 @@ function addOperators(
   );
   sheet.lines(
     'loop',
-    ways.map((way, i) => arrow(way, i < 2 || acting ? CONTROLLER : OUTLINE, 4.5)),
+    ways.map((way, i) => arrow(way, i < 2 || acting ? BRAND : OUTLINE, 4.5)),
   );
-  const style = { size: BODY, colour: CONTROLLER, isBold: true, align: 'start' } as const;
+  const style = { size: BODY, colour: BRAND, isBold: true, align: 'start' } as const;
   const { desired } = acting ?? first;
   // A write that has partly failed would be told as if it had been all that was needed.
   const { did, keys = [] } = (problem?.cause === 'request' ? undefined : acting?.lastWrite) ?? {};
@@ -132,7 +129,7 @@ function addOperators(
         ...style,
         width: sheet.by(162, 204),
         lines: 3,
-        colour: isIdle ? GOOD : CONTROLLER,
+        colour: isIdle ? GOOD : BRAND,
       }),
     );
 }

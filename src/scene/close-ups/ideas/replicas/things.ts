@@ -5,10 +5,10 @@ import { keyIn } from '../../../../model/objects/keys.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
 import { glyphFor } from '../../../kit/app-glyphs.ts';
-import { BAD, SOFT } from '../../../kit/colours.ts';
+import { BAD, BRAND, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { attemptOf, remove } from '../../../kit/sheet/acts.ts';
-import { CONTROLLER, washed } from '../../../kit/sheet/colours.ts';
+import { washed } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, shifted } from '../../../kit/sheet/marks.ts';
 import { addMore, addPod, appTile, fewOf, grid, podName, shortPodName, tile, tileOf } from '../../../kit/sheet/pods.ts';
@@ -71,7 +71,7 @@ export function addThings(sheet: Sheet, loop: Loop): Point | undefined {
       ? { tone: 'warn' as const }
       : isOld
         ? { colour: SOFT }
-        : { colour: CONTROLLER, paint: { stroke: CONTROLLER } };
+        : { colour: BRAND, paint: { stroke: BRAND } };
     const tag = pill(shifted(at, 0, size / 2 - 12), words, { width: isRestarted ? 160 : size + 16, ...paint });
     sheet.add(`news/${key}`, tag, { layer: 'control', glides: isPod });
   }

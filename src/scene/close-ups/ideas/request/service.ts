@@ -2,10 +2,9 @@
 
 import type { Service, ServicePort } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-import { INK } from '../../../kit/colours.ts';
+import { INK, SOFT } from '../../../kit/colours.ts';
 import { centre, type Point, point } from '../../../kit/geometry.ts';
 import { patch } from '../../../kit/sheet/acts.ts';
-import { SERVICE } from '../../../kit/sheet/colours.ts';
 import { field } from '../../../kit/sheet/controls.ts';
 import { around, arrow, box, shifted } from '../../../kit/sheet/marks.ts';
 import { servicePaint } from '../../../kit/sheet/shapes.ts';
@@ -21,8 +20,8 @@ export function addAbsentService(sheet: Sheet): void {
   const area = layoutOf(sheet).service;
   const at = point(centre(area).x, sheet.by(layoutOf(sheet).port.y, centre(area).y));
   sheet.add('no-service', [
-    box(around(at, 280, 72), { radius: 34, stroke: SERVICE, isDashed: true }),
-    text(at, TEXT.noService, { width: 256, size: TITLE, colour: SERVICE }),
+    box(around(at, 280, 72), { radius: 34, stroke: SOFT, isDashed: true }),
+    text(at, TEXT.noService, { width: 256, size: TITLE, colour: SOFT }),
   ]);
 }
 
@@ -51,7 +50,7 @@ export function addService(sheet: Sheet, service: Service, port: ServicePort | u
         : [
             caption(places.port, TEXT.accepts, 'port'),
             caption(places.targetPort, TEXT.forwards, 'targetPort'),
-            arrow([shifted(places.port, 62), shifted(places.targetPort, -62)], SERVICE),
+            arrow([shifted(places.port, 62), shifted(places.targetPort, -62)], SOFT),
           ],
     ],
     { label: `Service ${service.metadata.name}`, selects: { type: 'object', key } },

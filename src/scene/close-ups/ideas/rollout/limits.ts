@@ -4,10 +4,9 @@ import type { Deployment } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import type { RolloutStep } from '../../../../model/pictures/workloads.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
-import { INK, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
+import { BRAND, INK, mix, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { centre, point, type Rect, rect, right } from '../../../kit/geometry.ts';
 import { doing, patch } from '../../../kit/sheet/acts.ts';
-import { CONTROLLER } from '../../../kit/sheet/colours.ts';
 import { button, wasTried } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { box, shifted } from '../../../kit/sheet/marks.ts';
@@ -39,12 +38,12 @@ export function addDeployment(sheet: Sheet, deployment: Deployment, now: Rollout
   sheet.backdrop(
     'deployment',
     [
-      box(area, { radius: 18, fill: mix(CONTROLLER, 6, SURFACE), stroke: CONTROLLER }),
-      !sheet.isNarrow && robot(shifted(area, 190, -20), 44, CONTROLLER, phase === 'rolling' ? 'acting' : 'idle'),
+      box(area, { radius: 18, fill: mix(BRAND, 6, SURFACE), stroke: BRAND }),
+      !sheet.isNarrow && robot(shifted(area, 190, -20), 44, phase === 'rolling' ? 'acting' : 'idle'),
       named(top, 'Deployment', deployment.metadata.name, {
         width: sheet.by(210, 440),
         align: 'start',
-        kindColour: CONTROLLER,
+        kindColour: BRAND,
       }),
       text(sheet.by(shifted(top, 216), shifted(top, 0, 40)), words, {
         width: sheet.by(704, 444),
@@ -99,12 +98,12 @@ function addLimit(
   sheet.add(
     `limit/${limit}`,
     [
-      box(area, { fill: SURFACE, stroke: isBlocking ? CONTROLLER : OUTLINE, strokeWidth: isBlocking ? 2.5 : 1.5 }),
+      box(area, { fill: SURFACE, stroke: isBlocking ? BRAND : OUTLINE, strokeWidth: isBlocking ? 2.5 : 1.5 }),
       text(point(area.x + 14, y - 13), words, {
         ...style,
         size: BODY,
         isBold: true,
-        colour: isBlocking ? CONTROLLER : INK,
+        colour: isBlocking ? BRAND : INK,
       }),
       text(point(area.x + 14, y + 15), `${limit}: ${written}`, { ...style, isMono: true, isName: true, colour: SOFT }),
     ],

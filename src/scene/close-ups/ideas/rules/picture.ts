@@ -3,10 +3,10 @@
 import type { Deployment } from '../../../../model/api/generated/types.ts';
 import { shortHost } from '../../../../model/machines/short-host.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
-
+import { BRAND, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, right } from '../../../kit/geometry.ts';
 import { doing, scale } from '../../../kit/sheet/acts.ts';
-import { ON_NODE_BAR, SERVICE, SERVICE_SURFACE } from '../../../kit/sheet/colours.ts';
+import { ON_NODE_BAR, TRAY } from '../../../kit/sheet/colours.ts';
 import { button, note, toggle, wasTried } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { arrow, box, shifted } from '../../../kit/sheet/marks.ts';
@@ -63,24 +63,27 @@ function addList(sheet: Sheet, { service, isFresh, isStopped, tree, total }: Rul
   sheet.backdrop(
     key,
     [
-      box(panel, { radius: 24, fill: SERVICE_SURFACE, stroke: SERVICE }),
-      text(at, sheet.isNarrow ? `Service ${name}` : TEXT.list(name), { ...style, colour: SERVICE }),
+      box(panel, { radius: 24, fill: TRAY, stroke: SOFT }),
+      text(at, sheet.isNarrow ? `Service ${name}` : TEXT.list(name), { ...style, colour: SOFT }),
       !sheet.isNarrow && text(shifted(at, 0, 27), service.spec?.clusterIP ?? '', address),
     ],
     { label: `Service ${name}`, tooltip: service.spec?.clusterIP, selects: { type: 'object', key } },
   );
   const { x } = centre(proxy);
   if (isStopped) {
-    sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job: TEXT.stopped, mode: 'down' }));
+    sheet.add('kube-proxy', part(proxy, 'kube-proxy', { job: TEXT.stopped, mode: 'down' }));
     return;
   }
   const job = isFresh && tree !== undefined ? TEXT.rewritten : TEXT.writes;
-  sheet.add('kube-proxy', part(proxy, 'kube-proxy', 'kube-proxy', { job, mode: isFresh ? 'acting' : 'idle' }));
-  sheet.lines('writes', arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], SERVICE, isFresh ? 6 : 3.5));
+  sheet.add('kube-proxy', part(proxy, 'kube-proxy', { job, mode: isFresh ? 'acting' : 'idle' }));
+  sheet.lines(
+    'writes',
+    arrow([point(x, proxy.y), point(x, bottom(panel) + 2)], isFresh ? BRAND : SOFT, isFresh ? 6 : 3.5),
+  );
   if (!sheet.isNarrow && isFresh && total > 0 && !sheet.focus.guided?.isPresented)
     sheet.add(
       'recount',
-      text(point(pod + 54, 88), TEXT.recount, { width: 200, align: 'start', colour: SERVICE, isBold: true }),
+      text(point(pod + 54, 88), TEXT.recount, { width: 200, align: 'start', colour: BRAND, isBold: true }),
     );
 }
 

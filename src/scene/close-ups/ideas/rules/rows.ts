@@ -2,7 +2,6 @@ import type { Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, INK, OUTLINE, SOFT, SURFACE, TRACK } from '../../../kit/colours.ts';
 import { type Point, point, rect } from '../../../kit/geometry.ts';
-import { SERVICE } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, box, curve, disc, faded, glyph, shifted } from '../../../kit/sheet/marks.ts';
 import { addPod, appTile, tile, tileOf } from '../../../kit/sheet/pods.ts';
@@ -100,10 +99,10 @@ function addDie(sheet: Sheet, { kept, tree, isNftables, total, rows, requests }:
   sheet.add(
     'die',
     [
-      box(around(die, size), { radius: 18, fill: SURFACE, stroke: SERVICE }),
+      box(around(die, size), { radius: 18, fill: SURFACE, stroke: SOFT }),
       kept === undefined && face
-        ? face.map(([x, y]) => disc(shifted(die, (x * size) / 4.4, (y * size) / 4.4), size / 11, { fill: SERVICE }))
-        : glyph(die, kept === undefined ? GLYPHS.dice : GLYPHS.lock, size * 0.7, SERVICE),
+        ? face.map(([x, y]) => disc(shifted(die, (x * size) / 4.4, (y * size) / 4.4), size / 11, { fill: SOFT }))
+        : glyph(die, kept === undefined ? GLYPHS.dice : GLYPHS.lock, size * 0.7, SOFT),
       !sheet.isNarrow && text(shifted(die, -4, 58), words, { width: 126, lines: 4, grows: 'down', isBold: true }),
     ],
     { label: words },
@@ -115,7 +114,7 @@ function addRule(sheet: Sheet, { isNftables, kept, total }: RuleTable, { address
   const words = isNftables ? TEXT.drawn(place) : TEXT.chance(total);
   const room = { width: width - 22, align: 'start' } as const;
   const drawing = [
-    box(rect(x, y - RULE_HEIGHT / 2, width, RULE_HEIGHT), { radius: 10, fill: SURFACE, stroke: SERVICE }),
+    box(rect(x, y - RULE_HEIGHT / 2, width, RULE_HEIGHT), { radius: 10, fill: SURFACE, stroke: SOFT }),
     text(point(x + 12, y - 12), words, { ...room, size: BODY, isBold: true }),
     text(point(x + 12, y + 13), address, { ...room, isMono: true, isName: true, colour: SOFT }),
   ];

@@ -4,7 +4,7 @@ import { BAD, BRAND, INK, ON_APP, OUTLINE, SOFT, WARN } from '../../../kit/colou
 import { point } from '../../../kit/geometry.ts';
 import type { Colour } from '../../../kit/scene.ts';
 import { scaleOf, span } from '../../../kit/sheet/charts.ts';
-import { faded, SERVICE, SERVICE_SURFACE, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
+import { faded, TRAY, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { around, arrow, box, type Drawing, disc, glyph, line } from '../../../kit/sheet/marks.ts';
 import { appTile, tile } from '../../../kit/sheet/pods.ts';
@@ -71,14 +71,7 @@ export function addPanel(
   const { reroutedAt } = shutdown?.endpoint ?? {};
   const rerouted = shutdown ? xOf(reroutedAt) : zero;
   sheet.lines('routing', [
-    span(
-      left,
-      zero,
-      routingY,
-      LANE,
-      { fill: SERVICE_SURFACE, stroke: SERVICE },
-      sheet.by(TEXT.routed, TEXT.routedShort),
-    ),
+    span(left, zero, routingY, LANE, { fill: TRAY, stroke: SOFT }, sheet.by(TEXT.routed, TEXT.routedShort)),
     rerouted > zero + 4 &&
       span(
         zero,
@@ -131,8 +124,8 @@ function addActors(sheet: Sheet, { routingY, appY }: Timeline, app: App, isRoute
   const style = { width: 100, lines: 3, isBold: true, align: 'start' } as const;
   sheet.add('actors', [
     isRouted && [
-      box(around(point(32, routingY), 52), { radius: 26, fill: SERVICE_SURFACE, stroke: SERVICE }),
-      glyph(point(32, routingY), GLYPHS.arrowRight, 28, SERVICE),
+      box(around(point(32, routingY), 52), { radius: 26, fill: TRAY, stroke: SOFT }),
+      glyph(point(32, routingY), GLYPHS.arrowRight, 28, SOFT),
       text(point(66, routingY), TEXT.routing, style),
       text(point(160, (routingY + appY) / 2), TEXT.requests, { width: 150, align: 'end', colour: BRAND, isBold: true }),
     ],

@@ -126,7 +126,6 @@ function buttonOver({ id, label, area }: Target, onPress: PosterProps['onPress']
 function controlPlane({ parts, only }: Still, words: FrameWords): HTMLElement {
   const part = (component: string, name: string, className: string | undefined): HTMLElement => {
     const card = make('div', `${styles.part} ${className}`, name);
-    card.style.setProperty('--hue', `var(--hue-${component})`);
     card.toggleAttribute('data-acts', parts.includes(component));
     // The room stays, so that the hub keeps its place.
     if (component !== 'apiserver' && only?.every((shown) => !component.startsWith(shown.split(/[@/]/)[0] as string)))

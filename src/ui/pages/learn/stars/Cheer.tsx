@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import styles from './cheer.module.css';
 
 const PIECES = 28;
-const COLOURS = ['--app-aqua', '--brand', '--app-lilac', '--good', '--hue-kube-proxy', '--app-ocean'];
+const COLOURS = ['--app-aqua', '--brand', '--app-lilac', '--good', '--ink-orange', '--app-ocean'];
 
 /** Confetti that bursts once from the middle of its parent, unless the reader prefers less motion. */
 export function Cheer() {

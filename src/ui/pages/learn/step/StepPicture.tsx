@@ -139,7 +139,6 @@ function useGuidance(isAside: boolean): void {
         crop,
         isBesideTask: true,
         wrongPage: stop?.wrongPage,
-        hasEditor: stop?.edit !== undefined,
         hasChart: stop?.outage !== undefined,
       },
       narrow: isAside ? undefined : narrowingOf(session),
