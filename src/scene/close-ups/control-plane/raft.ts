@@ -2,7 +2,7 @@
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import type { EtcdLogEntry, EtcdView } from '../../../model/views/etcd.ts';
-import { BAD, BAD_SURFACE, BRAND, FAINT, GOOD, INK, INVERSE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, FAINT, GOOD, INK, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
 import { DOWN, ground, INSET } from '../../kit/drawing/boxes.ts';
 import { centred, icon, optional, row } from '../../kit/drawing/row.ts';
 import { type Rect, rect } from '../../kit/geometry.ts';
@@ -13,7 +13,6 @@ import type { Context } from './context.ts';
 import { MEMBER_HEIGHT } from './layout.ts';
 import { LINE, type Line, linesIn, mono, sentence, small, spoken } from './lines.ts';
 import { WORDS } from './text.ts';
-import { OUTLINE } from '../../kit/colours.ts';
 
 const PAD = 8;
 const MOST_ENTRIES = 10;

@@ -46,14 +46,14 @@ it('fits a setting and its copy into half a phone', async () => {
 });
 
 it.each([
-  ['a square room', { width: 740, height: 660 }, false],
-  ['an upright room', { width: 540, height: 620 }, false],
-  ['the room above a phone’s editor', { width: 390, height: 245 }, true],
-])('fills %s with the shop, open or closed', async (_name, size, hasEditor) => {
+  ['a square room', { width: 740, height: 660 }],
+  ['an upright room', { width: 540, height: 620 }],
+  ['the room above a phone’s editor', { width: 390, height: 245 }],
+])('fills %s with the shop, open or closed', async (_name, size) => {
   const reader = (await Reader.of('cluster')).example('nodes');
   for (const replicas of [3, 0]) {
     reader.act(scale('Deployment/default/shop', replicas)).wait(8_000);
-    const scene = reader.scene(size, { guided: { ...guided, hasEditor }, hasControls: false });
+    const scene = reader.scene(size, { guided, hasControls: false });
     expect(pictureFlaws(scene)).toEqual([]);
     expect(Math.max(...scene.boxes.map(({ y, height }) => y + height))).toBeGreaterThan(0.88 * size.height);
   }

@@ -90,7 +90,10 @@ export function agentBox(context: NodeContext, agent: Agent, slot: Slot, service
   const stoppedPaint = isPowered ? DOWN : ABSENT;
   const label = `${SCENE.on(agent, node)}, ${trouble ?? long}`;
   const selects = { type: 'component', address } as const;
-  return sheet.finish({ id: address, layer: 'card', label, term: agent, isActive: acts, selects }, isRunning ? working : stoppedPaint)[0];
+  return sheet.finish(
+    { id: address, layer: 'card', label, term: agent, isActive: acts, selects },
+    isRunning ? working : stoppedPaint,
+  )[0];
 }
 
 const ENDPOINT_WIDTH = 125;

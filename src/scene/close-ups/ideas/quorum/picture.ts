@@ -1,6 +1,6 @@
 import type { Act } from '../../../../model/protocol/act.ts';
 import { mainUsers } from '../../../../model/traffic/requests.ts';
-import { BAD, BAD_SURFACE, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
+import { BAD, BAD_SURFACE, BRAND, GOOD, INVERSE, OUTLINE, SOFT, SURFACE, WARN } from '../../../kit/colours.ts';
 import { clamp, point, rect } from '../../../kit/geometry.ts';
 import { GOOD_SURFACE, TRAY, WARN_SURFACE } from '../../../kit/sheet/colours.ts';
 import { draggable, note, wasTried } from '../../../kit/sheet/controls.ts';
@@ -16,7 +16,6 @@ import { type Group, groupOf, type Member, type Side } from './members.ts';
 import { addSaving, priceOf } from './price.ts';
 import { TEXT } from './text.ts';
 import { addMember, discY } from './towers.ts';
-import { BRAND } from '../../../kit/colours.ts';
 
 export const picture: Picture = { draw, speed: 1, examples: EXAMPLES };
 
