@@ -3,7 +3,7 @@
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
-import { countEndpoints, endpointsOf } from '../../../model/traffic/requests.ts';
+import { countEndpoints, type Endpoint, endpointsOf } from '../../../model/traffic/requests.ts';
 import { type Apps, templateOf } from '../../kit/apps.ts';
 import { SHARED, TEXT } from '../text.ts';
 import type { Row } from './rows.ts';
@@ -25,9 +25,21 @@ export function barsOf(state: ClusterState, row: Row, rows: readonly Row[], byIm
   return row.services.map((service) => {
     const key = keyIn(service);
     const isFirst = rows.find(({ services }) => services.includes(service))?.id === row.id;
-    const ready = new Set(endpointsOf(state, key).flatMap(({ isReady, pod }) => (isReady ? pod : [])));
+    const ready = readyAmong(endpointsOf(state, key));
     return { id: isFirst ? key : `${key}#${row.id}`, key, service, isMain: service === main, ready };
   });
+}
+
+/** A large Service has thousands of endpoints, and most scenes find them unchanged. */
+const readySets = new WeakMap<readonly Endpoint[], Bar['ready']>();
+
+function readyAmong(endpoints: readonly Endpoint[]): Bar['ready'] {
+  const known = readySets.get(endpoints);
+  if (known !== undefined) return known;
+  const ready = new Set<string>();
+  for (const { isReady, pod } of endpoints) if (isReady && pod !== undefined) ready.add(pod);
+  readySets.set(endpoints, ready);
+  return ready;
 }
 
 /** A headless Service and an ExternalName are only names in DNS. */

@@ -60,7 +60,7 @@ export interface Contents {
   readonly nodes: readonly string[];
   readonly pooling?: Pooling;
   /** The nodes that should not be folded, the most important first. */
-  readonly important: readonly string[];
+  important(): readonly string[];
   /** The newest version of the nodes, while they have different ones. */
   readonly upgradeTarget?: string;
   readonly plane?: Plane;
@@ -189,7 +189,8 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     rowIds: all.map(({ id }) => id),
     arrivals: unordered.map(({ id }) => id),
     nodes,
-    important: importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
+    important: () =>
+      importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
     upgradeTarget: upgradeTargetOf(state),
     plane: parts.has('apiserver')
       ? planeOf(

@@ -51,7 +51,7 @@ export function rowsOf({ state, apps }: Sheet, shows: (key: string) => boolean):
       object,
       colour: members[0].colour,
       apps: members,
-      pods: members.flatMap(({ pods }) => pods),
+      pods: members.length === 1 ? members[0].pods : members.flatMap(({ pods }) => pods),
       services: services.filter(
         (service) =>
           service.spec.type !== 'ExternalName' &&
@@ -77,8 +77,13 @@ function topOwnerOf(state: ClusterState, object: KubernetesObject, left = MOST_O
   return owner?.metadata.uid === reference.uid ? topOwnerOf(state, owner, left - 1) : object;
 }
 
+/** A Service with more slices has thousands of endpoints, and only its selector says which rows it belongs to. */
+const MOST_SLICES = 10;
+
 /** The EndpointSlices can differ from the selector: they lag behind it, or somebody has written them by hand. */
 function listedApps(state: ClusterState, apps: Apps, service: Service): Set<App | undefined> {
+  const { namespace = '', name } = service.metadata;
+  if (service.spec.selector && state.slicesOfService(namespace, name).length > MOST_SLICES) return new Set();
   const keys = endpointsOf(state, keyIn(service)).map(({ pod = '' }) => pod);
   return new Set(objectsOf<Pod>(state, keys).map((pod) => apps.ofPod(pod)));
 }

@@ -54,7 +54,7 @@ export class Waits {
     const since = secondsSinceHeartbeat(state, node);
     if (graceMs === undefined || since === undefined) return undefined;
     const isMute = state.machine(node)?.running.includes('kubelet') === false || isCutOff(state, node);
-    if (readyOf(state.object<Node>(`Node//${node}`)) !== 'True' || !(isMute || since > OVERDUE_SECONDS))
+    if (!(isMute || since > OVERDUE_SECONDS) || readyOf(state.object<Node>(`Node//${node}`)) !== 'True')
       return undefined;
     const most = Math.round(graceMs / 1000);
     // The controller looks every few seconds, so it may notice a little later.

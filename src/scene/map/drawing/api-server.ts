@@ -4,7 +4,19 @@ import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { countEndpoints, endpointsOf } from '../../../model/traffic/requests.ts';
 import { readyOf } from '../../kit/apps.ts';
-import { BAD, BRAND, FAINT, INK, mix, OUTLINE, LINE as RULE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';
+import {
+  ACTING_SURFACE,
+  BAD,
+  BRAND,
+  FAINT,
+  INK,
+  mix,
+  OUTLINE,
+  LINE as RULE,
+  SOFT,
+  SURFACE,
+  WARN,
+} from '../../kit/colours.ts';
 import { bottom, centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { boundsOf, box, type Drawing, icon, line } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
@@ -18,7 +30,7 @@ import { GAP, LINE, RECORD_PITCH, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addRecords } from './records.ts';
 import { addReplicas } from './replicas.ts';
-import { ACTING_SURFACE, endpointDot, hueIn } from './shapes.ts';
+import { endpointDot, hueIn } from './shapes.ts';
 import { leftOf, type MapDrawing, noteText, noteWidth, rightOf } from './shared.ts';
 import { addSwitch } from './switches.ts';
 

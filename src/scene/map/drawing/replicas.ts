@@ -1,12 +1,12 @@
 /** The processes of a component that runs on several machines, in the order of those machines. */
 
 import { type ComponentView, isLeader } from '../../../model/views/components.ts';
-import { roleOf } from '../../kit/cards/part.ts';
 import { BAD, BAD_SURFACE, GOOD, INK, SURFACE } from '../../kit/colours.ts';
 import { centre, columns, type Rect, rect, right } from '../../kit/geometry.ts';
 import { GLYPHS } from '../../kit/sheet/glyphs.ts';
 import { around, box, type Drawing, disc, glyph } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
+import { roleOf } from '../../kit/status.ts';
 import { isOff } from '../contents/columns.ts';
 import { TARGET, widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';

@@ -28,6 +28,8 @@ export interface FleetNode {
   readonly name: string;
   readonly isOn: boolean;
   readonly isReady: boolean;
+  /** The API server no longer hears from its kubelet. */
+  readonly isSilent: boolean;
   /** It has the NoExecute taint of a node that is not ready, so its pods are evicted when their tolerations end. */
   readonly isTainted: boolean;
   readonly isCordoned: boolean;
@@ -109,7 +111,8 @@ function nodeMaker({ state, apps }: Sheet, showsSystem: boolean): (machine: Mach
     const isReady = readyOf(object) === 'True';
     const isTainted = !isReady && object?.spec?.taints?.some(isOfLifecycle) === true;
     const isCordoned = object?.spec?.unschedulable === true;
-    const node = { name, isOn, isReady, isTainted, isCordoned, isBroken, pods, shares, total };
+    const isSilent = readyOf(object) === 'Unknown';
+    const node = { name, isOn, isReady, isSilent, isTainted, isCordoned, isBroken, pods, shares, total };
     counted.set(machine, { key, object, style, node });
     return node;
   };

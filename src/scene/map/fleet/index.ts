@@ -34,7 +34,7 @@ export const fleetView: View = (state, focus, given) => {
   const evictions = new Evictions(state);
   const lens = lensNode(sheet, zones[0]?.nodes[0]?.name);
   const app = appAlone(sheet, showsSystem);
-  const standIns = new StandIns(sheet, evictions, lens);
+  const standIns = new StandIns(sheet, zones, evictions, lens);
   const wanted = { ...wantedOfFleet(state, focus), nodes, podsOf: standIns.podsOf.bind(standIns) };
   const contents = standIns.applyTo(contentsOf(sheet, wanted));
   const tiling = new FleetTiling(sheet, { zones, evictions, lens, app, showsSystem }, room, contents.rows.length);

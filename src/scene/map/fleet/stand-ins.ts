@@ -2,14 +2,13 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
-import { type App, byAge, isOutOfTouch } from '../../kit/apps.ts';
+import { type App, byAge } from '../../kit/apps.ts';
 import type { Evictions } from '../../kit/evictions.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
-import { isOff } from '../contents/columns.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import type { Row } from '../contents/rows.ts';
-import { groupsOf } from './census.ts';
+import { type FleetNode, groupsOf, type Zone } from './census.ts';
 
 interface StandIn {
   pod: Pod;
@@ -18,7 +17,10 @@ interface StandIn {
   evictedAt: number;
 }
 
+const NEVER = Number.MAX_SAFE_INTEGER;
+
 export class StandIns {
+  readonly #workers = new Map<string, { readonly zone: string; readonly node: FleetNode }>();
   readonly #sheet: Sheet;
   readonly #evictions: Evictions;
   readonly #open: string | undefined;
@@ -28,10 +30,11 @@ export class StandIns {
   readonly #byApp: ReadonlyMap<App | undefined, readonly Pod[]>;
 
   /** The pods of the `open` node are looked at one by one as well. */
-  constructor(sheet: Sheet, evictions: Evictions, open: string | undefined) {
+  constructor(sheet: Sheet, zones: readonly Zone[], evictions: Evictions, open: string | undefined) {
     this.#sheet = sheet;
     this.#evictions = evictions;
     this.#open = open;
+    for (const { name, nodes } of zones) for (const node of nodes) this.#workers.set(node.name, { zone: name, node });
     const byNode = podsBy(sheet.state, 'node');
     for (const [node, pods] of byNode) this.#add(node, pods);
     const all = [...this.#all.values()].flatMap((alike) => [...alike.values()]);
@@ -65,15 +68,16 @@ export class StandIns {
     const pod = this.#sheet.state.object<Pod>(key ?? '');
     if (pod === undefined) return key;
     const id = groupsOf([pod])[0]?.id ?? '';
-    const { metadata } = this.#all.get(this.#placeOf(pod.spec.nodeName ?? ''))?.get(id)?.pod ?? pod;
+    const node = pod.spec.nodeName ?? '';
+    const { metadata } = this.#all.get(this.#placeOf(node, this.#evictionOn(node) !== NEVER))?.get(id)?.pod ?? pod;
     return `Pod/${metadata.namespace}/${metadata.name}`;
   }
 
   #add(node: string, pods: readonly Pod[]): void {
-    const place = this.#placeOf(node);
+    const evictedAt = this.#evictionOn(node);
+    const place = this.#placeOf(node, evictedAt !== NEVER);
     const alike = this.#all.get(place) ?? new Map<string, StandIn>();
     this.#all.set(place, alike);
-    const evictedAt = this.#evictions.nextAt([{ name: node }]) ?? Number.MAX_SAFE_INTEGER;
     for (const { id, pod, count } of groupsOf(pods)) {
       const known = alike.get(id);
       if (known === undefined) {
@@ -86,11 +90,12 @@ export class StandIns {
   }
 
   /** All that a pod's look takes from its node. */
-  #placeOf(node: string): string {
-    const { state } = this.#sheet;
-    const machine = state.machine(node);
-    if (machine?.role !== 'worker') return node;
-    const isEvicting = this.#evictions.nextAt([{ name: node }]) !== undefined;
-    return `${machine.zone}/${isOff(state, node)}/${isOutOfTouch(state, node)}/${isEvicting}`;
+  #placeOf(name: string, isEvicting: boolean): string {
+    const { zone, node } = this.#workers.get(name) ?? {};
+    return node === undefined ? name : `${zone}/${+node.isOn}${+node.isSilent}${+isEvicting}`;
+  }
+
+  #evictionOn(name: string): number {
+    return this.#evictions.nextAt([{ name }]) ?? NEVER;
   }
 }

@@ -78,7 +78,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const across = rect(start + annexWidth, 0, end - start - annexWidth, 0);
   const most = clamp(Math.floor((across.width + gap) / (COLUMN.least + gap)), across.width < 420 ? 2 : 3, MOST_COLUMNS);
   const pools = pooling && poolsOf(sheet, nodes, pooling);
-  const shown = pools ?? tiling?.columnsIn(across.width) ?? columnsOf(sheet, nodes, contents.important, most);
+  const shown = pools ?? tiling?.columnsIn(across.width) ?? columnsOf(sheet, nodes, contents.important(), most);
   const span = shown.length === 1 && !tiling ? alone(across, side) : across;
   const spans = spread(span, shown, gap);
   const columnWidth = spans[0]?.width ?? span.width;
