@@ -92,7 +92,8 @@ function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
 export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone, isPool }: Column): string {
   const versions = spokenVersions(state, nodes, contents.upgradeTarget);
   if (node === undefined) {
-    const troubles = foldedTroubles(state, nodes).map(({ words }) => words);
+    // A zone of tiles says itself what is wrong with its nodes.
+    const troubles = contents.tiling ? [] : foldedTroubles(state, nodes).map(({ words }) => words);
     const count = contents.tiling || isPool ? TEXT.node.count(nodes.length) : TEXT.node.folded(nodes.length);
     return [count, zone, ...troubles, ...versions].filter(Boolean).join(', ');
   }

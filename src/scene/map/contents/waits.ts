@@ -26,6 +26,17 @@ export interface Wait {
   readonly share: number;
 }
 
+type Silence = Wait & { readonly seconds: number; readonly most: number };
+
+const silenceFor = (seconds: number, most: number): Silence => ({
+  of: 'silence',
+  words: TEXT.waits.silence(seconds, most),
+  short: TEXT.waits.seconds(seconds, most),
+  share: seconds / most,
+  seconds,
+  most,
+});
+
 /** The kubelet is asked about the back-off of so many pods. */
 const MOST_ASKED = 12;
 const NOT_READY_TAINTS = ['node.kubernetes.io/unreachable', 'node.kubernetes.io/not-ready'];
@@ -36,6 +47,10 @@ export class Waits {
   readonly #evictions: Evictions;
   /** Empty while the controllers cannot work, and so wait for nothing. */
   readonly #controllers: readonly ControllerView[];
+  readonly #graceMs: number | undefined;
+  /** Several parts of the map ask about each node, and hundreds of nodes may have been silent for equally long. */
+  readonly #silences = new Map<string, Silence | undefined>();
+  readonly #bySeconds = new Map<number, Silence>();
   #asked = 0;
 
   constructor(sheet: Sheet) {
@@ -45,22 +60,28 @@ export class Waits {
     this.#sheet = sheet;
     this.#evictions = new Evictions(state);
     this.#controllers = works ? (manager?.controllers ?? []) : [];
+    this.#graceMs = this.#controllers.find((one) => one.graceMs)?.graceMs;
   }
 
   /** While a node that still counts as ready sends no heartbeats. */
-  silenceOf(node: string): (Wait & { readonly seconds: number; readonly most: number }) | undefined {
+  silenceOf(node: string): Silence | undefined {
+    if (!this.#silences.has(node)) this.#silences.set(node, this.#findSilence(node));
+    return this.#silences.get(node);
+  }
+
+  #findSilence(node: string): Silence | undefined {
     const { state } = this.#sheet;
-    const graceMs = this.#controllers.find((one) => one.graceMs)?.graceMs;
     const since = secondsSinceHeartbeat(state, node);
-    if (graceMs === undefined || since === undefined) return undefined;
+    if (this.#graceMs === undefined || since === undefined) return undefined;
     const isMute = state.machine(node)?.running.includes('kubelet') === false || isCutOff(state, node);
     if (!(isMute || since > OVERDUE_SECONDS) || readyOf(state.object<Node>(`Node//${node}`)) !== 'True')
       return undefined;
-    const most = Math.round(graceMs / 1000);
+    const most = Math.round(this.#graceMs / 1000);
     // The controller looks every few seconds, so it may notice a little later.
     const seconds = Math.min(since, most);
-    const words = TEXT.waits.silence(seconds, most);
-    return { of: 'silence', words, short: TEXT.waits.seconds(seconds, most), share: seconds / most, seconds, most };
+    const silence = this.#bySeconds.get(seconds) ?? silenceFor(seconds, most);
+    this.#bySeconds.set(seconds, silence);
+    return silence;
   }
 
   /** While a pod tolerates the taint of a node that is not ready. */
