@@ -99,16 +99,17 @@ const divider = ({ x, width }: Rect, y: number): Drawing =>
 function newsOfNodes({ sheet: { state }, contents }: MapDrawing): Note | undefined {
   const silent = contents.nodes.flatMap((node) => {
     const wait = contents.waits.silenceOf(node);
-    return wait ? { ...wait, name: shortHost(node) } : [];
+    return wait ? { wait, node } : [];
   });
-  const [longest] = silent.toSorted((one, other) => other.seconds - one.seconds);
+  const [longest] = silent.toSorted((one, other) => other.wait.seconds - one.wait.seconds);
   if (longest !== undefined) {
-    const { name, seconds, most, share } = longest;
+    const { seconds, most, share } = longest.wait;
+    const name = shortHost(longest.node);
     const isAlone = silent.length === 1;
     const words = isAlone
       ? TEXT.node.hasBeenSilent(name, seconds, most)
       : TEXT.node.areSilent(silent.length, seconds, most);
-    return { words, short: `${isAlone ? name : silent.length}: ${longest.words}`, colour: WARN, share };
+    return { words, short: `${isAlone ? name : silent.length}: ${longest.wait.words}`, colour: WARN, share };
   }
   const isUnready = (node: string): boolean => {
     const object = state.object<Node>(`Node//${node}`);
