@@ -121,7 +121,8 @@ test('on a low screen a panel opens beside the picture, which stays whole', { ta
   await page.locator('[data-part^="node/"]').first().press('Enter');
   const details = (await page.getByRole('complementary', { name: say('app.inspector') }).boundingBox())!;
   expect(picture.x).toBeGreaterThanOrEqual(details.x + details.width);
-  await expect(page.locator('main, #dock-panel').first()).toHaveId('dock-panel');
+  // The keyboard comes to them in the order in which they stand.
+  await expect(page.locator('main, [role=tabpanel]').first()).toHaveRole('tabpanel');
   await page
     .getByRole('button', { name: say('diagram.views.map'), exact: true })
     .first()

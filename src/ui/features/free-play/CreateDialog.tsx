@@ -7,12 +7,12 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { Field } from '../../kit/Field.tsx';
 import parts from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
+import { type CreateForm, errorsIn, FIELDS, manifestOf } from '../create/form.ts';
+import { TEXT } from '../create/text.ts';
+import { freeName } from '../create/things.ts';
 import { openText } from '../editor/files.ts';
 import { carryOut } from '../selection/last-act.ts';
 import styles from './CreateDialog.module.css';
-import { type CreateForm, errorsIn, FIELDS, manifestOf } from './form.ts';
-import { TEXT } from './text.ts';
-import { freeName } from './things.ts';
 
 /** Makes a Deployment from a few fields, and shows its manifest with the command that applies it. */
 export default function CreateDialog(): ReactNode {
