@@ -164,6 +164,7 @@ export class Teller {
   end(last: BeatFact | undefined, now: number | undefined, isCutShort: boolean): void {
     this.tellAgain(true);
     const hasOutcome = !isCutShort && this.tellOutcome();
+    if (!isCutShort && now !== undefined) this.correctLastCount(now);
     if (last !== undefined && !hasOutcome && this.hasRoom) this.add(last, [], now);
     const at = Math.min(now ?? this.until, this.until + LATER_MS);
     const sum = this.beats.length > 1 && this.hasRoom && !hasOutcome ? this.requests.sum(at) : undefined;
@@ -191,9 +192,7 @@ export class Teller {
     const atLast = stuckAmong(apps, scene);
     if (atLast === undefined) {
       scene.showAt(this.endOf(untold));
-      const readiness = readinessOf(apps, scene);
-      const isAwaited = outline?.isOpen && untold.some(({ topic }) => topic === 'ready');
-      if (isAwaited || this.hasToldOtherCount(readiness)) this.add(readiness, untold);
+      if (outline?.isOpen && untold.some(({ topic }) => topic === 'ready')) this.add(readinessOf(apps, scene), untold);
       return [refusedIn(scene), brokenIn(scene)].filter((closing) => this.close(closing)).length > 0;
     }
     // What was refused is often what a pod waits for.
@@ -219,9 +218,14 @@ export class Teller {
   }
 
   /** The last step stands until the end, but it may have counted the extra pod of a rollout. */
-  private hasToldOtherCount(now: BeatFact): boolean {
-    const told = this.beats.at(-1)?.fact;
-    return told?.say === 'apps-ready' && now.say === 'apps-ready' && told.apps === now.apps && told.ready > now.ready;
+  private correctLastCount(now: number): void {
+    const last = this.beats.at(-1);
+    if (last?.fact.say !== 'apps-ready') return;
+    const apps = this.outline?.apps ?? [...this.started.values()];
+    this.scene.showAt(now);
+    const fact = readinessOf(apps, this.scene);
+    if (fact.say !== 'apps-ready' || fact.apps !== last.fact.apps || fact.ready >= last.fact.ready) return;
+    this.close({ fact, objects: apps.map(({ key }) => key) }, Math.max(now, this.until));
   }
 
   /** Adds a step that no message leads to; false when there is none. */

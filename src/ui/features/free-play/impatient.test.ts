@@ -4,8 +4,6 @@
  */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { SimulatedCluster } from '../../../engine/index.ts';
-// It brings the parts of the engine that a page loads on first use.
-import '../../../engine/index.ts';
 import { Observer } from '../../../engine/testing/claims/observer.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { Dice } from '../../../engine/testing/known-causes/random-app.ts';
@@ -17,6 +15,7 @@ import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { USERS } from '../../../model/protocol/diagnosis.ts';
 import '../../../words/index.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
+import { digestOf } from '../../../worker/digest.ts';
 import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { withFewerFrames } from '../../../worker/fewer-frames.ts';
 import { Host } from '../../../worker/host.ts';
@@ -190,14 +189,17 @@ class Person {
   }
 
   /** As after the first visit, whose stories are not told again. */
-  #startAnew(): void {
-    tellSince(this.#session, this.#session.mirror.now);
+  async #startAnew(): Promise<void> {
+    const { mirror } = this.#session;
+    const { run } = mirror;
+    tellSince(this.#session, mirror.now);
     createCluster(this.#session, { seed: 1, workers: 2 }, { playing: true, speed: 'story' });
+    for (let tries = 0; mirror.run === run && tries < 1_000; tries++) await pass(10);
   }
 
   async #reload(): Promise<void> {
     const run = await this.#run();
-    const digest = isInPast(this.#session) ? undefined : realCluster().digest();
+    const digest = isInPast(this.#session) ? undefined : digestOf(realCluster());
     this.leave();
     this.#session = this.#open();
     let isLoaded = false;
@@ -205,7 +207,7 @@ class Person {
       isLoaded = true;
     });
     for (let tries = 0; !isLoaded && tries < 1_000; tries++) await pass(1);
-    if (digest !== undefined) expect(realCluster().digest(), this.#story).toBe(digest);
+    if (digest !== undefined) expect(digestOf(realCluster()), this.#story).toBe(digest);
     this.#session.source.play();
   }
 
