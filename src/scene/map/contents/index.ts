@@ -137,7 +137,10 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const selectedRows = rowsWith(selected);
   const namedRows = rowsWith(named).filter(({ isSystem }) => !isSystem);
   const isAtRest = named.length === 0 && focus.step === undefined && selected.length === 0;
-  const litRows = isAtRest && parts.has('causes') ? rowsWith(focus.cause ?? []) : namedRows;
+  // Requests pass through all rows that they need, so a step about them names more than it lists.
+  const isOfAll = isAtRest || focus.step?.isOfRequests === true;
+  const causeRows = parts.has('causes') ? rowsWith(focus.cause ?? []) : [];
+  const litRows = isOfAll ? causeRows : namedRows;
   const askedFor = rowsWith((focus.only ?? []).map((part) => (part === 'dns' ? DNS : part)));
   const rows = inBands(sheet, parts, all, [...selectedRows, ...askedFor]);
 

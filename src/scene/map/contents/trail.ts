@@ -61,7 +61,8 @@ export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], 
   const isWaiting = !isOfPerson && nodes.some((node) => waits.silenceOf(node));
   if (isWaiting) steps.push({ who: TEXT.trail.nodeController, wordings: [TEXT.trail.awaitsReport], actors: [MANAGER] });
   const isNews = state.now - (entries.at(-1)?.at ?? -Infinity) < NEWS_MS;
-  const isShown = parts.has('whole-trail') || focus.step !== undefined || isNews || isWaiting || cuts.length > 0;
+  const isTold = focus.step !== undefined && !focus.step.isOfRequests;
+  const isShown = parts.has('whole-trail') || isTold || isNews || isWaiting || cuts.length > 0;
   if (!isShown || outageOf(state, 'apiserver')) return [];
   return steps.map((step, i) => ({ ...step, number: i + 1, isNews: (isNews || isWaiting) && i === steps.length - 1 }));
 }

@@ -17,6 +17,12 @@ const HEIGHT = 2 * LINE + 1;
 const BRIEF_HEIGHT = 2 * NUMBER_RADIUS + 3;
 const LEAST_WIDTH = 215;
 
+interface ShownStep extends TrailStep {
+  /** The number that it has on the map. */
+  readonly badge: number;
+  readonly isNow: boolean;
+}
+
 interface PlacedStep {
   readonly step: TrailStep;
   readonly area: Rect;
@@ -31,9 +37,12 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
   const isNow = (step: TrailStep): boolean => step === current;
   const news = layout.plane?.news;
   const placed = news ? [] : placeTrail(map, corner);
-  for (const { step, area } of placed) addStep(map, step, area, isNow(step));
-  if (news) addLine(map, last, news, isNow(last));
-  addNumbers(map, news ? [last] : placed.map(({ step }) => step), isNow);
+  // Gaps between the numbers would make the reader look for the missing steps.
+  const shown = placed.map(({ step }, i) => ({ ...step, badge: i + 1, isNow: isNow(step) }));
+  const single = { ...last, badge: last.number, isNow: isNow(last) };
+  for (const [i, step] of shown.entries()) addStep(map, step, (placed[i] as PlacedStep).area);
+  if (news) addLine(map, single, news);
+  addNumbers(map, news ? [single] : shown);
 }
 
 /** A whole trail lists only who has acted, if it would otherwise have to leave a step out. */
@@ -82,13 +91,14 @@ function placeSteps(steps: readonly TrailStep[], corner: Rect, height: number): 
   });
 }
 
-const labelOf = ({ number, who, wordings }: TrailStep): string => `${number}. ${who} ${wordings[0]}`;
+const labelOf = ({ badge, who, wordings }: ShownStep): string => `${badge}. ${who} ${wordings[0]}`;
 
-function addStep({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: boolean): void {
+function addStep({ sheet }: MapDrawing, step: ShownStep, area: Rect): void {
+  const { isNow } = step;
   const at = point(area.x + INDENT, area.y + 13);
   const style = { width: area.width - INDENT, align: 'start', isName: true } as const;
   const drawing = [
-    numberBadge(point(area.x + NUMBER_RADIUS, at.y), step.number, isNow),
+    numberBadge(point(area.x + NUMBER_RADIUS, at.y), step.badge, isNow),
     text(at, step.who, { ...style, isBold: true, colour: isNow ? BRAND : INK }),
     area.height > BRIEF_HEIGHT &&
       text(shifted(at, 0, LINE - 2), fitting(style.width, step.wordings), { ...style, colour: SOFT }),
@@ -102,12 +112,13 @@ function addStep({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: bool
 }
 
 /** Below the nodes, the API server has one line for the latest step. */
-function addLine({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: boolean): void {
+function addLine({ sheet }: MapDrawing, step: ShownStep, area: Rect): void {
+  const { isNow } = step;
   const { y } = centre(area);
   const who = Math.min(widthOf(step.who, true), area.width - INDENT);
   const rest = area.width - INDENT - who - GAP;
   const drawing = [
-    numberBadge(point(area.x + NUMBER_RADIUS, y), step.number, isNow),
+    numberBadge(point(area.x + NUMBER_RADIUS, y), step.badge, isNow),
     text(point(area.x + INDENT, y), step.who, {
       width: who,
       align: 'start',
@@ -121,11 +132,7 @@ function addLine({ sheet }: MapDrawing, step: TrailStep, area: Rect, isNow: bool
 }
 
 /** A component has the numbers of its last two steps, and a record that of its last. */
-function addNumbers(
-  { sheet, drawn }: MapDrawing,
-  steps: readonly TrailStep[],
-  isNow: (step: TrailStep) => boolean,
-): void {
+function addNumbers({ sheet, drawn }: MapDrawing, steps: readonly ShownStep[]): void {
   const ofActors = steps.flatMap((step) =>
     step.actors.map((id) => ({ id, step, most: id.includes('@') || id === 'kubectl' ? 1 : 2 })),
   );
@@ -138,7 +145,7 @@ function addNumbers(
     const shown = all.slice(-all[0].most);
     for (const [i, { id, step, spot }] of shown.entries()) {
       const at = shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1));
-      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.number, isNow(step)), {
+      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.badge, step.isNow), {
         layer: 'control',
         isPinned: id.startsWith('node/'),
       });
