@@ -115,8 +115,8 @@ describe('traffic', () => {
     expect(noticed.text(dead)).toMatch(/eviction in 4:\d\d/);
     expect(trailOf(noticed)).toEqual([
       '1. You pulled the plug of worker',
-      '3. EndpointSlice controller lists 2 ready pods',
-      '4. kube-proxy rewrote the rules on 2 nodes',
+      '2. EndpointSlice controller lists 2 ready pods',
+      '3. kube-proxy rewrote the rules on 2 nodes',
     ]);
     cluster.advance(320_000);
     expect(look(watched).all('drop/')).toHaveLength(3);
