@@ -4,6 +4,8 @@
  */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { SimulatedCluster } from '../../../engine/index.ts';
+// It brings all parts of the engine, whose download would take real time.
+import '../../../engine/index.ts';
 import { Observer } from '../../../engine/testing/claims/observer.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { Dice } from '../../../engine/testing/known-causes/random-app.ts';
