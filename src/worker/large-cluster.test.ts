@@ -4,6 +4,8 @@ import type { Pod } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Frame } from '../model/protocol/frame.ts';
 import { MOST_EVENTS } from '../model/runs/sizes.ts';
+import { fleetView } from '../scene/map/fleet/index.ts';
+import { textOf } from '../scene/testing/flaws.ts';
 import { joinPieces, piecesOf } from './frame-pieces.ts';
 import { Host } from './host.ts';
 import { PageObjects } from './page-objects.ts';
@@ -157,4 +159,18 @@ it('the page keeps only the newest Events of a large cluster', () => {
     later[0],
     ['Event/default/e5', null],
   ]);
+});
+
+it('the map calls no healthy node silent, and counts the silence of a dead zone from its last heartbeats', () => {
+  const page = new Page();
+  const news = (): string => {
+    const { boxes } = fleetView(page.mirror, {}, { width: 1440, height: 750 });
+    return textOf(boxes.filter(({ id }) => id === 'nodes-title'));
+  };
+  page.send(create(LARGE));
+  page.pass(240_000);
+  expect(news()).toBe('Nodes');
+  page.send({ type: 'input', id: 2, input: { act: 'inject', fault: { kind: 'zone-outage', target: 'b' } } });
+  page.pass(15_000);
+  expect(news()).toMatch(/^17 nodes silent for up to (1[5-9]|2\d) of 50 s$/);
 });

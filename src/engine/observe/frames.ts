@@ -188,7 +188,9 @@ export class FrameBuilder {
     const componentsOn = [...this.wereDetailed].filter((name) => !detailed.has(name));
     const objects = full ? this.allObjects() : this.changedObjects();
     if (full) this.renewals = [];
-    objects.push(...this.skippedRenewals());
+    // After a fault, the page counts each node's silence from its last heartbeat.
+    const isAfterFault = full ? faults.length > 0 : marks.some(({ kind }) => kind === 'fault');
+    objects.push(...this.skippedRenewals(isAfterFault));
     const { kernel } = this;
     const users = usersSince(full ? kernel.now : this.takenAt);
     const refused = refusedObjects(kernel);
@@ -243,17 +245,18 @@ export class FrameBuilder {
     return objects;
   }
 
-  /** The Leases of the nodes that the reader looks at, if they have a new renewal that etcd never got. */
-  private skippedRenewals(): [string, KubernetesObject][] {
-    const known = this.renewals;
+  /** The Leases of the nodes that the reader looks at, or of all, if they have a new renewal that etcd never got. */
+  private skippedRenewals(isOfAll: boolean): [string, KubernetesObject][] {
+    const known = new Set(this.renewals);
     this.renewals = [];
-    return (this.inspected?.() ?? []).flatMap((name): [string, KubernetesObject][] => {
+    const nodes = isOfAll && this.inspected ? [...this.kernel.machines.keys()] : (this.inspected?.() ?? []);
+    return nodes.flatMap((name): [string, KubernetesObject][] => {
       const kv = this.store()?.keys.get(storageKey(kinds.leases, 'kube-node-lease', name));
       const lease = kv && withSkippedRenewal(objectOf(kv), this.kernel);
       if (lease === undefined || lease === objectOf(kv as KeyValue)) return [];
       const renewal = `${name} ${(lease as Lease).spec?.renewTime}`;
       this.renewals.push(renewal);
-      return known.includes(renewal) ? [] : [[keyOf(lease), lease]];
+      return known.has(renewal) ? [] : [[keyOf(lease), lease]];
     });
   }
 

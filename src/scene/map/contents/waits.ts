@@ -3,6 +3,7 @@
 import type { CronJob, Node, Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
+import { isFleet } from '../../../model/view-addresses.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { virtualTime } from '../../kit/api-time.ts';
@@ -47,6 +48,8 @@ export class Waits {
   readonly #evictions: Evictions;
   /** Empty while the controllers cannot work, and so wait for nothing. */
   readonly #controllers: readonly ControllerView[];
+  /** A large cluster leaves the heartbeats of healthy nodes out of its frames. */
+  readonly #hearsAll: boolean;
   readonly #graceMs: number | undefined;
   /** Several parts of the map ask about each node, and hundreds of nodes may have been silent for equally long. */
   readonly #silences = new Map<string, Silence | undefined>();
@@ -60,6 +63,7 @@ export class Waits {
     this.#sheet = sheet;
     this.#evictions = new Evictions(state);
     this.#controllers = works ? (manager?.controllers ?? []) : [];
+    this.#hearsAll = !isFleet(state);
     this.#graceMs = this.#controllers.find((one) => one.graceMs)?.graceMs;
   }
 
@@ -74,8 +78,8 @@ export class Waits {
     const since = secondsSinceHeartbeat(state, node);
     if (this.#graceMs === undefined || since === undefined) return undefined;
     const isMute = state.machine(node)?.running.includes('kubelet') === false || isCutOff(state, node);
-    if (!(isMute || since > OVERDUE_SECONDS) || readyOf(state.object<Node>(`Node//${node}`)) !== 'True')
-      return undefined;
+    const isOverdue = since > OVERDUE_SECONDS && this.#hearsAll;
+    if (!(isMute || isOverdue) || readyOf(state.object<Node>(`Node//${node}`)) !== 'True') return undefined;
     const most = Math.round(this.#graceMs / 1000);
     // The controller looks every few seconds, so it may notice a little later.
     const seconds = Math.min(since, most);
