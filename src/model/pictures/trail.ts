@@ -23,6 +23,8 @@ export interface TrailEntry {
   /** The key of the first object that was written. */
   readonly key: string;
   readonly nodes: readonly string[];
+  /** The new image that a person has given a workload. */
+  readonly image?: string;
   /** The real program that has asked for it, in place of a person. */
   readonly program?: string;
   /** Who has asked for pods to be removed: a controller by its service account, or else a component. */

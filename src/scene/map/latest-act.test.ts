@@ -44,6 +44,15 @@ it.each([
   expect(trailOf(after([act], 2, STORY)).join()).not.toMatch(/asked for|created/);
 });
 
+it('names the image of a release, and the pods that replace evicted ones', () => {
+  expect(trailOf(after(['kubectl set image deployment/web nginx=nginx:1.28'], 1))[0]).toBe(
+    '1. You set the image to nginx:1.28',
+  );
+  expect(trailOf(after([breaking('node-power-off', 'kind-worker')], 360_000)).join()).toMatch(
+    /replaced .* evicted pod/,
+  );
+});
+
 it('has no trail of what has prepared a slide or a detour', () => {
   const guided = { touch: [], hasNote: false, isSilent: false, isPresented: true };
   expect(trailOf(after([], 1, { ...STORY, guided, commandsFrom: base.now }))).toEqual([]);

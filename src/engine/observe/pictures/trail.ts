@@ -1,6 +1,6 @@
 /** The chain of writes that the latest change has set off. */
 
-import type { EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
+import type { Deployment, EndpointSlice, Node, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
 import { componentOf, programAt } from '../../../model/machines/address.ts';
 import { isSystemKey, keyOf, splitKey } from '../../../model/objects/keys.ts';
@@ -124,10 +124,13 @@ function changeOf(write: AnyWrite, requests: Requests): Change | undefined {
   return found && { at, key, isOfJob, count: 1, ...found, ...(program && { program }) };
 }
 
-type Found = Pick<Change, 'what' | 'node'> & { readonly count?: number };
+type Found = Pick<Change, 'what' | 'node' | 'image'> & { readonly count?: number };
 
 const replicasOf = (object: KubernetesObject | undefined): number | undefined =>
   (object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas;
+
+const imagesOf = (object: KubernetesObject): string[] =>
+  (object as Deployment).spec?.template?.spec?.containers?.flatMap(({ image }) => image ?? []) ?? [];
 
 const isLeaving = ({ object, before, isRemoval }: AnyWrite): boolean =>
   before?.metadata.deletionTimestamp === undefined && (isRemoval || object.metadata.deletionTimestamp !== undefined);
@@ -136,7 +139,9 @@ function ofPerson(write: AnyWrite): Found {
   const { object, before, isRemoval } = write;
   if (isRemoval || isLeaving(write)) return { what: 'deleted' };
   const count = traitsOf(object.kind).isScaled ? replicasOf(object) : undefined;
-  return count === undefined || count === replicasOf(before) ? { what: 'applied' } : { what: 'wanted', count };
+  if (count !== undefined && count !== replicasOf(before)) return { what: 'wanted', count };
+  const image = before && imagesOf(object).find((one) => !imagesOf(before).includes(one));
+  return { what: 'applied', image };
 }
 
 const readiness = (object: Pod | Node | undefined): string | undefined =>
@@ -177,11 +182,20 @@ function merged(changes: readonly Change[]): TrailEntry[] {
     groups.set(id, group);
   }
   return [...groups.values()].map((group) => {
-    const { what, at, key, program } = group[0] as Change;
+    const { what, at, key, program, image } = group[0] as Change;
     const latest = [...new Map(group.map((one) => [one.key, one.count])).values()];
     const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
     const count = latest.reduce((sum, one) => sum + one, 0);
     const isDrawnOut = group.some((one) => one.at - at > 30_000);
-    return { what, at, key, nodes, count, ...(program && { program }), ...(isDrawnOut && { isDrawnOut }) };
+    return {
+      what,
+      at,
+      key,
+      nodes,
+      count,
+      ...(program && { program }),
+      ...(image && { image }),
+      ...(isDrawnOut && { isDrawnOut }),
+    };
   });
 }

@@ -81,8 +81,10 @@ export function caveatOf(state: ClusterState, pods: readonly ShownPod[]): Note |
   const kept = pods.filter(({ pod }) => isActive(pod));
   const off = countOf(kept.filter(({ node }) => isOff(state, node)));
   if (off > 0) return { words: TEXT.row.unnoticed(off), short: TEXT.row.unnoticedShort(off), colour: BAD };
-  const failing = countOf(kept.filter(({ tile }) => tile.state === 'failing'));
-  return failing > 0 ? { words: TEXT.row.failing(failing), colour: BAD } : undefined;
+  const failing = kept.filter(({ tile }) => tile.state === 'failing');
+  if (failing.length === 0) return undefined;
+  const areCounted = failing.some(({ pod }) => podState(pod).look === 'running');
+  return { words: TEXT.row[areCounted ? 'failing' : 'moreFailing'](countOf(failing)), colour: BAD };
 }
 
 /** A workload's status is written by its controller, and stays as it is while that cannot work. */

@@ -55,7 +55,7 @@ export function trailOf(sheet: Sheet, wanted: Wanted, nodes: readonly string[], 
   );
   const steps = isOfCuts ? [unplugging(cuts.map(({ fault }) => String(fault.target)))] : [];
   for (const entry of entries) {
-    steps.push(stepOf(sheet, entry));
+    steps.push(stepOf(sheet, entry, entries));
     if (entry.what === 'endpoints' && parts.has('kube-proxy')) steps.push(...rewriting(sheet, nodes, entry));
   }
   const isWaiting = !isOfPerson && nodes.some((node) => waits.silenceOf(node));
@@ -83,8 +83,8 @@ function withOneCommand(entries: readonly TrailEntry[]): TrailEntry[] {
   return [command ?? [], entries.filter((one) => !isCommand(one))].flat();
 }
 
-function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
-  const { what, key, count, nodes, program } = entry;
+function stepOf(sheet: Sheet, entry: TrailEntry, all: readonly TrailEntry[]): Unnumbered {
+  const { what, key, count, nodes, program, image } = entry;
   const { kind, namespace, name } = splitKey(key);
   const pod = shortPodName(key);
   const node = shortHost(nodes[0] ?? '');
@@ -102,7 +102,8 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
     case 'applied':
     case 'deleted': {
       const subjects = [`${kind} ${kind === 'Pod' ? pod : name}`, name, kind];
-      return { ...ofPerson, wordings: subjects.map((subject) => TEXT.trail[what](count, subject)) };
+      const release = image !== undefined && count === 1 ? [TEXT.trail.released(image.replace(/.*\//, ''))] : [];
+      return { ...ofPerson, wordings: [...release, ...subjects.map((subject) => TEXT.trail[what](count, subject))] };
     }
     case 'silent':
       return {
@@ -118,7 +119,10 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
     case 'created':
       return {
         ...creatorOf(sheet, key),
-        wordings: [TEXT.trail.created(count, pod)],
+        wordings: [
+          ...(replacesEvicted(entry, all) ? [TEXT.trail.replaced(count)] : []),
+          TEXT.trail.created(count, pod),
+        ],
         changed: key,
         isTurningPoint: true,
       };
@@ -140,6 +144,9 @@ function stepOf(sheet: Sheet, entry: TrailEntry): Unnumbered {
     }
   }
 }
+
+const replacesEvicted = ({ count, at }: TrailEntry, all: readonly TrailEntry[]): boolean =>
+  all.some((one) => one.what === 'removed' && one.remover === 'node-controller' && one.count === count && one.at <= at);
 
 type Actor = Pick<Unnumbered, 'who' | 'actors'>;
 

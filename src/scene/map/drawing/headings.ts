@@ -8,6 +8,7 @@ import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
 import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { summaryOf } from '../../kit/summaries.ts';
+import type { Contents } from '../contents/index.ts';
 import { caveatOf, type Note, statusOf, titleOf } from '../contents/notes.ts';
 import { isTarget } from '../contents/pod-looks.ts';
 import type { Heading, PlacedRow } from '../layout/rows.ts';
@@ -73,7 +74,10 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const drawing = [
     isInline && box(title, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
     name,
-    statusIn(rest, status, note, { isAtEnd: isBrief, isNoteAtEnd: lines.isShared }),
+    statusIn(rest, lines.isShared || note ? status : withCalls(map, row, status), note, {
+      isAtEnd: isBrief,
+      isNoteAtEnd: lines.isShared,
+    }),
   ];
   const end = lines.isShared ? Math.max(right(rest), start - GAP) : right(line);
   const own = rect(line.x, title.y, end - line.x, title.height + (heading.status?.height ?? 0));
@@ -148,11 +152,21 @@ function statusIn(
   return [hasStatus && noteText(leftOf(room), status, statusRoom), noteText(end, note, noteRoom, 'end')];
 }
 
+const calledBy = ({ calls }: Contents, { id }: PlacedRow): string[] =>
+  calls.flatMap(({ from, service }) => (from.id === id ? splitKey(service).name : []));
+
+/** A gutter has room to say where the row's calls go. */
+function withCalls({ contents }: MapDrawing, row: PlacedRow, status: Note): Note {
+  const called = calledBy(contents, row);
+  if (called.length === 0 || status.colour !== SOFT) return status;
+  return { ...status, words: `${status.words} · ${TEXT.row.calls(called.join(', '))}`, short: status.words };
+}
+
 function spokenOf({ sheet, contents }: MapDrawing, row: PlacedRow, note: Note | undefined): string[] {
   const [kind, name] = titleOf(row);
   const spoken = [SHARED.named(kind, name, row.namespace).trim(), statusOf(sheet.state, row).words];
   for (const one of new Set([...row.notes, note])) if (one) spoken.push(one.words);
-  const called = contents.calls.flatMap(({ from, service }) => (from.id === row.id ? splitKey(service).name : []));
+  const called = calledBy(contents, row);
   if (called.length > 0) spoken.push(TEXT.row.calls(called.join(', ')));
   if (row.related.length > row.chips.length) spoken.push(TEXT.row.moreObjects(row.related.length - row.chips.length));
   return spoken;

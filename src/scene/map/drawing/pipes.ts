@@ -83,8 +83,9 @@ function addPipe(map: MapDrawing, row: PlacedRow, bar: PlacedBar, passes: readon
         fill: mix(BAD_SURFACE, 55, 'transparent'),
       });
     });
+  const leadsNowhere = contents.parts.has('causes') && bar.ready.size === 0 && contents.failures.has(bar.key);
   const body = hasRules(bar.service)
-    ? box(area, { radius: width / 2, fill: colour, isSmooth: true })
+    ? box(area, { radius: width / 2, fill: leadsNowhere ? FAILING_PIPE : colour, isSmooth: true })
     : line(level, { stroke: colour, strokeWidth: width / 2, isDashed: true });
   sheet.add(`pipe/${bar.id}`, [body, veils], { area, layer: 'card', glides: true });
   for (const item of items) addDrop(map, row, bar, item, colour);

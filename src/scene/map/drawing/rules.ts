@@ -22,6 +22,7 @@ import { isSelected, type MapDrawing } from './shared.ts';
 
 const DOT_PITCH = 17;
 const HEIGHT = 30;
+const JUNCTION = 22;
 const MOST_SPOKEN = 6;
 const LEAST_FOR_MODE = 90;
 
@@ -63,6 +64,10 @@ const showing = ({ node }: NodeRule, key: string): Action => ({
   service: key.slice('Service/'.length),
 });
 
+/** Without kube-proxy, a rule that is right is only the junction at which requests join the pipe. */
+const isExplained = ({ sheet, contents: { parts } }: MapDrawing, node: string): boolean =>
+  parts.has('rules') || parts.has('kube-proxy') || isSelected(sheet, `Node//${node}`);
+
 function addDots(
   map: MapDrawing,
   row: PlacedRow,
@@ -101,12 +106,21 @@ function addDots(
         endpointDot(point(area.x + 15, at.y), hasWrong ? { fill: BAD, stroke: BAD } : { fill: hueIn(row, row.colour) }),
         text(point(area.x + 25, at.y), many, { width: area.width - 25, align: 'start' }),
       ];
-  const drawing = [
-    box(area, { radius: 15, isSmooth: true, ...paint }),
-    dots,
-    targets?.length === 0 && glyph(at, GLYPHS.ban, 18, SOFT),
-  ];
-  addMode(map, row, bar, column);
+  const isJunction = !isExplained(map, node) && count > 0 && !isStale && !hasWrong;
+  const drawing = isJunction
+    ? box(around(at, JUNCTION), {
+        radius: JUNCTION / 2,
+        isSmooth: true,
+        ...usual,
+        stroke: hueIn(row, row.colour),
+        strokeWidth: 4,
+      })
+    : [
+        box(area, { radius: 15, isSmooth: true, ...paint }),
+        dots,
+        targets?.length === 0 && glyph(at, GLYPHS.ban, 18, SOFT),
+      ];
+  if (isExplained(map, node)) addMode(map, row, bar, column);
   const ips = (targets ?? []).slice(0, MOST_SPOKEN).map(({ ip }) => ip);
   if (count > MOST_SPOKEN) ips.push(TEXT.rules.more(count - MOST_SPOKEN));
   const lines = targets === undefined ? TEXT.rules.none : ips.join(', ') || SHARED.lists.noEndpoints;
