@@ -186,7 +186,7 @@ function awning({ x, y, width, height }: Rect, colour: Colour): Drawing {
 const verdictLines = ({ percent, pleased }: Shopfront): readonly [who: string, fare: string] =>
   pleased < percent ? [TEXT.who(percent - pleased), TEXT.misled] : [TEXT.who(percent), TEXT.fare(percent)];
 
-/** How they fare, in two lines around a point: "Some customers" and "get no answer". */
+/** How they fare, in two lines around a point: "Some customers" and "are not served". */
 export function verdict(at: Point, front: Shopfront, options: TextOptions): Drawing {
   const [who, fare] = verdictLines(front);
   const size = options.size ?? HUGE;

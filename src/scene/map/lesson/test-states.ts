@@ -64,7 +64,7 @@ export const STATES: States = {
     reader
       .example('nodes')
       .act(scale('Deployment/default/shop', 0))
-      .until(/No customer gets an answer/)
+      .until(/No customer is served/)
       .act(scale('Deployment/default/shop', 1))
       .until(/Welcome to/)
       .until(/All customers are served/, { withinMs: 0 }),
@@ -92,5 +92,5 @@ export const STATES: States = {
       .example('nodes')
       .press('plug/kind-worker')
       .wait(8_000)
-      .until(/Some customers get no answer/),
+      .until(/Some customers are not served/),
 };
