@@ -56,7 +56,6 @@ export function withStep(wires: readonly Wire[], step: Step | undefined, numbere
   const weights = new Map<Wire, number>();
   for (const message of step?.messages ?? []) {
     const talker = talkerOf(message);
-    const component = componentOf(talker);
     const found = route(message.from, message.to);
     if (found === undefined || step === undefined || !takesPart(step, numbered, talker)) continue;
     const { wire, isBack } = found;

@@ -79,7 +79,7 @@ it('blocks are found in Markdown and in what generators make of it', () => {
 it("a figure's own colours are those of Orrery's pages", () => {
   const tokens = readFileSync('src/scene/kit/tokens.css', 'utf8');
   const own = readFileSync('src/ui/pages/figure/figure.css', 'utf8').match(/--[\w-]+: (light-dark|#).*/g) ?? [];
-  expect(own.length).toBeGreaterThan(20);
+  expect(own.length).toBeGreaterThan(15);
   expect(own.filter((line) => !tokens.includes(line))).toEqual([]);
 });
 

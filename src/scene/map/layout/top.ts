@@ -114,7 +114,8 @@ export function topOf(sheet: Sheet, contents: Contents, whole: Rect, given: TopR
   const real = contents.pooling === 'all' ? [] : entered.map((column) => ({ x: column.ruleX, column }));
   if (given.street > 0) return { ...streetTop(sheet, contents, given, middle, real), readings };
 
-  const small = isSmall(sheet, isLow);
+  const crowdsRule = parts.has('rules') && room.width < PEOPLE_WIDTH + WORDS + RULE.width;
+  const small = isSmall(sheet, isLow) || crowdsRule;
   const scale = small ? 0.72 : 1;
   const half = (PEOPLE_WIDTH * scale) / 2;
   const width = Math.min(2 * half + 12 + WORDS, room.width);
