@@ -38,7 +38,7 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
   // On a chip the kind says more than the end of the name does.
   const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2);
   const isWhole = short === name;
-  const ground = chip.colour ? mix(chip.colour, 35) : SURFACE;
+  const ground = chip.colour ? mix(chip.colour, 20) : SURFACE;
   const drawing = [
     box(area, {
       radius: 8,
