@@ -64,6 +64,9 @@ test('search finds objects, actions and faults', { tag: '@long' }, async ({ page
 test('a phone shows all suggestions and all of a long refusal', { tag: '@long' }, async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('index.html?shop&paused');
+  // The shop is set up once its users are there and the clock has stopped.
+  await expect(button(page, like('free-play.suggest.powerOff')).and(lowerBar(page).getByRole('button'))).toBeVisible();
+  await expect(playButton(page, 'play')).toBeVisible();
   const suggestions = button(page, say('free-play.suggestions'));
   await expect(suggestions).toBeVisible();
   const place = await suggestions.boundingBox();
