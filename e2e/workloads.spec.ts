@@ -48,7 +48,8 @@ test('an autoscaler offers what it lacks, and then shows its calculation', { tag
   await button(page, pattern`^${say('inspector/offers.install')}`)
     .first()
     .click();
-  await expect(object(page, 'Deployment', 'metrics-server')).toBeVisible();
+  // The paused story stands at its first step, which stores the first of its objects.
+  await expect(button(page, /^ClusterRoleBinding .*metrics-server/)).toBeVisible();
   await advance(page, 180);
   const pods = say('kinds/workloads.terms.pods');
   const target = say('kinds/workloads.terms.target');
