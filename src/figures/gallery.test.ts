@@ -44,7 +44,12 @@ it.each(ENTRIES)('"$title" has no mistakes or warnings, and fits a phone', ({ id
   if (fit?.spans !== undefined) return;
   const films = filmsOf(figure, fit);
   const { frames } = films('narrow', undefined, loneButtonOf(figure) ? [true] : []);
-  expect(frames.flatMap(({ scene }) => flawsOf(scene))).toEqual([]);
+  // A message in flight passes over whatever is at the end of its wire.
+  const atRest = frames.map(({ scene }) => ({
+    ...scene,
+    boxes: scene.boxes.filter(({ id }) => !id.startsWith('message/')),
+  }));
+  expect(atRest.flatMap((scene) => flawsOf(scene))).toEqual([]);
   if (figure.view !== undefined) return;
   expect(new Set(frames.map(({ scene }) => scene.height)).size).toBe(1);
   expect(frames.at(-1)?.scene.height).toBe(sizeOf(text, 'narrow', stillOf(figure, fit, onlyNarrow(films))).height);

@@ -18,13 +18,14 @@ base.advance(15_000);
 const pod = base.list('Pod', 'default').find(({ metadata }) => metadata.name.startsWith('web'))!.metadata.name;
 
 function after(acts: readonly (Act | string)[], ms: number, focus: Focus = {}) {
-  const watched = watchCluster(base.fork());
+  const cluster = base.fork();
+  const watched = watchCluster(cluster);
   for (const act of acts) {
-    if (typeof act === 'string') watched.cluster.run(act);
-    else perform(watched.cluster, act);
+    if (typeof act === 'string') cluster.run(act);
+    else perform(cluster, act);
   }
-  watched.cluster.advance(ms);
-  watched.cluster.publish();
+  cluster.advance(ms);
+  cluster.publish();
   const choices = { layers: 'traffic,components' };
   return answered(mapAt('map'), watched, { choices, ...focus }, { width: 1440, height: 750 });
 }
