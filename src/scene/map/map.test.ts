@@ -107,7 +107,7 @@ describe('traffic', () => {
       '1. You pulled the plug of worker',
       '2. Node controller waits for a heartbeat',
     ]);
-    expect(look(watched, 'traffic').text('Deployment/default/web')).toMatch(/3 of 3.* (but 1 has no power|1 is off)/);
+    expect(look(watched, 'traffic').text('Deployment/default/web')).toMatch(/3 of 3.* worker is off/);
     cluster.advance(35_000);
     const noticed = look(watched);
     expect(noticed.box(`drop/${dead}`)).toBeUndefined();

@@ -1,6 +1,7 @@
 /** What a row's heading says about its workload. */
 
 import type { CronJob, Deployment } from '../../../model/api/generated/types.ts';
+import { shortHost } from '../../../model/machines/short-host.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
 import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
@@ -79,7 +80,12 @@ export function notesOf({ state }: Sheet, row: Row, calls: readonly Call[]): Not
 /** What a status that looks healthy leaves out: pods on a dead node that nobody has missed, or new ones that fail. */
 export function caveatOf(state: ClusterState, pods: readonly ShownPod[]): Note | undefined {
   const kept = pods.filter(({ pod }) => isActive(pod));
-  const off = countOf(kept.filter(({ node }) => isOff(state, node)));
+  const dark = kept.filter(({ node }) => isOff(state, node));
+  const [node, other] = new Set(dark.map((pod) => shortHost(pod.node ?? '')));
+  // The note may stand above another node, so it names the one that it means.
+  if (node !== undefined && other === undefined)
+    return { words: TEXT.row.butOff(node), short: TEXT.isOff(node), colour: BAD };
+  const off = countOf(dark);
   if (off > 0) return { words: TEXT.row.unnoticed(off), short: TEXT.row.unnoticedShort(off), colour: BAD };
   const failing = kept.filter(({ tile }) => tile.state === 'failing');
   if (failing.length === 0) return undefined;

@@ -29,7 +29,8 @@ export function addCalls(map: MapDrawing): CallTracks {
     const isCrossed = layout.side === 'none' && row.heading !== undefined && sheet.focus.figure === undefined;
     const isNext =
       layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
-    const isInFocus = from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || isFailing;
+    const isInFocus =
+      from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || (isFailing && !isCrossed);
     if (!isInFocus && (from.isThin || isCrossed || (!isNext && contents.calls.length > FEW_CALLS))) continue;
     const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
     const isRed = isFailing && contents.parts.has('causes');

@@ -10,6 +10,7 @@ import type { BoxOptions } from '../../kit/sheet/sheet.ts';
 import { named, text } from '../../kit/sheet/type.ts';
 import { isOff } from '../contents/columns.ts';
 import { columnLabel, nodeNotesOf } from '../contents/node-notes.ts';
+import { isCutOff } from '../contents/node-rules.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
 import type { PlacedColumn } from '../layout/index.ts';
@@ -33,7 +34,9 @@ export function addNodes(map: MapDrawing): void {
   );
   for (const column of layout.columns) {
     const isDead = column.nodes.every((node) => isOff(sheet.state, node));
-    const tray = box(column.area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY, isSmooth: true });
+    const isApart = !isDead && parts.has('causes') && column.node !== undefined && isCutOff(sheet.state, column.node);
+    const edge = isApart ? { stroke: BAD, strokeWidth: 2, isDashed: true } : {};
+    const tray = box(column.area, { radius: 18, fill: isDead ? BAD_SURFACE : TRAY, isSmooth: true, ...edge });
     sheet.backdrop(`tray/${column.id}`, tray, { glides: true });
     if (contents.tiling && column.node === undefined) continue;
     if (column.plate.height === 0) {
