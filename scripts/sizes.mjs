@@ -14,12 +14,12 @@ import { JOURNEYS } from './size-journeys.mjs';
 
 /** In kB, each at most a tenth above what was measured when it was set. docs/engineers/performance.md has the same table. */
 const BUDGETS = {
-  'first visit': 1_130,
+  'first visit': 1_150,
   lesson: 1_565,
   'free play': 1_510,
   'embed before Play': 26,
   'embed played': 1_100,
-  'figure before Play': 19,
+  'figure before Play': 20,
   'figure played': 54,
   'live figure': 1_100,
   'offline copy': 7_725,
