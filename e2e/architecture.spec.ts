@@ -25,7 +25,7 @@ test('a part of the architecture is chosen, watched, stopped and followed to its
   await button(page, say('architecture.whatIf')).click();
   await expect(sentence).toHaveText(say('architecture.without.scheduler'));
   await expect(tiles).toHaveCount(2);
-  await expect(page.locator('[data-part^="record/Pod/"]').last()).toContainText(say('map.verdicts.noScheduler'));
+  await expect(page.getByRole('application').getByText(say('map.verdicts.noScheduler'), { exact: true })).toBeVisible();
 
   await page.getByRole('link', { name: say('architecture.chapter') }).click();
   await page.getByRole('link', { name: say('learn.architecture.place') }).click();

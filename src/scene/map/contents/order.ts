@@ -1,6 +1,6 @@
 /** Who calls whom, and the order of the rows that follows from it. */
 
-import type { Pod, Service } from '../../../model/api/generated/types.ts';
+import type { Deployment, Pod, Service } from '../../../model/api/generated/types.ts';
 import { knownOf } from '../../../model/apps/app-map.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
@@ -65,7 +65,11 @@ export function callsAmong(sheet: Sheet, rows: readonly Row[]): Call[] {
 /** During a rollout, a pod of an older revision may not know the Service at all. */
 export function makesCall({ state, apps }: Sheet, pod: Pod, { service, isOnlyDeclared }: Call): boolean {
   const revision = apps.revisionOf(pod);
-  if (!isOnlyDeclared || revision === undefined || revision === apps.ofPod(pod)?.revisions[0]) return true;
+  const { revisions = [], object } = apps.ofPod(pod) ?? {};
+  const { metadata, status } = (object ?? {}) as Partial<Deployment>;
+  // Until its controller has seen a change, a workload has no new revision, and all its pods are old.
+  const isCurrent = revision ? revision === revisions[0] : metadata?.generation === status?.observedGeneration;
+  if (!isOnlyDeclared || isCurrent) return true;
   return knownOf(storeOf(state), [pod]).calls.some((call) => call.service === service);
 }
 

@@ -113,9 +113,9 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
     ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }
     : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
   const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
-  const earlier = isUndecided ? TEXT.users.lostOrWaiting : TEXT.users.lostEarlier;
+  const decided = hasRecovered ? TEXT.users.lostEarlier : TEXT.users.lost;
   const total = {
-    words: (hasRecovered ? earlier : TEXT.users.lost)(lost),
+    words: (isUndecided ? TEXT.users.lostOrWaiting : decided)(lost),
     short: SHARED.users.failed(lost),
     colour: SOFT,
   };

@@ -43,9 +43,10 @@ function StoryKeys({ canSkip }: { readonly canSkip: boolean }): ReactNode {
   const state = useStore(session.story);
   const { story, told } = state;
   const place = Math.max(told?.beat ?? 0, 0) + 1;
+  const count = story?.isWhole ? Math.max(place, story.beats.length) : undefined;
   return (
     <>
-      <span className={styles.place}>{STORY_TEXT.placeOf(place, story?.isWhole ? story.beats.length : undefined)}</span>
+      <span className={styles.place}>{STORY_TEXT.placeOf(place, count)}</span>
       <Button
         icon="arrowLeft"
         label={STORY_TEXT.previous}
