@@ -1,4 +1,4 @@
-import { lazy, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { briefOf } from '../../../health/finding-text.ts';
 import { summaryOf } from '../../../health/summary.ts';
 import { TEXT } from '../../../health/text.ts';
@@ -8,10 +8,9 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFaults, useHealth, useMirror } from '../../session/selectors.ts';
+import AppLines from './AppLines.tsx';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-
-const AppLines = lazy(() => import('./AppLines.tsx'));
-const HealthLines = lazy(() => import('./HealthLines.tsx').then(({ HealthLines }) => ({ default: HealthLines })));
+import { HealthLines } from './HealthLines.tsx';
 
 const TONES: Readonly<Record<Harm | HealthLine['state'], Tone>> = {
   works: 'good',
