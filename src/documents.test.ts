@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,6 +16,13 @@ const SHORT = new Set(['start', 'test']);
 const scripts = Object.keys(
   (JSON.parse(read('package.json')) as { scripts: Record<string, string> }).scripts,
 ) as readonly string[];
+
+it('no text file has the markers of a merge conflict', () => {
+  // This searches all that Git does not ignore, and works in an archive of the source too.
+  const search = ['grep', '--no-index', '--exclude-standard', '-InE', '^(<{7}|>{7}|[|]{7})( |$)'];
+  const { status, stdout } = spawnSync('git', search, { cwd: ROOT, encoding: 'utf8' });
+  expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
+});
 
 describe.each(DOCUMENTS)('%s', (document) => {
   const text = read(document);
