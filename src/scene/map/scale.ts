@@ -2,6 +2,7 @@
 
 import type { Focus } from '../kit/focus.ts';
 import { clamp, type Size } from '../kit/geometry.ts';
+import { leastTypeFor } from '../kit/least-type.ts';
 import { SMALL } from '../kit/sheet/type.ts';
 import type { Parts } from './parts.ts';
 
@@ -13,17 +14,9 @@ export interface TypeSizes {
 
 /** A sheet that is narrower than this is a phone's. */
 export const NARROW_SHEET = 720;
-/** A phone is narrower than this, and a small iframe is lower. */
-const SMALL_ROOM = { width: 600, height: 480 };
 const MOST = 21;
-/** Present mode enlarges the whole scene, so that 12 px become 20. */
-const PRESENTED = 12;
 
-export function typeSizesFor({ guided }: Focus, room: Size): TypeSizes {
-  if (guided?.isPresented) return { least: PRESENTED, most: MOST };
-  const isSmall = guided?.isInFrame || room.width < SMALL_ROOM.width || room.height < SMALL_ROOM.height;
-  return { least: isSmall ? 14 : 15, most: MOST };
-}
+export const typeSizesFor = (focus: Focus, room: Size): TypeSizes => ({ least: leastTypeFor(focus, room), most: MOST });
 
 export interface Extent {
   readonly parts: Parts;

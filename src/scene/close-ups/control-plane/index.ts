@@ -1,4 +1,6 @@
 /** Inside the control plane: the API server as the path of one request, with etcd, the controllers and the scheduler around it. */
+import { SMALL } from '../../kit/drawing/row.ts';
+import { withLeastType } from '../../kit/least-type.ts';
 import type { Box, View } from '../../kit/scene.ts';
 import { withFaults, withStep } from '../../kit/wires.ts';
 import { apiServerBoxes } from './api-server.ts';
@@ -10,9 +12,8 @@ import { schedulerBoxes } from './scheduler.ts';
 import { surroundingBoxes, wiresOf } from './surroundings.ts';
 
 /** Unless a part is pinned, the room goes to the one that the story or the reader is on. */
-export const controlPlaneView =
-  (pinned?: ControlPlaneComponent): View =>
-  (state, focus, size) => {
+export const controlPlaneView = (pinned?: ControlPlaneComponent): View =>
+  withLeastType(SMALL, (state, focus, size) => {
     const context = contextOf(state, focus, pinned);
     const layout = layoutOf(context, size);
     const parts = [...layout.places].flatMap(([part, place]) => partBoxes(context, part, place));
@@ -24,7 +25,7 @@ export const controlPlaneView =
       state,
       focus.hasControls === true,
     );
-  };
+  });
 
 function partBoxes(context: Context, part: ControlPlaneComponent, place: ComponentArea): Box[] {
   switch (part) {

@@ -7,7 +7,9 @@ import { keyOf } from '../../../model/objects/keys.ts';
 import { machinesOf } from '../../kit/cards/context.ts';
 import { INK } from '../../kit/colours.ts';
 import { ABSENT } from '../../kit/drawing/boxes.ts';
+import { SMALL } from '../../kit/drawing/row.ts';
 import { bottom, rect, type Size } from '../../kit/geometry.ts';
+import { withLeastType } from '../../kit/least-type.ts';
 import { TEXT } from '../../kit/node-text.ts';
 import { Questions } from '../../kit/questions.ts';
 import type { Scene, View } from '../../kit/scene.ts';
@@ -18,14 +20,11 @@ import { otherNodes } from './network.ts';
 import { podCard } from './pod.ts';
 import { type Card, CardWriter, type Slot } from './sheet.ts';
 
-export const nodeView =
-  (name: string): View =>
-  (state, focus, size) =>
-    sceneOf(nodeContextOf(state, focus, new Questions(focus), name), size);
+export const nodeView = (name: string): View =>
+  withLeastType(SMALL, (state, focus, size) => sceneOf(nodeContextOf(state, focus, new Questions(focus), name), size));
 
-export const podView =
-  (namespace: string, name: string): View =>
-  (state, focus, size) => {
+export const podView = (namespace: string, name: string): View =>
+  withLeastType(SMALL, (state, focus, size) => {
     const questions = new Questions(focus);
     const key = keyOf('Pod', namespace, name);
     const pod = state.object<Pod>(key);
@@ -34,7 +33,7 @@ export const podView =
     const details = isUnscheduled ? undefined : (questions.ask(query) ?? undefined);
     const node = query.node ?? details?.node ?? '';
     return sceneOf(nodeContextOf(state, focus, questions, node, { key, pod, details }), size);
-  };
+  });
 
 function sceneOf(context: NodeContext, size: Size): Scene {
   const { state, focus, node, questions, hasControls } = context;

@@ -2,8 +2,8 @@
 import { countOf } from '../../../model/objects/workload-count.ts';
 import { BAD } from '../../kit/colours.ts';
 import { customResourcesIn, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
-import type { Focus } from '../../kit/focus.ts';
 import { bottom, rect, right, type Size } from '../../kit/geometry.ts';
+import { withLeastType } from '../../kit/least-type.ts';
 import type { Box, Scene, View, Wire } from '../../kit/scene.ts';
 import { boundsOf, disc } from '../../kit/sheet/marks.ts';
 import { withFaults } from '../../kit/wires.ts';
@@ -29,21 +29,11 @@ const CREDIT = 76;
 const STRIP = 36;
 /** A small app fills its room. The steps are wide, so that a warning on a card seldom changes the scale. */
 const SCALES = [1.3, 1.15];
-/** A phone is narrower than this, and a small iframe is lower. */
-const SMALL_ROOM: Size = { width: 600, height: 480 };
 
-export const appsView: View = (state, focus, size) => {
+export const appsView: View = withLeastType(NOTE, (state, focus, size) => {
   const context = appsContextOf(state, focus);
-  const zoom = focus.isLive ? typeSizeFor(focus, size) / NOTE : 1;
-  const scene = sceneOf(context, { width: Math.floor(size.width / zoom), height: Math.floor(size.height / zoom) });
-  return withFaults({ ...scene, zoom }, state, context.hasControls);
-};
-
-/** As on the map. Present mode enlarges the whole scene, so that 12 px become 20. */
-function typeSizeFor({ guided }: Focus, size: Size): number {
-  if (guided?.isPresented) return 12;
-  return fits(SMALL_ROOM, size) ? NOTE : 14;
-}
+  return withFaults(sceneOf(context, size), state, context.hasControls);
+});
 
 const fits = ({ width, height }: Size, room: Size, scale = 1): boolean =>
   width * scale <= room.width && height * scale <= room.height;

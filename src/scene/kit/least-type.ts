@@ -1,0 +1,26 @@
+/** How small type may be on the stage. */
+import type { Focus } from './focus.ts';
+import type { Size } from './geometry.ts';
+import type { View } from './scene.ts';
+
+/** A phone is narrower than this, and a small iframe is lower. */
+const SMALL_ROOM: Size = { width: 600, height: 480 };
+/** Present mode enlarges the whole scene, so that 12 px become 20. */
+const PRESENTED = 12;
+
+/** In pixels. */
+export function leastTypeFor({ guided }: Focus, room: Size): number {
+  if (guided?.isPresented) return PRESENTED;
+  const isSmall = guided?.isInFrame || room.width < SMALL_ROOM.width || room.height < SMALL_ROOM.height;
+  return isSmall ? 14 : 15;
+}
+
+/** On the stage, a view whose smallest type has `ownSize` is zoomed until that can be read, and has less room for it. */
+export const withLeastType =
+  (ownSize: number, view: View): View =>
+  (state, focus, size) => {
+    if (!focus.isLive) return view(state, focus, size);
+    const zoom = leastTypeFor(focus, size) / ownSize;
+    const room = { width: Math.floor(size.width / zoom), height: Math.floor(size.height / zoom) };
+    return { ...view(state, focus, room), zoom };
+  };
