@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { broken, folded, tableWidth } from './fold.ts';
+import { broken, folded, squeezed, tableWidth } from './fold.ts';
 import { painted, plain } from './paint.ts';
 
 it('breaks sentences between words, and a word only if it is wider than the screen', () => {
@@ -43,4 +43,15 @@ it('takes columns that are set apart by tabs for a table', () => {
 it('puts labels below their row where they do not fit, however wide the other columns are', () => {
   expect(folded('web   1/1   Running   app=web', 12)).toBe('web   1/1   Running\n    app=web');
   expect(folded('web   1/1   Running   app=web', 24)).toBe('web   1/1   Running\n    app=web');
+});
+
+it('moves the columns of a table closer together, as far as it takes and only if that makes it fit', () => {
+  const table = '$ kubectl get pods\nNAME   READY   STATUS    RESTARTS\nweb    1/1     Running   3 (9s ago)\n';
+  expect(squeezed(table, 35)).toBe(table);
+  expect(squeezed(table, 34)).toBe(
+    '$ kubectl get pods\nNAME  READY  STATUS   RESTARTS\nweb   1/1    Running  3 (9s ago)\n',
+  );
+  expect(squeezed(table, 29)).toBe('$ kubectl get pods\nNAME READY STATUS  RESTARTS\nweb  1/1   Running 3 (9s ago)\n');
+  expect(squeezed(table, 28)).toBe(table);
+  expect(painted('web 1/1 Running 0')).not.toBe('web 1/1 Running 0');
 });

@@ -41,6 +41,27 @@ export function tableWidth(text: string): number {
   );
 }
 
+/** kubectl leaves so many spaces between two columns. */
+const GAP = 3;
+
+/** Moves the columns of each table closer together, if that makes it fit. */
+export const squeezed = (text: string, columns: number): string =>
+  text.replace(/(^(?!.*\$ ).*\S {3,}\S.*\n)+/gm, (table) => squeezedTable(table, columns));
+
+function squeezedTable(table: string, columns: number): string {
+  const excess = tableWidth(table) - 1 - columns;
+  if (excess <= 0 || table.includes('\t') || table.includes('\x1b')) return table;
+  const rows = table.split('\n');
+  const [first = ''] = rows;
+  const isFreeBefore = (start: number): boolean => rows.every((row) => row.slice(start - GAP, start).trim() === '');
+  const starts = [...first.matchAll(/(?<= {3})\S/g)].map(({ index }) => index).filter(isFreeBefore);
+  const less = Math.ceil(excess / starts.length);
+  if (less >= GAP) return table;
+  const closer = (row: string): string =>
+    starts.reduceRight((rest, start) => rest.slice(0, start - less) + rest.slice(start), row);
+  return rows.map(closer).join('\n');
+}
+
 /** Breaks long lines between their words. The columns of a table stay in one row, and are reached by scrolling sideways. */
 export function folded(printed: string, columns: number): string {
   const line = withoutTabs(printed);

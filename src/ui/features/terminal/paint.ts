@@ -7,8 +7,8 @@ export const FAINT = '\x1b[90m';
 const RED = '\x1b[31m';
 const GREEN = '\x1b[32m';
 /** A pod's status in a table. A pod that runs is well only if all of its containers are ready. */
-const WELL = / (\d+)\/\1 {3,9}Running(?= {3})/;
-const UNWELL = /(?<=\d {3,9})(\w*(Error|BackOff)|ErrImagePull|OOMKilled|Evicted)(?= {3})/;
+const WELL = / (\d+)\/\1 {1,9}Running(?= +\d)/;
+const UNWELL = /(?<=\d\/\d+ {1,9})(\w*(Error|BackOff)|ErrImagePull|OOMKilled|Evicted)(?= +\d)/;
 const ERROR =
   /^(error:|Error from server|Unable to connect|The connection to the server|The \S+ "\S+" is invalid|curl: \()/;
 /** The first colour after the sixteen is the one of marked lines. */

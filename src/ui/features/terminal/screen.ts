@@ -3,7 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import type { Session } from '../../session/session.ts';
 import '@xterm/xterm/css/xterm.css';
 import { onColoursChanged } from '../../kit/colours.ts';
-import { broken, tableWidth } from './fold.ts';
+import { broken, squeezed, tableWidth } from './fold.ts';
 import { FAINT, painted, plain, RESET, TYPED, themeIn } from './paint.ts';
 import { openStrictly } from './strict-styles.ts';
 import { terminalsStore } from './terminals.ts';
@@ -133,8 +133,10 @@ export class Screen {
     const end = fresh.length - lineStart > cols ? fresh.length - (fresh.endsWith('$ ') ? 2 : 0) : lineStart;
     const old = this.since - (from + text.length - fresh.length);
     const away = old > 0 ? fresh.lastIndexOf('\n', old - 1) + 1 : 0;
-    const earlier = away > 0 ? painted(fresh.slice(0, away), undefined, cols) + '\n'.repeat(rows - 1) + HOME : '';
-    const whole = earlier + painted(fresh.slice(away, end), this.marked, cols) + (end > lineStart ? '\n' : '');
+    const earlier =
+      away > 0 ? painted(squeezed(fresh.slice(0, away), cols), undefined, cols) + '\n'.repeat(rows - 1) + HOME : '';
+    const lines = squeezed(fresh.slice(away, end), cols);
+    const whole = earlier + painted(lines, this.marked, cols) + (end > lineStart ? '\n' : '');
     const start = isNew ? ERASE_ALL : this.backToLineStart();
     const last = this.lastLine(isClosed ? '$ ' : fresh.slice(end), text === '');
     this.drawn = { edition, length: from + text.length - (fresh.length - end) };
