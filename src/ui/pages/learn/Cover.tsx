@@ -1,3 +1,4 @@
+import type { LessonGroup } from '../../../lessons/course.ts';
 import { ARCHITECTURE_PARTS, CHAPTERS } from '../../../model/architecture.ts';
 import { filled, type Lesson, type Stop } from '../../../model/lessons/lesson.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
@@ -7,12 +8,25 @@ import { Bar } from './Bar.tsx';
 import { type PageData, standingOf } from './catalogue.ts';
 import { ExplainedIn } from './ExplainedIn.tsx';
 import { TEXT } from './text.ts';
+import { type WayName, WayPicture } from './WayPicture.tsx';
+
+/** A cover has the picture of the way in that leads to its lesson. */
+const PICTURES: Readonly<Record<LessonGroup, WayName>> = {
+  basics: 'basics',
+  advanced: 'basics',
+  chapters: 'chapters',
+  paths: 'chapters',
+  outages: 'outages',
+  challenges: 'challenges',
+  exams: 'challenges',
+};
 
 /** A lesson before it is started, with all of its text: it needs no script. */
 export function Cover({ data, lesson }: { readonly data: PageData; readonly lesson: Lesson }) {
   const { title, tagline, description, minutes, stops } = lesson;
   const isExam = stops.some(({ exam }) => exam);
   const part = ARCHITECTURE_PARTS.find((one) => CHAPTERS[one] === data.id);
+  const shelf = data.catalogue.find(({ id }) => id === data.id)?.shelf;
   return (
     <>
       <Bar />
@@ -35,6 +49,7 @@ export function Cover({ data, lesson }: { readonly data: PageData; readonly less
           </p>
           <noscript>{TEXT.needsScript}</noscript>
         </div>
+        <WayPicture name={PICTURES[shelf ?? 'basics']} />
         <article aria-label={TEXT.asText}>
           {!isExam && <p className="place">{TEXT.asText}</p>}
           {filled(stops, variablesOf(lesson)).map((stop) => (

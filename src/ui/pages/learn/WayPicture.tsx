@@ -1,4 +1,4 @@
-/** The drawings above the ways into Learn. They are plain SVG, so the home page needs none of the pictures' code. */
+/** The drawings above the ways into Learn, and on its covers. They are plain SVG, so the home page needs none of the pictures' code. */
 import type { ReactNode } from 'react';
 
 const BAG = 'M-6 -10L-9 -5V8Q-9 10 -7 10H7Q9 10 9 8V-5L6 -10ZM-9 -5H9M-4 -1Q0 6 4 -1';
@@ -71,7 +71,9 @@ const PICTURES = {
   ),
 };
 
-export const WayPicture = ({ name }: { readonly name: keyof typeof PICTURES }): ReactNode => (
+export type WayName = keyof typeof PICTURES;
+
+export const WayPicture = ({ name }: { readonly name: WayName }): ReactNode => (
   <svg className="way-picture" viewBox="0 0 240 100" aria-hidden="true">
     {PICTURES[name]}
   </svg>

@@ -63,7 +63,7 @@ export function Visit({ tour, onLeave }: VisitProps): ReactNode {
         <a href={LEARN} onClick={rememberVisit}>
           {TEXT.learn}
         </a>
-        <a href="learn/architecture.html" className={styles.wide} onClick={rememberVisit}>
+        <a href="learn/architecture.html" onClick={rememberVisit}>
           {TEXT.architecture}
         </a>
         <a href="index.html?teach" className={styles.wide} onClick={rememberVisit}>
