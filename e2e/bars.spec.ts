@@ -231,6 +231,55 @@ test('two clicks connect two workloads, and − and + stay beside one with its d
   await expect(page.getByRole('complementary', { name: say('app.inspector') })).toBeVisible();
   await button(page, say('free-play.changes.more')).click();
   await expect(upperBar(page)).toContainText('--replicas=4');
+
+  await object(page, 'Deployment', 'db,').press('Enter');
+  await button(page.getByRole('group', { name: say('free-play.menus.connect') }), 'api').click();
+  await expect(upperBar(page)).toContainText('API_URL=http://api:80');
+});
+
+for (const width of [1440, 900]) {
+  test(`at ${width} px the details and the health hide nothing beside a panel`, { tag: '@long' }, async ({ page }) => {
+    await page.setViewportSize({ width, height: 900 });
+    await openThreeTiers(page);
+    await togglePanel(page, 'yaml');
+    const details = page.getByRole('complementary', { name: say('app.inspector') });
+    const isBesideMap = async (): Promise<boolean> => {
+      const map = (await page.locator('.react-flow').boundingBox())!;
+      const { x, width } = (await details.boundingBox())!;
+      return x + width <= map.x + 1 || map.x + map.width <= x + 1;
+    };
+    await object(page, 'Deployment', 'web,').press('Enter');
+    await button(selectionMenu(page), say('free-play.details')).click();
+    await expect.poll(isBesideMap).toBe(true);
+    await upperBar(page)
+      .getByTitle(pattern`^${say('health.title')}`)
+      .click();
+    await expect(details.getByRole('region', { name: say('health.title') })).toBeVisible();
+    await expect.poll(isBesideMap).toBe(true);
+  });
+}
+
+test('Next stays under the pointer after a story, so that a late click breaks nothing', { tag: '@long' }, async ({
+  page,
+}) => {
+  await page.clock.install();
+  await openThreeTiers(page);
+  await object(page, 'Deployment', 'web,').click();
+  await button(selectionMenu(page), say('free-play.changes.more')).click();
+  const next = button(lowerBar(page), pattern`^${say('story-controls.next')}$`);
+  const { x, y, width, height } = (await next.boundingBox())!;
+  const click = (): Promise<void> => page.mouse.click(x + width / 2, y + height / 2);
+  await expect(async () => {
+    await click();
+    await expect(button(lowerBar(page), say('free-play.hurry'))).toBeHidden({ timeout: 200 });
+  }).toPass();
+  // Without the pointer, a suggestion would have come by then.
+  await page.clock.fastForward(3_000);
+  await click();
+  await expect(next).toBeDisabled();
+  await page.mouse.move(x, 0);
+  await expect(next).toBeHidden();
+  await expect(breakButton(page, 1)).toBeHidden();
 });
 
 test('no panel has small type', { tag: '@long' }, async ({ page }) => {

@@ -35,7 +35,7 @@ test('the page names a cause two calls away, says that it stays, and repairs it'
   await health.click();
   const panel = page.getByRole('region', { name: say('health.title') });
   await expect(panel).toContainText('kubectl set selector service/db app=db');
-  expect(await findings(page, 'header')).toEqual([]);
+  expect(await findings(page, 'aside')).toEqual([]);
   await button(panel, cause).click();
   const details = page.getByRole('complementary', { name: say('app.inspector') });
   await expect(details).toContainText(cause);

@@ -13,7 +13,7 @@ test('what works now is quiet, opens by keyboard, and says what has stopped', { 
   const panel = page.getByRole('region', { name: say('health.title') });
   await expect(panel.getByRole('listitem')).toHaveCount(9);
   await expect(panel).toContainText(say('cluster/facts.writes-work'));
-  expect(await findings(page, 'header')).toEqual([]);
+  expect(await findings(page, 'aside')).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(panel).toBeHidden();
   await expect(summary).toBeFocused();

@@ -17,10 +17,6 @@ export function useMedia(query: string): boolean {
 export const PHONE = '(max-width: 759px)';
 /** The guide has a column from this width on. */
 export const MEDIUM = '(min-width: 1000px)';
-/** From here on guide, diagram and inspector stand side by side; below, the inspector lies over the diagram. */
-export const ROOMY = '(min-width: 1260px)';
-/** The same while the guide is closed. */
-export const ROOMY_WITHOUT_GUIDE = '(min-width: 1000px)';
 /** A picture has enough width beside an open panel. */
 export const WIDE = '(min-width: 1160px)';
 /** It also has too little height above one. */

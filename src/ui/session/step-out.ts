@@ -19,7 +19,8 @@ export function stepOut(session: Session): void {
   }
 }
 
-const hasDrawer = (sheet: string | null): boolean => sheet !== null && matchMedia(PHONE).matches;
+const hasDrawer = (sheet: string | null): boolean =>
+  sheet === 'health' || (sheet !== null && matchMedia(PHONE).matches);
 
 function hasWayOut(session: Session): boolean {
   const { dialog, connecting, sheet, selection } = session.view.getState();

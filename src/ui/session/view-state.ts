@@ -8,8 +8,8 @@ import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
 
-/** On a phone one of these covers the lower part of the diagram. */
-export type DrawerName = 'guide' | 'inspector' | 'dock';
+/** On a phone one of these covers the lower part of the diagram. The health takes the place of the details. */
+export type DrawerName = 'guide' | 'inspector' | 'health' | 'dock';
 
 export type Dialog =
   | 'create'

@@ -1,8 +1,9 @@
-import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { Button } from '../../kit/Button.tsx';
 import { TEXT } from '../../kit/free-play-text.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { MenuButton, type MenuItem } from '../../kit/Menu.tsx';
+import { useFadeIn } from '../../kit/use-fade-in.ts';
 import { useHeld } from '../../kit/use-held.ts';
 import { useSession } from '../../session/context.ts';
 import { useIsReady } from '../../session/selectors.ts';
@@ -39,18 +40,6 @@ export function Suggestion({ items, isPrimary = false }: SuggestionProps): React
       </div>
     </div>
   );
-}
-
-const FADE_MS = 800;
-
-/** A suggestion that replaces another one takes no clicks while it appears, because those were meant for the old one. */
-function useFadeIn(element: RefObject<HTMLElement | null>, id: string | undefined): void {
-  const before = useRef(id);
-  useEffect(() => {
-    const isReplacement = before.current !== undefined && before.current !== id;
-    before.current = id;
-    if (isReplacement) element.current?.animate({ opacity: [0.3, 1], pointerEvents: ['none', 'none'] }, FADE_MS);
-  }, [element, id]);
 }
 
 /** What an empty cluster offers. It is there before the engine is. */

@@ -4,13 +4,13 @@ import { summaryOf } from '../../../health/summary.ts';
 import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
 import type { Finding, Harm } from '../../../model/protocol/diagnosis.ts';
-import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFaults, useHealth, useMirror } from '../../session/selectors.ts';
-import AppLines from './AppLines.tsx';
 import { HealthButton, type Tone } from './HealthButton.tsx';
-import { HealthLines } from './HealthLines.tsx';
+
+// It arrives together with its button, so that it opens without a download.
+export { HealthPanel } from './HealthPanel.tsx';
 
 const TONES: Readonly<Record<Harm | HealthLine['state'], Tone>> = {
   works: 'good',
@@ -30,10 +30,10 @@ interface Verdict {
   readonly text: string;
 }
 
-/** The worst that is true of the apps or of Kubernetes. Behind it is all that there is to say about both. */
+/** The worst that is true of the apps or of Kubernetes. */
 export default function Status(): ReactNode {
   const { mirror } = useSession();
-  const { apps, findings, isKnown } = useDiagnosis();
+  const { findings, isKnown } = useDiagnosis();
   const lines = useHealth();
   const faults = useFaults().length;
   // Ready pods do not prove that the users get through.
@@ -42,20 +42,7 @@ export default function Status(): ReactNode {
   );
   if (!isKnown) return null;
   const { tone, text } = troubleOf(findings, lines) ?? withoutTrouble(faults, findings, isUnproven);
-  return (
-    <HealthButton tone={tone} text={text} title={TEXT.title}>
-      {(close) => (
-        <Boundary>
-          {findings.length > 0 && <h2>{TEXT.problems}</h2>}
-          {findings.length > 0 && <AppLines findings={findings} close={close} />}
-          {findings.length === 0 && apps > 0 && <h2>{TEXT.apps}</h2>}
-          {findings.length === 0 && apps > 0 && <p>{TEXT.allApps}</p>}
-          <h2>Kubernetes</h2>
-          <HealthLines lines={lines} close={close} />
-        </Boundary>
-      )}
-    </HealthButton>
-  );
+  return <HealthButton tone={tone} text={text} />;
 }
 
 /** Of two troubles that are equally bad, the apps' is the one that users notice. */

@@ -22,7 +22,7 @@ import { targets } from './traffic.ts';
 import { useChoices } from './use-choices.ts';
 
 interface SelectionMenuProps {
-  /** The open details have the selection's actions, so that only − and + stand beside it. */
+  /** The open details have the selection's actions, so that only scaling and connecting stand beside it. */
   readonly hasDetails: boolean;
 }
 
@@ -35,7 +35,7 @@ export default function SelectionMenu({ hasDetails }: SelectionMenuProps): React
   const dismissed = useStore(dismissedStore(session), (state) => state.selection);
   if (connecting !== null) return <Targets from={connecting} />;
   if (selection === null || hasWholeMenu) return null;
-  if (hasDetails) return <OnlyScaling selection={selection} />;
+  if (hasDetails) return <BesideDetails selection={selection} />;
   if (selection === dismissed) return null;
   return <Actions selection={selection} onDone={() => dismissMenu(session)} />;
 }
@@ -47,13 +47,16 @@ function useMainActions(selection: Selection): MainActions {
   return useChoices(find, true);
 }
 
-function OnlyScaling({ selection }: { readonly selection: Selection }): ReactNode {
-  const { scaling } = useMainActions(selection);
-  const isWorkload = selection.type === 'object' && traitsOf(splitKey(selection.key).kind).isScaled;
-  if (scaling === undefined || !isWorkload) return null;
+function BesideDetails({ selection }: { readonly selection: Selection }): ReactNode {
+  const live = useMainActions(selection);
+  const [{ targets: uncalled }, handlers] = useHeld(live);
+  const isScaled = selection.type === 'object' && traitsOf(splitKey(selection.key).kind).isScaled;
+  const scaling = isScaled ? live.scaling : undefined;
+  if (scaling === undefined && uncalled.length === 0) return null;
   return (
-    <fieldset className={styles.menu} aria-label={scaling.label}>
-      <Scaling {...scaling} />
+    <fieldset className={styles.menu} aria-label={scaling?.label ?? nameOf(selection)} {...handlers}>
+      {scaling && <Scaling {...scaling} />}
+      {uncalled.length > 0 && <Connections choices={uncalled} />}
     </fieldset>
   );
 }
@@ -117,7 +120,7 @@ function Scaling({ label, fewer, more }: NonNullable<MainActions['scaling']>): R
   );
 }
 
-function Connections({ choices, onDone }: { readonly choices: readonly Choice[]; onDone(): void }): ReactNode {
+function Connections({ choices, onDone }: { readonly choices: readonly Choice[]; onDone?(): void }): ReactNode {
   return (
     <fieldset className={styles.connections} aria-label={TEXT.menus.connect}>
       <Icon name="arrowRight" />

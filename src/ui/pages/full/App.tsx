@@ -14,16 +14,7 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
 import { Handle } from '../../kit/Handle.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
-import {
-  MEDIUM,
-  PHONE,
-  ROOMY,
-  ROOMY_WITHOUT_GUIDE,
-  useMedia,
-  WIDE,
-  WIDE_AND_LOW,
-  WIDE_AND_LOWER,
-} from '../../kit/use-media.ts';
+import { MEDIUM, PHONE, useMedia, WIDE, WIDE_AND_LOW, WIDE_AND_LOWER } from '../../kit/use-media.ts';
 import { useSession } from '../../session/context.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
@@ -40,6 +31,9 @@ import { useSelectionMenu } from './parts/use-selection-menu.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
+);
+const HealthPanel = lazy(() =>
+  import('../../features/health/Status.tsx').then(({ HealthPanel }) => ({ default: HealthPanel })),
 );
 const Guide = lazy(() =>
   import('../../features/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
@@ -74,7 +68,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
     return (
       <>
         <Late>
-          <Presenter comparison={stage} below={<Below />} details={<Details isOver />} />
+          <Presenter comparison={stage} below={<Below />} details={<Details />} />
         </Late>
         <Dialogs />
         <LateContextMenu />
@@ -151,11 +145,8 @@ interface ArrangementProps {
 
 function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide: 'column' | 'over' | undefined }) {
   const isDockBeside = useIsDockBeside();
-  // In a narrower room, the cards of the graph would change places.
-  const keepsLayout = useView(({ address }) => address === 'apps');
-  const hasRoom = useMedia(showsGuide === 'column' ? ROOMY : ROOMY_WITHOUT_GUIDE) && !isDockBeside && !keepsLayout;
-  // A map can be moved out from under the details, so beside one the lists and the editor keep their full height.
-  const isStacked = useView(({ address, dockTab }) => isIdea(address) || dockTab === 'terminal') && isDockBeside;
+  // In a narrower room, the cards of the graph would change places. Nothing lies over any other view.
+  const isOver = useView(({ address }) => address === 'apps');
   // The keys keep both mounted when they change places.
   const picture = (
     <div key="picture" className={styles.upper}>
@@ -164,15 +155,15 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
         {stage}
         <Below />
       </main>
-      {!isStacked && <Details isOver={!hasRoom} />}
+      {!isDockBeside && <Details isOver={isOver} />}
     </div>
   );
   const panel = (
     <div key="panel" className={styles.panel}>
-      {isStacked && <Details isStacked />}
       <Boundary>
         <Dock isBeside={isDockBeside} hasTabs />
       </Boundary>
+      {isDockBeside && <Details isStacked />}
     </div>
   );
   return (
@@ -199,10 +190,11 @@ function OnDesk({ stage, showsGuide }: ArrangementProps & { readonly showsGuide:
 const LEAST_WIDTH = 300;
 const MOST_WIDTH = 720;
 
-/** What is selected; it comes and goes with that. */
+/** What is selected, or the cluster's health; it comes and goes with that. */
 function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly isStacked?: boolean }) {
   const session = useSession();
   const isShown = useShowsDetails();
+  const showsHealth = useView(({ sheet }) => sheet === 'health');
   const width = usePreferences((state) => state.inspectorWidth);
   const scrolled = useRef<HTMLDivElement>(null);
   useEffect(
@@ -235,7 +227,7 @@ function Details({ isOver, isStacked }: { readonly isOver?: boolean; readonly is
         label={TEXT.close}
         onClick={() => closeDetails(session)}
       />
-      <div ref={scrolled} className={styles.scrolls}>
+      <div key={String(showsHealth)} ref={scrolled} className={styles.scrolls}>
         <LateInspector />
       </div>
     </aside>
@@ -290,7 +282,7 @@ function OnPhone({ stage }: ArrangementProps) {
           </Boundary>
         </Drawer>
       )}
-      {shown === 'inspector' && (
+      {(shown === 'inspector' || shown === 'health') && (
         <Drawer title={TEXT.inspector} closeLabel={TEXT.close} onClose={() => closeDetails(session)}>
           <LateInspector />
         </Drawer>
@@ -307,7 +299,15 @@ function LateContextMenu() {
 
 function LateInspector() {
   const selection = useView((state) => state.selection);
+  const showsHealth = useView(({ sheet }) => sheet === 'health');
   const session = useSession();
+  if (showsHealth) {
+    return (
+      <Late>
+        <HealthPanel />
+      </Late>
+    );
+  }
   const showActions = ({ currentTarget }: MouseEvent): void => {
     const { x, bottom } = currentTarget.getBoundingClientRect();
     session.view.setState({ contextMenu: { target: selection, x, y: bottom } });

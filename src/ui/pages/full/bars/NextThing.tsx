@@ -1,4 +1,13 @@
-import { lazy, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import {
+  type DOMAttributes,
+  lazy,
+  type MouseEvent,
+  type PointerEvent,
+  type ReactNode,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
 import { ActionButton } from '../../../features/actions/ActionButton.tsx';
@@ -7,6 +16,7 @@ import { Beginning } from '../../../features/free-play/Suggestion.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
 import { STORY_TEXT } from '../../../kit/story-text.ts';
+import { useFadeIn } from '../../../kit/use-fade-in.ts';
 import { MEDIUM, useMedia } from '../../../kit/use-media.ts';
 import { useSession } from '../../../session/context.ts';
 import { useFaults, useIsOpening, useMirror } from '../../../session/selectors.ts';
@@ -16,29 +26,37 @@ import styles from './BottomBar.module.css';
 
 const Suggested = lazy(() => import('../../../features/free-play/Suggested.tsx'));
 
-/** After a story's last step its buttons stay for so long, so that one click too many on Next breaks nothing. */
-const LINGER_MS = 1_200;
+/** After a story's last step its buttons stay for so long. A finger gives no sign that it is about to tap again. */
+const LINGER_MS = { mouse: 1_200, finger: 5_000 };
 
 /** The buttons that lead through a story while one is told, and otherwise something to try. */
 export function NextThing({ hasLesson }: { readonly hasLesson: boolean }): ReactNode {
   const { story } = useSession();
   const isTelling = useStore(story, (state) => hasNextBeat(state) || state.told?.isShown === false);
   const hasStep = useStore(story, ({ beat }) => beat !== undefined);
-  const isLingering = useIsLingering(isTelling);
+  const [isLingering, aiming] = useIsLingering(isTelling);
   const isOpening = useIsOpening();
   const isCompact = !useMedia(MEDIUM);
   const guardClick = useDoubleClickGuard();
+  const element = useRef<HTMLDivElement>(null);
   const hasKeys = hasLesson ? hasStep : isTelling || isLingering;
+  useFadeIn(element, hasKeys ? 'keys' : 'suggestion', !hasKeys);
   return (
-    <div className={styles.next} onClickCapture={guardClick}>
+    <div ref={element} className={styles.next} onClickCapture={guardClick}>
       {hasLesson && isCompact && <ActionButton id="toggle-guide">{TEXT.guide}</ActionButton>}
-      {hasKeys && !isOpening && <StoryKeys canSkip={isTelling && !hasLesson} />}
+      {hasKeys && !isOpening && <StoryKeys canSkip={isTelling && !hasLesson} aiming={aiming} />}
       {!(hasKeys || hasLesson || isOpening) && <SomethingToTry />}
     </div>
   );
 }
 
-function StoryKeys({ canSkip }: { readonly canSkip: boolean }): ReactNode {
+interface StoryKeysProps {
+  readonly canSkip: boolean;
+  /** They belong on the buttons whose place a suggestion will take. */
+  readonly aiming: DOMAttributes<HTMLElement>;
+}
+
+function StoryKeys({ canSkip, aiming }: StoryKeysProps): ReactNode {
   const session = useSession();
   const state = useStore(session.story);
   const { story, told } = state;
@@ -47,15 +65,23 @@ function StoryKeys({ canSkip }: { readonly canSkip: boolean }): ReactNode {
   return (
     <>
       <span className={styles.place}>{STORY_TEXT.placeOf(place, count)}</span>
-      <Button
-        icon="arrowLeft"
-        label={STORY_TEXT.previous}
-        disabled={!hasPreviousBeat(state)}
-        onClick={() => previousBeat(session)}
-      />
-      <Button look="primary" className={styles.onward} disabled={!hasNextBeat(state)} onClick={() => nextBeat(session)}>
-        {STORY_TEXT.next}
-      </Button>
+      <div className={styles.steps} {...aiming}>
+        {' '}
+        <Button
+          icon="arrowLeft"
+          label={STORY_TEXT.previous}
+          disabled={!hasPreviousBeat(state)}
+          onClick={() => previousBeat(session)}
+        />
+        <Button
+          look="primary"
+          className={styles.onward}
+          disabled={!hasNextBeat(state)}
+          onClick={() => nextBeat(session)}
+        >
+          {STORY_TEXT.next}
+        </Button>
+      </div>
       <Button
         look="plain"
         icon="idle"
@@ -77,15 +103,25 @@ function SomethingToTry(): ReactNode {
   return isRunning && <Suggested isEmpty={isEmpty} />;
 }
 
-/** Whether something is true, or was a moment ago. */
-function useIsLingering(isTrue: boolean): boolean {
-  const [wasTrue, setWasTrue] = useState(isTrue);
+/** Whether a story is told or has just ended. While somebody aims at its buttons, they stay, so that a late click breaks nothing. */
+function useIsLingering(isTelling: boolean): readonly [boolean, DOMAttributes<HTMLElement>] {
+  const [wasTelling, setWasTelling] = useState(isTelling);
+  const [aim, setAim] = useState<{ readonly isOver: boolean; readonly by: keyof typeof LINGER_MS }>();
   useEffect(() => {
-    if (isTrue) return setWasTrue(true);
-    const timer = setTimeout(() => setWasTrue(false), LINGER_MS);
+    if (isTelling) return setWasTelling(true);
+    if (aim?.isOver) return;
+    const end = (): void => {
+      setWasTelling(false);
+      setAim(undefined);
+    };
+    const timer = setTimeout(end, LINGER_MS[aim?.by ?? 'mouse']);
     return () => clearTimeout(timer);
-  }, [isTrue]);
-  return wasTrue;
+  }, [isTelling, aim]);
+  const note = ({ type, pointerType }: PointerEvent): void => {
+    const isOver = type !== 'pointerleave';
+    if (isOver !== aim?.isOver) setAim({ isOver, by: pointerType === 'mouse' ? 'mouse' : 'finger' });
+  };
+  return [wasTelling, { onPointerMove: note, onPointerDown: note, onPointerLeave: note }];
 }
 
 /** A click changes what is offered. The rest of a double click must not press the button that has taken its place. */

@@ -25,7 +25,9 @@ export function useShowsDetails(): boolean {
   const isWanted = usePreferences(({ detailsOpen }) => detailsOpen) || (hasLesson && !isPresenting) || isComparing;
   return useView(
     ({ selection, sheet, address }) =>
-      sheet === 'inspector' || (selection !== null && (isWanted || !drawsMap(address) || !isActedOn(selection))),
+      sheet === 'inspector' ||
+      sheet === 'health' ||
+      (selection !== null && (isWanted || !drawsMap(address) || !isActedOn(selection))),
   );
 }
 
