@@ -59,6 +59,7 @@ export { GroupError } from './inputs/acts/group-changes.ts';
 export { unanswered } from './inputs/calls/calls.ts';
 export { isLastPiece, type Piece } from './inputs/calls/pieces.ts';
 export { ReadOnlyCall } from './inputs/calls/read-only-call.ts';
+export { isRead, outputOfRead } from './inputs/calls/read-only-command.ts';
 export type { Crash } from './inputs/crash-recovery.ts';
 export type { Position } from './inputs/event-loop.ts';
 export { FAULT_KINDS, FaultError } from './inputs/faults/catalogue.ts';

@@ -32,5 +32,7 @@ export function linkOf({ chain, symptoms: [worst] }: Finding): string {
   if (worst === undefined || !isOfUsers(worst) || deepest === undefined || services.length < 2) return '';
   const node = chain.find((link) => link.startsWith('Node/'));
   const hasPodThere = node !== undefined && chain[chain.indexOf(node) + 1]?.startsWith('Pod/');
-  return TEXT.dependsOn(splitKey(deepest).name, hasPodThere ? splitKey(node).name : undefined);
+  const between = services.slice(1, -1).at(-1);
+  const through = between && splitKey(between).name;
+  return TEXT.dependsOn(splitKey(deepest).name, hasPodThere ? splitKey(node).name : undefined, through);
 }

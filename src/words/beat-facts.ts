@@ -212,8 +212,8 @@ export interface RequestFacts {
   'requests-answered': { service?: string; pods: number };
   /** Of the newest that failed: why, and on which node its pod is. `oneIn`: of so many pods one does not answer. */
   'requests-fail': Counted & { because?: string; node?: string; status?: number; oneIn?: number };
-  /** `unanswered`: since they began to fail, if that was in this story. */
-  'requests-healed': { unanswered: number };
+  /** `unanswered`: since they began to fail, if that was in this story. `since`: when they recovered, which is certain only later. */
+  'requests-healed': { unanswered: number; since?: number };
   /** Of the last that failed: why. `pod-stopping` is a cause too. `targets`: what was called, when none failed. */
   'requests-counted': Counted & { because?: string; status?: number; targets?: readonly string[] };
 }

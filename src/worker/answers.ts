@@ -1,4 +1,4 @@
-import { FAULT_KINDS, outlineOf, type SimulatedCluster } from '../engine/cluster.ts';
+import { FAULT_KINDS, outlineOf, outputOfRead, type SimulatedCluster } from '../engine/cluster.ts';
 import { part } from '../engine/kernel/parts.ts';
 import { digestOf } from './digest.ts';
 import type { Query, QueryAnswers, Run } from './protocol.ts';
@@ -46,6 +46,8 @@ export function answerOf(
       return cluster.follow(query.id ?? query.like) ?? null;
     case 'terminal':
       return cluster.terminal(query.id, query.since);
+    case 'outputOfRead':
+      return outputOfRead(cluster, query.id, query.text, query.size) ?? null;
     case 'completions':
       return cluster.completions(query.id, query.line);
     case 'outline':

@@ -1,5 +1,6 @@
 import {
   isLastPiece,
+  isRead,
   type Piece,
   ReadOnlyCall,
   type RestRequest,
@@ -47,13 +48,6 @@ const FULL = {
   code: 507,
   message: 'this run has as many writes as can be saved: make a new cluster in the page, or use `kube-orrery serve`',
 };
-
-/** Whether a request changes nothing. */
-const isRead = ({ method, path, query }: RestRequest): boolean =>
-  !/\/pods\/[^/]+\/(exec|attach)$/.test(path) &&
-  (method === 'GET' ||
-    query?.dryRun === 'All' ||
-    /^\/apis\/auth(entic|oriz)ation\.k8s\.io\/|\/pods\/[^/]+\/portforward$/.test(path));
 
 /** Real programs that talk to the page's cluster: their writes are acts of the run, their reads are not, and time goes on for them. */
 export class BridgeClients {

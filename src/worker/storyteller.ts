@@ -1,5 +1,5 @@
 import { Lookahead } from '../engine/cluster.ts';
-import type { Beat, Telling, Told } from '../model/protocol/story.ts';
+import { type Beat, beatsUntil, type Telling, type Told } from '../model/protocol/story.ts';
 import { isLarge } from '../model/runs/sizes.ts';
 import type { History } from './history.ts';
 import { Motion, type Skip } from './pace.ts';
@@ -356,5 +356,5 @@ function hasOutlived(
 /** What would have come later in a story did not come. */
 function endedAt(line: Line, at: number, isWhole = true): Line {
   if (line.until <= at) return line;
-  return { ...line, until: at, isWhole, endsAt: at, beats: line.beats.filter(({ from }) => from < at) };
+  return { ...line, until: at, isWhole, endsAt: at, beats: beatsUntil(line.beats, at) };
 }

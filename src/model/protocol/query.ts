@@ -14,7 +14,7 @@ import type { Diagnosis, DiagnosisOptions, Prognosis } from './diagnosis.ts';
 import type { FaultKind } from './faults.ts';
 import type { MessageView } from './frame.ts';
 import type { NodeDetails, PodDetails, PortTree } from './node-details.ts';
-import type { TerminalView } from './terminal.ts';
+import type { TerminalSize, TerminalView } from './terminal.ts';
 
 /** A question to the engine; it costs no virtual time. */
 export type Query =
@@ -43,6 +43,8 @@ export type Query =
   | { readonly ask: 'follow'; readonly id?: number; readonly like?: RequestLike }
   /** What a terminal has shown since so many characters. */
   | { readonly ask: 'terminal'; readonly id: string; readonly since: number }
+  /** What typing a line there would show, if it only reads. It is tried in a copy of the cluster. */
+  | { readonly ask: 'outputOfRead'; readonly id: string; readonly text: string; readonly size?: TerminalSize }
   /** For the runner of lessons; only these may act, and move time. */
   | ({ readonly ask: 'lesson' } & LessonCall)
   /** What the last word of a line may become there. */
@@ -102,6 +104,7 @@ export interface QueryAnswers {
   readonly lesson: LessonReply | null;
   readonly follow: FollowedRequest | null;
   readonly terminal: TerminalView;
+  readonly outputOfRead: string | null;
   readonly completions: readonly string[];
   readonly outline: ManifestOutline;
   readonly preview: readonly ApplyResult[];

@@ -35,6 +35,10 @@ export interface Beat {
   readonly isOfRequests?: true;
 }
 
+/** The steps that were over when something else was done. One that was under way may never come true. */
+export const beatsUntil = (beats: readonly Beat[], at: number): readonly Beat[] =>
+  beats.filter(({ from, to }) => from < at && to <= at);
+
 /** The consequences of an act, divided into steps before they are shown. */
 export interface Story {
   /** Grows with every look ahead. */

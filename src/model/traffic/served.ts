@@ -25,6 +25,8 @@ export interface Backends {
   podsInRulesOf(service: string, node: string): readonly (string | undefined)[];
   /** Since when some node's rules have not been updated. */
   readonly rulesFrozenAt?: number;
+  /** When the latest fault began. */
+  readonly brokenAt?: number;
 }
 
 /** An answer that is not in HTTP has no status. */
@@ -42,8 +44,11 @@ export function servedOf(
   const percent = percentServed(past, counted, backends);
   if (percent === 100 && hasLostItsPods(past, backends)) return undefined;
   const bad = percent < 100 ? past.findLast((one) => !isGood(one)) : undefined;
+  const { brokenAt = Number.NEGATIVE_INFINITY } = backends;
+  const isOutdated = percent === 100 && past.length > 0 && past.every(({ sentAt }) => sentAt <= brokenAt);
   return {
     percent,
+    ...(isOutdated && { isOutdated }),
     ...(bad?.failure?.because === 'call-failed' && { failingCall: bad.failure.service }),
     ...(bad?.end === 'answered' && { errorStatus: bad.status }),
   };

@@ -165,6 +165,8 @@ export interface Served {
   readonly failingCall?: string;
   /** The status of that request, if it got an error page such as 404, which the tallies count as an answer. */
   readonly errorStatus?: number;
+  /** All were served, but a fault has begun since the last of them, so that says nothing about now. */
+  readonly isOutdated?: true;
 }
 
 /** Users and what they have seen. */
@@ -173,6 +175,8 @@ export interface UsersView {
   readonly spec: UsersSpec;
   /** False also while the pod that should send their requests is gone. */
   readonly isAsking: boolean;
+  /** Some requests count as lost although they may still be answered, so the count of failures can fall. */
+  readonly hasUndecided?: true;
   /** The programs in the pod of that name: no act starts or stops them. */
   readonly isScript?: true;
   readonly since: number;

@@ -185,6 +185,12 @@ function stagedBeats(narrator: Narrator, told: Told | undefined, story: KnownSto
   return story.beats;
 }
 
+/** The steps in the order in which they happened. A recovery is told once it is certain, but is dated when it began. */
+export const historyOf = ({ list }: StoryState): (ToldBeat & { readonly date: number })[] =>
+  list
+    .map((step) => ({ ...step, date: (step.fact.say === 'requests-healed' && step.fact.since) || step.at }))
+    .sort((one, other) => one.date - other.date);
+
 const linesOf = ({ id, since, beats }: KnownStory): ToldBeat[] =>
   beats.map(({ fact, to, laterMs }, place) => ({ story: id, beat: place, fact, at: to, since, laterMs }));
 

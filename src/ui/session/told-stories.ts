@@ -1,5 +1,5 @@
 import type { StoryEvent } from '../../model/protocol/source.ts';
-import type { Story } from '../../model/protocol/story.ts';
+import { beatsUntil, type Story } from '../../model/protocol/story.ts';
 import type { BranchView } from '../../worker/protocol.ts';
 
 /** A story, and the virtual time at which it begins. */
@@ -46,6 +46,6 @@ export class ToldStories {
 
 /** What would have come later in a story did not come. */
 function endedAt(story: KnownStory, at: number): KnownStory {
-  if (story.beats.every(({ from }) => from < at)) return story;
-  return { ...story, beats: story.beats.filter(({ from }) => from < at) };
+  const beats = beatsUntil(story.beats, at);
+  return beats.length === story.beats.length ? story : { ...story, beats };
 }

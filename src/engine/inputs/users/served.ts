@@ -94,6 +94,7 @@ function backendsIn(site: Site, faults: readonly ActiveFault[]): Backends {
     },
     podsInRulesOf: (service, node) => readyPodsIn(slicesInRules(site, service, node), splitKey(service).namespace),
     rulesFrozenAt: faults.find(({ fault }) => fault.kind === 'kube-proxy-stop')?.since,
+    brokenAt: site.kernel.log.acts.findLast(({ body }) => body.type === 'fault')?.dueAt,
   };
 }
 

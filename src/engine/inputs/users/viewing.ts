@@ -71,10 +71,12 @@ function viewOf(
   const failure = bad?.inner?.failure ?? bad?.failure;
   const hasSender = !hasLostSender(of, site);
   const served = hasSender ? servedNow(of, tallies, usersState, site, faults) : undefined;
+  const own = [...underWay.values()].filter((request) => request.users === id);
   return {
     name,
     spec,
     isAsking: hasSender && isAskingAt(of, kernel.now),
+    ...(own.some(({ isLost }) => isLost) && { hasUndecided: true }),
     ...(script && { isScript: true }),
     since: of.since,
     address: addressOfUsers(spec, site),
@@ -90,8 +92,8 @@ function viewOf(
     ...(spec.followsCalls && { calls: talliesOfCalls(of, usersState, kernel.now) }),
     ...(failure && { failure }),
     ...(latency && { latency }),
-    inFlight: [...underWay.values()]
-      .filter((request) => request.users === id && (request.outer ?? request).call === undefined)
+    inFlight: own
+      .filter((request) => (request.outer ?? request).call === undefined)
       .slice(-MAX_FLIGHTS)
       .map(flightOf),
     ended: ended.slice(-MAX_FLIGHTS).map(flightOf),

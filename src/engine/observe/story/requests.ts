@@ -30,6 +30,8 @@ interface Sample extends Counted {
 const WATCH = { leastMs: 2_500, requests: 12, mostMs: 10_000 } as const;
 /** Failures are over when so many of them would have come meanwhile at their rate: chance does that once in 100,000 times. */
 const MISSED_FAILURES = 11.5;
+/** So long after a failure, it is worth looking whether that was the last. */
+const QUIET_MS = 500;
 /** Of more pods than these some may not have been asked lately, so that their number is not known. */
 const FEW_PODS = 6;
 
@@ -72,6 +74,10 @@ export class RequestWatch {
   private causeAt = Number.NEGATIVE_INFINITY;
   /** How many requests had ended when the users' own figures were last read, which is costly. */
   private checked = -1;
+  /** Since when the figure beside the users has said that all are served, after the last failure. */
+  private servedAt: number | undefined;
+  /** How many have failed since that began. A lost request may still be answered, so the total can fall meanwhile. */
+  private failures = 0;
 
   constructor(cluster: Asked) {
     this.cluster = cluster;
@@ -105,7 +111,11 @@ export class RequestWatch {
       this.causeAt = now.at;
     }
     if (now.requests !== before.requests) this.samples.push(now);
-    if (hasFailed) this.failed = now;
+    if (hasFailed) {
+      this.failed = now;
+      this.failures += now.unanswered - before.unanswered;
+      this.servedAt = undefined;
+    }
     if (hasFailed || (this.state === 'new' && now.requests > before.requests)) this.since ??= { ...before, at: now.at };
     if (this.since === undefined) return undefined;
     const fact = this.state === 'failing' ? this.healed(this.since, now) : this.changed(this.since, now);
@@ -207,6 +217,7 @@ export class RequestWatch {
     const isFirst = this.state === 'new';
     this.state = 'well';
     this.since = undefined;
+    this.failures = 0;
     if (!isFirst) return undefined;
     // The teller counts the Service's ready pods at the end of the step.
     return { say: 'requests-answered', service: this.cluster.users().at(-1)?.service, pods: 0 };
@@ -215,17 +226,30 @@ export class RequestWatch {
   private healed(since: Sample, now: Sample): BeatFact | undefined {
     const { requests, unanswered } = between(since, this.failed);
     // Until their rate is known, that of one pod among a few.
-    const rate = requests < WATCH.requests ? 1 / FEW_PODS : Math.max(1, unanswered) / requests;
+    const rate = requests < WATCH.requests ? 1 / FEW_PODS : Math.min(1, Math.max(1, this.failures) / requests);
+    this.noteServed(now);
+    if (this.servedAt === undefined) return undefined;
     if (between(this.failed, now).requests * rate < MISSED_FAILURES || now.at - this.failed.at < WATCH.leastMs)
       return undefined;
     // The figure beside the users has to say the same.
-    const isAllAnswered = ({ isAsking, served }: UsersView): boolean => !isAsking || (served?.percent ?? 100) === 100;
-    if (now.requests === this.checked) return undefined;
-    this.checked = now.requests;
-    if (!this.cluster.users().every(isAllAnswered)) return undefined;
+    if (!this.areAllServed) {
+      this.servedAt = undefined;
+      return undefined;
+    }
     this.state = 'well';
     this.since = undefined;
-    return { say: 'requests-healed', unanswered: since === this.samples[0] ? 0 : unanswered };
+    this.failures = 0;
+    return { say: 'requests-healed', unanswered: since === this.samples[0] ? 0 : unanswered, since: this.servedAt };
+  }
+
+  private noteServed({ at, requests }: Sample): void {
+    if (this.servedAt !== undefined || requests === this.checked || at - this.failed.at < QUIET_MS) return;
+    this.checked = requests;
+    if (this.areAllServed) this.servedAt = at;
+  }
+
+  private get areAllServed(): boolean {
+    return this.cluster.users().every(({ isAsking, served }) => !isAsking || (served?.percent ?? 100) === 100);
   }
 
   private failure(counted: Counted): BeatFact {

@@ -45,7 +45,7 @@ export function usersCard(context: CardContext): Card {
   const users = listed[0] ?? context.users;
   const offered =
     context.entrance ?? context.services.find((key) => key === selected && !isSystemKey(key)) ?? context.service;
-  const percent = users?.served?.percent;
+  const percent = users?.served?.isOutdated ? undefined : users?.served?.percent;
   const isBad = percent !== undefined && percent < 100;
   const { caption, action } = controlOf({ ...context, users, service: users?.service }, offered, isBad);
   // A drill has users at every entrance, and its report and captions count them all.

@@ -26,6 +26,8 @@ export interface Shopfront {
   readonly percent: number;
   /** The same, without those that got what the lesson calls the wrong page. */
   readonly pleased: number;
+  /** A fault has begun since the last request. */
+  readonly isOutdated?: boolean;
   /** The newest whose end is known, oldest first. */
   readonly requests: readonly PastRequest[];
   /** The one whose answer the browser shows. */
@@ -41,7 +43,7 @@ export const isWrongPage = ({ body }: PastRequest, wrongPage: string | undefined
 export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongPage): Shopfront | undefined {
   const users = mainUsers(sheet.state.users);
   if (!users?.isAsking || users.served === undefined) return undefined;
-  const { percent } = users.served;
+  const { percent, isOutdated } = users.served;
   const requests = sheet.ask('requests', { users: users.name, most: LATEST }) ?? [];
   const loadedAt = Math.floor((requests.at(-1)?.sentAt ?? 0) / RELOADS_MS) * RELOADS_MS;
   // While time is hurried, the browser would flash between red and white.
@@ -55,7 +57,7 @@ export function shopfrontOf(sheet: Sheet, wrongPage = sheet.focus.guided?.wrongP
   const wrong = judged.filter((one) => isWrongPage(one, wrongPage)).length;
   const pleased = wrong === 0 ? percent : Math.floor(percent * (1 - wrong / judged.length));
   // Users who call a URL name no Service, but their requests pass through one.
-  return { percent, pleased, requests, shown, service: users.service ?? requests.at(-1)?.service };
+  return { percent, pleased, isOutdated, requests, shown, service: users.service ?? requests.at(-1)?.service };
 }
 
 /** What the shop above a lesson's picture says, with which the faces in the picture must agree. */
@@ -183,19 +185,22 @@ function awning({ x, y, width, height }: Rect, colour: Colour): Drawing {
   );
 }
 
-const verdictLines = ({ percent, pleased }: Shopfront): readonly [who: string, fare: string] =>
-  pleased < percent ? [TEXT.who(percent - pleased), TEXT.misled] : [TEXT.who(percent), TEXT.fare(percent)];
+function verdictLines({ percent, pleased, isOutdated }: Shopfront): readonly [who: string, fare: string] {
+  if (pleased < percent) return [TEXT.who(percent - pleased), TEXT.misled];
+  return [TEXT.who(percent), isOutdated ? TEXT.servedSoFar : TEXT.fare(percent)];
+}
 
 /** How they fare, in two lines around a point: "Some customers" and "are not served". */
 export function verdict(at: Point, front: Shopfront, options: TextOptions): Drawing {
   const [who, fare] = verdictLines(front);
   const size = options.size ?? HUGE;
+  const good = front.isOutdated ? SOFT : GOOD;
   return [
     text(shifted(at, 0, -size / 2), who, {
       ...options,
       size,
       isBold: true,
-      colour: front.pleased < 100 ? BAD : GOOD,
+      colour: front.pleased < 100 ? BAD : good,
     }),
     text(shifted(at, 0, size / 2 + 3), fare, { ...options, size: size > TITLE ? 23 : 19, colour: SOFT }),
   ];

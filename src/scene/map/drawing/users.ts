@@ -72,7 +72,7 @@ export function addUsers(map: MapDrawing): void {
     0.94 * scale,
   );
   const controlY = top + shown.length * LINE;
-  sheet.add('users', [faded(people, front === undefined), words], {
+  sheet.add('users', [faded(people, front === undefined || front.isOutdated), words], {
     ...options,
     tooltip: options.label,
     area,
@@ -103,15 +103,16 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
   const lost = users ? unansweredOf(users.total) : 0;
   const hasRecovered = lost > 0 && !isBad;
   const share = TEXT.users.served(percent);
-  // A request whose packet was lost may still get through, and then the count falls.
-  const isUndecided = users?.inFlight.some(({ end }) => end === 'lost');
+  const isUndecided = users?.hasUndecided;
   const isKeptWaiting = isUndecided || (users?.spec.waits && users.total.sent === 0);
   const beforeAnswer = isKeptWaiting ? TEXT.users.waiting : TEXT.users.sending;
   // The past tense tells a measured share from the expected ones in the rules beside it.
   const measured = isBad && percent > 0 ? TEXT.users.measured(percent) : share;
-  const title: Note = front
-    ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }
-    : { words: users?.isAsking ? beforeAnswer : TEXT.users.none, colour: SOFT };
+  const unknown = front ? TEXT.users.outdated : beforeAnswer;
+  const title: Note =
+    front && !front.isOutdated
+      ? { words: hasRecovered ? TEXT.users.servedNow(percent) : measured, short: share, colour: isBad ? BAD : GOOD }
+      : { words: users?.isAsking ? unknown : TEXT.users.none, colour: SOFT };
   const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const decided = hasRecovered ? TEXT.users.lostEarlier : TEXT.users.lost;
   const total = {
@@ -129,7 +130,10 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
 
 function labelOf({ contents: { users } }: MapDrawing, front: Shopfront | undefined, [title]: readonly Note[]): string {
   const failed = (front?.percent ?? 100) < 100 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
-  const fare = [users ? saysOf(users, undefined) : title?.words, front && SHARED.users.share(front.percent)];
+  const fare = [
+    users ? saysOf(users, undefined) : title?.words,
+    front && !front.isOutdated && SHARED.users.share(front.percent),
+  ];
   return [`${SHARED.users.title}:`, ...fare, failed && causeOf(failed)].filter(Boolean).join(' ');
 }
 

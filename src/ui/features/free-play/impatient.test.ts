@@ -15,6 +15,7 @@ import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { USERS } from '../../../model/protocol/diagnosis.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import '../../../words/index.ts';
 import { createWorkerSource } from '../../../worker/client.ts';
 import { digestOf } from '../../../worker/digest.ts';
@@ -29,9 +30,10 @@ import { loadRun } from '../../session/load-run.ts';
 import { progressIn, saidIn } from '../../session/narration/moment.ts';
 import { isInPast, seek } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
-import { hasNextBeat, nextBeat, previousBeat, tellSince } from '../../session/story.ts';
+import { hasNextBeat, historyOf, nextBeat, previousBeat, tellSince } from '../../session/story.ts';
 import { lastActStore } from '../selection/last-act.ts';
 import { choicesFor } from '../selection/table.ts';
+import { followEngine, terminalsStore, type } from '../terminal/terminals.ts';
 import { addThing } from './add.ts';
 
 const hosts = vi.hoisted((): unknown[] => []);
@@ -74,6 +76,8 @@ const COMMANDS = [
 const PAUSES_MS = [0, 0, 30, 200, 700, 2_000, 6_000];
 /** The page asks for the diagnosis again within this time. */
 const LAG_MS = 200;
+/** The share of served requests is back at 100 % within this time after the last failure. */
+const RECOVERY_MS = 6_000;
 
 class Person {
   readonly steps: string[] = [];
@@ -90,6 +94,7 @@ class Person {
   #open(): Session {
     const session = createSession(createWorkerSource());
     followDiagnosis(session);
+    followEngine(session);
     return session;
   }
 
@@ -118,6 +123,8 @@ class Person {
       pause: () => (session.playback.getState().playing ? source.pause() : source.play()),
       undo: () => source.undo?.(),
       rewind: () => seek(session, session.mirror.now - dice.pick([10, 2_000, 40_000])),
+      'look back': () => this.#lookBack(),
+      'break while paused': () => this.#breakWhilePaused(),
       reload: () => this.#reload(),
       'start anew': () => this.#startAnew(),
     };
@@ -140,7 +147,34 @@ class Person {
   #type(): void {
     const line = this.#dice.pick(COMMANDS);
     this.steps.push(`  ${line}`);
-    void this.#session.source.input({ act: 'type', terminal: '1', text: `${line}\n` });
+    type(this.#session, `${line}\n`);
+  }
+
+  /** A command that only reads is answered in the past, and changes neither the run nor the moment. */
+  async #lookBack(): Promise<void> {
+    const session = this.#session;
+    session.source.pause();
+    seek(session, session.mirror.now - this.#dice.pick([10, 2_000]));
+    await pass(500);
+    if (!isInPast(session)) return;
+    const place = (): unknown[] => [session.mirror.branch, session.mirror.now, isInPast(session)];
+    const before = place();
+    type(session, 'kubectl get nodes\n');
+    await pass(100);
+    expect(place(), this.#story).toEqual(before);
+    expect(terminalsStore(session).getState().shown?.text, this.#story).toMatch(/\$ kubectl get nodes\n.+\n/);
+  }
+
+  /** Nobody is shown as served by a cluster that no request has tried since it was broken. */
+  async #breakWhilePaused(): Promise<void> {
+    const { source, mirror } = this.#session;
+    source.pause();
+    await pass(0);
+    const target = this.#dice.pick(['kind-worker', 'kind-worker2']);
+    const { error } = await source.input({ act: 'inject', fault: { kind: 'node-power-off', target } });
+    await pass(0);
+    for (const { served } of error ? [] : mirror.users)
+      if (served?.percent === 100) expect(served.isOutdated, this.#story).toBe(true);
   }
 
   async #clickSomething(): Promise<void> {
@@ -238,10 +272,25 @@ class Person {
         if (fact.say === 'app-answers') expect(fact.percent, this.#story).toBe(users?.served?.percent);
       }
     }
+    this.#readHistory();
     const outdated = this.#outdatedVerdict();
     if (outdated === undefined) return;
     await pass(LAG_MS);
     expect(this.#outdatedVerdict(), this.#story).not.toBe(outdated);
+  }
+
+  /** No step is dated after the act that ended its story, and a recovery is dated soon after the last failure. */
+  #readHistory(): void {
+    const { story, mirror } = this.#session;
+    const steps = historyOf(story.getState());
+    for (const { fact, date, at, since } of steps) {
+      const next = steps.find((step) => step.since > since);
+      expect(at, `${fact.say} ${this.#story}`).toBeLessThanOrEqual(next?.since ?? at);
+      if (fact.say !== 'requests-healed' || at !== mirror.now) continue;
+      const answered = mirror.users.flatMap(({ seconds }) => seconds.filter((second) => second.at < date));
+      const failed = answered.findLast((second) => unansweredOf(second) > 0);
+      expect(date - (failed?.at ?? date), this.#story).toBeLessThan(RECOVERY_MS);
+    }
   }
 
   #outdatedVerdict(): string | undefined {

@@ -4,6 +4,7 @@ import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { hasReaderPaused } from '../../session/reader-pause.ts';
+import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { type LessonState, lessonStore } from '../lesson/store.ts';
 
@@ -63,7 +64,23 @@ export async function act(session: Session, input: Extract<Input, { terminal: st
 export function type(session: Session, text: string): void {
   const { current: terminal, size, shown } = terminalsStore(session).getState();
   terminalsStore(session).setState({ typedAt: { terminal, end: shown ? shown.from + shown.text.length : 0 } });
-  void act(session, { act: 'type', terminal, text, ...(size && { size }) });
+  const input = { act: 'type', terminal, text, ...(size && { size }) } as const;
+  // A lesson marks what has been typed, so there every command belongs to the run.
+  const { lesson, isHeld } = lessonStore(session).getState();
+  const isLookingBack = isInPast(session) && (lesson === undefined || isHeld);
+  void (isLookingBack ? typeInPast(session, input) : act(session, input));
+}
+
+/** A command that only reads is answered by a copy of the cluster, so that looking at the past begins no branch. */
+async function typeInPast(session: Session, input: Extract<Input, { act: 'type' }>): Promise<void> {
+  const { terminal: id, text, size } = input;
+  const place = placeNow(session);
+  const output = await session.source.query({ ask: 'outputOfRead', id, text, size });
+  if (output === null) return act(session, input);
+  const reader = readerOf(session);
+  if (place !== placeNow(session)) return;
+  reader.unshown = { place, text: (reader.unshown?.place === place ? reader.unshown.text : '') + output };
+  read(session);
 }
 
 /** Shows a terminal; without a name, a new one. */
@@ -79,9 +96,15 @@ interface Reader {
   isStale: boolean;
   ownEpoch: number;
   shownPlace: string;
+  /** How much of the shown text is the output of reads in the past, which the engine's terminal does not have. */
+  added: number;
+  /** Such output that is still to be shown. */
+  unshown?: { readonly place: string; readonly text: string };
 }
 
-const readerOf = perSession((): Reader => ({ isAsking: false, isStale: false, ownEpoch: -1, shownPlace: '' }));
+const readerOf = perSession(
+  (): Reader => ({ isAsking: false, isStale: false, ownEpoch: -1, shownPlace: '', added: 0 }),
+);
 
 const placeNow = (session: Session): string =>
   [session.mirror.run, session.mirror.epoch, terminalsStore(session).getState().current].join();
@@ -103,7 +126,7 @@ async function readOn(session: Session): Promise<void> {
     const answer = await session.source.query({
       ask: 'terminal',
       id,
-      since: known ? known.from + known.text.length : 0,
+      since: known ? known.from + known.text.length - reader.added : 0,
     });
     if (place !== placeNow(session)) reader.isStale = true;
     else if (answer !== null) {
@@ -116,16 +139,26 @@ async function readOn(session: Session): Promise<void> {
 
 function take(session: Session, answer: TerminalView, known: TerminalView | undefined): void {
   const isSame = answer.waitsFor === known?.waitsFor && answer.editor?.text === known.editor?.text;
-  if (isSame && answer.text === '' && answer.download === known.download) return;
-  const text = ((known?.text ?? '') + answer.text).slice(-MOST);
+  const reader = readerOf(session);
+  const output = reader.unshown?.place === reader.shownPlace ? reader.unshown.text : '';
+  if (isSame && answer.text + output === '' && answer.download === known.download) return;
+  reader.unshown = undefined;
+  reader.added = (known ? reader.added : 0) + output.length;
+  const text = beforeLastLine((known?.text ?? '') + answer.text, output).slice(-MOST);
   terminalsStore(session).setState(({ ids, edition }) => ({
     // A lesson's own would give away how a cluster was broken.
     ids: [...new Set([...ids, ...answer.all.filter((one) => !one.startsWith('lesson'))])],
-    shown: { ...answer, text, from: answer.from + answer.text.length - text.length },
+    shown: { ...answer, text, from: answer.from + answer.text.length + reader.added - text.length },
     run: session.mirror.run,
     edition: known ? edition : edition + 1,
-    isOwn: readerOf(session).ownEpoch === session.mirror.epoch,
+    isOwn: reader.ownEpoch === session.mirror.epoch,
   }));
+}
+
+/** The last line is the prompt, or what a command is still printing. */
+function beforeLastLine(text: string, lines: string): string {
+  const start = text.lastIndexOf('\n') + 1;
+  return text.slice(0, start) + lines + text.slice(start);
 }
 
 /** Keeps the store as the engine has it; at a moment of the past a terminal shows what it showed then. */

@@ -7,8 +7,9 @@ import type { IconName } from '../../../kit/icons.tsx';
 import type { MenuItem } from '../../../kit/Menu.tsx';
 import { minuteText, rateText } from '../../../kit/time.ts';
 import { PACES, preferences, TELLINGS } from '../../../session/preferences.ts';
+import { seek } from '../../../session/seek.ts';
 import type { Session } from '../../../session/session.ts';
-import { goToTold, tell } from '../../../session/story.ts';
+import { goToTold, historyOf, tell } from '../../../session/story.ts';
 import { TEXT } from '../parts/text.ts';
 
 const MOST_STEPS = 40;
@@ -23,15 +24,18 @@ export const timeItems = (session: Session): MenuItem[] => [
 
 /** Each leads back to its moment. */
 function stepsSoFar(session: Session): MenuItem[] {
-  const { list, told } = session.story.getState();
-  return list.slice(-MOST_STEPS).map((step) => ({
-    id: `${step.story} ${step.beat}`,
-    group: FREE_PLAY.told,
-    label: beatText(step.fact).title,
-    hint: minuteText(step.at),
-    checked: step.story === told?.story && step.beat === told.beat,
-    run: () => goToTold(session, step),
-  }));
+  const state = session.story.getState();
+  const { told } = state;
+  return historyOf(state)
+    .slice(-MOST_STEPS)
+    .map((step) => ({
+      id: `${step.story} ${step.beat}`,
+      group: FREE_PLAY.told,
+      label: beatText(step.fact).title,
+      hint: minuteText(step.date),
+      checked: step.story === told?.story && step.beat === told.beat,
+      run: () => (step.date === step.at ? goToTold(session, step) : seek(session, step.date)),
+    }));
 }
 
 /** How much is told, and at whose pace. */
