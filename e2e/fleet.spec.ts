@@ -126,3 +126,12 @@ test('a slow double click opens the tile that was clicked first, although the de
   await page.getByRole('navigation').getByRole('button').first().click();
   await expect(page.getByRole('listbox', { name: say('fleet.zone.tiles', { name: 'zone-c' }) })).toBeVisible();
 });
+
+test('a click on the tile of a folded node opens its column', { tag: '@long' }, async ({ page }) => {
+  await page.goto('index.html?paused&seed=1&workers=12');
+  const folded = page.getByRole('listbox', { name: say('map.node.folded', { count: 9 }) });
+  await expect(plug(page, 'kind-worker4')).toBeHidden();
+  await folded.click({ position: { x: 8, y: 8 } });
+  await expect(plug(page, 'kind-worker4')).toBeVisible();
+  expect(await findings(page)).toEqual([]);
+});

@@ -25,6 +25,7 @@ import { addWay } from './drawing/way.ts';
 import { addWires } from './drawing/wires.ts';
 import { layoutOf } from './layout/index.ts';
 import type { Fit } from './layout/rows.ts';
+import { addTilesBesideNodes } from './tiles/index.ts';
 
 const FILLING: Fit = { isSnug: false, leastEmpty: 60 };
 
@@ -50,7 +51,8 @@ function addParts(map: MapDrawing): void {
     addControlPlane(map, layout.plane);
     addApiServer(map, layout.plane);
   }
-  contents.tiling?.draw(map);
+  if (contents.tiling) contents.tiling.draw(map);
+  else addTilesBesideNodes(map);
   addHeadings(map);
   addChips(map);
   const ways = addWay(map);

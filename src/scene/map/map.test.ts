@@ -9,6 +9,7 @@ import { wordCount } from '../close-ups/ideas/testing/flaws.ts';
 import { BAD, BRAND, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { centre, distanceTo, right } from '../kit/geometry.ts';
+import { DEAD_BAR } from '../kit/sheet/colours.ts';
 import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
 import { manifestsOf, type Watched, watch } from '../testing/clusters.ts';
 import { textOf } from '../testing/flaws.ts';
@@ -409,6 +410,19 @@ describe('the cluster', () => {
     const { all, box } = look(watched, 'traffic');
     expect(all('nodes/').map(({ action }) => action)).toEqual(Array(3).fill({ do: 'open', view: 'fleet' }));
     expect(box('node/kind-worker9')?.label).toMatch(/no power/i);
+  });
+
+  it('a folded node is a tile, which is red without power and makes way for a column when it is selected', () => {
+    const watched = running([{ ...WEB, replicas: 12 }], { workers: 12 });
+    const off = [6, 7, 8, 9].map((number) => `kind-worker${number}`);
+    for (const target of off) watched.cluster.inject({ kind: 'node-power-off', target });
+    watched.cluster.advance(1_000);
+    const { nodes = [], looks = [] } = look(watched, 'traffic').box('tiles/nodes/')?.tiles ?? {};
+    expect(nodes).toHaveLength(9);
+    expect(nodes.filter((_, i) => JSON.stringify(looks[i]).includes(DEAD_BAR))).toEqual(['kind-worker9']);
+    const { box } = look(watched, 'traffic', { selection: { type: 'object', key: 'Node//kind-worker12' } });
+    expect(box('node/kind-worker12')).toBeDefined();
+    expect(box('tiles/nodes/')?.tiles?.nodes).not.toContain('kind-worker12');
   });
 
   it('a folded column counts its pods', () => {

@@ -18,7 +18,7 @@ import {
   rect,
   right,
 } from '../kit/geometry.ts';
-import type { Box, Mark, Scene } from '../kit/scene.ts';
+import { type Box, cellAt, type Mark, type Scene } from '../kit/scene.ts';
 import { DEAD_BAR } from '../kit/sheet/colours.ts';
 import { placed, pointsOfPath } from '../kit/sheet/marks.ts';
 import type { Watched } from '../testing/clusters.ts';
@@ -30,6 +30,7 @@ export const falseClaims = (scene: Scene, watched: Watched): string[] => [
   ...pictureFlaws(scene).filter((flaw) => !flaw.includes('no sentence')),
   ...wireFlawsOf(scene),
   ...misplacedPods(scene, watched),
+  ...lostNodes(scene, watched),
   ...wrongDrops(scene, watched),
   ...wrongRules(scene, watched),
   ...hiddenFaults(scene, watched),
@@ -65,6 +66,20 @@ function* misplacedPods(scene: Scene, { state }: Watched): Generator<string> {
     if (count !== 1 && !said.replace(/[,.]/g, '').includes(String(count)))
       yield `${box.id} does not say how many pods it stands for.`;
   }
+}
+
+/** Each worker is either open or a tile, and the tiles stay in their box. */
+function* lostNodes(scene: Scene, { state }: Watched): Generator<string> {
+  const shown = named(scene, 'tray/node/').map(({ id }) => id.replace('tray/node/', ''));
+  for (const { id, tiles, height } of scene.boxes) {
+    if (tiles === undefined) continue;
+    shown.push(...tiles.nodes);
+    const end = cellAt(tiles, tiles.nodes.length - 1).y + tiles.pitch;
+    if (tiles.x < 0 || tiles.y < 0 || end > height) yield `Tiles stick out of ${id}.`;
+  }
+  for (const name of state.machineNames())
+    if (state.machine(name)?.role === 'worker' && shown.filter((one) => one === name).length !== 1)
+      yield `${name} is not shown exactly once.`;
 }
 
 /** Each pipe has a drop to exactly those pods of its row that are ready endpoints. */

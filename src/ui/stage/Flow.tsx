@@ -110,7 +110,7 @@ function Canvas({ size, isEmbedded, perform, renderOver, beside }: FlowProps): R
       data-waiting={!position.ready || isOpening || undefined}
       data-map={scene.table && true}
       data-whole={isWhole || undefined}
-      data-tiles={hasTiles || undefined}
+      data-lens={scene.boxes.some((box) => box.id === 'lens') || undefined}
       onPointerMoveCapture={() => setTouched(true)}
       {...events}
     >

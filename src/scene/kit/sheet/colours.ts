@@ -3,6 +3,7 @@ import { CANVAS, mix } from '../colours.ts';
 import type { Colour } from '../scene.ts';
 
 export const NODE_BAR = 'var(--node-bar)';
+export const FOLDED_BAR = '#5b6573';
 export const DEAD_BAR = '#b3261e';
 export const ON_NODE_BAR = '#ffffff';
 export const TRAY = 'var(--tray)';

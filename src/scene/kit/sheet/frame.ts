@@ -3,7 +3,7 @@ import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';
-import type { Action, Box, Scene, View } from '../scene.ts';
+import { type Action, type Box, cellAt, type Mark, type Scene, type Tiles, type View } from '../scene.ts';
 import { beadMs, MOST_BEADS } from '../travel.ts';
 import { button } from './controls.ts';
 import { cropOf } from './crop.ts';
@@ -187,6 +187,12 @@ export function drawBeads(sheet: Sheet): void {
   sheet.lines('beads', marks.slice(0, MOST_BEADS));
 }
 
+const marksOfTiles = (tiles: Tiles): Mark[] =>
+  tiles.looks.flatMap((look, i) => {
+    const { x, y } = cellAt(tiles, i);
+    return look.map((mark) => placed(mark, point(-x, -y), 1));
+  });
+
 export function sceneOf(
   sheet: Sheet,
   { speed, examples }: Pick<Picture, 'speed' | 'examples'>,
@@ -208,12 +214,18 @@ export function sceneOf(
     return action.do === 'type' ? { ...action, size: action.size * scale } : action;
   };
   const scaled = (area: Rect): Rect => rect(area.x * scale, area.y * scale, area.width * scale, area.height * scale);
+  const tilesIn = ({ id }: Box): Partial<Box> | undefined => {
+    const tiles = sheet.tiles.get(id)?.(scale);
+    // A figure's player knows only marks.
+    return tiles && (sheet.focus.figure ? { marks: marksOfTiles(tiles) } : { tiles });
+  };
   const boxOf = (one: Box): Box => ({
     ...one,
     ...at(one),
     width: Math.max(1, one.width * scale),
     height: Math.max(1, one.height * scale),
     marks: one.marks.map((mark) => placed(mark, one, scale)),
+    ...tilesIn(one),
     ...(one.handle && { handle: scaled(one.handle) }),
     ...(one.action && { action: actionOf(one.action) }),
     ...(one.arrival && { arrival: { ...one.arrival, via: one.arrival.via.map(at) } }),

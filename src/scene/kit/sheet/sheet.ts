@@ -6,7 +6,7 @@ import { Apps } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 import type { Point, Rect, Size } from '../geometry.ts';
 import { Questions } from '../questions.ts';
-import type { Action, Box, Colour, Example, Live, PipeBead, Situation, Wire } from '../scene.ts';
+import type { Action, Box, Colour, Example, Live, PipeBead, Situation, Tiles, Wire } from '../scene.ts';
 import { boundsOf, type Drawing, isEssential, marksOf } from './marks.ts';
 
 export const WIDE: Size = { width: 960, height: 540 };
@@ -51,6 +51,8 @@ export class Sheet implements Size {
   readonly subject: string | undefined;
   /** With their marks in the sheet's coordinates. */
   readonly boxes: Box[] = [];
+  /** By the id of their box. Tiles are whole pixels, so they are made when the sheet's scale is known. */
+  readonly tiles = new Map<string, (scale: number) => Tiles>();
   readonly wires: Wire[] = [];
   readonly beads: PipeBead[] = [];
   situation: Situation | undefined;
@@ -148,6 +150,12 @@ export class Sheet implements Size {
   /** A ground on which pipes and things lie. */
   backdrop(id: string, drawing: Drawing, options: BoxOptions = {}): void {
     this.add(id, drawing, { layer: 'frame', ...options });
+  }
+
+  /** Nodes that are too many to be boxes. */
+  addTiles(id: string, area: Rect, tilesAt: (scale: number) => Tiles): void {
+    this.backdrop(id, [], { area });
+    this.tiles.set(id, tilesAt);
   }
 
   /** Pipes, lines and arrows. Beads run above them, and below everything else. */

@@ -11,6 +11,8 @@ export interface Column {
   /** Its only node. A folded column has none. */
   readonly node?: string;
   readonly zone?: string;
+  /** A folded column has room for so many tiles. That does not change with which nodes are open. */
+  readonly places?: number;
   /** It keeps this width, and the others share the rest. */
   readonly width?: number;
   /** It shows the pods of its nodes as if they ran on one. Only a zone's pool has a plate. */
@@ -63,10 +65,12 @@ export function columnsOf(
   const candidates = new Set([...important.filter((name) => nodes.includes(name)), ...nodes]);
   const open = [...candidates].slice(0, Math.min(MOST_BESIDE_FOLDS, most - folds.length));
   const rest = all.filter(({ node = '' }) => !open.includes(node));
+  const isIn = (fold: string | undefined, { zone }: Column): boolean => folds !== zones || zone === fold;
   const folded = folds.map((zone) => ({
     id: `nodes/${zone ?? ''}`,
-    nodes: rest.filter((one) => folds !== zones || one.zone === zone).flatMap((one) => one.nodes),
+    nodes: rest.filter((one) => isIn(zone, one)).flatMap((one) => one.nodes),
     zone,
+    places: folds.length === 1 ? rest.length : all.filter((one) => isIn(zone, one)).length,
   }));
   // A fold of one node would save nothing.
   open.push(...folded.flatMap((one) => (one.nodes.length === 1 ? one.nodes : [])));

@@ -3,7 +3,7 @@
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { BAD, BAD_SURFACE, BRAND, mix, SOFT } from '../../kit/colours.ts';
 import { centre, inset, point, type Rect, rect, right } from '../../kit/geometry.ts';
-import { DEAD_BAR, NODE_BAR, ON_NODE_BAR, TRAY } from '../../kit/sheet/colours.ts';
+import { DEAD_BAR, FOLDED_BAR, NODE_BAR, ON_NODE_BAR, TRAY } from '../../kit/sheet/colours.ts';
 import { boundsOf, box, type Drawing } from '../../kit/sheet/marks.ts';
 import { addNodePlug, PLUG_WIDTH } from '../../kit/sheet/nodes.ts';
 import type { BoxOptions } from '../../kit/sheet/sheet.ts';
@@ -14,11 +14,10 @@ import { isCutOff } from '../contents/node-rules.ts';
 import type { Note } from '../contents/notes.ts';
 import { decisionFor, judgedPod, verdictOn } from '../contents/verdicts.ts';
 import type { PlacedColumn } from '../layout/index.ts';
-import { GAP, widthOf } from '../measures.ts';
+import { fitting, GAP, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { type MapDrawing, noteText, noteWidth, selecting } from './shared.ts';
 
-const FOLDED_PLATE = '#5b6573';
 const ON_PLATE_SOFT = '#c4cdd8';
 const INDENT = 16;
 
@@ -64,12 +63,11 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const isWhole = sheet.choice('names') === undefined && fits((name) => name, '');
   const form = isWhole ? (name: string): string => name : shortHost;
   const kind = fits(form, TEXT.node.kind) ? TEXT.node.kind : '';
-  const group = column.isPool
-    ? ([TEXT.node.zone, column.zone ?? ''] as const)
-    : (['', TEXT.node.folded(nodes.length)] as const);
+  const more = fitting(width, [TEXT.node.folded(nodes.length), `+${nodes.length}`], true);
+  const group = column.isPool ? ([TEXT.node.zone, column.zone ?? ''] as const) : (['', more] as const);
   const drawing =
     node === undefined
-      ? plateShape(plate, group, { isDead, width, fill: FOLDED_PLATE })
+      ? plateShape(plate, group, { isDead, width, fill: FOLDED_BAR })
       : plateShape(plate, [kind, form(node)], { isDead, width, says: isDead ? TEXT.node.isOff : undefined });
   if (isDead) map.drawn.red.add(id);
   map.drawn.spots.set(id, point(plate.x + 4, plate.y + 2));

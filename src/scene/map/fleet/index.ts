@@ -9,11 +9,11 @@ import { SMALL } from '../../kit/sheet/type.ts';
 import { contentsOf, type Wanted } from '../contents/index.ts';
 import { sceneOfContents, sheetFor, wantedAt } from '../index.ts';
 import { typeSizesFor } from '../scale.ts';
-import { zonesIn } from './census.ts';
+import { zonesIn } from '../tiles/census.ts';
 import { lensNode } from './lens.ts';
 import { situationOf } from './situation.ts';
 import { StandIns } from './stand-ins.ts';
-import { appAlone } from './tile.ts';
+import { appAlone } from './style.ts';
 import { FleetTiling, LEAST_ZONE } from './tiling.ts';
 
 /** So many zones fit into any room. With more, the map may be wider than its room. */
@@ -37,13 +37,10 @@ export const fleetView: View = (state, focus, given) => {
   const standIns = new StandIns(sheet, zones, evictions, lens);
   const wanted = { ...wantedOfFleet(state, focus), nodes, podsOf: standIns.podsOf.bind(standIns) };
   const contents = standIns.applyTo(contentsOf(sheet, wanted));
-  const tiling = new FleetTiling(sheet, { zones, evictions, lens, app, showsSystem }, room, contents.rows.length);
+  const tiling = new FleetTiling(sheet, { zones, evictions, lens, app, showsSystem });
 
   const scene = sceneOfContents(sheet, { ...contents, tiling }, room, type);
-  const boxes = scene.boxes.map((box) =>
-    tiling.tiles.has(box.id) ? { ...box, tiles: tiling.tiles.get(box.id) } : box,
-  );
-  return { ...scene, boxes, situation: situationOf(zones, evictions, app) };
+  return { ...scene, situation: situationOf(zones, evictions, app) };
 };
 
 /** The tiles need the room that the shop, and each node's rules unless they are asked for, would take. */

@@ -1,6 +1,5 @@
 /** What the tiles mean. It lists what can be seen in them now, as far as it has room. */
 
-import { entryOf } from '../../../model/traffic/requests.ts';
 import type { App } from '../../kit/apps.ts';
 import { APP_COLOURS, BAD, pale, SOFT, WARN } from '../../kit/colours.ts';
 import { bottom, point, type Rect } from '../../kit/geometry.ts';
@@ -8,9 +7,10 @@ import { text } from '../../kit/sheet/type.ts';
 import type { MapDrawing } from '../drawing/shared.ts';
 import { flow, LINE, type Placed, widthOf } from '../measures.ts';
 import { SHARED } from '../text.ts';
-import type { FleetNode, Zone } from './census.ts';
+import type { CountedNode, Zone } from '../tiles/census.ts';
+import { deep, type Look, OFF_PODS, oldOutline, tileMarks, UNREADY_PODS } from '../tiles/tile.ts';
+import type { FleetStyle } from './style.ts';
 import { WORDS } from './text.ts';
-import { deep, type Look, OFF_PODS, oldOutline, type TileStyle, tileMarks, UNREADY_PODS } from './tile.ts';
 
 const INDENT = LINE + 6;
 const PITCH = LINE + 6;
@@ -29,7 +29,7 @@ export const legendHeight = (width: number): number => PITCH * Math.min(3, Math.
 export function addLegend(
   map: MapDrawing,
   zones: readonly Zone[],
-  style: TileStyle,
+  style: FleetStyle,
   countdown: string | undefined,
   area: Rect,
 ): void {
@@ -53,29 +53,27 @@ export function addLegend(
   map.sheet.add('fleet/legend', drawing, { area, tooltip: entries.map(({ words }) => words).join('\n') });
 }
 
-const isEmptied = ({ isTainted, total, shares }: FleetNode): boolean => isTainted && total === 0 && shares.length > 0;
+const isEmptied = ({ isTainted, total, shares }: CountedNode): boolean => isTainted && total === 0 && shares.length > 0;
 
 /** The most important first. */
 function entriesOf(
-  { sheet, contents: { users } }: MapDrawing,
+  { sheet: { state } }: MapDrawing,
   zones: readonly Zone[],
-  style: TileStyle,
+  style: FleetStyle,
   countdown: string | undefined,
 ): Entry[] {
-  const { state } = sheet;
   const { legend: words } = WORDS;
-  const { alone, showsSystem } = style;
+  const { alone, apps } = style;
   const isFilled = style.across === 0;
-  const some = (is: (node: FleetNode) => boolean): boolean => zones.some(({ nodes }) => nodes.some(is));
+  const some = (is: (node: CountedNode) => boolean): boolean => zones.some(({ nodes }) => nodes.some(is));
   const has = (what: 'starting' | 'unready' | 'failing'): boolean =>
     isFilled &&
     some(
       ({ isOn, shares }) =>
         isOn && shares.some((share) => share.counts[what] > 0 && (alone === undefined || share.app === alone.key)),
     );
-  const apps = alone ? [alone] : sheet.apps.all.filter(({ isSystem }) => showsSystem || !isSystem);
   const colour = apps[0]?.colour ?? (APP_COLOURS[0] as string);
-  const entry = state.machine((users?.isAsking && entryOf(state, users)) || '');
+  const entry = state.machine(style.entry ?? '');
   const off: Look = { isOff: true, layers: isFilled ? [[OFF_PODS, 0.6]] : [] };
   const all: (Entry | false)[] = [
     titleOf(apps, style),
@@ -100,7 +98,7 @@ function entriesOf(
   return all.filter((one) => one !== false);
 }
 
-function titleOf(apps: readonly App[], { scale, across, alone }: TileStyle): Entry {
+function titleOf(apps: readonly App[], { scale, across, alone }: FleetStyle): Entry {
   const { title, filled, filledWith, only } = WORDS.legend;
   const first = apps.slice(0, 3);
   if (across > 0) return { look: { pods: first.slice(0, 1).map(({ colour }) => ({ colour })) }, words: title };

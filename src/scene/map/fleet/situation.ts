@@ -2,7 +2,7 @@
 import type { App } from '../../kit/apps.ts';
 import type { Evictions } from '../../kit/evictions.ts';
 import type { Situation } from '../../kit/scene.ts';
-import type { Zone } from './census.ts';
+import type { Zone } from '../tiles/census.ts';
 import { WORDS } from './text.ts';
 
 /** A zone that is failing comes before a rollout. */

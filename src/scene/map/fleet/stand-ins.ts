@@ -1,6 +1,7 @@
 /** The map looks at each pod that it shows. In a fleet, one pod stands for all in its zone that are alike. */
 
 import type { Pod } from '../../../model/api/generated/types.ts';
+import { keyIn } from '../../../model/objects/keys.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { type App, byAge } from '../../kit/apps.ts';
 import type { Evictions } from '../../kit/evictions.ts';
@@ -8,7 +9,7 @@ import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Contents, ShownRow } from '../contents/index.ts';
 import type { Row } from '../contents/rows.ts';
-import { type FleetNode, groupsOf, type Zone } from './census.ts';
+import { type CountedNode, groupsOf, type Zone } from '../tiles/census.ts';
 
 interface StandIn {
   pod: Pod;
@@ -20,7 +21,7 @@ interface StandIn {
 const NEVER = Number.MAX_SAFE_INTEGER;
 
 export class StandIns {
-  readonly #workers = new Map<string, { readonly zone: string; readonly node: FleetNode }>();
+  readonly #workers = new Map<string, { readonly zone: string; readonly node: CountedNode }>();
   readonly #sheet: Sheet;
   readonly #evictions: Evictions;
   readonly #open: string | undefined;
@@ -69,8 +70,8 @@ export class StandIns {
     if (pod === undefined) return key;
     const id = groupsOf([pod])[0]?.id ?? '';
     const node = pod.spec.nodeName ?? '';
-    const { metadata } = this.#all.get(this.#placeOf(node, this.#evictionOn(node) !== NEVER))?.get(id)?.pod ?? pod;
-    return `Pod/${metadata.namespace}/${metadata.name}`;
+    const place = this.#placeOf(node, this.#evictionOn(node) !== NEVER);
+    return keyIn(this.#all.get(place)?.get(id)?.pod ?? pod);
   }
 
   #add(node: string, pods: readonly Pod[]): void {

@@ -12,14 +12,14 @@ import { type MapDrawing, noteText } from '../drawing/shared.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import { GAP } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
-import type { FleetNode, Zone } from './census.ts';
+import type { CountedNode, Zone } from '../tiles/census.ts';
 import { WORDS } from './text.ts';
 
 export const zoneId = ({ name }: Zone): string => `zone/${name}`;
 
 export const zoneName = ({ name }: Zone): string => name || WORDS.zone.none;
 
-const countOf = ({ nodes }: Zone, is: (node: FleetNode) => boolean): number => nodes.filter(is).length;
+const countOf = ({ nodes }: Zone, is: (node: CountedNode) => boolean): number => nodes.filter(is).length;
 
 export function addZone(map: MapDrawing, evictions: Evictions, zone: Zone, { id, area, plate }: PlacedColumn): void {
   const { sheet, contents, layout, drawn } = map;

@@ -8,6 +8,7 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
 import type { Contents, Remark } from '../contents/index.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
+import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
 import { heightAbove, type PlaneLayout, planeBeside, roomBelowRows } from './plane.ts';
 import { heightBelow, planeBelow } from './plane-below.ts';
@@ -28,6 +29,7 @@ export interface Layout {
   readonly grid: Rect;
   readonly top: Top;
   /** The strips at the foot of the nodes. That of a part which is not shown has no height. */
+  readonly tiles: TileStrip & { readonly y: number };
   readonly notes: Rect;
   readonly capacity: Rect;
   readonly agents: AgentsLayout;
@@ -82,7 +84,8 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const span = shown.length === 1 && !tiling ? alone(across, side) : across;
   const spans = spread(span, shown, gap);
   const columnWidth = spans[0]?.width ?? span.width;
-  const tilesHeight = tiling?.heightIn(spans.at(-1)?.width ?? 0) ?? 0;
+  const limits = tiling?.limitsBelow(contents.rows.length) ?? limitsBesideNodes(contents.rows.length);
+  const tiles = stripFor(shown, spans.at(-1)?.width ?? 0, limits);
   const footerHeight = tiling?.footerHeight(side.kind !== 'none') ?? 0;
 
   // A phone has no room for several rows and all of the architecture.
@@ -97,7 +100,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   const shelf = placeShelf(sheet, contents, shelfRoom, fit);
   const inSide =
     side.kind === 'none' ? 0 : shelf.height + (isBeside && plane ? roomBelowRows(plane, isLow) : -plateHeight);
-  const foot = Math.max(tilesHeight + notesHeight + metersHeight + agents.height + 4, inSide);
+  const foot = Math.max(tiles.height + notesHeight + metersHeight + agents.height + 4, inSide);
   const planeHeight = plane && !isBeside ? heightBelow(plane, strip) : 0;
   const notesAt = (y: number): Placed<Remark>[] =>
     placeRemarks(contents.annotations?.footnotes ?? [], rect(margin, y, end - margin, 0));
@@ -143,6 +146,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     rows,
     grid: { ...span, y: trayTop, height: rowsEnd - trayTop },
     top: topOf(sheet, contents, topRoom, { ...topHeight, isLow, columns: placed, annex, hasRuleDots }),
+    tiles: { ...tiles, y: capacity.y - notesHeight - tiles.height },
     notes: { ...span, y: capacity.y - notesHeight, height: notesHeight },
     capacity,
     agents: placedAgents,

@@ -1,4 +1,4 @@
-/** The tiles of a scene: a canvas for each zone, which is a list of nodes to the keyboard and to a screen reader. */
+/** The tiles of a scene: a canvas for each folded column, which is a list of nodes to the keyboard and to a screen reader. */
 import { useStore as useFlow } from '@xyflow/react';
 import {
   type KeyboardEvent,
@@ -53,6 +53,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
   const selected = useView(({ selection }) => selectedNode(selection));
   const index = Math.max(0, nodes.indexOf(lens ?? selected ?? ''));
   const current = nodes[index] as string;
+  const label = nodeLabel(session.mirror, current);
   const cell = cellAt({ x: 0, y: 0, pitch, columns }, index);
   const canvas = usePainter(tiles);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the reader comes back out of a node.
@@ -118,6 +119,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       aria-label={tiles.label}
       aria-activedescendant={`${id}${index}`}
       className={styles.grid}
+      title={current === lens ? label : undefined}
       style={{ left: box.x + tiles.x, top: box.y + tiles.y, ...size }}
       onPointerMove={(event) => pointAt(nodeAt(event) ?? lens)}
       onPointerLeave={() => pointAt(selected === undefined ? lens : undefined)}
@@ -135,7 +137,7 @@ function Grid({ box, tiles, camera }: GridProps): ReactNode {
       <div
         id={`${id}${index}`}
         role="option"
-        aria-label={nodeLabel(session.mirror, current)}
+        aria-label={label}
         aria-selected={current === selected}
         aria-posinset={index + 1}
         aria-setsize={nodes.length}

@@ -24,7 +24,7 @@ export interface Share {
   readonly counts: Readonly<Counts>;
 }
 
-export interface FleetNode {
+export interface CountedNode {
   readonly name: string;
   readonly isOn: boolean;
   readonly isReady: boolean;
@@ -44,7 +44,7 @@ export interface FleetNode {
 export interface Zone {
   /** Empty for the nodes that are in no zone. */
   readonly name: string;
-  readonly nodes: readonly FleetNode[];
+  readonly nodes: readonly CountedNode[];
   readonly outages: readonly ActiveFault[];
 }
 
@@ -53,8 +53,8 @@ export const totalOf = ({ ready, starting, unready, failing }: Counts): number =
 /** The workers by zone, in the order in which they were made. */
 export function zonesIn(sheet: Sheet, showsSystem: boolean): Zone[] {
   const { state } = sheet;
-  const nodeOf = nodeMaker(sheet, showsSystem);
-  const byZone = new Map<string, FleetNode[]>();
+  const nodeOf = nodeCounter(sheet, showsSystem);
+  const byZone = new Map<string, CountedNode[]>();
   for (const name of state.machineNames()) {
     const machine = state.machine(name) as MachineView;
     if (machine.role !== 'worker') continue;
@@ -69,15 +69,17 @@ export function zonesIn(sheet: Sheet, showsSystem: boolean): Zone[] {
   }));
 }
 
+type Machine = Pick<MachineView, 'name' | 'powered'>;
+
 /** A node as it was last counted, and what it was counted from. */
 const counted = new WeakMap<
-  MachineView,
-  { readonly key: string; readonly object: Node | undefined; readonly style: string; readonly node: FleetNode }
+  Machine,
+  { readonly key: string; readonly object: Node | undefined; readonly style: string; readonly node: CountedNode }
 >();
 let lastStyle = '';
 
 /** A node stays the same object for as long as nothing about it changes. */
-function nodeMaker({ state, apps }: Sheet, showsSystem: boolean): (machine: MachineView) => FleetNode {
+export function nodeCounter({ state, apps }: Sheet, showsSystem: boolean): (machine: Machine) => CountedNode {
   const podsByNode = podsBy(state, 'node');
   const broken = new Set(state.faults.flatMap(({ fault }) => fault.target ?? []));
   const versions = apps.all.map(({ key, revisions }) => `${key} ${revisions.map(({ tag }) => tag)}`);

@@ -1,16 +1,16 @@
 /** How a node looks as a tile: filled from below with its pods, or with a shape for each where there is room. */
-import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { type App, byAge } from '../../kit/apps.ts';
 import { BAD, BAD_SURFACE, INK, LINE, mix, ON_APP, ON_BRAND, pale, SURFACE, WARN, WIRE } from '../../kit/colours.ts';
 import { type Item, type PodStyle, text } from '../../kit/drawing/row.ts';
-import type { Evictions } from '../../kit/evictions.ts';
+import { Evictions } from '../../kit/evictions.ts';
 import { bottom, clamp, inset, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import type { Colour, Mark, RectMark } from '../../kit/scene.ts';
+import { DEAD_BAR, FOLDED_BAR } from '../../kit/sheet/colours.ts';
 import { line } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { AMBER } from '../drawing/shapes.ts';
-import { type FleetNode, totalOf, type Zone } from './census.ts';
+import type { CountedNode } from './census.ts';
 
 /** All that decides how a tile is drawn. */
 export interface Look {
@@ -19,6 +19,7 @@ export interface Look {
   readonly pods?: readonly PodStyle[];
   /** How many pods fit side by side. */
   readonly across?: number;
+  readonly hasPlate?: boolean | undefined;
   readonly isOff?: boolean;
   readonly isStarting?: boolean;
   readonly isTainted?: boolean;
@@ -33,6 +34,7 @@ export interface Look {
 export const OFF_PODS = mix(WIRE, 55);
 const OFF = { fill: mix(BAD, 12, BAD_SURFACE), stroke: mix(BAD, 55) };
 const ON = { fill: SURFACE, stroke: LINE };
+const ON_PLATE = { fill: SURFACE, stroke: mix(WIRE, 70) };
 export const UNREADY_PODS = WIRE;
 /** An app's light fill would not stand out in a layer that is a few pixels high. */
 export const deep = (colour: Colour): Colour => mix(colour, 86, ON_APP);
@@ -40,13 +42,18 @@ export const deep = (colour: Colour): Colour => mix(colour, 86, ON_APP);
 export const oldOutline = (colour: Colour): Colour => mix(colour, 65, WIRE);
 
 const SCALES = [1, 2, 4, 6, 9, 12, 16, 25, 32, 48, 64, 80, 110];
-const SMALLEST_POD = 11;
+
+/** The scale changes in steps, so that one more pod seldom changes all tiles. */
+export const scaleFrom = (pods: number): number => SCALES.find((scale) => scale >= pods) ?? pods;
+
+/** Zones, or folded columns. */
+type Folds = readonly { readonly nodes: readonly CountedNode[] }[];
 
 /**
  * The number of pods that fills a tile. All tiles have the same, so that they can be compared. It has room for the
  * pods of a zone that fails, so the others do not look emptier when they take them over.
  */
-export function scaleOf(zones: readonly Zone[]): number {
+export function scaleOf(zones: Folds): number {
   let most = 0;
   for (const { nodes } of zones) for (const { total } of nodes) most = Math.max(most, total);
   const all = zones.flatMap(({ nodes }) => nodes);
@@ -54,31 +61,7 @@ export function scaleOf(zones: readonly Zone[]): number {
   const pods = all.reduce((sum, { total }) => sum + total, 0);
   // With two zones that would leave every tile half empty.
   if (zones.length > 2 && pods > all.length) most = Math.max(most, Math.ceil((1.05 * pods) / others));
-  return SCALES.find((scale) => scale >= most) ?? most;
-}
-
-/**
- * The app whose pods alone fill the tiles: the selected one, or else one that is being rolled out. Among the pods of
- * all apps, a change to one of them is too thin to be seen.
- */
-export function appAlone({ apps, focus: { selection } }: Sheet, showsSystem: boolean): App | undefined {
-  const selected = selection?.type === 'object' ? apps.of(selection.key) : undefined;
-  const isRolling = ({ isSystem, revisions }: App): boolean =>
-    (showsSystem || !isSystem) && revisions.some(({ isOld, pods, leaving }) => isOld && pods.length > leaving);
-  return selected?.pods.length ? selected : apps.all.find(isRolling);
-}
-
-/** The number of an app's pods that fills a tile. It has room for the surge of a rollout. */
-export function scaleAlone(zones: readonly Zone[], { key, object }: App): number {
-  const nodes = zones.flatMap((zone) => zone.nodes);
-  const { replicas = 0 } = (object as Deployment).spec ?? {};
-  let most = Math.ceil((1.25 * replicas) / nodes.length);
-  for (const { shares } of nodes)
-    most = Math.max(
-      most,
-      shares.reduce((sum, { app, counts }) => (app === key ? sum + totalOf(counts) : sum), 0),
-    );
-  return SCALES.find((scale) => scale >= most) ?? most;
+  return scaleFrom(most);
 }
 
 const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2);
@@ -86,25 +69,46 @@ const gapOf = (pitch: number): number => (pitch >= 40 ? 6 : pitch >= 15 ? 3 : 2)
 /** With more nodes than this, single pods would be a pattern in which nothing stands out. */
 const FEW_NODES = 30;
 
-/** How many pods stand side by side in a tile; 0 where they are not drawn one by one. */
-export function podsAcross(nodes: number, pitch: number, scale: number): number {
+/** The least room for a pod in a tile, and the tile's margins, in the units of a sheet. */
+const POD_PITCH = 16;
+const MARGINS = 15;
+
+/** How many pods stand side by side in a tile of so many units; 0 where they are not drawn one by one. */
+export function podsAcross(folds: Folds, pitch: number, scale: number): number {
+  const count = folds.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const across = Math.max(2, Math.ceil(Math.sqrt(scale)));
-  return nodes <= FEW_NODES && (pitch - gapOf(pitch) - 6) / across >= SMALLEST_POD + 2 ? across : 0;
+  return count <= FEW_NODES && (pitch - MARGINS) / across >= POD_PITCH ? across : 0;
 }
 
-/** The pods that the reader is shown of a node, oldest first. */
-const shownPods = ({ apps }: Sheet, showsSystem: boolean, { pods }: FleetNode): Pod[] =>
-  pods.filter((pod) => showsSystem || apps.ofPod(pod)?.isSystem !== true).sort(byAge);
+/** The pods of these apps on a node, oldest first. */
+const shownPods = ({ apps }: Sheet, shown: ReadonlyMap<string, unknown>, { pods }: CountedNode): Pod[] =>
+  pods.filter((pod) => shown.has(apps.ofPod(pod)?.key ?? '')).sort(byAge);
 
 /** What all tiles have in common. */
 export interface TileStyle {
-  readonly pitch: number;
+  /** The apps whose pods fill them. */
+  readonly apps: readonly App[];
   readonly scale: number;
   readonly across: number;
-  readonly alone: App | undefined;
-  readonly showsSystem: boolean;
+  /** Where no legend says that a tile is a node, it stands on a plate as the open nodes do. */
+  readonly hasPlate?: boolean;
+  /** Without this, a tile tells only whether its node has power, as an open node does in a challenge. */
+  readonly hasCauses: boolean;
+  /** The node that is marked as the users' entrance. */
+  readonly entry?: string | undefined;
+}
+
+/** In pixels, because the stage paints the tiles on a canvas. */
+interface TileSizes {
+  readonly pitch: number;
   /** The size of the map's smallest type. */
   readonly type: number;
+}
+
+function outlineOf({ isOn, isReady, isBroken, isCordoned }: CountedNode, isZoneDown: boolean): Colour | undefined {
+  // That a whole zone is not ready is said once, on its frame.
+  if (isOn && !isZoneDown && (!isReady || isBroken)) return BAD;
+  return isCordoned ? WARN : undefined;
 }
 
 /** A smaller tile has no room for text. */
@@ -113,26 +117,24 @@ const COUNTDOWN_PITCH = 46;
 /** Gives each node its marks. */
 export function tileMaker(
   sheet: Sheet,
-  evictions: Evictions,
-  { pitch, scale, across, alone, showsSystem, type }: TileStyle,
-): (node: FleetNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
+  { apps: drawn, scale, across, hasPlate, hasCauses, entry }: TileStyle,
+  { pitch, type }: TileSizes,
+): (node: CountedNode, isZoneDown: boolean, ring?: Colour) => readonly Mark[] {
   const { state, apps } = sheet;
-  const users = mainUsers(state.users);
-  const entry = users?.isAsking ? entryOf(state, users) : undefined;
-  const drawn = alone === undefined ? apps.all : [alone];
+  const evictions = hasCauses && pitch >= COUNTDOWN_PITCH ? new Evictions(state) : undefined;
   const colours = [...new Set(drawn.map(({ colour }) => colour))];
   const places = new Map(drawn.map(({ key, colour }) => [key, 2 * colours.indexOf(colour)]));
   const palette = [...colours.flatMap((colour) => [deep(colour), pale(colour)]), UNREADY_PODS, BAD];
   const outlines = colours.flatMap((colour) => [undefined, oldOutline(colour)]);
-  const cache = cacheFor(`${pitch} ${type} ${scale} ${across} ${colours} ${[...places]}`);
+  const cache = cacheFor(`${pitch} ${type} ${scale} ${across} ${hasPlate} ${hasCauses} ${colours} ${[...places]}`);
   const counts = new Uint16Array(palette.length);
   const add = (place: number, count: number): void => {
     counts[place] = (counts[place] ?? 0) + count;
   };
-  const marksOf = (node: FleetNode, isZoneDown: boolean, ring?: Colour): readonly Mark[] => {
-    const { isOn, isReady, isTainted, isCordoned, isBroken, shares } = node;
-    // That a whole zone is not ready is said once, on its frame.
-    const outline = isOn && !isZoneDown && (!isReady || isBroken) ? BAD : isCordoned ? WARN : undefined;
+  const marksOf = (node: CountedNode, isZoneDown: boolean, ring?: Colour): readonly Mark[] => {
+    const { isOn, shares } = node;
+    const isTainted = hasCauses && node.isTainted;
+    const outline = hasCauses ? outlineOf(node, isZoneDown) : undefined;
     const isEntry = node.name === entry;
     let isStarting = false;
     counts.fill(0);
@@ -147,10 +149,10 @@ export function tileMaker(
     const pods =
       across === 0
         ? undefined
-        : shownPods(sheet, showsSystem, node)
+        : shownPods(sheet, places, node)
             .slice(0, across ** 2)
             .map((pod) => apps.styleOf(pod));
-    const countdown = pitch >= COUNTDOWN_PITCH ? evictions.countdown([node]) : undefined;
+    const countdown = evictions?.countdown([node]);
     const key = `${pods ? JSON.stringify(pods) : counts.join()}${+isOn}${+isTainted}${+isStarting}${+isEntry}${outline}${ring}${countdown}`;
     let marks = cache.byLook.get(key);
     if (marks === undefined) {
@@ -158,7 +160,7 @@ export function tileMaker(
       const layers = isOn
         ? palette.map((colour, i) => [colour, (counts[i] ?? 0) / scale, outlines[i]] as const)
         : [[OFF_PODS, all / scale] as const];
-      const content = pods ? { pods, across } : { layers, isStarting };
+      const content = pods ? { pods, across } : { layers, isStarting, hasPlate };
       const clock = countdown === undefined ? undefined : text(countdown, { size: type, colour: WARN, isBold: true });
       marks = tileMarks({ ...content, isOff: !isOn, isTainted, countdown: clock, isEntry, outline, ring }, pitch);
       cache.byLook.set(key, marks);
@@ -167,7 +169,7 @@ export function tileMaker(
   };
   return (node, isZoneDown, ring) => {
     // A pod's own shape also depends on what its kubelet reports, and a countdown on the time.
-    if (ring !== undefined || across > 0 || pitch >= COUNTDOWN_PITCH || node.name === entry)
+    if (ring !== undefined || across > 0 || evictions !== undefined || node.name === entry)
       return marksOf(node, isZoneDown, ring);
     const known = cache.byNode[isZoneDown ? 1 : 0];
     if (!known.has(node)) known.set(node, marksOf(node, isZoneDown));
@@ -175,7 +177,7 @@ export function tileMaker(
   };
 }
 
-type ByNode = WeakMap<FleetNode, readonly Mark[]>;
+type ByNode = WeakMap<CountedNode, readonly Mark[]>;
 
 /** The stage paints a tile again only when it gets another array of marks. */
 interface Cache {
@@ -194,6 +196,8 @@ function cacheFor(style: string): Cache {
   return lastCache;
 }
 
+const PLATE_SHARE = 0.28;
+
 /** The marks of a tile in a cell of this size. */
 export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 }): Mark[] {
   const { layers = [], pods, across = 1, isOff, isStarting, isTainted, countdown, isEntry, outline, ring } = look;
@@ -202,7 +206,10 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   const tile = rect(cell.x + Math.floor(margin), cell.y + Math.floor(margin), size, size);
   const radius = Math.min(8, Math.round(size / 6));
   const square = (by: number): RectMark => ({ type: 'rect', ...inset(tile, by), radius: Math.max(0, radius - by) });
-  const marks: Mark[] = [{ ...square(0.5), ...(isOff ? OFF : ON) }, ...layerMarks(layers, tile, radius)];
+  const plate = look.hasPlate ? Math.round(PLATE_SHARE * size) : 0;
+  const on = look.hasPlate ? ON_PLATE : ON;
+  const marks: Mark[] = [{ ...square(0.5), ...(isOff ? OFF : on) }, ...layerMarks(layers, tile, radius, plate)];
+  if (plate > 0) marks.push(plateMark(tile, radius, plate, isOff ? DEAD_BAR : FOLDED_BAR));
   const each = (size - 6) / across;
   for (const [i, style] of (pods ?? []).entries()) {
     const x = tile.x + 4 + (i % across) * each;
@@ -239,12 +246,19 @@ export function tileMarks(look: Look, pitch: number, cell: Point = { x: 0, y: 0 
   return marks;
 }
 
-/** Each layer reaches down to the bottom, so the highest comes first. A single pod is at least a pixel high. */
-function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number): Mark[] {
-  let height = 0;
+function plateMark(tile: Rect, radius: number, height: number, fill: Colour): Mark {
+  return { type: 'rect', ...tile, y: bottom(tile) - height, height, radius: Math.min(radius, height / 2), fill };
+}
+
+/**
+ * Each layer reaches down to the bottom, behind the `plate`, so the highest comes first. A single pod is at least a
+ * pixel high.
+ */
+function layerMarks(layers: NonNullable<Look['layers']>, tile: Rect, radius: number, plate: number): Mark[] {
+  let height = plate;
   const marks = layers.flatMap(([fill, share, stroke]): Mark[] => {
     if (share === 0) return [];
-    height = Math.min(tile.height, height + Math.max(share * tile.height, 1));
+    height = Math.min(tile.height, height + Math.max(share * (tile.height - plate), 1));
     const area = inset(rect(tile.x, bottom(tile) - height, tile.width, height), stroke === undefined ? 0 : 0.5);
     return [{ type: 'rect', ...area, radius: Math.min(radius, area.height / 2), fill, stroke }];
   });
