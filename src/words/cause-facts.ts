@@ -19,6 +19,7 @@ export interface CauseFacts {
   'certificate-expired': { machine: string; until: string };
   'component-has-no-pod': { component: string; isStatic: boolean };
   'rules-frozen': { node: string };
+  'watch-hangs': { node: string; machine: string };
   'rules-edited': { node: string; service: string };
   'pods-seem-ready': object;
   'pods-tolerate': { app: string; taint: string };

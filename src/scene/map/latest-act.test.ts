@@ -62,7 +62,7 @@ it('has no trail of what has prepared a slide or a detour', () => {
 it('tells of two pulled plugs together', () => {
   const plugs = ['kind-worker', 'kind-worker2'].map((node) => breaking('node-power-off', node));
   const scene = after(plugs, 20_000);
-  expect(trailOf(scene)[0]).toBe('1. You pulled the plugs of 2 nodes');
+  expect(trailOf(scene)[0]).toBe('1. You unplugged 2 nodes');
   expect(textOf(scene.boxes).replaceAll('\u00a0', ' ')).toMatch(/2 nodes silent/);
 });
 

@@ -104,10 +104,7 @@ describe('traffic', () => {
     expect(hasRing(unnoticed.box('record/Node//kind-worker')!)).toBe(true);
     expect(unnoticed.text('users')).toMatch(/^\d\d % were served/);
     expect(unnoticed.box(`drop/${dead}`)?.marks[0]).toMatchObject({ fill: FAILING_PIPE });
-    expect(trailOf(unnoticed)).toEqual([
-      '1. You pulled the plug of worker',
-      '2. Node controller waits for a heartbeat',
-    ]);
+    expect(trailOf(unnoticed)).toEqual(['1. You unplugged worker', '2. Node controller waits for a heartbeat']);
     expect(look(watched, 'traffic').text('Deployment/default/web')).toMatch(/3 of 3.* worker is off/);
     cluster.advance(35_000);
     const noticed = look(watched);
@@ -115,9 +112,9 @@ describe('traffic', () => {
     expect(noticed.text('rule-card').match(/\d+ %/g)?.sort()).toEqual(['33 %', '50 %', '50 %']);
     expect(noticed.text(dead)).toMatch(/eviction in 4:\d\d/);
     expect(trailOf(noticed)).toEqual([
-      '1. You pulled the plug of worker',
+      '1. You unplugged worker',
       '2. EndpointSlice controller lists 2 ready pods',
-      '3. kube-proxy rewrote the rules on 2 nodes',
+      '3. kube-proxy rewrote the rules',
     ]);
     cluster.advance(320_000);
     expect(look(watched).all('drop/')).toHaveLength(3);
@@ -131,7 +128,7 @@ describe('traffic', () => {
     for (const ms of [20_000, 35_000, 305_000]) {
       watched.cluster.advance(ms);
       const scene = answered(mapAt('machines'), watched, { hasControls: true }, { width: 1440, height: 750 });
-      expect(wordCount(scene)).toBeLessThanOrEqual(160);
+      expect(wordCount(scene), textOf(scene.boxes)).toBeLessThanOrEqual(160);
     }
   });
 

@@ -46,7 +46,7 @@ export type Part =
   | 'system'
   /** Faults, and why requests fail and pods wait. A challenge leaves these for the reader to find. */
   | 'causes'
-  /** Three steps of the latest change. With `whole-trail` it has all that fit, for as long as it is the latest. */
+  /** A few steps of the latest change. With `whole-trail` it has all that fit, for as long as it is the latest. */
   | 'trail'
   | 'whole-trail'
   /** A − and a + at each workload that the reader may scale. */

@@ -80,3 +80,19 @@ it('users do not count as served once their Service has no pod in the API or in 
   cluster.advance(1_500);
   expect(cluster.users()[0]?.served).toBeUndefined();
 });
+
+it('a rollout loses requests to the rules of a kube-proxy that still waits for an API server without power', () => {
+  const cluster = createCluster({ seed: 1, profile: 'ha' });
+  cluster.run('kubectl create deployment web --image=nginx:1.27 --replicas=3');
+  cluster.run('kubectl expose deployment web --port=80 --type=NodePort');
+  cluster.advance(60_000);
+  cluster.ask({ to: 'Service/default/web', via: '*', perSecond: 20 });
+  cluster.inject({ kind: 'node-power-off', target: 'kind-control-plane3' });
+  cluster.advance(15_000);
+  cluster.run('kubectl rollout restart deployment web');
+  cluster.advance(15_000);
+  const [first, ...others] = cluster.diagnose();
+  expect(first).toMatchObject({ harm: 'users', subject: 'Node//kind-control-plane3' });
+  expect(first?.details.map(({ say }) => say)).toContain('watch-hangs');
+  expect(others).toEqual([]);
+});

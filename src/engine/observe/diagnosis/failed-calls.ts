@@ -20,7 +20,7 @@ import { whyNobodyLeads, whyProcessIsDown } from './components.ts';
 import { statusesOf, whyContainerEnded } from './containers.ts';
 import { type Endpoint, type Examination, readyIn } from './examination.ts';
 import { causeOfFault, faultBetween, machineKey } from './faults.ts';
-import { whyRulesAreOld } from './infrastructure.ts';
+import { whyRulesAreOld, whyWatchHangs } from './infrastructure.ts';
 import { whyMachineIsDown } from './machines.ts';
 import { CLUSTER_DNS, missingService, whyServiceIsEmpty } from './services.ts';
 
@@ -192,7 +192,7 @@ const addressesIn = (endpoints: readonly Endpoint[]): string =>
 function ofOldRules(exam: Examination, service: string, nodes: readonly string[]): Cause | undefined {
   const listed = addressesIn(exam.readyEndpointsOf(service));
   for (const node of nodes) {
-    const cause = whyRulesAreOld(exam, node);
+    const cause = whyRulesAreOld(exam, node) ?? whyWatchHangs(exam, node);
     const rules =
       cause && networkOf(exam.kernel, node).state?.packetFilter?.services.get(service.replace('Service/', ''));
     if (cause && addressesIn(readyIn(rules?.slices ?? [])) !== listed) return cause;

@@ -2,6 +2,7 @@
 import type { HealthLine } from '../../../model/cluster.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
 import type { ClientState } from '../../api/client/state.ts';
+import { serverBehind } from '../../components/load-balancer/state.ts';
 import type { Machine } from '../../kernel/types.ts';
 import type { MachineConfig } from '../../os/node/config.ts';
 import { isFollowing } from '../health.ts';
@@ -45,9 +46,23 @@ export function whyRulesAreOld(exam: Examination, node: string): Cause | undefin
   const cut = faultBetween(exam, address, [...addressesOf(exam, 'load-balancer'), ...addressesOf(exam, 'apiserver')]);
   const client = kernel.state<{ client: ClientState }>(address)?.client;
   const cause = client && !isFollowing(client) ? whyApiFails(exam, address) : undefined;
-  const isCut = cut?.fact.say === 'fault-begun' && cut.fact.fault.kind === 'partition';
-  const found = cause ?? (isCut && addressesOf(exam, 'apiserver').length === 1 ? cut : undefined);
+  const found = cause ?? (isPartition(cut) && addressesOf(exam, 'apiserver').length === 1 ? cut : undefined);
   return found && reachedThrough(found, address);
+}
+
+const isPartition = (cause: Cause | undefined): boolean =>
+  cause?.fact.say === 'fault-begun' && cause.fact.fault.kind === 'partition';
+
+/** Behind a load balancer, a kube-proxy goes on waiting for an API server that has vanished without closing its connection. */
+export function whyWatchHangs(exam: Examination, node: string): Cause | undefined {
+  const address = `kube-proxy@${node}`;
+  const client = exam.kernel.state<{ client: ClientState }>(address)?.client;
+  const server = client && serverBehind(exam.kernel, client.follows ?? address, client.server);
+  if (client === undefined || server === undefined || server === client.server) return undefined;
+  const [, machine = ''] = server.split('@');
+  const cut = faultBetween(exam, client.server, [server]);
+  const cause = whyMachineIsDown(exam, machine) ?? (isPartition(cut) ? cut : undefined);
+  return cause && withDetails(reachedThrough(cause, address), { say: 'watch-hangs', node, machine });
 }
 
 function ofFunction(exam: Examination, { id, state, fact }: HealthLine): Observation | undefined {

@@ -30,7 +30,7 @@ export function failuresOf(sheet: Sheet, requests: readonly PastRequest[]): Map<
       (failure?.because === 'policy' && failure.direction === 'Egress');
     const existing = isAtPod(state, request) ? pod : service;
     const place = isAtSender ? sender : failure?.because === 'no-backend' ? `Service/${failure.service}` : existing;
-    if (place !== undefined) failures.set(place, causeOf(request));
+    if (place !== undefined) failures.set(place, causeOf(state, request));
   }
   return failures;
 }
@@ -59,13 +59,18 @@ function hasLeftRules(state: ClusterState, request: PastRequest): boolean {
 export const firstNodeOf = (state: ClusterState, { places }: PastRequest): string | undefined =>
   places.find((place) => state.object(`Node//${place}`) !== undefined);
 
-export function causeOf(request: PastRequest): string {
+export function causeOf(state: ClusterState, request: PastRequest): string {
   const { failure } = request;
   if (failure?.because === 'call-failed') return TEXT.callFails(splitKey(failure.service).name);
   if (failure?.because === 'rejected' && failure.service !== undefined) return TEXT.service.noneReady;
   if (failure?.because === 'no-power') return TEXT.isOff(shortHost(failure.machine));
   // The unused address is the one that the rules have chosen, and not the Service's own.
-  if (failure?.because === 'nobody-there' && request.service && request.endpoint) return TEXT.endpointGone;
+  if (failure?.because === 'nobody-there' && request.service && request.endpoint) {
+    const isListed = endpointsOf(state, request.service).some(
+      ({ ip, isReady }) => isReady && ip === failure.address.split(':')[0],
+    );
+    return isListed ? TEXT.podGone : TEXT.oldRules;
+  }
   const cause = causeOfFailure(failure);
   return cause === undefined || cause === 'call-failed' ? resultOf(request) : TEXT.causes[cause];
 }

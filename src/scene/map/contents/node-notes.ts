@@ -64,7 +64,7 @@ function troublesOf(state: ClusterState, contents: Contents, { node, nodes }: Co
   const stopped = STOPPABLE.find((agent) => isUp && !machine.running.includes(agent) && !contents.parts.has(agent));
   if (stopped !== undefined) notes.push({ words: TEXT.node.stopped(stopped), colour: BAD });
   const silence = contents.waits.silenceOf(node);
-  if (silence && !hasRecords) notes.push({ ...silence, colour: WARN });
+  if (silence && !hasRecords) notes.push({ ...silence, shortest: TEXT.node.silent, colour: WARN });
   const { word, colour, isReady } = nodeStatus(state, node);
   const isRegistered = state.object(`Node//${node}`) !== undefined;
   if (isRegistered && !isReady && !isBooting(state, node)) {

@@ -1,10 +1,10 @@
 /** Where each node's own rules send the connections to a Service, and whether the API server would agree. */
 
-import type { EndpointSlice, Service, ServicePort } from '../../../model/api/generated/types.ts';
+import type { EndpointSlice, Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
 import { isCut } from '../../../model/machines/links.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { type Endpoint, endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { virtualTime } from '../../kit/api-time.ts';
@@ -29,7 +29,7 @@ export interface NodeRule {
 }
 
 /** kube-proxy follows a change within a second or two, and the API's times are whole seconds. */
-const SYNC_MS = 5_000;
+const SYNC_MS = 3_000;
 /** A change is pointed out for this long. */
 const FRESH_MS = 15_000;
 
@@ -64,10 +64,20 @@ export function ruleOn(state: ClusterState, node: string, service: Service): Nod
   const hasExtra = ips?.some((ip) => !endpoints.has(ip) || (!endpoints.get(ip)?.isReady && ready.length > 0));
   const differs = hasExtra || (!mayLeaveOut && ready.some(({ ip }) => !has.has(ip)));
   const isDeaf = !state.machine(node)?.running.includes('kube-proxy') || isCutOff(state, node);
-  const changedAt = lastChangeOf(state, service);
+  const lacking = differs && !mayLeaveOut ? ready.filter(({ ip }) => !has.has(ip)) : [];
+  // During a rollout the last change is always recent, so the oldest one that the node has missed counts.
+  const changedAt = firstReadyAt(state, lacking) ?? lastChangeOf(state, service);
   const isLate = changedAt !== undefined && changedAt > machine.packetFilterAt && state.now - changedAt > SYNC_MS;
   const isStale = differs && (isDeaf || isLate) && machine.endpoints !== undefined;
   return { node, targets, staleSince: isStale ? machine.packetFilterAt : undefined };
+}
+
+function firstReadyAt(state: ClusterState, endpoints: readonly Endpoint[]): number | undefined {
+  const times = endpoints.flatMap(({ pod = '' }) => {
+    const ready = state.object<Pod>(pod)?.status?.conditions?.find(({ type }) => type === 'Ready');
+    return virtualTime(ready?.lastTransitionTime) ?? [];
+  });
+  return times.length > 0 ? Math.min(...times) : undefined;
 }
 
 function lastChangeOf(state: ClusterState, { metadata: { namespace = '', name } }: Service): number | undefined {

@@ -1,6 +1,7 @@
 /** What a row's heading says about its workload. */
 
 import type { CronJob, Deployment } from '../../../model/api/generated/types.ts';
+import { controllerOf } from '../../../model/api/object.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
@@ -21,15 +22,24 @@ export interface Note {
   readonly words: string;
   /** For where the words do not fit. */
   readonly short?: string;
+  readonly shortest?: string;
   readonly colour: Colour;
   /** How much of a wait has passed. */
   readonly share?: number;
 }
 
-export function titleOf({ type, object, isSystem, namespace, title }: Row): readonly [kind: string, name: string] {
+export function titleOf({
+  type,
+  object,
+  isSystem,
+  namespace,
+  title,
+  pods,
+}: Row): readonly [kind: string, name: string] {
   if (title) return title;
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
-  return type === 'bare-pods' ? ['', TEXT.barePods] : [object.kind, object.metadata.name];
+  if (type !== 'bare-pods') return [object.kind, object.metadata.name];
+  return ['', pods.every((pod) => controllerOf(pod)?.kind === 'Node') ? TEXT.staticPods : TEXT.barePods];
 }
 
 /** How many of its pods are ready, or whatever status its kind has instead. */

@@ -12,6 +12,7 @@ import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
 import { shortPodName } from '../../kit/sheet/pods.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { isOff } from './columns.ts';
 import { outageOf } from './components.ts';
 import type { Wanted } from './index.ts';
 import type { Waits } from './waits.ts';
@@ -177,7 +178,8 @@ function rewriting({ state }: Sheet, nodes: readonly string[], { at }: TrailEntr
   const writtenAt = (node: string): number =>
     viewOf(state.component(`machine@${node}`), 'machine')?.packetFilterAt ?? 0;
   const actors = nodes.filter((node) => writtenAt(node) >= at).map((node) => `kube-proxy@${node}`);
-  return actors.length === 0
-    ? []
-    : [{ who: 'kube-proxy', wordings: [TEXT.trail.rewrote(actors.length), TEXT.trail.rewroteShort], actors }];
+  if (actors.length === 0) return [];
+  const areAll = actors.length === nodes.filter((node) => !isOff(state, node)).length;
+  const counted = areAll ? [] : [TEXT.trail.rewrote(actors.length)];
+  return [{ who: 'kube-proxy', wordings: [...counted, TEXT.trail.rewroteShort], actors }];
 }

@@ -25,13 +25,13 @@ export function addCalls(map: MapDrawing): CallTracks {
     const from = layout.rows.find(({ id }) => id === caller.id);
     const { row, bar } = bars.find((one) => one.bar.id === service) ?? {};
     if (from === undefined || row === undefined || bar === undefined || !isDrawn(map, row, bar)) continue;
-    // On a phone, a heading stands between a row and the next one's pipe.
+    // On a phone, a call has to pass behind the headings of the rows.
     const isCrossed = layout.side === 'none' && row.heading !== undefined && sheet.focus.figure === undefined;
     const isNext =
       layout.rows[layout.rows.indexOf(from) + 1] === row && row.bars[0] === bar && row.remarks.length === 0;
     const isInFocus =
       from.isSelected || (!from.isThin && (from.isNamed || row.isSelected)) || (isFailing && !isCrossed);
-    if (!isInFocus && (from.isThin || isCrossed || (!isNext && contents.calls.length > FEW_CALLS))) continue;
+    if (!isInFocus && (from.isThin || (!isNext && (isCrossed || contents.calls.length > FEW_CALLS)))) continue;
     const hue = bar.isThin ? hueIn(row, row.colour) : pipeOf(hueIn(row, row.colour));
     const isRed = isFailing && contents.parts.has('causes');
     const lane = isNext ? undefined : 12 + 7 * (bars.findIndex((one) => one.bar === bar) % 2);

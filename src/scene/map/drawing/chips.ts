@@ -35,9 +35,9 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
   const isNamed = entrance?.key !== entrance?.service || !entrance ? contents.roles.concerns(key) : false;
   const taken = status === '' ? 0 : Math.min(area.width * 0.6, widthOf(status, true) + GAP);
   const width = area.width - taken - 18;
-  // On a chip the kind says more than the end of the name does.
   const short = shorten(name, { size: SMALL, isBold: true }, width - widthOf(`${kind} `) - 2);
-  const isWhole = short === name;
+  // The kind says more than the end of the name does, except of an entrance or of what somebody has to repair.
+  const dropsKind = short !== name && (entrance !== undefined || isBad);
   const ground = chip.colour ? mix(chip.colour, 20) : SURFACE;
   const drawing = [
     box(area, {
@@ -46,7 +46,7 @@ function addChip({ sheet, contents, drawn }: MapDrawing, id: string, chip: Place
       stroke: isBad ? BAD : isNamed ? BRAND : OUTLINE,
       strokeWidth: isNamed || isBad ? 2.5 : 1.4,
     }),
-    named(point(area.x + 10, y), isWhole || (short && !entrance) ? kind : '', entrance ? name : short || kind, {
+    named(point(area.x + 10, y), dropsKind || !short ? '' : kind, dropsKind ? name : short || kind, {
       width,
       size: SMALL,
       align: 'start',
@@ -97,9 +97,11 @@ function addShelf(map: MapDrawing): Placed<Chip>[] {
   const shown = chipsOnShelf(shelf, wanted, more > wanted.length);
   const left = more - new Set(shown.map(({ key }) => key)).size;
   if (!shelf.isFixed && (shelf.isOpen || left > 0)) {
-    const area = lowered(pagerOf(shelf));
-    const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.more(left);
-    sheet.add('shelf', [noteText(rightOf(area), { words, colour: SOFT }, area.width, 'end')], {
+    const words = shelf.isOpen ? TEXT.shelf.fewer : TEXT.shelf.objects(left);
+    const isAlone = shown.every(({ area }) => area.y > 0);
+    const area = lowered(pagerOf(shelf, isAlone ? widthOf(words) + GAP : undefined));
+    const note = { words, short: shelf.isOpen ? words : TEXT.shelf.more(left), colour: SOFT };
+    sheet.add('shelf', [noteText(rightOf(area), note, area.width, 'end')], {
       area,
       layer: 'control',
       label: words,

@@ -13,7 +13,7 @@ import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { modeOn, type NodeRule, type RuleLine, ruleOn, spelledOut } from '../contents/node-rules.ts';
 import type { PlacedColumn } from '../layout/index.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
-import { fitting, LINE, TARGET, widthOf } from '../measures.ts';
+import { fitting, LINE, PIPE, TARGET, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { agentMode } from './agents.ts';
 import { hasRuleDots, ruleReach } from './pipes.ts';
@@ -120,7 +120,8 @@ function addDots(
         dots,
         targets?.length === 0 && glyph(at, GLYPHS.ban, 18, SOFT),
       ];
-  if (isExplained(map, node)) addMode(map, row, bar, column);
+  // The rule that is spelled out says so there.
+  if (isExplained(map, node) && !isOpen) addMode(map, row, bar, column);
   const ips = (targets ?? []).slice(0, MOST_SPOKEN).map(({ ip }) => ip);
   if (count > MOST_SPOKEN) ips.push(TEXT.rules.more(count - MOST_SPOKEN));
   const lines = targets === undefined ? TEXT.rules.none : ips.join(', ') || SHARED.lists.noEndpoints;
@@ -140,7 +141,9 @@ function addMode({ sheet, layout, cells }: MapDrawing, row: PlacedRow, bar: Plac
   const at = point(Math.max(column.ruleX, column.area.x + 6 + widthOf(mode) / 2), bar.y + HEIGHT - 2);
   const words = text(at, mode, { width: widthOf(mode), colour: SOFT, isName: true });
   const items = cells.get(row.id)?.find((cell) => cell.column === column)?.items ?? [];
-  if (!items.some(({ area }) => overlaps(area, boundsOf(words))))
+  // A pod's drop comes down to it from the pipe.
+  const taken = items.map(({ area }) => rect(centre(area).x - PIPE / 2, bar.y, PIPE, area.y - bar.y));
+  if (![...taken, ...items.map(({ area }) => area)].some((area) => overlaps(area, boundsOf(words))))
     sheet.add(`mode/${column.id}`, words, { glides: true });
 }
 

@@ -50,13 +50,13 @@ const RING = 26;
 /** Its longest wording that fits, with a ring if it is a wait. What is not grey is bold too. A grey one is never cut. */
 export function noteText(
   at: Point,
-  { words, short = words, colour, share }: Note,
+  { words, short = words, shortest = short, colour, share }: Note,
   width: number,
   align: TextOptions['align'] = 'start',
 ): Drawing {
   const isBold = colour !== SOFT;
   const indent = share === undefined ? 0 : RING;
-  const shown = fitting(width - indent, [words, short], isBold);
+  const shown = fitting(width - indent, [words, short, shortest], isBold);
   const own = Math.min(width - indent, widthOf(shown, isBold));
   // Only trouble is worth saying in part, and only while enough of it is left to recognize it.
   if (own < widthOf(shown, isBold) && !(colour === BAD && own > RECOGNIZABLE)) return [];
@@ -68,9 +68,10 @@ export function noteText(
 }
 
 /** The width that `noteText` takes. */
-export function noteWidth({ words, short = words, colour, share }: Note, most: number): number {
+export function noteWidth({ words, short = words, shortest = short, colour, share }: Note, most: number): number {
   const indent = share === undefined ? 0 : RING;
-  return Math.min(most, indent + widthOf(fitting(most - indent, [words, short], colour !== SOFT), colour !== SOFT));
+  const isBold = colour !== SOFT;
+  return Math.min(most, indent + widthOf(fitting(most - indent, [words, short, shortest], isBold), isBold));
 }
 
 export const leftOf = (line: Rect): Point => point(line.x, centre(line).y);

@@ -10,12 +10,14 @@ import { fitting, GAP, LINE, widthOf } from '../measures.ts';
 import { NUMBER_RADIUS, numberBadge } from './shapes.ts';
 import { type MapDrawing, noteText } from './shared.ts';
 
-const MOST = 3;
-const MOST_OF_WHOLE = 6;
+/** A step takes one line where the corner is wide, and otherwise two. At its briefest it only says who has acted. */
+const HEIGHTS = { line: 2 * NUMBER_RADIUS + 5, stacked: 2 * LINE + 1, brief: 2 * NUMBER_RADIUS + 3 };
+type Form = keyof typeof HEIGHTS;
+
+const MOST = { line: 4, stacked: 3, ofWhole: 6 };
 const INDENT = 34;
-const HEIGHT = 2 * LINE + 1;
-const BRIEF_HEIGHT = 2 * NUMBER_RADIUS + 3;
 const LEAST_WIDTH = 215;
+const LEAST_FOR_LINE = 460;
 
 interface ShownStep extends TrailStep {
   /** The number that it has on the map. */
@@ -26,6 +28,7 @@ interface ShownStep extends TrailStep {
 interface PlacedStep {
   readonly step: TrailStep;
   readonly area: Rect;
+  readonly form: Form;
 }
 
 export function addTrail(map: MapDrawing, corner: Rect): void {
@@ -40,8 +43,9 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
   // Gaps between the numbers would make the reader look for the missing steps.
   const shown = placed.map(({ step }, i) => ({ ...step, badge: i + 1, isNow: isNow(step) }));
   const single = { ...last, badge: last.number, isNow: isNow(last) };
-  for (const [i, step] of shown.entries()) addStep(map, step, (placed[i] as PlacedStep).area);
-  if (news) addLine(map, single, news);
+  for (const [i, step] of shown.entries()) addStep(map, step, placed[i] as PlacedStep);
+  // Below the nodes, the API server has one line for the latest step.
+  if (news) addStep(map, single, { area: news, form: 'line' });
   addNumbers(map, news ? [single] : shown);
 }
 
@@ -49,11 +53,11 @@ export function addTrail(map: MapDrawing, corner: Rect): void {
 function placeTrail(map: MapDrawing, corner: Rect): PlacedStep[] {
   const { trail, parts } = map.contents;
   const isWhole = parts.has('whole-trail');
-  const wanted = byWorth(map, trail).slice(0, isWhole ? MOST_OF_WHOLE : MOST);
-  const usual = placeSteps(wanted, corner, HEIGHT);
-  if (!isWhole || usual.length === wanted.length) return usual;
-  const brief = placeSteps(wanted, corner, BRIEF_HEIGHT);
-  return brief.length === wanted.length ? brief : usual;
+  const usual = corner.width >= LEAST_FOR_LINE ? 'line' : 'stacked';
+  const wanted = byWorth(map, trail).slice(0, MOST[isWhole ? 'ofWhole' : usual]);
+  const forms: Form[] = isWhole ? [usual, 'brief'] : [usual];
+  const ways = forms.map((form) => placeSteps(wanted, corner, form));
+  return ways.find(({ length }) => length === wanted.length) ?? ways[0] ?? [];
 }
 
 /** The last step stays longest, then the one that is being told, the first, which has caused all, and a turning point. */
@@ -70,9 +74,12 @@ const isCurrent = ({ sheet, contents }: MapDrawing, { actors, isNews }: TrailSte
   sheet.focus.step === undefined ? isNews : actors.some((id) => contents.roles.agentActs(id, sheet.focus));
 
 /** In as many columns as fit. Those at the end of the list give way. */
-function placeSteps(steps: readonly TrailStep[], corner: Rect, height: number): PlacedStep[] {
-  const widthFor = ({ who, wordings }: TrailStep): number =>
-    INDENT + Math.max(widthOf(who, true), height === HEIGHT ? widthOf(wordings[0] ?? '') : 0);
+function placeSteps(steps: readonly TrailStep[], corner: Rect, form: Form): PlacedStep[] {
+  const height = HEIGHTS[form];
+  const widthFor = (step: TrailStep): number => {
+    const [who, did] = [widthOf(step.who, true), widthOf(step.wordings[0] ?? '')];
+    return INDENT + { line: who + GAP + did + 1, stacked: Math.max(who, did), brief: who }[form];
+  };
   const lines = Math.floor((corner.height + 2) / height);
   if (lines < 1 || corner.width < LEAST_WIDTH) return [];
   const fits = (some: readonly TrailStep[], perColumn: number): boolean =>
@@ -80,28 +87,31 @@ function placeSteps(steps: readonly TrailStep[], corner: Rect, height: number): 
       (sum, column) => sum + Math.max(...column.map(widthFor)) + 3 * GAP,
       -3 * GAP,
     ) <= corner.width;
-  const forms = steps.map((_, i) => steps.slice(0, steps.length - i).sort((one, other) => one.number - other.number));
-  const shown = forms.find((some) => some.length <= lines || fits(some, lines)) ?? [];
+  const choices = steps.map((_, i) => steps.slice(0, steps.length - i).sort((one, other) => one.number - other.number));
+  const shown = choices.find((some) => some.length <= lines || fits(some, lines)) ?? [];
   let { x } = corner;
   return [...groupBy(shown, (step) => Math.floor(shown.indexOf(step) / lines)).values()].flatMap((column) => {
     const width = Math.min(corner.width, Math.max(...column.map(widthFor)));
     const left = x;
     x += width + 3 * GAP;
-    return column.map((step, i) => ({ step, area: rect(left, corner.y + i * height, width, height - 2) }));
+    return column.map((step, i) => ({ step, form, area: rect(left, corner.y + i * height, width, height - 2) }));
   });
 }
 
 const labelOf = ({ badge, who, wordings }: ShownStep): string => `${badge}. ${who} ${wordings[0]}`;
 
-function addStep({ sheet }: MapDrawing, step: ShownStep, area: Rect): void {
+function addStep({ sheet }: MapDrawing, step: ShownStep, { area, form }: Omit<PlacedStep, 'step'>): void {
   const { isNow } = step;
-  const at = point(area.x + INDENT, area.y + 13);
-  const style = { width: area.width - INDENT, align: 'start', isName: true } as const;
+  const at = point(area.x + INDENT, form === 'line' ? centre(area).y : area.y + 13);
+  const width = area.width - INDENT;
+  const taken = form === 'line' ? Math.min(widthOf(step.who, true), width) + GAP : 0;
+  const words = fitting(width - taken, step.wordings);
+  const style = { width, align: 'start', isName: true } as const;
   const drawing = [
     numberBadge(point(area.x + NUMBER_RADIUS, at.y), step.badge, isNow),
     text(at, step.who, { ...style, isBold: true, colour: isNow ? BRAND : INK }),
-    area.height > BRIEF_HEIGHT &&
-      text(shifted(at, 0, LINE - 2), fitting(style.width, step.wordings), { ...style, colour: SOFT }),
+    form === 'line' && noteText(shifted(at, taken), { words, colour: SOFT }, width - taken),
+    form === 'stacked' && text(shifted(at, 0, LINE - 2), words, { ...style, colour: SOFT }),
   ];
   sheet.add(`trail/${step.number}`, drawing, {
     area,
@@ -109,26 +119,6 @@ function addStep({ sheet }: MapDrawing, step: ShownStep, area: Rect): void {
     aliases: [`card/${step.number}`],
     label: labelOf(step),
   });
-}
-
-/** Below the nodes, the API server has one line for the latest step. */
-function addLine({ sheet }: MapDrawing, step: ShownStep, area: Rect): void {
-  const { isNow } = step;
-  const { y } = centre(area);
-  const who = Math.min(widthOf(step.who, true), area.width - INDENT);
-  const rest = area.width - INDENT - who - GAP;
-  const drawing = [
-    numberBadge(point(area.x + NUMBER_RADIUS, y), step.badge, isNow),
-    text(point(area.x + INDENT, y), step.who, {
-      width: who,
-      align: 'start',
-      isBold: true,
-      isName: true,
-      colour: isNow ? BRAND : INK,
-    }),
-    noteText(point(area.x + INDENT + who + GAP, y), { words: fitting(rest, step.wordings), colour: SOFT }, rest),
-  ];
-  sheet.add(`trail/${step.number}`, drawing, { area, aliases: [`card/${step.number}`], label: labelOf(step) });
 }
 
 /** A component has the numbers of its last two steps, and a record that of its last. */

@@ -96,7 +96,7 @@ function addLink({ sheet }: MapDrawing, { words, options }: Control, line: Rect)
 }
 
 /** The share that is served, and one more line. The cause is said only if no pod or Service says it. */
-function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[] {
+function notesOf({ sheet, contents }: MapDrawing, front: Shopfront | undefined): Note[] {
   const { users, failures } = contents;
   const percent = front?.percent ?? 100;
   const isBad = percent < 100;
@@ -124,17 +124,23 @@ function notesOf({ contents }: MapDrawing, front: Shopfront | undefined): Note[]
   const origin = { words: TEXT.users.inside, short: TEXT.users.insideShort, colour: SOFT };
   const showsTotal = lost > 0 && !contents.annotations?.hidesLosses;
   const usual = contents.annotations?.usersNote ?? (isInside && origin);
-  const second = [failed && { words: causeOf(failed), colour: BAD }, showsTotal && total, usual].find(Boolean);
+  const second = [failed && { words: causeOf(sheet.state, failed), colour: BAD }, showsTotal && total, usual].find(
+    Boolean,
+  );
   return second ? [title, second] : [title];
 }
 
-function labelOf({ contents: { users } }: MapDrawing, front: Shopfront | undefined, [title]: readonly Note[]): string {
+function labelOf(
+  { sheet, contents: { users } }: MapDrawing,
+  front: Shopfront | undefined,
+  [title]: readonly Note[],
+): string {
   const failed = (front?.percent ?? 100) < 100 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const fare = [
     users ? saysOf(users, undefined) : title?.words,
     front && !front.isOutdated && SHARED.users.share(front.percent),
   ];
-  return [`${SHARED.users.title}:`, ...fare, failed && causeOf(failed)].filter(Boolean).join(' ');
+  return [`${SHARED.users.title}:`, ...fare, failed && causeOf(sheet.state, failed)].filter(Boolean).join(' ');
 }
 
 /** The one button sends the users to a Service, or follows one of their requests. */

@@ -26,6 +26,7 @@ export interface ShelfLayout {
 /** A row shows so many of its chips, and the shelf has the others. */
 const FEW_CHIPS = 2;
 const FEW_STORAGE_CHIPS = 4;
+const PERMISSIONS = /^(ServiceAccount|RoleBinding|ClusterRoleBinding)\//;
 const MOST_UNFOLDED = 60;
 const PAGER = 120;
 const LEAST_FOR_ONE_LINE = 400;
@@ -38,8 +39,10 @@ export const chipSize = ({ kind, name, status }: Pick<Chip, 'kind' | 'name' | 's
 /** Those that a row shows. They depend on no selection, so that nothing moves from under the pointer. */
 export function usualChips({ parts }: Contents, { chips }: ShownRow): readonly Chip[] {
   if (parts.has('all-objects')) return chips;
+  // Most real apps bring their permissions along, which nobody looks at until they are selected or named.
+  const isQuiet = ({ key }: Chip): boolean => parts.has('system') && PERMISSIONS.test(key);
   const usual = [
-    ...chips.filter(({ isStorage }) => !isStorage).slice(0, FEW_CHIPS),
+    ...chips.filter((chip) => !chip.isStorage && !isQuiet(chip)).slice(0, FEW_CHIPS),
     ...chips.filter(({ isStorage }) => isStorage && parts.has('storage')).slice(0, FEW_STORAGE_CHIPS),
   ];
   return chips.filter((chip) => chip.isBad || usual.includes(chip));
@@ -65,8 +68,11 @@ export function placeShelf(sheet: Sheet, contents: Contents, room: Rect, { isSnu
 }
 
 /** The place of the button that folds and unfolds it. */
-export const pagerOf = ({ room, system }: Pick<ShelfLayout, 'room' | 'system'>): Rect =>
-  rect((system?.x ?? right(room)) - PAGER - 4, 0, PAGER, RECORD);
+export function pagerOf({ room, system }: Pick<ShelfLayout, 'room' | 'system'>, wanted = PAGER): Rect {
+  const end = (system?.x ?? right(room)) - 4;
+  const width = Math.max(PAGER, Math.min(wanted, end - room.x));
+  return rect(end - width, 0, width, RECORD);
+}
 
 /** While it is folded, those that fit before its buttons. Unfolded, they begin below the buttons. */
 export function chipsOnShelf(

@@ -51,13 +51,10 @@ it('begins a new trail with each change', () => {
     '1. You asked for 1 pod of shop',
     '2. ReplicaSet controller deleted 2 pods',
     '3. EndpointSlice controller lists 1 ready pod',
-    '4. kube-proxy rewrote the rules on 3 nodes',
+    '4. kube-proxy rewrote the rules',
   ]);
   reader.press('plug/kind-worker2').wait(1_000);
-  expect(trailOf(reader.scene())).toEqual([
-    '1. You pulled the plug of worker2',
-    '2. Node controller waits for a heartbeat',
-  ]);
+  expect(trailOf(reader.scene())).toEqual(['1. You unplugged worker2', '2. Node controller waits for a heartbeat']);
 });
 
 it('keeps the trail of a lesson’s stop, and has none for its preparation', () => {
@@ -66,7 +63,7 @@ it('keeps the trail of a lesson’s stop, and has none for its preparation', () 
   expect(trailOf(reader.scene())).toEqual([]);
   expect(trailOf(reader.act(scale('Deployment/default/shop', 4)).wait(40_000).scene()).slice(-2)).toEqual([
     '5. EndpointSlice controller lists 4 ready pods',
-    '6. kube-proxy rewrote the rules on 3 nodes',
+    '6. kube-proxy rewrote the rules',
   ]);
 });
 
