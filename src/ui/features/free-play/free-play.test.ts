@@ -82,7 +82,7 @@ describe('connecting', () => {
     expect(state.users[0]?.seconds.at(-3)).toMatchObject({ sent: 10, answered: 0 });
     expect(trouble()).toEqual({
       lead: 'web answers 0 % of requests.',
-      rest: 'It depends on db. StatefulSet db is scaled to zero, so Service db has no pods.',
+      rest: 'Through api, it depends on db. StatefulSet db is scaled to zero, so Service db has no pods.',
     });
   });
 
