@@ -154,6 +154,8 @@ test("the element plays an author's lesson, follows the theme, and is driven by 
   await page.evaluate(`document.querySelector('kube-orrery').seek(${JSON.stringify(QUESTION_STOP.name)})`);
   const link = frame.getByRole('link', { name: say('embed.open') });
   await expect(frame.getByRole('button', { name: WRONG_ANSWER })).toBeVisible();
+  // The question takes no room from the picture.
+  await expect(page.locator('iframe')).toHaveCSS('height', '760px');
   await page.evaluate("document.body.style.cssText = 'color: white; background: #102030'");
   await expect(frame.getByRole('main')).toHaveCSS('background-color', 'rgb(16, 32, 48)');
   await expect(async () => {

@@ -13,6 +13,8 @@ export interface Bookmark {
 }
 
 export interface Player {
+  /** Whether its lesson has questions or tasks. */
+  readonly isAsking: boolean;
   obey(command: Command): void;
   /** The reader has pressed this part of the still picture. */
   press(id: string): void;

@@ -41,5 +41,9 @@ export type EmbedEvent =
   | { readonly event: 'height'; readonly height: number }
   | { readonly event: 'error'; readonly message: string };
 
+/** The room for a question, or for tasks and their terminal, which would otherwise be taken from the picture. */
+const roomForAsking = (width: number): number => (width < 600 ? 400 : 200);
+
 /** The height in which the stage says all, in CSS pixels. Below 600 the sentence stands under the picture. */
-export const heightFor = (width: number): number => (width < 760 ? 600 : 560);
+export const heightFor = (width: number, isAsking = false): number =>
+  (width < 760 ? 600 : 560) + (isAsking ? roomForAsking(width) : 0);

@@ -15,6 +15,8 @@ const SEEN = 0.1;
 
 /** What a frame remembers of itself while it has no engine. */
 interface Rested {
+  /** The frame keeps the height that its player had, so that the page around it does not jump. */
+  readonly isAsking?: boolean;
   readonly picture: Still;
   readonly bookmark?: Bookmark;
 }
@@ -40,9 +42,9 @@ const restedName = (): string => `orrery ${location.href} `;
 
 function takeRested(): Rested | undefined {
   if (!window.name.startsWith(restedName())) return undefined;
-  const { picture, bookmark, name } = JSON.parse(window.name.slice(restedName().length));
+  const { picture, bookmark, isAsking, name } = JSON.parse(window.name.slice(restedName().length));
   window.name = name;
-  return { picture: readPicture(picture), bookmark };
+  return { picture: readPicture(picture), bookmark, isAsking };
 }
 
 class Frame {
@@ -134,6 +136,7 @@ class Frame {
     this.#poster.element.remove();
     this.#player = player;
     player.see(this.#isOnScreen);
+    this.#tellHeight();
     return player;
   }
 
@@ -141,13 +144,17 @@ class Frame {
   async #rest(since: number): Promise<void> {
     if (this.#starting === undefined || this.#since >= since) return;
     this.#starting = undefined;
-    window.name =
-      restedName() + JSON.stringify({ ...((await this.#player?.place()) ?? this.#first), name: window.name });
+    const place = (await this.#player?.place()) ?? this.#first;
+    window.name = restedName() + JSON.stringify({ ...place, isAsking: this.#isAsking, name: window.name });
     location.reload();
   }
 
+  get #isAsking(): boolean {
+    return (this.#player ?? this.#first).isAsking === true;
+  }
+
   #tellHeight(): void {
-    const height = heightFor(innerWidth);
+    const height = heightFor(innerWidth, this.#isAsking);
     if (height !== this.#height) tellPage({ event: 'height', height });
     this.#height = height;
   }

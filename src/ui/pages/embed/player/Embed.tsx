@@ -1,6 +1,7 @@
 import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { Prose } from '../../../features/lesson/Prose.tsx';
+import { isAsking } from '../../../features/lesson/standing.ts';
 import { sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
@@ -43,6 +44,8 @@ export function Embed({ director, options }: EmbedProps) {
   const isOwnCaption = options.isOwnCaption && teller !== 'reader';
   const stop = useLesson(stopOf);
   const isTold = useLesson((state) => state.phase === 'playing');
+  // As in Learn, the question comes before the tasks. Both together would leave no room for the picture.
+  const isAsked = useLesson(isAsking);
   const own = useLesson((state) => sentenceOf(state) ?? stopOf(state)?.intro ?? stopOf(state)?.name);
   const setback = useLesson((state) => state.problems[0]);
   const refusal = useView((state) => state.refusal?.message);
@@ -94,7 +97,7 @@ export function Embed({ director, options }: EmbedProps) {
           </Boundary>
         </div>
       )}
-      {stop !== undefined && isExercise(stop) && (
+      {stop !== undefined && isExercise(stop) && !isAsked && (
         <Boundary>
           <Exercise stop={stop} />
         </Boundary>

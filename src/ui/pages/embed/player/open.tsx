@@ -2,6 +2,7 @@ import { createRoot } from 'react-dom/client';
 import type { Outcome } from '../../../../model/protocol/act.ts';
 import { createWorkerSource } from '../../../../worker/client.ts';
 import { readAct } from '../../../../worker/run-file.ts';
+import { lessonStore } from '../../../features/lesson/store.ts';
 import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';
@@ -10,7 +11,7 @@ import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
-import { SCENARIO_LAYERS } from '../guidance.ts';
+import { isExercise, SCENARIO_LAYERS } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import type { Opening, OpenPlayer } from '../player-api.ts';
 import type { Command } from '../protocol.ts';
@@ -66,7 +67,9 @@ export const openPlayer: OpenPlayer = async (opening) => {
   };
   // After the engine's own listener for hidden tabs, which knows less.
   document.addEventListener('visibilitychange', () => see(isOnScreen));
+  const stops = lessonStore(session).getState().lesson?.stops ?? [];
   return {
+    isAsking: stops.some((stop) => stop.question !== undefined || isExercise(stop)),
     see,
     obey(command) {
       if (command.command === 'still')
