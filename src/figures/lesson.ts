@@ -19,7 +19,9 @@ function sparedBy(figure: Figure): Finding['where'] {
   const targets = faultsOf(figure).map(({ target }) => `${target}`);
   const spared = zones.filter((zone) => !targets.includes(zone));
   if (workers === 0) return undefined;
-  if (targets.some((target) => /^[\w-]*control-plane/.test(target))) return { 'metadata.name': { contains: 'worker' } };
+  const breaksControlPlane = targets.some((target) => /^[\w-]*control-plane/.test(target));
+  if (breaksControlPlane || figure.install.includes('ingress-nginx-on-worker'))
+    return { 'metadata.name': { contains: 'worker' } };
   return spared.length > 0 && spared[0] !== zones[0]
     ? { 'metadata.labels.topology.kubernetes.io/zone': { oneOf: spared } }
     : undefined;

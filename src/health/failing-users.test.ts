@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../engine/index.ts';
-import { isOfUsers } from '../model/protocol/diagnosis.ts';
+import { type Finding, isOfUsers } from '../model/protocol/diagnosis.ts';
 import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { type Watched, watch } from '../scene/testing/clusters.ts';
 import { appManifest } from '../scene/testing/random-apps.ts';
 import { troubleOf } from './at-rest.ts';
-import { briefOf } from './finding-text.ts';
+import { briefOf, linkOf } from './finding-text.ts';
 
 it('reports an outage for exactly as long as the picture shows it', async () => {
   const reader = (await Reader.of('cluster')).example('nodes').wait(10_000);
@@ -55,6 +55,28 @@ it('does not wait for the timeout of requests that hang on a lost call', () => {
   const { total, seconds } = watched.state.users[0]!;
   expect(total.lost).toBeGreaterThan(15);
   expect(seconds.reduce((sum, { lost }) => sum + lost, 0)).toBe(total.lost);
+});
+
+it('names each link between the users’ app and the cause, although other users have a shorter way', () => {
+  const cluster = createCluster({ seed: 1, workers: 2 });
+  for (const name of ['recipes', 'search', 'cache'])
+    cluster.run(
+      `kubectl create deployment ${name} --image=nginx && kubectl expose deployment ${name} --port=80 --type=NodePort`,
+    );
+  cluster.run('kubectl set env deployment/recipes SEARCH_URL=http://search');
+  cluster.run('kubectl set env deployment/search CACHE_URL=http://cache');
+  cluster.run('kubectl scale deployment cache --replicas=0');
+  cluster.advance(40_000);
+  for (const name of ['recipes', 'search'])
+    cluster.ask({ name, to: `Service/default/${name}`, perSecond: 2, followsCalls: true });
+  cluster.advance(5_000);
+  const [finding] = cluster.diagnosis().findings as [Finding];
+  expect([briefOf(finding), linkOf(finding)]).toEqual([
+    expect.stringMatching(/^recipes /),
+    'Through search, it depends on cache.',
+  ]);
+  expect(linkOf(finding, 'Deployment/default/search')).toBe('It depends on cache.');
+  expect(linkOf(finding, 'Service/default/cache')).toBe('');
 });
 
 it('puts failing users before an unused Service', () => {

@@ -4,6 +4,7 @@ import { type Finding, isOfUsers, type Outlook, timeOfOutlook } from '../model/p
 import { PAGE_TRANSLATION } from '../words/catalogue.ts';
 import { findingWordsIn } from '../words/findings.ts';
 import { say } from '../words/index.ts';
+import { allOf } from '../words/lists.ts';
 import { sentence, TEXT } from './text.ts';
 
 const WORDS = findingWordsIn(PAGE_TRANSLATION, say);
@@ -25,14 +26,22 @@ export function outlookText(outlook: Outlook | undefined, now: number): string {
   return outlook && ms > 0 ? WORDS.outlook(outlook.heals, ms) : '';
 }
 
-/** How the app that the users call is connected with the cause; empty if the cause is its own. */
-export function linkOf({ chain, symptoms: [worst] }: Finding): string {
-  const services = chain.filter((link) => link.startsWith('Service/'));
-  const [deepest] = services;
-  if (worst === undefined || !isOfUsers(worst) || deepest === undefined || services.length < 2) return '';
+const isService = (link: string | undefined): boolean => link?.startsWith('Service/') === true;
+
+/**
+ * How the app that the users call is connected with the cause, or else how the link `from` is. It is empty if the cause is
+ * that app's own.
+ */
+export function linkOf({ chain, symptoms: [worst] }: Finding, from?: string): string {
+  if (worst === undefined || !isOfUsers(worst)) return '';
+  const start = from === undefined ? chain.findLastIndex(isService) : chain.indexOf(from);
+  const [deepest, ...above] = chain.slice(0, Math.max(start, 0)).filter(isService);
+  if (deepest === undefined) return '';
+  // A Service whose name could not even be looked up passes nothing on.
+  const between = above.filter((link) => !isService(chain[chain.indexOf(link) - 1]));
+  const via = between.map((link) => splitKey(link).name).reverse();
   const node = chain.find((link) => link.startsWith('Node/'));
   const hasPodThere = node !== undefined && chain[chain.indexOf(node) + 1]?.startsWith('Pod/');
-  const between = services.slice(1, -1).at(-1);
-  const through = between && splitKey(between).name;
-  return TEXT.dependsOn(splitKey(deepest).name, hasPodThere ? splitKey(node).name : undefined, through);
+  const place = hasPodThere ? splitKey(node).name : undefined;
+  return TEXT.dependsOn(splitKey(deepest).name, place, allOf(via) || undefined);
 }

@@ -65,6 +65,7 @@ export interface CauseFacts {
   /** `check` is the probe as it is written, such as `httpGet :80/healthz`. */
   'probe-fails': { app: string; container: string; probe: ProbeKind; check: string };
   'init-waits': { app: string; container: string };
+  'init-stuck': { app: string; container: string; minutes: number };
   'readiness-gate': { app: string; gate: string };
   'pod-failed': { app: string; message: string };
   'pod-outdated': { pod: string };
@@ -77,6 +78,7 @@ export interface CauseFacts {
   'rollout-paused': { app: string };
   'operator-held': { name: string };
   'budget-blocks': { budget: string; rule: string; node: string };
+  'budgets-overlap': { budgets: string; app: string; node: string };
   'finalizer-holds': { object: string; finalizer: string };
   'job-failed': { app: string };
   'autoscaler-blind': { autoscaler: string; conditions: readonly Reported[] };
@@ -85,6 +87,8 @@ export interface CauseFacts {
   'selector-matches-none': { service: string; selector: string; near?: string; labels?: string };
   'scaled-to-zero': { app: string; service: string; isDaemonSet: boolean };
   'service-without-endpoints': { service: string };
+  'service-without-selector': { service: string };
+  'other-name-server': { app: string; servers: string; clusterDns: string };
   'port-name-missing': { service: string; port: string };
   /** `pod` is named if other pods of the Service do listen there. */
   'port-closed': {
@@ -124,6 +128,15 @@ export interface CauseFacts {
   'listens-on': { ports: string };
   'port-unnamed': { container: string; port: string };
   'limit-range-rules': { range: string };
+  'limit-is-default': { range: string };
+  'exists-elsewhere': { namespace: string };
+  /** `holder` is a ConfigMap, a Secret or a Service of the type ExternalName. */
+  'address-in': { holder: string; setting: string };
+  'policy-ports': { service: string; allowed: string; ports: string };
+  'policy-peers': { isIngress: boolean; peers: string };
+  'runs-command': { command: string };
+  'meant-as-sidecar': object;
+  'job-deadline': { seconds: number };
   'needed-by': { app: string; service: string };
   'cause-unknown': object;
 }

@@ -1,5 +1,5 @@
 lesson: 1
-revision: 2
+revision: 3
 marking: strict
 title: Practice exam for the CKAD
 description: Seventeen tasks on building, deploying and configuring apps. It is unofficial, and its tasks are our own.
@@ -529,11 +529,15 @@ stops:
           points: 6
           lessons: [ingress, ingress-503]
           text: |
-            The cluster has an Ingress controller, which listens on port 80 of `kind-control-plane`. In the namespace `nook`, create an Ingress `front` for the host `$app.$domain`.
+            The cluster has an Ingress controller, which listens on port 80 of `kind-worker`. In the namespace `nook`, create an Ingress `front` for the host `$app.$domain`.
             - `/api`, and everything below it, goes to the Service `api`.
             - All other paths go to the Service `pages`.
           prepare:
             - apply: ingress.yaml
+            - >-
+              kubectl patch deployment ingress-nginx-controller -n ingress-nginx
+              -p '{"spec":{"template":{"spec":{"nodeSelector":{"node-role.kubernetes.io/control-plane":null,"kubernetes.io/hostname":"kind-worker"}}}}}'
+            - kubectl rollout status deployment ingress-nginx-controller -n ingress-nginx
             - kubectl delete ingress shop && kubectl delete deployment,service tea coffee
             - kubectl create namespace nook
             - kubectl create deployment api -n nook --image=hashicorp/http-echo:1.0 -- /http-echo -text=from-api
@@ -541,12 +545,12 @@ stops:
             - kubectl create service clusterip api -n nook --tcp=$port:5678 && kubectl create service clusterip pages -n nook --tcp=80:5678
           checks:
             - text: '`/api/orders` is answered by `api`.'
-              until: [{ objects: Ingress/front, namespace: nook }, { reaches: 'http://kind-control-plane/api/orders', host: $app.$domain, contains: from-api }]
+              until: [{ objects: Ingress/front, namespace: nook }, { reaches: 'http://kind-worker/api/orders', host: $app.$domain, contains: from-api }]
             - text: '`/about` is answered by `pages`, and only for that host.'
               until:
                 - { objects: Ingress/front, namespace: nook }
-                - { reaches: 'http://kind-control-plane/about', host: $app.$domain, contains: from-pages }
-                - { reaches: 'http://kind-control-plane/about', host: other.$domain, count: 0 }
+                - { reaches: 'http://kind-worker/about', host: $app.$domain, contains: from-pages }
+                - { reaches: 'http://kind-worker/about', host: other.$domain, count: 0 }
           solution:
             - kubectl get ingressclasses,services -n nook
             - kubectl create ingress front -n nook --class=nginx --rule='$app.$domain/api*=api:$port' --rule='$app.$domain/*=pages:80'

@@ -111,7 +111,8 @@ function covers(outer: string, inner: string): boolean {
   return Number(outer.split('/')[1]) <= Number(bits) && cidrContains(outer, address);
 }
 
-function templateIn(workload: KubernetesObject | undefined): Template | undefined {
+/** Its pod template, with the namespace that its pods will have. */
+export function templateIn(workload: KubernetesObject | undefined): Template | undefined {
   const template = workload && podTemplateOf(workload);
   return template && { ...template, metadata: { ...template.metadata, namespace: workload.metadata.namespace } };
 }

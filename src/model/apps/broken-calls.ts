@@ -96,7 +96,7 @@ function serviceAt(store: ObjectStore, key: string): Service | undefined {
 }
 
 /** The Service for which an ExternalName stands, or else that one itself. */
-function aliasedBy(store: ObjectStore, key: string): string {
+export function aliasedBy(store: ObjectStore, key: string): string {
   const { externalName = '' } = serviceAt(store, key)?.spec ?? {};
   const [, name, namespace] = /^([\w-]+)\.([\w-]+)\.svc\.cluster\.local\.?$/.exec(externalName) ?? [];
   return name ? keyOf('Service', namespace, name) : key;

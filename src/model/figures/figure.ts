@@ -51,7 +51,7 @@ export interface Figure extends Controlled {
   readonly task?: { readonly text: string; readonly until: Conditions; readonly solution?: readonly Step[] };
 }
 
-export const ADD_ONS = ['metrics-server', 'ingress-nginx', 'gateway-api'] as const;
+export const ADD_ONS = ['metrics-server', 'ingress-nginx', 'gateway-api', 'ingress-nginx-on-worker'] as const;
 export type AddOn = (typeof ADD_ONS)[number];
 
 export interface FigureCaption {

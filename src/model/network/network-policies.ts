@@ -65,7 +65,7 @@ export function rulingOn(store: ObjectStore, direction: Direction, pod: Template
   const target = direction === 'Ingress' ? pod : other;
   const isPeer = (peer: NetworkPolicyPeer): boolean =>
     peer.ipBlock === undefined
-      ? matches(store, peer, pod.metadata?.namespace ?? '', other)
+      ? isPeerOf(store, peer, pod.metadata?.namespace ?? '', other)
       : connection.isIn(peer.ipBlock);
   for (const policy of all) {
     for (const [rule, { peers, ports }] of rulesOf(policy, direction).entries()) {
@@ -84,7 +84,7 @@ export function policiesAgainst(...about: Parameters<typeof rulingOn>): readonly
 }
 
 /** Selectors of pods and of namespaces in one entry have to hold both; that of pods alone means the policy's own namespace. */
-function matches(
+export function isPeerOf(
   store: ObjectStore,
   { namespaceSelector, podSelector }: NetworkPolicyPeer,
   own: string,

@@ -7,7 +7,14 @@ import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 
 const written = (objects: readonly object[]): string => objects.map((object) => goYaml(object)).join('---\n');
 
-const KNOWN: Readonly<Record<AddOn, { readonly needs: RegExp; readonly has: RegExp; manifest(): string }>> = {
+/** Without `needs`, it is installed only by name. */
+interface Known {
+  readonly needs?: RegExp;
+  readonly has?: RegExp;
+  manifest(): string;
+}
+
+const KNOWN: Readonly<Record<AddOn, Known>> = {
   'metrics-server': {
     needs: /HorizontalPodAutoscaler|kubectl (autoscale|top)\b/,
     has: /metrics-server/,
@@ -18,6 +25,10 @@ const KNOWN: Readonly<Record<AddOn, { readonly needs: RegExp; readonly has: RegE
     has: /kind"?: *"?IngressClass\b/,
     manifest: () => written(ingressNginx('kind', { 'node-role.kubernetes.io/control-plane': '' })),
   },
+  // The text of a figure does not say when it was written, so the usual add-on has to keep its entrance.
+  'ingress-nginx-on-worker': {
+    manifest: () => written(ingressNginx('kind', { 'kubernetes.io/hostname': 'kind-worker' })),
+  },
   'gateway-api': {
     needs: /gateway\.networking\.k8s\.io/,
     has: /kind"?: *"?CustomResourceDefinition\b/,
@@ -27,6 +38,6 @@ const KNOWN: Readonly<Record<AddOn, { readonly needs: RegExp; readonly has: RegE
 
 /** Those that these manifests and commands need, and do not install themselves. */
 export const addOnsFor = (text: string): AddOn[] =>
-  ADD_ONS.filter((name) => KNOWN[name].needs.test(text) && !KNOWN[name].has.test(text));
+  ADD_ONS.filter((name) => KNOWN[name].needs?.test(text) && !KNOWN[name].has?.test(text));
 
 export const manifestOf = (name: AddOn): string => KNOWN[name].manifest();

@@ -3,6 +3,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
 import type { LeftBySlides } from '../../model/protocol/detour.ts';
+import type { Repair } from '../../model/protocol/diagnosis.ts';
 import type { MessageView } from '../../model/protocol/frame.ts';
 import { isCommand } from '../../model/protocol/main-messages.ts';
 import type { Query } from '../../model/protocol/query.ts';
@@ -50,6 +51,8 @@ export interface Focus {
   readonly speed?: number;
   /** The keys from the users to the cause of the worst trouble. Without a step, the map shows them in full colour. */
   readonly cause?: readonly string[];
+  /** The repairs that have worked in a copy of the cluster, by the keys of the workloads and pods that suffer. */
+  readonly repairs?: Readonly<Record<string, Repair>>;
   /** What the engine has answered to the scene's queries. Views read it through `Questions`. */
   readonly answers?: Readonly<Record<string, unknown>>;
   /** Takes the place of `answers` where the engine is in the same thread. */

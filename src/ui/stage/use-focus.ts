@@ -1,12 +1,15 @@
 /** What the reader and the story point a view at. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import type { Focus } from '../../scene/kit/focus.ts';
 import { useSession } from '../session/context.ts';
-import { chainToCause, diagnosisStore } from '../session/diagnosis/store.ts';
+import { chainToCause, diagnosisStore, repairsIn } from '../session/diagnosis/store.ts';
 import { pointingStore } from '../session/pointing.ts';
 import { useView } from '../session/selectors.ts';
 import { useSentence } from './use-sentence.ts';
+
+export const showsPod = (address: string): boolean => address.startsWith('idea/pod');
 
 export function useFocus(hasControls: boolean): Focus {
   const readerFocus = useReaderFocus(hasControls);
@@ -22,9 +25,15 @@ export function useReaderFocus(hasControls: boolean): Focus {
   const guided = useView((state) => state.guided);
   const { only, points, touch, commandsFrom } = useStore(session.direction);
   const labels = useStore(pointingStore(session), (state) => state.labels);
+  // Only the picture of a pod offers a repair, so no other view is drawn again for one.
+  const offersRepair = useView((state) => showsPod(state.address) && state.guided === undefined);
+  const repairs = useStore(
+    diagnosisStore(session),
+    useShallow((diagnosis) => (offersRepair ? repairsIn(diagnosis) : undefined)),
+  );
   return useMemo(
-    () => ({ selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided }),
-    [selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided],
+    () => ({ selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided, repairs }),
+    [selection, choices, preview, only, points, touch, commandsFrom, labels, hasControls, guided, repairs],
   );
 }
 

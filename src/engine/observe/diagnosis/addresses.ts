@@ -1,23 +1,39 @@
 /** Users who call an address that leads to no app. */
 import type { Pod } from '../../../model/api/generated/types.ts';
+import type { KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
+import { podTemplateOf } from '../../../model/objects/references.ts';
 import { type Cause, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
+import type { Evidence } from './failed-calls.ts';
 import { machineKey } from './faults.ts';
 
 /** A URL, or a Gateway's key with a port and a path. */
 const ADDRESS = /^(?:(\w+):\/\/|\w+\/[^/]+\/)([^/:]+)(?::(\w+))?(\/.*)?$/;
 const MOST_RULES = 4;
 
-export function whyAddressFails(exam: Examination, { spec, route, served, failure }: UsersView): Cause | undefined {
+export function whyAddressFails(evidence: Evidence, { spec, route, served, failure }: UsersView): Cause | undefined {
+  const { exam } = evidence;
   const [, scheme, name = '', port = scheme === 'https' ? '443' : '80', path = '/'] = ADDRESS.exec(spec.to) ?? [];
   // A proxy has answered by itself.
-  if (served?.errorStatus === 404 && route === '') return ofRules(exam, spec.host ?? name, path);
+  const host = spec.host ?? name;
+  if (served?.errorStatus === 404 && route === '')
+    return ofIgnoredRoute(evidence, host, path) ?? ofRules(exam, host, path);
   const isClosed = failure?.because === 'nobody-listens' && exam.kernel.machines.has(name);
-  return isClosed ? ofClosedPort(exam, name, port) : undefined;
+  return isClosed ? ofClosedPort(evidence, name, port) : undefined;
+}
+
+/** A route has a rule for the address, but the proxy does not follow it. Without its certificate, it still would. */
+function ofIgnoredRoute({ exam, observations }: Evidence, host: string, path: string): Cause | undefined {
+  const fitting = routesIn(exam.store)
+    .filter((route) => rulesOf(route).some((rule) => (rule.host ?? host) === host && path.startsWith(rule.path ?? '/')))
+    .map(keyIn);
+  return observations
+    .map(({ cause }) => cause)
+    .find(({ subject, fact }) => fact.say === 'route-flawed' && fact.kind !== 'Secret' && fitting.includes(subject));
 }
 
 /** The route that has the users' host is the one that was probably meant. */
@@ -31,12 +47,22 @@ function ofRules(exam: Examination, host: string, path: string): Cause | undefin
   return { subject, fact: { say: 'no-rule-matches', url: host + path, route: titleOf(subject), rules } };
 }
 
-function ofClosedPort(exam: Examination, node: string, port: string): Cause | undefined {
-  const opensPort = (pod: Pod): boolean =>
-    containersOf(pod).some(({ ports }) => ports?.some(({ hostPort }) => String(hostPort) === port));
+function ofClosedPort({ exam, observations }: Evidence, node: string, port: string): Cause | undefined {
+  const opensPort = (object: KubernetesObject | undefined): boolean => {
+    const template = object && podTemplateOf(object);
+    const ports = template ? containersOf(template).flatMap((container) => container.ports ?? []) : [];
+    return ports.some(({ hostPort }) => String(hostPort) === port);
+  };
   const pods = exam.list<Pod>('Pod').filter((pod) => pod.spec.nodeName !== undefined && opensPort(pod));
-  if (pods.some(({ spec }) => spec.nodeName === node)) return undefined;
+  const isHere = pods.some(({ spec }) => spec.nodeName === node);
   const [pod] = pods;
+  if (isHere || pod === undefined) {
+    // Whatever keeps the owner of that port from running has closed it.
+    const known = observations.find(
+      ({ at = '', calling, cause }) => !calling && [at, cause.subject].some((key) => opensPort(exam.object(key))),
+    );
+    if (known || isHere) return known?.cause;
+  }
   const other = pod && { app: titleOf(keyIn(exam.workloadOf(pod))), elsewhere: pod.spec.nodeName };
   return { subject: machineKey(exam, node), fact: { say: 'node-port-closed', node, port, ...other } };
 }

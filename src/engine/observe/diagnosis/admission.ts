@@ -1,8 +1,15 @@
 /** Why a workload's pods are not even created. */
-import type { Pod, StatefulSet, ValidatingWebhookConfiguration } from '../../../model/api/generated/types.ts';
+
+import type {
+  LimitRange,
+  Pod,
+  StatefulSet,
+  ValidatingWebhookConfiguration,
+} from '../../../model/api/generated/types.ts';
 import { isBeingDeleted, type KubernetesObject } from '../../../model/api/object.ts';
 import { selects } from '../../../model/api/selectors.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
+import type { FindingFact } from '../../../words/facts.ts';
 import { type Cause, conditionOf, titleOf } from './cause.ts';
 import { whyNobodyLeads } from './components.ts';
 import type { Examination } from './examination.ts';
@@ -30,9 +37,17 @@ export function whyPodsAreMissing(
     return { subject: keyOf('ResourceQuota', workload.metadata.namespace, quota), fact };
   }
   // The name of the pod differs at every try.
-  const fact = { say: 'pods-refused', app, message: message.replace(/^.*?pods "[^"]*" is forbidden: /, '') } as const;
+  const fact = {
+    say: 'pods-refused',
+    app,
+    message: message.replace(/^.*?(pods|Pod) "[^"]*" is (forbidden|invalid): /, ''),
+  } as const;
   const range = limitRangeBehind(exam, workload, message);
   if (range !== undefined) return { subject, fact, details: [{ say: 'limit-range-rules', range }] };
+  // A template whose own limit is below its request would have been refused itself.
+  const [, resource] = /must be less than or equal to (\S+) limit/.exec(message) ?? [];
+  const defaults = resource ? defaultLimitIn(exam, workload.metadata.namespace, resource) : [];
+  if (defaults.length > 0) return { subject, fact, details: defaults };
   const service = serviceOfWebhook(exam, /failed calling webhook "([^"]+)"/.exec(message)?.[1]);
   return missingIn(message, subject) ?? { subject, fact, ...(service && { needs: { service } }) };
 }
@@ -42,6 +57,14 @@ function limitRangeBehind(exam: Examination, { metadata }: KubernetesObject, mes
   if (!/(minimum|maximum) \S+ usage per|limit to request ratio per/.test(message)) return undefined;
   const names = exam.list('LimitRange', metadata.namespace).map((range) => range.metadata.name);
   return names.length > 0 ? names.join(', ') : undefined;
+}
+
+/** The LimitRange that gives this limit to containers without one. */
+export function defaultLimitIn(exam: Examination, namespace: string | undefined, resource: string): FindingFact[] {
+  const range = exam
+    .list<LimitRange>('LimitRange', namespace)
+    .find(({ spec }) => spec?.limits.some((item) => item.default?.[resource] !== undefined));
+  return range ? [{ say: 'limit-is-default', range: range.metadata.name }] : [];
 }
 
 /** A pod that has lost its labels leaves its StatefulSet, and keeps its name. */

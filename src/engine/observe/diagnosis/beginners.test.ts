@@ -43,9 +43,21 @@ const ingress = (rule: string, path: string): string =>
     `spec: { ingressClassName: nginx, rules: [{ http: { paths: [{ ${path}, backend: { service: { name: web, port: { number: 80 } } } }] }, ${rule} }] }`,
   );
 
+const policy = (name: string, rule: string): string =>
+  object(
+    'NetworkPolicy networking.k8s.io/v1',
+    name,
+    `spec: { podSelector: { matchLabels: { app: api } }, ingress: [${rule}] }`,
+  );
+const defaultLimit = (limit: string): string =>
+  object('LimitRange', 'tiny', `spec: { limits: [{ type: Container, default: { ${limit} } }] }`);
+const waitingInit = (more: string): string =>
+  app({ pod: `initContainers: [{ name: first, image: busybox, command: [sleep, '9999'], ${more} }]` });
+
 const USES_CLAIM = 'volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]';
 const METRICS_SERVER = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 const TRUST_KUBELETS = `kubectl patch deployment metrics-server -n kube-system --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/args/-","value":"--kubelet-insecure-tls"}]'`;
+const ROOT = ingress('', 'path: /, pathType: Prefix');
 const API = app({ name: 'api' }) + service('api');
 const NGINX = ingressNginx('kind', { 'kubernetes.io/hostname': 'kind-worker' })
   .map((one) => JSON.stringify(one))
@@ -216,16 +228,107 @@ const CASES: Readonly<Record<string, Case>> = {
     steps: [app({ container: 'image: nginx }, { name: second, image: nginx' })],
     words: ['web', '80', /in use/],
   },
+  'a ConfigMap in another namespace': {
+    steps: [
+      'kubectl create namespace shop && kubectl create configmap conf -n shop',
+      app({ container: 'image: nginx, envFrom: [{ configMapRef: { name: conf } }]' }),
+    ],
+    words: ['ConfigMap conf', 'namespace shop'],
+  },
+  'a misspelt address in a ConfigMap': {
+    steps: [
+      object('ConfigMap', 'conf', 'data: { DB_HOST: "bd:5432" }') +
+        app({ container: 'image: nginx, envFrom: [{ configMapRef: { name: conf } }]' }),
+    ],
+    words: ['ConfigMap conf', 'DB_HOST=bd:5432'],
+  },
+  'an ExternalName for a Service that does not exist': {
+    steps: [
+      object('Service', 'api', 'spec: { type: ExternalName, externalName: api.back.svc.cluster.local }') +
+        caller('http://api'),
+    ],
+    words: ['back/api', /does not exist\. The address comes from Service api \(ExternalName/],
+  },
+  'a policy with another port than that of the pods': {
+    steps: [API + caller('http://api') + policy('only', '{ ports: [{ port: 8080 }] }')],
+    words: ['only port 8080', /leads to port 80\b/],
+  },
+  'a policy with a misspelt label': {
+    steps: [API + caller('http://api') + policy('only', '{ from: [{ podSelector: { matchLabels: { app: wbe } } }] }')],
+    words: ['only from podSelector app=wbe'],
+  },
+  'an Ingress of an unknown class': {
+    steps: [NGINX, app() + service('web') + ROOT.replace('nginx', 'traefik')],
+    users: 'http://kind-worker/',
+    words: ['IngressClass traefik'],
+  },
+  'an Ingress without its Service': {
+    steps: [NGINX, ROOT],
+    users: 'http://kind-worker/',
+    words: ['Ingress in calls the Service web, which does not exist'],
+  },
+  'an Ingress controller without replicas': {
+    steps: [NGINX, app() + service('web') + ROOT, 'kubectl scale deployment --all -n ingress-nginx --replicas=0'],
+    users: 'http://kind-worker/',
+    words: ['ingress-nginx-controller is scaled to zero'],
+  },
+  'a default limit that is too low': {
+    steps: [
+      defaultLimit('memory: 16Mi'),
+      app({ container: 'image: postgres, env: [{ name: POSTGRES_PASSWORD, value: x }]' }),
+    ],
+    words: ['16Mi', 'default of the LimitRange tiny'],
+  },
+  'a default limit below a request': {
+    steps: [defaultLimit('cpu: 200m'), app({ container: 'image: nginx, resources: { requests: { cpu: 500m } }' })],
+    words: ['500m', 'default of the LimitRange tiny'],
+  },
+  'a name server that is not the cluster’s': {
+    steps: [
+      API +
+        service('web', 'type: NodePort') +
+        app({
+          container: 'image: nginx, env: [{ name: API_URL, value: "http://api" }]',
+          pod: 'dnsPolicy: None, dnsConfig: { nameservers: [10.96.0.99] }',
+        }),
+    ],
+    users: 'Service/default/web',
+    words: ['dnsConfig', '10.96.0.99', '10.96.0.10'],
+  },
+  'an init container that takes long': { steps: [waitingInit('')], words: ['first', 'sleep 9999'] },
+  'a sidecar that is written as an init container': {
+    steps: [waitingInit('ports: [{ containerPort: 9000 }]'), 'sleep 600'],
+    words: ['first', 'more than 10 minutes', 'restartPolicy: Always'],
+  },
+  'a Job with a short deadline': {
+    steps: [
+      object(
+        'Job batch/v1',
+        'migrate',
+        "spec: { activeDeadlineSeconds: 20, template: { spec: { restartPolicy: Never, terminationGracePeriodSeconds: 1, containers: [{ name: main, image: busybox, command: [sleep, '300'] }] } } }",
+      ),
+    ],
+    words: ['migrate', 'activeDeadlineSeconds is 20'],
+  },
+  'two budgets for one pod': {
+    steps: [
+      app(),
+      'kubectl create pdb one --selector=app=web --max-unavailable=1',
+      'kubectl create pdb two --selector=app=web --max-unavailable=1',
+      'kubectl cordon kind-worker kind-worker2',
+    ],
+    words: ['one', 'two', 'cannot be evicted'],
+  },
 };
 
 it.each(Object.entries(CASES))('names %s', (_, { steps, words, options, users }) => {
   const cluster = createCluster({ seed: 1, workers: 2, ...options });
   for (const step of steps) {
-    if (step.startsWith('kubectl ')) cluster.run(step);
+    if (/^(kubectl|sleep) /.test(step)) cluster.run(step);
     else cluster.apply(step);
     cluster.advance(30_000);
   }
-  if (users !== undefined) cluster.ask({ to: users, perSecond: 2 });
+  if (users !== undefined) cluster.ask({ to: users, perSecond: 2, followsCalls: true });
   cluster.advance(40_000);
   const sentences = cluster.diagnose({ forecast: false }).map(({ sentence }) => sentence);
   for (const word of words) expect(sentences[0] ?? '').toMatch(word);

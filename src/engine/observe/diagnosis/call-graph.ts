@@ -9,12 +9,19 @@ import { rejectingServiceOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { CLUSTER_DNS } from './services.ts';
 
+/** By what each thing is first reached from. */
+type Predecessors = Map<string, string | undefined>;
+
+function wayIn(predecessors: Predecessors, key: string): string[] {
+  const before = predecessors.get(key);
+  return before === undefined ? [key] : [...wayIn(predecessors, before), key];
+}
+
 /** The ways from the users through routes, Services and workloads. Each thing is known by its key. */
 export class CallGraph {
   readonly #exam: Examination;
   readonly #next = new Map<string, string[]>();
-  /** By what each thing is first reached from. */
-  readonly #before = new Map<string, string | undefined>();
+  readonly #before: Predecessors = new Map();
 
   constructor(exam: Examination) {
     this.#exam = exam;
@@ -38,9 +45,11 @@ export class CallGraph {
   }
 
   /** The shortest way from the users, or else from an entrance. It ends with the key. */
-  wayTo(key: string): string[] {
-    const before = this.#before.get(key);
-    return before === undefined ? [key] : [...this.wayTo(before), key];
+  wayTo(key: string, entrance?: string): string[] {
+    // Other users may have a shorter way, which would leave out links of these.
+    const own: Predecessors = new Map();
+    if (entrance !== undefined) this.#walkFrom(entrance, own);
+    return own.has(key) ? [USERS, ...wayIn(own, key)] : wayIn(this.#before, key);
   }
 
   /** The Service that gets the requests of these users. Those who call a route or an address name none. */
@@ -60,14 +69,14 @@ export class CallGraph {
     this.#next.set(from, [...this.behind(from), to]);
   }
 
-  #walkFrom(start: string): void {
-    if (this.#before.has(start)) return;
-    this.#before.set(start, undefined);
+  #walkFrom(start: string, before = this.#before): void {
+    if (before.has(start)) return;
+    before.set(start, undefined);
     const queue = [start];
     for (const key of queue)
       for (const next of this.behind(key)) {
-        if (this.#before.has(next)) continue;
-        this.#before.set(next, key);
+        if (before.has(next)) continue;
+        before.set(next, key);
         queue.push(next);
       }
   }

@@ -1,4 +1,5 @@
 /** What the parts of the diagnosis hand to each other. */
+import type { LabelSelector } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Harm, Repair, Symptom } from '../../../model/protocol/diagnosis.ts';
@@ -41,6 +42,8 @@ export interface Observation {
   readonly at?: string;
   /** The key of a Service, if it shows only when `at` calls that. */
   readonly calling?: string;
+  /** The key of the route or the Service at which the users who suffer come in. */
+  readonly entrance?: string;
 }
 
 export const idOf = ({ subject, fact, fault, group }: Cause): string => group ?? `${subject} ${fault ?? fact.say}`;
@@ -74,6 +77,13 @@ export const labelsText = (labels: Readonly<Record<string, string>>): string =>
   Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .join(',');
+
+export function selectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
+  const expressions = matchExpressions.map(
+    ({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`,
+  );
+  return [labelsText(matchLabels), ...expressions].filter(Boolean).join(',');
+}
 
 interface Condition {
   readonly type: string;

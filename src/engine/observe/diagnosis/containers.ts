@@ -9,6 +9,7 @@ import type { CauseFacts, FindingFact, ProbeKind } from '../../../words/facts.ts
 import { timeOf } from '../../api/time.ts';
 import { podNamed } from '../../inputs/faults/targets.ts';
 import { openPortsOf } from '../listeners.ts';
+import { defaultLimitIn } from './admission.ts';
 import { type Cause, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { causeOfFault } from './faults.ts';
@@ -99,9 +100,11 @@ export function whyContainerRestarts(patient: Patient, status: ContainerStatus):
   return isLoop || probeThatKilled(patient, status) ? whyContainerEnded(patient, status) : undefined;
 }
 
-export function outOfMemory({ pod, workload }: Patient, container: string): Cause {
+export function outOfMemory({ exam, pod, workload }: Patient, container: string): Cause {
   const subject = keyIn(workload);
   const limit = specOf(pod, container)?.resources?.limits?.memory;
+  const defaulted = pod.metadata.annotations?.['kubernetes.io/limit-ranger']?.split(/[:;] /) ?? [];
+  const isDefault = defaulted.some((note) => /memory.* limit for/.test(note) && note.endsWith(` ${container}`));
   const raised = (factor: number): Repair[] =>
     changing(workload, pod, container, {
       resources: { limits: { memory: quantityOf(bytes(limit) * factor, 'BinarySI') } },
@@ -109,6 +112,7 @@ export function outOfMemory({ pod, workload }: Patient, container: string): Caus
   return {
     subject,
     fact: { say: 'container-out-of-memory', app: titleOf(subject), container, ...(limit && { limit }) },
+    details: isDefault ? defaultLimitIn(exam, pod.metadata.namespace, 'memory') : [],
     repairs: limit ? LIMIT_FACTORS.flatMap(raised) : [],
   };
 }

@@ -30,6 +30,7 @@ export class Examination implements PodSurroundings {
   readonly #reader: ClusterReader;
   readonly #lists = new Map<string, readonly KubernetesObject[]>();
   readonly #children = new Map<string, ReadonlyMap<string, readonly KubernetesObject[]>>();
+  #placedSample: readonly Pod[] | undefined;
   #slices: ReadonlyMap<string, readonly EndpointSlice[]> | undefined;
 
   constructor({ kernel, reader, faults, users }: Examined) {
@@ -46,6 +47,17 @@ export class Examination implements PodSurroundings {
 
   get hasScheduler(): boolean {
     return !this.hasStopped('scheduling');
+  }
+
+  /** Of the pods that have a node, one for each controller and set of labels. The others have the same rules. */
+  get placedSample(): readonly Pod[] {
+    if (this.#placedSample === undefined) {
+      const placed = this.list<Pod>('Pod').filter(({ spec }) => spec.nodeName !== undefined);
+      const kindOf = (pod: Pod): string =>
+        `${controllerOf(pod)?.uid ?? keyIn(pod)} ${JSON.stringify(pod.metadata.labels)}`;
+      this.#placedSample = [...groupedBy(placed, kindOf).values()].map(([first]) => first as Pod);
+    }
+    return this.#placedSample;
   }
 
   hasStopped(id: HealthLine['id']): boolean {

@@ -22,7 +22,8 @@ import { type Endpoint, type Examination, readyIn } from './examination.ts';
 import { causeOfFault, faultBetween, machineKey } from './faults.ts';
 import { whyRulesAreOld, whyWatchHangs } from './infrastructure.ts';
 import { whyMachineIsDown } from './machines.ts';
-import { CLUSTER_DNS, missingService, whyServiceIsEmpty } from './services.ts';
+import { blockedBy } from './policies.ts';
+import { CLUSTER_DNS, localPolicyOf, missingService, whyServiceIsEmpty } from './services.ts';
 
 /** All that has been found before any call is followed. */
 export interface Evidence {
@@ -34,6 +35,8 @@ export interface Evidence {
 /** While a Service has ready pods, only these troubles of its workload lose requests. */
 const LOSES_REQUESTS = /^(container-exits|container-out-of-memory|probe-fails)$/;
 
+const ROUTE = /^(Ingress|HTTPRoute)\//;
+
 /** For so long, a failed request counts against the share that is served. */
 const RECENT_MS = 15_000;
 
@@ -42,7 +45,9 @@ export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readon
   const { exam } = evidence;
   const { service, failure } = call;
   const direct =
-    ofEditedRules(exam, [service, CLUSTER_DNS], nodes) ?? (failure && ofObstacle(evidence, call, failure, nodes));
+    ofNameServer(exam, call) ??
+    ofEditedRules(exam, [service, CLUSTER_DNS], nodes) ??
+    (failure && ofObstacle(evidence, call, failure, nodes));
   if (direct) return [direct];
   const ofService = ofCalled(evidence, call);
   if (ofService.length > 0) return ofService;
@@ -55,6 +60,21 @@ export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readon
   const other = ofOldRules(exam, service, nodes) ?? ofOldEndpoints(exam, service) ?? onWayTo(exam, service, nodes);
   const found = other ?? ofRecentEnd(exam, service);
   return found ? [found] : [];
+}
+
+/** A look-up has failed, and the caller asks other name servers than the cluster's. */
+function ofNameServer(exam: Examination, { from, failure }: FailedCall): Cause | undefined {
+  const caller = from === undefined ? undefined : exam.object(from);
+  const { dnsPolicy, dnsConfig } = (caller && podTemplateOf(caller)?.spec) ?? {};
+  const servers = dnsConfig?.nameservers ?? [];
+  const clusterDns = exam.object<Service>(CLUSTER_DNS)?.spec.clusterIP;
+  if (!from || !failure || !clusterDns || dnsPolicy !== 'None' || servers.includes(clusterDns)) return undefined;
+  const [address = ''] = 'address' in failure ? failure.address.split(':') : [];
+  if (failure.because !== 'no-name' && !servers.includes(address)) return undefined;
+  return {
+    subject: from,
+    fact: { say: 'other-name-server', app: titleOf(from), servers: servers.join(', '), clusterDns },
+  };
 }
 
 function ofObstacle(
@@ -93,7 +113,7 @@ function ofObstacle(
       const ready = exam.readyEndpointsOf(call.service);
       if (!isLocal || ready.length === 0 || ready.some(({ nodeName }) => nodeName === failure.machine))
         return undefined;
-      return { subject: call.service, fact: { say: 'only-local-pods', service, node: failure.machine } };
+      return { ...localPolicyOf(call.service), fact: { say: 'only-local-pods', service, node: failure.machine } };
     }
     case 'too-late':
     case 'shed':
@@ -129,8 +149,7 @@ function ofPolicy(
   const known = observations.find(({ cause }) => keys.includes(cause.subject));
   const [subject] = keys;
   if (known !== undefined || subject === undefined) return known?.cause;
-  const fact = { say: 'policy-blocks', policy: nameOf(subject), service: nameOf(service) } as const;
-  return { subject, fact: { ...fact, ...(from && { app: titleOf(from) }) } };
+  return blockedBy(exam, subject, from, service);
 }
 
 const LIMITS = { workers: 'workers', 'cpu-limit': 'cpu_limit', 'node-cpu': 'node_cpu' } as const;
@@ -154,7 +173,11 @@ function ofCalled(
   isAnyEnough = false,
 ): Cause[] {
   const called = exam.object<Service>(service);
-  if (called === undefined) return from ? [missingService(exam, from, service)] : [];
+  if (called === undefined) {
+    // Requests that come through a route have that as their caller.
+    const caller = from ?? observations.find(({ at = '', calling }) => calling === service && ROUTE.test(at))?.at;
+    return caller ? [missingService(exam, caller, service)] : [];
+  }
   const empty = whyServiceIsEmpty(exam, called);
   if (empty) return [empty];
   const ofCall = observations

@@ -127,11 +127,11 @@ describe('the apps', () => {
       calling('DSN', 'Server=db:5432;User=shop') + db,
     ],
     [
-      'Service db has no ready endpoints.',
+      'Service db has no selector, and no EndpointSlice gives it a ready endpoint.',
       calling('DSN', 'Host=db;User=shop') + service('db', '').replace('selector: {  }, ', ''),
     ],
     [
-      'NetworkPolicy out blocks connections from Deployment api to Service db.',
+      'NetworkPolicy out blocks connections from Deployment api to Service db. It allows connections only to ipBlock 0.0.0.0/0 (except: 10.0.0.0/8).',
       calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8] } }] }'),
     ],
     [undefined, calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }')],
@@ -186,7 +186,9 @@ describe('the apps', () => {
       cutOff('NetworkPolicy only does not allow DNS on port 53, so Deployment api cannot look up names.'),
     ]);
     expect(seenIn(1, policy(toDns))).toEqual([
-      cutOff('NetworkPolicy only blocks connections from Deployment api to Service db.'),
+      cutOff(
+        'NetworkPolicy only blocks connections from Deployment api to Service db. For these pods it allows only port 53/UDP, but Service db leads to port 80.',
+      ),
     ]);
     expect(seenIn(1, policy(`${toDb}, ${toDns}`))).toEqual([]);
     expect(seenIn(10, app('db', 'image: nginx', 0))).toEqual([

@@ -19,7 +19,14 @@ import { Examination, type Examined } from './examination.ts';
 import { observeFinalizers } from './finalizers.ts';
 import { observeInfrastructure, observeOtherFaults } from './infrastructure.ts';
 import { jobsIn, observeJob } from './jobs.ts';
-import { observeAutoscalers, observeBudgets, observeOperators, observeRefusals } from './other-objects.ts';
+import {
+  observeAutoscalers,
+  observeBudgets,
+  observeOperators,
+  observeOverlappingBudgets,
+  observeRefusals,
+} from './other-objects.ts';
+import { withNamesake } from './references.ts';
 import { failingUsersIn, observeUsers, rootOf } from './requests.ts';
 import { observeServices } from './services.ts';
 import { causesAmong, longRunningIn, observeWorkload } from './workloads.ts';
@@ -44,6 +51,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
     ...observeServices(exam),
     ...observeAutoscalers(exam),
     ...observeBudgets(exam),
+    ...observeOverlappingBudgets(exam),
     ...observeFinalizers(exam),
     ...observeInfrastructure(exam),
     ...observeRefusals(exam, dismissedAt),
@@ -56,7 +64,7 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
   const traced = (pod === undefined ? observations : observePod(exam, pod)).map((one): Observation => {
     const cause = rootOf(evidence, one.cause);
     const isHeldUp = one.harm === 'starts' && cause !== one.cause && cause.fact.say !== 'pods-start';
-    return { ...one, cause, harm: isHeldUp ? 'waits' : one.harm };
+    return { ...one, cause: withNamesake(exam, cause), harm: isHeldUp ? 'waits' : one.harm };
   });
   if (pod === undefined) {
     traced.push(...failing.flatMap((users) => observeUsers(evidence, users)));
@@ -115,8 +123,8 @@ function distinct<T>(items: readonly T[], idOfItem: (item: T) => string): T[] {
   return [...groupedBy(items, idOfItem).values()].map(([first]) => first as T);
 }
 
-function chainOf({ at, calling, cause: { subject, through = [] } }: Observation, graph: CallGraph): string[] {
-  const way = [...(at ? graph.wayTo(at) : []), ...(calling ? [calling] : []), ...through];
+function chainOf({ at, calling, entrance, cause: { subject, through = [] } }: Observation, graph: CallGraph): string[] {
+  const way = [...(at ? graph.wayTo(at, entrance) : []), ...(calling ? [calling] : []), ...through];
   // A mistake in a workload's template ends the chain there, although it shows in a pod.
   const upToSubject = way.includes(subject) ? way.slice(0, way.indexOf(subject)) : way;
   return [...new Set([...upToSubject, subject])].reverse();

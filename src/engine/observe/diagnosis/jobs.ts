@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { endOf } from '../../../model/api/workload-status.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { kindsWhere } from '../../../model/objects/kinds.ts';
+import type { FindingFact } from '../../../words/facts.ts';
 import { whyPodsAreMissing } from './admission.ts';
 import { type Cause, nameOf, type Observation, titleOf, withDetails } from './cause.ts';
 import type { Examination } from './examination.ts';
@@ -30,13 +31,14 @@ export function observeJob(exam: Examination, workload: KubernetesObject): Obser
       failed,
     );
     const symptom = { of: at, fact: { say: 'job-lost', job: nameOf(at) } } as const;
-    return [
-      { at, symptom, harm: 'fails', cause: withDetails(cause, { say: 'job-given-up', reason: end.reason ?? '' }) },
-    ];
+    const details: FindingFact[] = [{ say: 'job-given-up', reason: end.reason ?? '' }];
+    const seconds = job.spec.activeDeadlineSeconds;
+    if (end.reason === 'DeadlineExceeded' && seconds !== undefined) details.push({ say: 'job-deadline', seconds });
+    return [{ at, symptom, harm: 'fails', cause: withDetails(cause, ...details) }];
   }
   const symptom = { of: at, fact: { say: 'job-waits', job: nameOf(at) } } as const;
   return whyItWaits(exam, workload, job, active.length > 0 ? active : failed, active.length > 0)
-    .filter(({ fact }) => fact.say !== 'init-waits')
+    .filter(({ fact }) => fact.say !== 'init-waits' && fact.say !== 'init-stuck')
     .map((cause) => ({ at, symptom, harm: 'waits', cause }));
 }
 

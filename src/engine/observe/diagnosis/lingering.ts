@@ -4,7 +4,9 @@ import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { timeOf } from '../../api/time.ts';
 import { type Cause, conditionOf, titleOf } from './cause.ts';
 import { type Patient, statusesOf, whyContainerCannotStart } from './containers.ts';
+import { quoteOfContainer, shortened } from './logs.ts';
 
+const SLOW_INIT_MS = 30_000;
 /** A scheduler that exists has answered by then. */
 const IGNORED_MS = 10_000;
 /** The default of a Deployment's progressDeadlineSeconds. */
@@ -30,4 +32,24 @@ export function whyPodLingers(patient: Patient): Cause | undefined {
   if (failed) return whyContainerCannotStart(patient, failed.name, failed.state?.waiting?.message ?? '');
   if (waitedMs <= STUCK_MINUTES * 60_000) return undefined;
   return { subject, fact: { say: 'pod-stuck', app, minutes: STUCK_MINUTES }, isUnknown: true };
+}
+
+/** One that takes longer than most is shown with its command, unless its log says more. */
+export function whyInitWaits({ exam, pod, workload }: Patient, container: string): Cause {
+  const subject = keyIn(workload);
+  const about = { app: titleOf(subject), container };
+  const { namespace, name } = pod.metadata;
+  const details = quoteOfContainer(exam.kernel, pod.spec.nodeName ?? '', `${namespace}/${name}`, container);
+  const startedAt = statusesOf(pod).find((one) => one.name === container)?.state?.running?.startedAt;
+  const ranMs = exam.kernel.now - (timeOf(startedAt) ?? exam.kernel.now);
+  const spec = pod.spec.initContainers?.find((one) => one.name === container);
+  if (spec && ranMs > SLOW_INIT_MS) {
+    const command = [...(spec.command ?? []), ...(spec.args ?? [])].join(' ').replace(/\s+/g, ' ').trim();
+    if (spec.ports?.length && spec.restartPolicy !== 'Always') details.unshift({ say: 'meant-as-sidecar' });
+    if (details.length === 0 && command !== '') details.push({ say: 'runs-command', command: shortened(command) });
+  }
+  if (ranMs <= STUCK_MINUTES * 60_000) return { subject, fact: { say: 'init-waits', ...about }, details };
+  // It remains the same finding, although it no longer counts as a part of starting.
+  const fact = { say: 'init-stuck', ...about, minutes: STUCK_MINUTES } as const;
+  return { subject, group: `${subject} init-waits`, fact, details };
 }

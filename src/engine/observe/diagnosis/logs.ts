@@ -49,5 +49,8 @@ export function quoteOfKubelet(kernel: Kernel, node: string, since: number): Fin
 function quoted(text: string | undefined): FindingFact[] {
   if (text === undefined) return [];
   const line = text.replace(KLOG_HEADER, '').trim();
-  return [{ say: 'log-says', line: line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line }];
+  return [{ say: 'log-says', line: shortened(line) }];
 }
+
+export const shortened = (line: string): string =>
+  line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line;

@@ -1,17 +1,11 @@
 /** The rule of a pod that has made the scheduler refuse the nodes, with its values. */
-import type {
-  LabelSelector,
-  Node,
-  PersistentVolumeClaim,
-  Pod,
-  PodAffinityTerm,
-} from '../../../model/api/generated/types.ts';
+import type { Node, PersistentVolumeClaim, Pod, PodAffinityTerm } from '../../../model/api/generated/types.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
 import { selects } from '../../../model/api/selectors.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
 import type { FindingFact } from '../../../words/facts.ts';
-import { type Cause, labelsText, nameOf, titleOf } from './cause.ts';
+import { type Cause, nameOf, selectorText, titleOf } from './cause.ts';
 import type { Patient } from './containers.ts';
 
 /** `message` is the scheduler's, and `nodes` are those that the pod could otherwise use. */
@@ -40,8 +34,6 @@ function ofHostPort(pod: Pod, app: string, message: string): FindingFact | undef
   return { say: 'host-port-taken', app, ports: ports.join(', ') };
 }
 
-const placedIn = ({ exam }: Patient): Pod[] => exam.list<Pod>('Pod').filter(({ spec }) => spec.nodeName !== undefined);
-
 const repellingTermsOf = ({ spec }: Pod): readonly PodAffinityTerm[] =>
   spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 
@@ -51,7 +43,7 @@ const matchesAny = ({ labelSelector }: PodAffinityTerm, pods: readonly Pod[]): b
 function ofAntiAffinity(patient: Patient, app: string, message: string): FindingFact | undefined {
   if (!message.includes('anti-affinity')) return undefined;
   const { exam, pod } = patient;
-  const placed = placedIn(patient);
+  const placed = exam.placedSample;
   const own = repellingTermsOf(pod).find((term) => matchesAny(term, placed));
   if (own) return { say: 'kept-apart', app, selector: selectorText(own.labelSelector), topologyKey: own.topologyKey };
   const other = placed.find((one) => repellingTermsOf(one).some((term) => matchesAny(term, [pod])));
@@ -60,7 +52,7 @@ function ofAntiAffinity(patient: Patient, app: string, message: string): Finding
 
 function ofAffinity(patient: Patient, app: string, message: string): FindingFact | undefined {
   if (!message.includes('pod affinity')) return undefined;
-  const placed = placedIn(patient);
+  const placed = patient.exam.placedSample;
   const terms = patient.pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const term = terms.find((one) => !matchesAny(one, placed)) ?? terms[0];
   if (term === undefined) return undefined;
@@ -75,11 +67,4 @@ function ofSpread(pod: Pod, app: string, message: string, nodes: readonly Node[]
   if (rule === undefined || !message.includes('topology spread')) return undefined;
   const { topologyKey, maxSkew } = rule;
   return { say: 'spread-unmet', app, topologyKey, maxSkew, isLabelMissing: rule === unlabelled };
-}
-
-function selectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string {
-  const expressions = matchExpressions.map(
-    ({ key, operator, values }) => `${key} ${operator}${values ? ` (${values.join(', ')})` : ''}`,
-  );
-  return [labelsText(matchLabels), ...expressions].filter(Boolean).join(',');
 }

@@ -57,10 +57,13 @@ export function whyUnschedulable(exam: Examination, pod: Pod, workload: Kubernet
   const nodes = roomy.filter(reachesVolume);
   const unavailable = whyUnavailable(exam, pod, app, nodes);
   const [only] = nodes;
-  if (unavailable && claim && only && nodes.length === 1) {
-    const pinned = { say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name } as const;
-    return reachedThrough(withDetails(unavailable, pinned), claim);
-  }
+  const pinned: FindingFact[] =
+    claim && only && nodes.length === 1
+      ? [{ say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name }]
+      : [];
+  if (unavailable && claim && pinned.length > 0) return reachedThrough(withDetails(unavailable, ...pinned), claim);
+  // The volume matters only if it rules out a node that would do otherwise.
+  const details = roomy.length > 1 ? pinned : [];
   const rule = whichRuleRefuses({ exam, pod, workload }, said.message, nodes);
   // The rule says why the other nodes do not help.
   const confinement = rule?.fact ?? confinementOf(pod, app, said.message);
@@ -68,8 +71,8 @@ export function whyUnschedulable(exam: Examination, pod: Pod, workload: Kubernet
   const short = RESOURCES.find((one) => one === said.short);
   const most = short && Math.max(0, ...freeOn(exam, nodes, short));
   if (short && most !== undefined && most < requestOf(pod, short))
-    return { subject, fact: { say: 'no-room', app, ...amounts(pod, short, most) } };
-  if (rule) return rule;
+    return { subject, fact: { say: 'no-room', app, ...amounts(pod, short, most) }, details };
+  if (rule) return withDetails(rule, ...details);
   const refusals = withoutTaintsOf(said.refusals, ordinary.length > 0 ? reservedAmong(all, pod) : 0);
   return { subject, fact: { say: 'fits-nowhere', app, refusals } };
 }

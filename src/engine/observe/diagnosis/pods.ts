@@ -19,8 +19,7 @@ import {
   whyContainerRestarts,
   whyImageIsMissing,
 } from './containers.ts';
-import { whyPodLingers } from './lingering.ts';
-import { quoteOfContainer } from './logs.ts';
+import { whyInitWaits, whyPodLingers } from './lingering.ts';
 import { whyUnschedulable } from './placement.ts';
 import { missingIn, missingItemIn, missingObject, whyClaimIsUnbound } from './references.ts';
 
@@ -87,7 +86,7 @@ function ofItsOwn(patient: Patient): Cause | undefined {
   if (pod.status?.phase === 'Failed') return whyItFailed(patient);
   const wait = hasCondition(pod, 'Ready') ? undefined : whyPodWaits(pod, exam);
   const cause = (wait && ofWait(patient, wait)) ?? ofEndedContainer(patient) ?? whyPodLingers(patient);
-  const mayDepend = cause && /^(container-exits|init-waits|probe-fails)$/.test(cause.fact.say);
+  const mayDepend = cause && /^(container-exits|init-waits|init-stuck|probe-fails)$/.test(cause.fact.say);
   const needs = mayDepend ? failedCallOf(patient, cause) : undefined;
   return cause && needs ? { ...cause, needs } : cause;
 }
@@ -142,16 +141,6 @@ function ofWait(patient: Patient, wait: PodWait): Cause | undefined {
     case 'node-not-ready':
       return undefined;
   }
-}
-
-function whyInitWaits({ exam, pod, workload }: Patient, container: string): Cause {
-  const subject = keyIn(workload);
-  const { namespace, name } = pod.metadata;
-  return {
-    subject,
-    fact: { say: 'init-waits', app: titleOf(subject), container },
-    details: quoteOfContainer(exam.kernel, pod.spec.nodeName ?? '', `${namespace}/${name}`, container),
-  };
 }
 
 function ofEndedContainer(patient: Patient): Cause | undefined {

@@ -1,9 +1,9 @@
 /** Why a pod lacks an object that it refers to: a claim, a ConfigMap or a Secret. */
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../model/api/generated/types.ts';
 import { bytes } from '../../../model/api/quantity.ts';
-import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
+import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { FindingFact } from '../../../words/facts.ts';
-import { type Cause, nameOf, titleOf } from './cause.ts';
+import { type Cause, nameOf, titleOf, withDetails } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { causeOfFault } from './faults.ts';
 
@@ -19,6 +19,17 @@ const KINDS: Readonly<Record<string, string>> = {
 export function missingObject(workload: string, subject: string, key?: string): Cause {
   const { kind, name } = splitKey(subject);
   return { subject, fact: { say: 'reference-missing', app: titleOf(workload), kind, name, ...(key && { key }) } };
+}
+
+/** A missing object may only be in the wrong namespace. */
+export function withNamesake(exam: Examination, cause: Cause): Cause {
+  const { fact } = cause;
+  if (fact.say !== 'reference-missing' || fact.key !== undefined) return cause;
+  const other = exam.list(fact.kind).find((one) => one.metadata.name === fact.name && !isSystemKey(keyIn(one)));
+  const namespace = other?.metadata.namespace;
+  // An object that has just been created is there before its pod has noticed.
+  if (!namespace || exam.object(keyOf(fact.kind, splitKey(cause.subject).namespace, fact.name))) return cause;
+  return withDetails(cause, { say: 'exists-elsewhere', namespace });
 }
 
 /** The object that a message of the kubelet or the API server misses, if it misses one. */

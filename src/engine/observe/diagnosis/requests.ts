@@ -59,12 +59,13 @@ export function observeUsers(evidence: Evidence, users: UsersView): Observation[
     return followed(evidence, call, nodes, []).map((cause) => ({ call, cause }));
   });
   const [first = entered] = calls;
-  const found = explained.length > 0 ? explained : [{ call: first, cause: unexplained(exam, users, first, app) }];
+  const found = explained.length > 0 ? explained : [{ call: first, cause: unexplained(evidence, users, first, app) }];
   const harm = users.isScript ? 'fails' : 'users';
   return found.map(({ call, cause }) => ({
     symptom,
     cause,
     harm: isBlocked ? 'blocked' : harm,
+    ...(!users.isScript && { entrance: users.route || entered.service }),
     ...(call.from && call !== entered ? { at: call.from, calling: call.service } : { at: call.service }),
   }));
 }
@@ -111,14 +112,15 @@ export function rootOf(evidence: Evidence, cause: Cause, seen: readonly string[]
 }
 
 /** What can still be said when nothing that is wrong explains a failed call. */
-function unexplained(exam: Examination, users: UsersView, call: FailedCall, app: string): Cause {
+function unexplained(evidence: Evidence, users: UsersView, call: FailedCall, app: string): Cause {
+  const { exam } = evidence;
   const { served, endpoints, seconds } = users;
   const { service: subject, failure } = call;
   const exists = exam.object(subject) !== undefined;
   const service = exists ? nameOf(subject) : app;
   if (!exists && subject === users.service) return { subject, fact: { say: 'called-service-missing', service } };
   const status = served?.errorStatus;
-  const ofAddress = whyAddressFails(exam, users);
+  const ofAddress = whyAddressFails(evidence, users);
   if (ofAddress) return ofAddress;
   if (status !== undefined) return { subject, fact: { say: 'requests-get-error', service, status }, isUnknown: true };
   const hasLostPod = endpoints.some(({ pod, newest }) => pod === undefined && newest && unansweredOf(newest) > 0);

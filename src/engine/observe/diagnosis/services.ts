@@ -1,17 +1,18 @@
 /** Services that lead nowhere, and calls that cannot succeed, whether or not anybody makes them just now. */
 import type { EndpointSlice, Service } from '../../../model/api/generated/types.ts';
-import { type BrokenCall, brokenCalls, namespaceWith } from '../../../model/apps/broken-calls.ts';
-import { callId } from '../../../model/apps/calls.ts';
+import { aliasedBy, type BrokenCall, brokenCalls, namespaceWith } from '../../../model/apps/broken-calls.ts';
+import { callId, callsByHost, type InferredCall } from '../../../model/apps/calls.ts';
 import { dataServerAt } from '../../../model/apps/known-images.ts';
 import { operatedAt } from '../../../model/apps/operated.ts';
 import { releaseOf } from '../../../model/helm/helm-release.ts';
 import { routeFlaws } from '../../../model/network/routes.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { Repair } from '../../../model/protocol/diagnosis.ts';
-import type { Fact } from '../../../words/facts.ts';
+import type { Fact, FindingFact } from '../../../words/facts.ts';
 import { listenersOf } from '../listeners.ts';
 import { type Cause, nameOf, type Observation, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
+import { blockedBy } from './policies.ts';
 import { patching } from './repairs.ts';
 import { isLeftOver, whyNoPodIsSelected } from './selectors.ts';
 
@@ -84,10 +85,34 @@ function ofCall(exam: Examination, call: BrokenCall): Observation {
 }
 
 export function missingService(exam: Examination, from: string, subject: string): Cause {
-  const elsewhere = namespaceWith(exam.store, splitKey(subject).name);
+  const caller = exam.object(from);
+  const calls = caller ? callsByHost(exam.store, caller) : [];
+  const call = calls.find(({ service }) => aliasedBy(exam.store, service) === subject);
+  const isAlias = call !== undefined && call.service !== subject;
+  const elsewhere = isAlias ? undefined : namespaceWith(exam.store, splitKey(subject).name);
   const fact = { say: 'service-missing', app: titleOf(from), service: nameOf(subject) } as const;
-  return { subject, fact: { ...fact, ...(elsewhere && { elsewhere }) } };
+  return {
+    subject,
+    fact: { ...fact, ...(elsewhere && { elsewhere }) },
+    details: call ? holderOf(exam, from, call) : [],
+  };
 }
+
+/** The object that has the address, if that is not the caller itself. */
+function holderOf(exam: Examination, from: string, { service, source }: InferredCall): FindingFact[] {
+  const alias = exam.object<Service>(service)?.spec.externalName;
+  if (alias) return [{ say: 'address-in', holder: titleOf(service), setting: `ExternalName ${alias}` }];
+  const name = source.secret ?? source.configMap;
+  if (name === undefined) return [];
+  const holder = keyOf(source.secret ? 'Secret' : 'ConfigMap', splitKey(from).namespace, name);
+  return [{ say: 'address-in', holder: titleOf(holder), setting: source.text }];
+}
+
+/** A traffic policy is one finding, whether the objects show it or a request does. */
+export const localPolicyOf = (service: string): Pick<Cause, 'subject' | 'group'> => ({
+  subject: service,
+  group: `${service} only-local-pods`,
+});
 
 function whyCallFails(exam: Examination, { from, service: key, policy = '', ...reason }: BrokenCall): Cause {
   const called = exam.object<Service>(key);
@@ -106,10 +131,7 @@ function whyCallFails(exam: Examination, { from, service: key, policy = '', ...r
       return { subject: key, fact: { say: 'service-lacks-port', app, service, port: String(reason.port), ports } };
     }
     case 'policy':
-      return {
-        subject: policy,
-        fact: { say: 'policy-blocks', policy: nameOf(policy), service, ...(from !== key && { app }) },
-      };
+      return blockedBy(exam, policy, from === key ? undefined : from, key);
     case 'dns':
       return { subject: policy, fact: { say: 'policy-blocks-dns', policy: nameOf(policy), app } };
     case 'no-pods':
@@ -124,7 +146,7 @@ function whyCallFails(exam: Examination, { from, service: key, policy = '', ...r
       return { subject: key, fact, repairs: called && !pod ? retargeting(called, target, open) : [] };
     }
     case 'not-local':
-      return { ...impossible, subject: key };
+      return { ...impossible, ...localPolicyOf(key) };
     default:
       return impossible;
   }
@@ -132,8 +154,9 @@ function whyCallFails(exam: Examination, { from, service: key, policy = '', ...r
 
 /** With a selector, its last pods are still ending, or have labels that no template has. */
 function emptyService(called: Service | undefined, subject: string, from: string): Cause {
-  const fact = { say: 'service-without-endpoints', service: nameOf(subject) } as const;
-  return { subject, fact, ...(called?.spec.selector && { needs: { from, service: subject } }) };
+  const service = nameOf(subject);
+  if (called?.spec.selector === undefined) return { subject, fact: { say: 'service-without-selector', service } };
+  return { subject, fact: { say: 'service-without-endpoints', service }, needs: { from, service: subject } };
 }
 
 function retargeting(service: Service, target: string, open: string): Repair[] {

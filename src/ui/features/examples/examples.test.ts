@@ -62,7 +62,7 @@ it('volume: the next pod reads what the first one wrote there, and nothing in it
 it('Ingress: each path leads to its own app', () => {
   const cluster = applied('ingress');
   for (const app of ['tea', 'coffee', 'water'])
-    cluster.ask({ name: app, to: `http://kind-control-plane/${app}`, host: 'shop.example.com', times: 5 });
+    cluster.ask({ name: app, to: `http://kind-worker/${app}`, host: 'shop.example.com', times: 5 });
   cluster.advance(10_000);
   const answering = cluster.users().map(({ endpoints }) => new Set(endpoints.map(({ pod = '' }) => pod.split('-')[0])));
   expect(answering.map((apps) => [...apps])).toEqual([['Pod/default/tea'], ['Pod/default/coffee'], ['Pod/ingress']]);

@@ -58,6 +58,21 @@ export interface Example {
 
 const one = (text: string): readonly ExampleStep[] => [{ label: '', text }];
 
+const PREFERS_WORKER = `      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - { key: kubernetes.io/hostname, operator: In, values: [kind-worker] }
+`;
+
+/** Lessons that apply the file by its name expect the controller on the control plane, so only the gallery moves it. */
+const onWorker = (text: string): string =>
+  text
+    .replace('the control-plane node', 'its node, which is usually kind-worker')
+    .replace(/^ {6}nodeSelector:\n(.|\n)*?(?=^ {6}containers:)/m, PREFERS_WORKER);
+
 export const EXAMPLES: readonly Example[] = [
   {
     id: 'web',
@@ -101,7 +116,7 @@ export const EXAMPLES: readonly Example[] = [
   {
     id: 'ingress',
     ...TEXT.ingress,
-    steps: one(ingress),
+    steps: one(onWorker(ingress)),
     page: 'concepts/services-networking/ingress/',
   },
   {

@@ -27,7 +27,8 @@ const yamlOf = (value: unknown, flowLevel: number): string =>
 
 /** Without the add-ons, which a figure installs by name. */
 function ownOf(actions: readonly Action[]): { own: Action[]; install: string[] } {
-  const addOns = new Map(ADD_ONS.flatMap((name) => objectsIn(manifestOf(name)).map((one) => [identityOf(one), name])));
+  const usual = ADD_ONS.filter((name) => name !== 'ingress-nginx-on-worker');
+  const addOns = new Map(usual.flatMap((name) => objectsIn(manifestOf(name)).map((one) => [identityOf(one), name])));
   const install = new Set<string>();
   const own = actions.flatMap((action): Action[] => {
     const { step } = action;
@@ -37,8 +38,11 @@ function ownOf(actions: readonly Action[]): { own: Action[]; install: string[] }
     const all = objectsIn(step.apply);
     const objects = all.filter((one) => !addOns.has(identityOf(one)));
     if (objects.length === all.length) return [action];
-    for (const one of all.filter((object) => !objects.includes(object)))
-      install.add(addOns.get(identityOf(one)) as string);
+    const installed = all.filter((object) => !objects.includes(object));
+    for (const one of installed) install.add(addOns.get(identityOf(one)) as string);
+    // The figure's users come in where those of the run did.
+    const isOnWorker = JSON.stringify(installed).includes('"kind-worker"');
+    if (isOnWorker && install.delete('ingress-nginx')) install.add('ingress-nginx-on-worker');
     return objects.length === 0
       ? []
       : [{ ...action, step: { apply: objects.map((one) => yamlOf(one, -1)).join('---\n') } }];

@@ -22,7 +22,7 @@ export function Diagnosis({ of }: { readonly of: string }): ReactNode {
     <Section title={TEXT.whatIsWrong}>
       {own.map((finding) => (
         <Fragment key={finding.id}>
-          <Lead>{`${of === finding.subject ? '' : linkOf(finding)} ${explanationOf(finding)}`.trim()}</Lead>
+          <Lead>{`${linkOf(finding, of)} ${explanationOf(finding)}`.trim()}</Lead>
           <Prospects finding={finding} />
         </Fragment>
       ))}

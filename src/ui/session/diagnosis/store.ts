@@ -3,6 +3,7 @@ import {
   type Diagnosis,
   type Finding,
   type Prognosis,
+  type Repair,
   type Symptom,
   USERS,
 } from '../../../model/protocol/diagnosis.ts';
@@ -70,4 +71,14 @@ export function chainToCause({ findings: [first] }: Diagnosis): string[] {
     if (link.startsWith('machine@')) return link.replace('machine@', 'node/');
     return link.startsWith('Node/') ? `node/${splitKey(link).name}` : link;
   });
+}
+
+/** The repair of the worst finding of each object that suffers, by its key, as far as one has worked in a copy. */
+export function repairsIn({ findings, prognoses }: DiagnosisState): Record<string, Repair> {
+  const repairs: Record<string, Repair> = {};
+  for (const { id, symptoms } of findings) {
+    const repair = prognoses.find((one) => one.id === id)?.repair;
+    if (repair) for (const { of } of symptoms) repairs[of] ??= repair;
+  }
+  return repairs;
 }

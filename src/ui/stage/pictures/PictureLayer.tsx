@@ -5,9 +5,11 @@ import type { Action, Live, Scene } from '../../../scene/kit/scene.ts';
 import { QUESTIONS } from '../../kit/picture-text.ts';
 import { BeadLayer } from '../../session/BeadLayer.tsx';
 import { useSession } from '../../session/context.ts';
+import { usePrognoses } from '../../session/diagnosis/use-prognoses.ts';
 import { useView } from '../../session/selectors.ts';
 import { setChoice } from '../../session/view.ts';
 import { situationStore } from '../band/situation.ts';
+import { showsPod } from '../use-focus.ts';
 import { DragHandle } from './DragHandle.tsx';
 import { PictureBar } from './PictureBar.tsx';
 import { TextField } from './TextField.tsx';
@@ -45,11 +47,12 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
     situationStore(session).setState({ title });
     return () => situationStore(session).setState({ title: undefined });
   }, [session, address, own]);
-  const pod = address.startsWith('idea/pod') ? scene.boxes.find(({ id }) => id.startsWith('Pod/')) : undefined;
+  const pod = showsPod(address) ? scene.boxes.find(({ id }) => id.startsWith('Pod/')) : undefined;
   const details = pod && `p${pod.id.slice(1)}`;
   return (
     <>
       <p className="visually-hidden">{`${scene.situation?.lead ?? ''} ${scene.situation?.rest ?? ''}`}</p>
+      {pod && canAct && !isGuided && <TryRepairs />}
       <BeadLayer beads={live.beads} />
       {scene.boxes.map((box) => {
         const { action } = box;
@@ -67,4 +70,10 @@ export default function PictureLayer({ scene, live, perform }: PictureLayerProps
       )}
     </>
   );
+}
+
+/** The picture of a pod that fails offers its repair, which has to be tried in a copy first. */
+function TryRepairs(): ReactNode {
+  usePrognoses();
+  return null;
 }

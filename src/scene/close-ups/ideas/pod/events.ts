@@ -1,4 +1,5 @@
 import type { Pod, Volume } from '../../../../model/api/generated/types.ts';
+import { keyIn } from '../../../../model/objects/keys.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
 import { BRAND, SOFT } from '../../../kit/colours.ts';
 import { bottom, centre, point, type Rect, right } from '../../../kit/geometry.ts';
@@ -115,6 +116,18 @@ export function addReplace(sheet: Sheet, pod: Pod, files: readonly string[], has
       side: 'right',
       width: sheet.by(pod.spec.initContainers ? 400 : 180, 240),
     });
+}
+
+/** A new pod would fail in the same way, so only a lesson that names that button offers to replace it. */
+export function addRepair(sheet: Sheet, pod: Pod): void {
+  if (sheet.isAskedFor('replace')) {
+    addReplace(sheet, pod, [], false);
+    return;
+  }
+  const repair = sheet.focus.repairs?.[keyIn(sheet.apps.ofPod(pod)?.object ?? pod)];
+  if (repair === undefined) return;
+  const action: Action = { do: 'acts', ...repair };
+  button(sheet, 'repair', point(6, sheet.by(512, 634)), TEXT.repair, action, { align: 'start', isPrimary: true });
 }
 
 /** Below the pod: who has restarted a container, or what went with the pod that was replaced. */

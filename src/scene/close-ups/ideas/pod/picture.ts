@@ -17,6 +17,7 @@ import {
   addAftermath,
   addCardButtons,
   addGap,
+  addRepair,
   addReplace,
   addressOf,
   comparedAddress,
@@ -92,7 +93,8 @@ function drawContainers(sheet: Sheet): void {
     );
   }
   if (shown.length < MOST_CARDS) addCardButtons(sheet, pod, placed, files && folder, files ?? []);
-  addReplace(sheet, pod, files ?? [], !hasCause && (shown.length === MOST_CARDS || wasTried(sheet, 'crash')));
+  if (hasCause) addRepair(sheet, pod);
+  else addReplace(sheet, pod, files ?? [], shown.length === MOST_CARDS || wasTried(sheet, 'crash'));
   addAftermath(sheet, pod, placed);
 }
 
@@ -101,7 +103,8 @@ function drawSingle(sheet: Sheet, pod: Pod, member: Member, hasCause: boolean): 
   if (hasCause) addFailure(sheet, member, area);
   addCloseUp(sheet, pod, member, hasCause);
   addCardButtons(sheet, pod, [{ ...member, area }], undefined, []);
-  addReplace(sheet, pod, [], !hasCause && wasTried(sheet, 'crash'));
+  if (hasCause) addRepair(sheet, pod);
+  else addReplace(sheet, pod, [], wasTried(sheet, 'crash'));
   addAftermath(sheet, pod, [{ ...member, area }]);
 }
 
