@@ -56,6 +56,16 @@ it('a manifest alone has users at its Ingress, and controls where the reader may
   for (const control of ['plug/', 'scale-up/']) expect(idsIn(first, control)).toHaveLength(3);
 });
 
+it.each([
+  ['ingress-nginx', 'kind-control-plane'],
+  ['ingress-nginx-on-worker', 'kind-worker'],
+])('with %s, the users come in through %s', (addOn, node) => {
+  const text = `manifest: [./images.yaml, ./tiers.yaml]
+install: ${addOn}
+prepare: kubectl get pods -n ingress-nginx --field-selector spec.nodeName=${node} -o name | grep controller`;
+  expect(textOf(onPhone(text).first.boxes)).toMatch(/100\s% served/);
+});
+
 it('three tiers have each pod once, and lose all requests with the database', { timeout: 240_000 }, () => {
   const { first, last } = onPhone(saved('three-tiers'));
   expect(idsIn(first, 'Pod/')).toHaveLength(5);

@@ -24,6 +24,8 @@ export interface CauseFacts {
   'pods-seem-ready': object;
   'pods-tolerate': { app: string; taint: string };
   'volume-without-node': { claim: string; terms: string };
+  'volume-confined': { claim: string; terms: string };
+  'disk-elsewhere': { app: string; claim: string };
   'volume-pinned': { claim: string; node: string };
 
   'request-too-large': { app: string; resource: string; request: string; most: string };
@@ -78,7 +80,8 @@ export interface CauseFacts {
   'rollout-paused': { app: string };
   'operator-held': { name: string };
   'budget-blocks': { budget: string; rule: string; node: string };
-  'budgets-overlap': { budgets: string; app: string; node: string };
+  'budgets-overlap': { budget: string; other: string; app: string; node: string };
+  'budget-spent': { budget: string; rule: string; node: string };
   'finalizer-holds': { object: string; finalizer: string };
   'job-failed': { app: string };
   'autoscaler-blind': { autoscaler: string; conditions: readonly Reported[] };
@@ -108,6 +111,7 @@ export interface CauseFacts {
   'no-rule-matches': { url: string; route: string; rules: string };
   /** `app` has that hostPort on the node `elsewhere`. */
   'node-port-closed': { node: string; port: string; app?: string; elsewhere?: string };
+  'path-passed-on': { route: string; path: string; service: string };
   'no-address': { service: string; type: string };
   'only-local-pods': { service: string; node: string };
   'app-overloaded': { app: string; by: 'workers' | 'cpu_limit' | 'node_cpu'; limit?: string };
@@ -134,6 +138,7 @@ export interface CauseFacts {
   'address-in': { holder: string; setting: string };
   'policy-ports': { service: string; allowed: string; ports: string };
   'policy-peers': { isIngress: boolean; peers: string };
+  'policy-idle': { policy: string; selector: string };
   'runs-command': { command: string };
   'meant-as-sidecar': object;
   'job-deadline': { seconds: number };

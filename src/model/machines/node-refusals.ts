@@ -28,6 +28,9 @@ export const becauseOf = (reason: string): Refused | undefined => REASONS.find((
 export const lackingResourceIn = (words: string): string | undefined =>
   /Insufficient ([\w/-]+(?:\.[\w/-]+)*)/.exec(words)?.[1];
 
+export const isForLackOfRoom = ({ because, other = '' }: NodeRefusal): boolean =>
+  /^(cpu|memory|storage|pods)$/.test(because) || lackingResourceIn(other) !== undefined;
+
 export interface Refusals {
   /** The one that explains most comes first. */
   readonly refusals: readonly NodeRefusal[];

@@ -1,4 +1,7 @@
-/** Why a failure loses requests: where they broke, and what the pods of that workload were doing then. */
+/**
+ * Why a failure loses requests: where they broke, and what the pods of that workload were doing then. Only a run can show
+ * that. What is still wrong at its end comes from the engine's diagnosis, through `diagnosed.ts`.
+ */
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
@@ -16,29 +19,32 @@ import type { DrillFailure, Standing, Survey } from '../../model/drill/survey.ts
 import { labelsLacking, labelsLeftToApp } from '../../model/network/selected-workloads.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
+import { podState } from '../../model/pods/pod-status.ts';
 import { causeOfFailure } from '../../model/traffic/failure-cause.ts';
 import { dataLostBy } from './data.ts';
-import { fieldAgainst } from './diagnosed.ts';
+import { awaitsDisk, budgetAgainst, whyUnplaced } from './diagnosed.ts';
 import type { Course } from './failures.ts';
-import { holdupOf, longestOf } from './holdups.ts';
-import { areTakenBy, holdOn, tolerationOf } from './obstacles.ts';
+import { holdupOf, longestOf, tolerationOf } from './holdups.ts';
 import { sharedVolumesIn } from './shared-volumes.ts';
 import type { Break } from './traffic.ts';
 import {
   isReady,
-  nodesFor,
   objectAt,
   type PodsByWorkload,
   podsByWorkload,
   probeDelayOf,
   refusalOf,
+  refusalOfNodes,
   replicasOf,
-  unreadyAmong,
+  reported,
+  type Shortfall,
+  shortfallsAmong,
   workloadOf,
   workloadsOfService,
 } from './workloads.ts';
 
 type Why = Cause['why'];
+type Fate = Pick<Cause, 'fate' | 'field' | 'tolerationSeconds' | 'report'>;
 
 /** In a long outage, it is enough to look at a failed request now and then. */
 const CLOSE_LOOKS = 40;
@@ -49,8 +55,6 @@ const STARTING_APART_MS = 250;
 const FIRST_PROBE_MS = 20_000;
 /** So long after a node is marked NotReady, every cached address has expired and every request to it has timed out. */
 const FORGOTTEN_MS = 45_000;
-
-const awaitsDisk = (warning = ''): boolean => warning.includes('Multi-Attach');
 
 export class Evidence {
   readonly #cluster: SimulatedCluster;
@@ -321,58 +325,14 @@ export class Evidence {
   /** At the end of the run. */
   causes(isUnfinished: boolean): Cause[] {
     const cluster = this.#cluster;
-    const waiting = new Map(unreadyAmong(cluster, this.#workloads).map((one) => [one.workload, one]));
+    const shortfalls = new Map(shortfallsAmong(cluster, this.#workloads).map((one) => [one.workload, one]));
     const about = (workload: string) => ({ workload, replicas: replicasOf(objectAt(cluster, workload)) });
-    const isPowerLoss = this.#failure.kind === 'node' || this.#failure.kind === 'zone';
-    const claims = isPowerLoss ? [] : sharedVolumesIn(cluster, this.#workloads).filter(({ kind }) => kind === 'claim');
-    const diskFateOf = (workload: string): Cause['fate'] =>
-      claims.some(({ workloads }) => workloads.includes(workload)) ? 'shared' : 'attach';
-    const fateOf = (workload: string): Cause['fate'] => {
-      const { ready = 1, unschedulable, status, message } = waiting.get(workload) ?? {};
-      if (isPowerLoss && !this.#course.isOver()) return 'unnoticed';
-      if (unschedulable !== undefined) return unschedulable;
-      if (ready === 0 && awaitsDisk(message)) return diskFateOf(workload);
-      if (ready === 0 && isPowerLoss && status === 'Running' && this.#awaitsProbe(workload)) return 'evicted';
-      if (ready === 0 || workload.startsWith('Pod/'))
-        return status === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready';
-      return isPowerLoss ? 'evicted' : 'restarted';
-    };
-    const remaining = nodesFor(cluster, this.#workloads).filter(
-      ({ metadata }) => !this.#course.nodes.includes(metadata.name),
-    );
-    const withField = (
-      workload: string,
-      fate: Cause['fate'],
-    ): Pick<Cause, 'fate' | 'field' | 'tolerationSeconds' | 'report'> => {
-      const [pod] = this.#before.get(workload) ?? [];
-      if (workload.startsWith('Pod/') && pod && controllerOf(pod)) return { fate: 'operator' };
-      // The scheduler names only its first objection to a node, but a volume that could move would not help here.
-      if (fate === 'volume' && areTakenBy(this.#before.get(workload) ?? [], remaining))
-        return { fate: 'rules', field: 'podAntiAffinity' };
-      const { status, message } = waiting.get(workload) ?? {};
-      if (fate === 'rules') {
-        const unplaced = podsByWorkload(cluster)
-          .get(workload)
-          ?.find(({ spec }) => spec.nodeName === undefined);
-        return { fate, field: unplaced && fieldAgainst(cluster, unplaced) };
-      }
-      if (message?.includes('failed calling webhook')) return { fate, field: 'failurePolicy' };
-      if (fate === 'unready')
-        return { fate, report: [status, message?.trim().replace(/ in pod \S+\)|\.$/g, '')].filter(Boolean).join(': ') };
-      const awaitsEviction =
-        isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
-      if (!awaitsEviction) return { fate };
-      const toleration = tolerationOf(pod);
-      if (toleration === undefined) return {};
-      // A toleration may outlast the run.
-      return { fate: toleration.tolerationSeconds === undefined ? fate : 'evicted', ...toleration };
-    };
     const downs = [...this.#down.keys()].filter((key) => this.#seen.has(key) || this.#workloads.includes(key));
     const causes = downs.map(
       (workload): Cause => ({
         ...about(workload),
         why: this.#whyDown(workload),
-        ...withField(workload, fateOf(workload)),
+        ...this.#fateOfDown(workload, shortfalls.get(workload)),
         heldUp: this.#downNow.includes(workload) ? undefined : longestOf(this.#holdups.get(workload)),
       }),
     );
@@ -386,36 +346,88 @@ export class Evidence {
           causes.push({ ...about(workload), why, ...(detail && { detail }) });
     if (this.#wasUnderWay && causes.length === 0) causes.push({ workload: '', replicas: 0, why: 'on-the-way' });
     if (!isUnfinished) return causes;
-    for (const { workload, unschedulable, status, message } of waiting.values()) {
+    for (const [workload, shortfall] of shortfalls) {
+      if (downs.includes(workload)) continue;
       const pods = podsByWorkload(cluster).get(workload) ?? [];
+      const { status, message } = reported(cluster, shortfall);
       // A StatefulSet creates the new pod only when the old one has gone.
-      if (downs.includes(workload) || (!status && !message && pods.some(isBeingDeleted))) continue;
-      if (!unschedulable && !awaitsDisk(message) && this.#awaitsProbe(workload))
-        causes.push({ ...about(workload), why: 'slow-start' });
+      if (!status && !message && pods.some(isBeingDeleted)) continue;
+      const obstacle = this.#obstacleOf(shortfall);
+      const fate = workload.startsWith('Pod/') ? { fate: 'not-replaced' as const } : obstacle;
+      if (!obstacle && this.#awaitsProbe(workload)) causes.push({ ...about(workload), why: 'slow-start' });
       else
         causes.push({
           ...about(workload),
           why: 'stuck',
-          ...withField(
-            workload,
-            workload.startsWith('Pod/')
-              ? 'not-replaced'
-              : (unschedulable ?? (awaitsDisk(message) ? diskFateOf(workload) : 'unready')),
-          ),
+          ...this.#detailed(workload, fate ?? { fate: 'unready' }, shortfall),
         });
     }
     // A rollout that may not create its extra pod still has all of the old ones.
     const { kind, target } = this.#failure;
-    const report = kind === 'rollout' && !waiting.has(target) && refusalOf(objectAt(cluster, target));
+    const report = kind === 'rollout' && !shortfalls.has(target) && refusalOf(objectAt(cluster, target));
     if (report) causes.push({ ...about(target), why: 'stuck', fate: 'not-replaced', report });
     for (const pod of this.#course.leftOver()) {
       const workload = workloadOf(cluster, pod);
-      const hold = holdOn(cluster, objectAt<Pod>(cluster, keyIn(pod)) ?? pod);
-      if (hold === undefined || (hold.why === 'budget' && this.#failure.kind !== 'drain')) continue;
-      if (!causes.some((one) => one.workload === workload && one.why === hold.why))
+      const hold = this.#holdOn(objectAt<Pod>(cluster, keyIn(pod)) ?? pod);
+      if (hold && !causes.some((one) => one.workload === workload && one.why === hold.why))
         causes.push({ ...about(workload), ...hold });
     }
     return causes;
+  }
+
+  /** Why a pod that should have gone is still there. */
+  #holdOn(pod: Pod): Omit<Cause, 'workload' | 'replicas'> | undefined {
+    if (isBeingDeleted(pod))
+      return { why: 'slow-stop', detail: `terminationGracePeriodSeconds: ${pod.spec.terminationGracePeriodSeconds}` };
+    return this.#failure.kind === 'drain' ? budgetAgainst(this.#cluster, pod) : undefined;
+  }
+
+  get #isPowerLoss(): boolean {
+    return this.#failure.kind === 'node' || this.#failure.kind === 'zone';
+  }
+
+  /** What keeps its new pod from a node or from its disk, as the diagnosis sees it. */
+  #obstacleOf({ workload, waiting }: Shortfall): Fate | undefined {
+    if (waiting === undefined) return undefined;
+    if (refusalOfNodes(waiting) !== undefined) return whyUnplaced(this.#cluster, waiting);
+    if (!awaitsDisk(this.#cluster, waiting)) return undefined;
+    const shared = this.#isPowerLoss ? [] : sharedVolumesIn(this.#cluster, this.#workloads);
+    const isShared = shared.some(({ kind, workloads }) => kind === 'claim' && workloads.includes(workload));
+    return { fate: isShared ? 'shared' : 'attach' };
+  }
+
+  /** What has become of a workload that was without a pod for some time. */
+  #fateOfDown(workload: string, shortfall: Shortfall | undefined): Fate {
+    const { ready = 1, waiting } = shortfall ?? {};
+    const detailed = (fate: Cause['fate']): Fate => this.#detailed(workload, { fate }, shortfall);
+    if (this.#isPowerLoss && !this.#course.isOver()) return detailed('unnoticed');
+    const obstacle = shortfall && this.#obstacleOf(shortfall);
+    if (obstacle && (ready === 0 || waiting?.spec.nodeName === undefined))
+      return this.#detailed(workload, obstacle, shortfall);
+    const isRunning = waiting !== undefined && podState(waiting).text === 'Running';
+    if (ready === 0 && this.#isPowerLoss && isRunning && this.#awaitsProbe(workload)) return detailed('evicted');
+    if (ready === 0 || workload.startsWith('Pod/'))
+      return detailed(waiting === undefined || !this.#hasNewPod(workload) ? 'not-replaced' : 'unready');
+    return detailed(this.#isPowerLoss ? 'evicted' : 'restarted');
+  }
+
+  /** Adds what Kubernetes reports about the new pod, or what has kept the old one on its dead node. */
+  #detailed(workload: string, known: Fate, shortfall: Shortfall | undefined): Fate {
+    const { fate } = known;
+    const [pod] = this.#before.get(workload) ?? [];
+    if (workload.startsWith('Pod/') && pod && controllerOf(pod)) return { fate: 'operator' };
+    if (fate === 'rules') return known;
+    const { status, message } = shortfall ? reported(this.#cluster, shortfall) : {};
+    if (message?.includes('failed calling webhook')) return { fate, field: 'failurePolicy' };
+    if (fate === 'unready')
+      return { fate, report: [status, message?.trim().replace(/ in pod \S+\)|\.$/g, '')].filter(Boolean).join(': ') };
+    const awaitsEviction =
+      this.#isPowerLoss && workload.startsWith('Deployment/') && /evicted|not-replaced/.test(`${fate}`);
+    if (!awaitsEviction) return known;
+    const toleration = tolerationOf(pod);
+    if (toleration === undefined) return {};
+    // A toleration may outlast the run.
+    return { fate: toleration.tolerationSeconds === undefined ? fate : 'evicted', ...toleration };
   }
 
   #hasNewPod(workload: string): boolean {

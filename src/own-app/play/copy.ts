@@ -4,7 +4,7 @@ import { LONGEST_SECONDS } from '../../model/drill/rows.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import type { History } from '../../worker/history.ts';
 import { Playhead, type RecordedInput } from '../../worker/playhead.ts';
-import { podsByWorkload, unreadyAmong } from './workloads.ts';
+import { podsByWorkload, shortfallsAmong } from './workloads.ts';
 
 /** A cluster that takes acts and moves in time. */
 export interface Actor {
@@ -65,7 +65,7 @@ export function settle(actor: Actor, workloadsNow: () => readonly string[]): voi
     const groups = podsByWorkload(cluster);
     return (
       !cluster.isTypedIn &&
-      unreadyAmong(cluster, workloads).length === 0 &&
+      shortfallsAmong(cluster, workloads).length === 0 &&
       !workloads.some((key) => groups.get(key)?.some(isBeingDeleted))
     );
   };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { app } from '../tests/test-apps.ts';
-import { fieldAgainst } from './diagnosed.ts';
+import { whyUnplaced } from './diagnosed.ts';
 
 const HOST = 'kubernetes.io/hostname';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -37,5 +37,5 @@ it.each([
   cluster.advance(5_000);
   const pods = cluster.list('Pod', 'default') as Pod[];
   const unplaced = pods.filter(({ metadata, spec }) => metadata.labels?.app === 'web' && !spec.nodeName);
-  expect(unplaced.map((pod) => fieldAgainst(cluster, pod))).toEqual([field]);
+  expect(unplaced.map((pod) => whyUnplaced(cluster, pod))).toEqual([{ fate: 'rules', field }]);
 });

@@ -1,8 +1,10 @@
-/** A run shows when and where requests were lost. The engine's diagnosis says why a pod is stuck at its end. */
+/** A run shows when and where requests were lost. The engine's diagnosis says why a pod is stuck, or stays, at its end. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { Cause } from '../../model/drill/rows.ts';
-import { keyIn } from '../../model/objects/keys.ts';
+import type { Unready } from '../../model/drill/survey.ts';
+import { isForLackOfRoom } from '../../model/machines/node-refusals.ts';
+import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import type { Finding } from '../../model/protocol/diagnosis.ts';
 import type { FindingFact } from '../../words/facts.ts';
 
@@ -16,13 +18,50 @@ const FIELDS: Readonly<Partial<Record<FindingFact['say'], Cause['field']>>> = {
   'no-node-affine': 'nodeAffinity',
 };
 
-/** The field that the diagnosis blames for a pod without a node. */
-export function fieldAgainst(cluster: SimulatedCluster, pod: Pod): Cause['field'] {
-  return cluster
-    .diagnosis({ pod: keyIn(pod) })
-    .findings.flatMap(({ fact, details }) => [fact, ...details])
-    .map((fact) => (fact.say === 'confined-by' ? fact.field : FIELDS[fact.say]))
-    .find(Boolean);
+const fieldIn = (facts: readonly FindingFact[]): Cause['field'] =>
+  facts.map((fact) => (fact.say === 'confined-by' ? fact.field : FIELDS[fact.say])).find(Boolean);
+
+const isOfVolume = (fact: FindingFact): boolean =>
+  /^(volume-|claim-|class-missing)/.test(fact.say) ||
+  (fact.say === 'reference-missing' && fact.kind.endsWith('Claim')) ||
+  (fact.say === 'fits-nowhere' && fact.refusals.some(({ because }) => because === 'volume' || because === 'claim'));
+
+const isOfRoom = (fact: FindingFact): boolean =>
+  /^(no-room|request-too-large|room-awaited)$/.test(fact.say) ||
+  (fact.say === 'fits-nowhere' && fact.refusals.some(isForLackOfRoom));
+
+const findingsOf = (cluster: SimulatedCluster, pod: Pod): readonly Finding[] =>
+  cluster.diagnosis({ pod: keyIn(pod) }).findings;
+
+const factsOf = (cluster: SimulatedCluster, pod: Pod): FindingFact[] =>
+  findingsOf(cluster, pod).flatMap(({ fact, details }) => [fact, ...details]);
+
+interface Placement {
+  readonly fate: NonNullable<Unready['unschedulable']>;
+  readonly field?: Cause['field'];
+}
+
+/** What the diagnosis blames for a pod that the scheduler has refused. */
+export function whyUnplaced(cluster: SimulatedCluster, pod: Pod): Placement {
+  const facts = factsOf(cluster, pod);
+  const field = fieldIn(facts);
+  // A volume that could move would not help a pod whose siblings keep it away.
+  if (facts.some(isOfVolume)) return field === 'podAntiAffinity' ? { fate: 'rules', field } : { fate: 'volume' };
+  return facts.some(isOfRoom) ? { fate: 'room' } : { fate: 'rules', field };
+}
+
+export const awaitsDisk = (cluster: SimulatedCluster, pod: Pod): boolean =>
+  factsOf(cluster, pod).some(({ say }) => say === 'disk-elsewhere');
+
+/** The budget that keeps a pod on a node that is being drained. */
+export function budgetAgainst(cluster: SimulatedCluster, pod: Pod): Omit<Cause, 'workload' | 'replicas'> | undefined {
+  for (const { subject, fact } of findingsOf(cluster, pod)) {
+    const about = { why: 'budget', detail: splitKey(subject).name } as const;
+    if (fact.say === 'budgets-overlap') return { ...about, secondBudget: fact.other };
+    if (fact.say === 'budget-blocks' || fact.say === 'budget-spent')
+      return { ...about, rule: fact.rule, isSpent: fact.say === 'budget-spent' };
+  }
+  return undefined;
 }
 
 /** Where a run has shown only that a new pod is not ready, or that requests fail, the engine's diagnosis adds why. */

@@ -6,6 +6,7 @@ import { podState } from '../../model/pods/pod-status.ts';
 
 /** An ordinary start passes through the same states, but sooner. */
 const LEAST_SECONDS = 30;
+const DEFAULT_TOLERATION_SECONDS = 300;
 
 export function holdupOf(pod: Pod): Holdup | undefined {
   if (isBeingDeleted(pod)) return undefined;
@@ -25,4 +26,15 @@ export function longestOf(holdups: ReadonlyMap<Holdup, number> = new Map()): Cau
   const [longest] = [...holdups].sort((a, b) => b[1] - a[1]);
   const seconds = Math.round((longest?.[1] ?? 0) / 1000);
   return longest && seconds >= LEAST_SECONDS ? { by: longest[0], seconds } : undefined;
+}
+
+/** How long a pod stays on a dead node, unless that is the default. */
+export function tolerationOf(pod: Pod | undefined): Pick<Cause, 'field' | 'tolerationSeconds'> | undefined {
+  const found = pod?.spec.tolerations?.find(
+    ({ key, effect }) => (!key || key === 'node.kubernetes.io/unreachable') && (!effect || effect === 'NoExecute'),
+  );
+  if (found === undefined) return undefined;
+  if (found.tolerationSeconds === DEFAULT_TOLERATION_SECONDS) return {};
+  const { tolerationSeconds } = found;
+  return tolerationSeconds === undefined ? { field: 'tolerations' } : { tolerationSeconds };
 }

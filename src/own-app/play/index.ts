@@ -8,7 +8,7 @@ import { exposureOf } from './exposure.ts';
 import { play } from './play.ts';
 import { changesFor } from './remedies.ts';
 import { surveyOf } from './survey.ts';
-import { unreadyAmong } from './workloads.ts';
+import { shortfallsAmong } from './workloads.ts';
 
 const callsOf = (history: History): DrillCalls => ({
   survey: (settings) => surveyOf(actorOf(history), settings),
@@ -20,7 +20,7 @@ const callsOf = (history: History): DrillCalls => ({
     const healthy = survey.workloads.filter((key) => !survey.unready.some(({ workload }) => workload === key));
     for (const change of changes) copy.act(actOf(change));
     settle(copy, () => healthy);
-    return copy.isRefused || unreadyAmong(copy.cluster, healthy).length > 0 ? null : play(copy, survey, failure);
+    return copy.isRefused || shortfallsAmong(copy.cluster, healthy).length > 0 ? null : play(copy, survey, failure);
   },
 });
 

@@ -1,14 +1,14 @@
 /** Plays one failure under traffic. */
 
 import { type DrillRow, LEAD_SECONDS, LONGEST_SECONDS, type Losses } from '../../model/drill/rows.ts';
-import type { DrillFailure, Survey, Unready } from '../../model/drill/survey.ts';
+import type { DrillFailure, Survey } from '../../model/drill/survey.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
 import { Evidence } from './causes.ts';
 import type { Copy } from './copy.ts';
 import { withDiagnoses } from './diagnosed.ts';
 import { courseOf } from './failures.ts';
 import { newestBreaks, startUsers } from './traffic.ts';
-import { unreadyAmong } from './workloads.ts';
+import { refusalOfNodes, type Shortfall, shortfallsAmong } from './workloads.ts';
 
 /** Short enough to see whether the pod that lost a request was starting or stopping. */
 const STEP_MS = 250;
@@ -54,9 +54,9 @@ export function play(copy: Copy, survey: Survey, failure: DrillFailure): DrillRo
   // After a loss of power, a workload that has other pods need not wait five minutes for the lost one to be replaced.
   const isPlanned = failure.kind === 'drain' || failure.kind === 'rollout';
   const needed = healthy.filter((key) => !survey.unreached.includes(key));
-  const isAwaited = ({ workload, unschedulable, status }: Unready): boolean =>
-    needed.includes(workload) || unschedulable !== undefined || status === undefined;
-  const isBack = (): boolean => course.isOver() && !(isPlanned && unreadyAmong(cluster, healthy).some(isAwaited));
+  const isAwaited = ({ workload, waiting }: Shortfall): boolean =>
+    needed.includes(workload) || waiting === undefined || refusalOfNodes(waiting) !== undefined;
+  const isBack = (): boolean => course.isOver() && !(isPlanned && shortfallsAmong(cluster, healthy).some(isAwaited));
   const end = failedAt + (LONGEST_SECONDS + PATIENCE_SECONDS) * 1000;
   let lost = 0;
   let quietSince = failedAt;

@@ -2,8 +2,9 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { oldestFirst } from '../../model/api/age.ts';
-import type { Container, Deployment, Pod } from '../../model/api/generated/types.ts';
+import type { Container, Deployment, Pod, PodDisruptionBudget } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { selects } from '../../model/api/selectors.ts';
 import { isFragile } from '../../model/apps/workload-data.ts';
 import type { Change, RemedyKind } from '../../model/drill/changes.ts';
 import type { Cause, DrillRow } from '../../model/drill/rows.ts';
@@ -12,7 +13,6 @@ import { isSystemKey } from '../../model/objects/keys.ts';
 import { budgetCaseOf, isLeftAlone, obstacleTo } from '../shared/second-replica.ts';
 import { servedPortsOf } from './causes.ts';
 import { autoscalerOf } from './intent.ts';
-import { budgetsOf } from './obstacles.ts';
 import { objectAt, podsByWorkload, replicasOf } from './workloads.ts';
 
 const PRE_STOP_SECONDS = 5;
@@ -180,3 +180,8 @@ function changeOf(
     }
   }
 }
+
+const budgetsOf = (cluster: SimulatedCluster, { metadata }: Pod): PodDisruptionBudget[] =>
+  (cluster.list('PodDisruptionBudget', metadata.namespace) as PodDisruptionBudget[]).filter(({ spec }) =>
+    selects(spec?.selector, metadata.labels),
+  );

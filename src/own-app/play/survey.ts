@@ -31,7 +31,8 @@ import {
   objectAt,
   podsByWorkload,
   replicasOf,
-  unreadyAmong,
+  reported,
+  shortfallsAmong,
   workloadsOf,
   workloadsOfService,
 } from './workloads.ts';
@@ -53,7 +54,7 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
   const wanted = trafficOf(cluster, map, settings);
   const { failing, ...traffic } = withoutFailing(cluster, workloads, wanted);
   const reached = reachedBy(cluster, traffic);
-  const unready = unreadyAmong(cluster, workloads);
+  const unready = shortfallsAmong(cluster, workloads).map((one) => reported(cluster, one));
   const standings = standingsOf(cluster, wanted, images);
   const obstacle = ((): Survey['obstacle'] => {
     if (workloads.length === 0) return 'no-workloads';

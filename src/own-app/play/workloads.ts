@@ -10,6 +10,7 @@ import { isMeantToRun, ownersOfSelectedPods, workloadsBehind } from '../../model
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { podState } from '../../model/pods/pod-status.ts';
+import { whyUnplaced } from './diagnosed.ts';
 
 export function objectAt<T extends KubernetesObject>(cluster: SimulatedCluster, key: string): T | undefined {
   const { kind, namespace, name } = splitKey(key);
@@ -73,19 +74,30 @@ export const probeDelayOf = (workload: KubernetesObject): number =>
 export const refusalOf = (workload: Deployment | undefined): string | undefined =>
   workload?.status?.conditions?.find(({ type }) => type === 'ReplicaFailure')?.message;
 
-/** Those that lack a ready pod or have one that waits, each with what Kubernetes says about it. */
-export function unreadyAmong(cluster: SimulatedCluster, workloads: readonly string[]): Unready[] {
+/** A workload that lacks a ready pod, or has one that is `waiting`. */
+export interface Shortfall extends Pick<Unready, 'workload' | 'ready' | 'wanted'> {
+  readonly waiting?: Pod;
+}
+
+export function shortfallsAmong(cluster: SimulatedCluster, workloads: readonly string[]): Shortfall[] {
   const groups = podsByWorkload(cluster);
-  return workloads.flatMap((workload): Unready[] => {
-    const object = objectAt<Deployment>(cluster, workload);
+  return workloads.flatMap((workload): Shortfall | [] => {
     const pods = groups.get(workload) ?? [];
     const ready = pods.filter(isReady).length;
-    const wanted = replicasOf(object);
+    const wanted = replicasOf(objectAt(cluster, workload));
     const waiting = pods.find((pod) => !isReady(pod) && !isBeingDeleted(pod));
-    if (ready >= wanted && waiting === undefined) return [];
-    if (waiting !== undefined) return [{ workload, ready, wanted, ...whyWaiting(cluster, waiting) }];
-    return [{ workload, ready, wanted, message: refusalOf(object) ?? lastWarning(cluster, workload) }];
+    return ready >= wanted && waiting === undefined ? [] : { workload, ready, wanted, waiting };
   });
+}
+
+/** The scheduler's message, if it has found no node. */
+export const refusalOfNodes = (pod: Pod): string | undefined =>
+  pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
+
+/** With what Kubernetes says about it. */
+export function reported(cluster: SimulatedCluster, { waiting, ...counts }: Shortfall): Unready {
+  if (waiting !== undefined) return { ...counts, ...whyWaiting(cluster, waiting) };
+  return { ...counts, message: refusalOf(objectAt(cluster, counts.workload)) ?? lastWarning(cluster, counts.workload) };
 }
 
 /** The Jobs with a pod that cannot start. They are not drilled, but the app may need them, as it needs a migration. */
@@ -104,15 +116,10 @@ const CANNOT_START = /ErrImage|ImagePullBackOff|InvalidImageName|CreateContainer
 
 function whyWaiting(cluster: SimulatedCluster, pod: Pod): Pick<Unready, 'status' | 'message' | 'unschedulable'> {
   const status = podState(pod).text;
-  const refusal = pod.status?.conditions?.find(({ reason }) => reason === 'Unschedulable')?.message;
+  const refusal = refusalOfNodes(pod);
   if (refusal === undefined) return { status, message: lastWarning(cluster, keyIn(pod)) };
   const [message = ''] = refusal.split(/ (?:no new claims|preemption:)/);
-  const isOfVolume = /volume|claim/i.test(message);
-  return {
-    status,
-    message,
-    unschedulable: isOfVolume ? 'volume' : /Insufficient|Too many/.test(message) ? 'room' : 'rules',
-  };
+  return { status, message, unschedulable: whyUnplaced(cluster, pod).fate };
 }
 
 function lastWarning(cluster: SimulatedCluster, key: string): string | undefined {

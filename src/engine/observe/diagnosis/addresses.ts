@@ -2,11 +2,13 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
+import { workloadsIn } from '../../../model/apps/app-map.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
+import { isProxy } from '../../../model/network/routes.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
-import { type Cause, titleOf } from './cause.ts';
+import { type Cause, nameOf, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import type { Evidence } from './failed-calls.ts';
 import { machineKey } from './faults.ts';
@@ -15,15 +17,31 @@ import { machineKey } from './faults.ts';
 const ADDRESS = /^(?:(\w+):\/\/|\w+\/[^/]+\/)([^/:]+)(?::(\w+))?(\/.*)?$/;
 const MOST_RULES = 4;
 
-export function whyAddressFails(evidence: Evidence, { spec, route, served, failure }: UsersView): Cause | undefined {
+export function whyAddressFails(evidence: Evidence, users: UsersView): Cause | undefined {
   const { exam } = evidence;
+  const { spec, route, served, failure } = users;
   const [, scheme, name = '', port = scheme === 'https' ? '443' : '80', path = '/'] = ADDRESS.exec(spec.to) ?? [];
   // A proxy has answered by itself.
   const host = spec.host ?? name;
   if (served?.errorStatus === 404 && route === '')
     return ofIgnoredRoute(evidence, host, path) ?? ofRules(exam, host, path);
   const isClosed = failure?.because === 'nobody-listens' && exam.kernel.machines.has(name);
-  return isClosed ? ofClosedPort(evidence, name, port) : undefined;
+  if (!isClosed) return served?.errorStatus === 404 ? ofUnchangedPath(evidence, users, path) : undefined;
+  const lacksController = /^(80|443)$/.test(port) && !workloadsIn(exam.store).some(isProxy);
+  return (lacksController ? ofIgnoredRoute(evidence, host, path) : undefined) ?? ofClosedPort(evidence, name, port);
+}
+
+/** The app itself has answered with 404, and does not know that its Ingress has put it below a path. */
+function ofUnchangedPath({ exam, graph }: Evidence, users: UsersView, path: string): Cause | undefined {
+  const ingress = users.route?.startsWith('Ingress/') ? exam.object(users.route) : undefined;
+  if (ingress === undefined || path === '/' || users.served?.failingCall !== undefined) return undefined;
+  if (Object.keys(ingress.metadata.annotations ?? {}).some((name) => name.endsWith('/rewrite-target')))
+    return undefined;
+  const subject = keyIn(ingress);
+  return {
+    subject,
+    fact: { say: 'path-passed-on', route: titleOf(subject), path, service: nameOf(graph.serviceOf(users)) },
+  };
 }
 
 /** A route has a rule for the address, but the proxy does not follow it. Without its certificate, it still would. */

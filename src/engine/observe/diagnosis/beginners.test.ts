@@ -257,6 +257,35 @@ const CASES: Readonly<Record<string, Case>> = {
     steps: [API + caller('http://api') + policy('only', '{ from: [{ podSelector: { matchLabels: { app: wbe } } }] }')],
     words: ['only from podSelector app=wbe'],
   },
+  'a policy that admits the caller to no pod': {
+    steps: [API + caller('http://api') + policy('deny', '') + policy('allow', '{}').replace('app: api', 'app: apy')],
+    words: ['deny blocks', 'allow has the podSelector app=apy'],
+  },
+  'an Ingress without a controller': {
+    steps: [app() + service('web') + ROOT],
+    users: 'http://kind-worker/',
+    words: ['IngressClass nginx, which does not exist'],
+  },
+  'an Ingress that lacks a rewrite': {
+    steps: [NGINX, app() + service('web') + ingress('', 'path: /shop, pathType: Prefix')],
+    users: 'http://kind-worker/shop',
+    words: ['path /shop on unchanged', '404'],
+  },
+  'a disk that two nodes need': {
+    steps: [
+      claim('accessModes: [ReadWriteOnce]') +
+        app({ replicas: 2, pod: `${USES_CLAIM}, ${affinity('podAntiAffinity', 'web')}` }),
+    ],
+    options: { profile: 'cloud', zones: ['a'] },
+    words: ['claim data', 'attached to another node'],
+  },
+  'a drain without room on the other nodes': {
+    steps: [
+      app({ replicas: 2, container: 'image: nginx, resources: { requests: { cpu: 2500m } }' }),
+      'kubectl drain kind-worker --ignore-daemonsets',
+    ],
+    words: ['kind-worker is cordoned', '2500m'],
+  },
   'an Ingress of an unknown class': {
     steps: [NGINX, app() + service('web') + ROOT.replace('nginx', 'traefik')],
     users: 'http://kind-worker/',

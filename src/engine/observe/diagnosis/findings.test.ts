@@ -131,7 +131,7 @@ describe('the apps', () => {
       calling('DSN', 'Host=db;User=shop') + service('db', '').replace('selector: {  }, ', ''),
     ],
     [
-      'NetworkPolicy out blocks connections from Deployment api to Service db. It allows connections only to ipBlock 0.0.0.0/0 (except: 10.0.0.0/8).',
+      'NetworkPolicy out blocks connections from Deployment api to Service db. It allows such connections only to ipBlock 0.0.0.0/0 (except: 10.0.0.0/8).',
       calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8] } }] }'),
     ],
     [undefined, calling('DB_HOST', 'db') + db + egress('{ to: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }')],
@@ -183,7 +183,7 @@ describe('the apps', () => {
     const cutOff = (why: string): string[] => ['fails', 'api cannot reach db', why];
     expect(seenIn(30, caller + app('db', 'image: nginx'))).toEqual([]);
     expect(seenIn(1, policy(toDb))).toEqual([
-      cutOff('NetworkPolicy only does not allow DNS on port 53, so Deployment api cannot look up names.'),
+      cutOff('NetworkPolicy only does not allow DNS on port 53/UDP, so Deployment api cannot look up names.'),
     ]);
     expect(seenIn(1, policy(toDns))).toEqual([
       cutOff(

@@ -13,19 +13,15 @@ import {
   type Repair,
 } from '../../../model/protocol/diagnosis.ts';
 import type { FindingFact } from '../../../words/facts.ts';
+import { observeBudgets, whyPodStays } from './budgets.ts';
 import { CallGraph } from './call-graph.ts';
 import { idOf, type Observation } from './cause.ts';
 import { Examination, type Examined } from './examination.ts';
+import type { Evidence } from './failed-calls.ts';
 import { observeFinalizers } from './finalizers.ts';
 import { observeInfrastructure, observeOtherFaults } from './infrastructure.ts';
 import { jobsIn, observeJob } from './jobs.ts';
-import {
-  observeAutoscalers,
-  observeBudgets,
-  observeOperators,
-  observeOverlappingBudgets,
-  observeRefusals,
-} from './other-objects.ts';
+import { observeAutoscalers, observeOperators, observeRefusals } from './other-objects.ts';
 import { withNamesake } from './references.ts';
 import { failingUsersIn, observeUsers, rootOf } from './requests.ts';
 import { observeServices } from './services.ts';
@@ -43,31 +39,28 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
   const workloads = longRunningIn(exam);
   const jobs = jobsIn(exam);
   const apps = jobs.length + workloads.filter((one) => !isSystemKey(keyIn(one))).length;
-  // What keeps an operator from its work is the cause of what its children lack, so it comes first.
-  const observations = [
+  // Most questions about one pod need neither of these.
+  const observeAll = once(() => [
+    // What keeps an operator from its work is the cause of what its children lack, so it comes first.
     ...observeOperators(exam),
     ...workloads.flatMap((workload) => observeWorkload(exam, workload)),
     ...jobs.flatMap((job) => observeJob(exam, job)),
     ...observeServices(exam),
     ...observeAutoscalers(exam),
     ...observeBudgets(exam),
-    ...observeOverlappingBudgets(exam),
     ...observeFinalizers(exam),
     ...observeInfrastructure(exam),
     ...observeRefusals(exam, dismissedAt),
-  ];
-  const failing = failingUsersIn(exam);
-  if (observations.length + failing.length + exam.faults.length === 0)
-    return { apps, findings: [], candidates: new Map() };
-  const graph = new CallGraph(exam);
-  const evidence = { exam, graph, observations };
-  const traced = (pod === undefined ? observations : observePod(exam, pod)).map((one): Observation => {
-    const cause = rootOf(evidence, one.cause);
+  ]);
+  const graph = once(() => new CallGraph(exam));
+  const evidence = (): Evidence => ({ exam, graph: graph(), observations: observeAll() });
+  const traced = (pod === undefined ? observeAll() : observePod(exam, pod)).map((one): Observation => {
+    const cause = one.cause.needs ? rootOf(evidence(), one.cause) : one.cause;
     const isHeldUp = one.harm === 'starts' && cause !== one.cause && cause.fact.say !== 'pods-start';
     return { ...one, cause: withNamesake(exam, cause), harm: isHeldUp ? 'waits' : one.harm };
   });
   if (pod === undefined) {
-    traced.push(...failing.flatMap((users) => observeUsers(evidence, users)));
+    traced.push(...failingUsersIn(exam).flatMap((users) => observeUsers(evidence(), users)));
     traced.push(...observeOtherFaults(exam, traced));
   }
   // The sort is stable, so the groups are in the order of their most harmful observations.
@@ -81,15 +74,24 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
   };
 }
 
+function once<T extends object>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => {
+    made ??= make();
+    return made;
+  };
+}
+
 function observePod(exam: Examination, key: string): Observation[] {
   const pod = exam.object<Pod>(key);
   if (pod === undefined || pod.status?.phase === 'Succeeded') return [];
-  return causesAmong(exam, exam.workloadOf(pod), [pod]).map((cause) => ({ cause, harm: 'waits' }));
+  const causes = [...causesAmong(exam, exam.workloadOf(pod), [pod]), whyPodStays(exam, pod) ?? []].flat();
+  return causes.map((cause) => ({ cause, harm: 'waits' }));
 }
 
 const mostHarmfulFirst = (a: Observation, b: Observation): number => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm);
 
-function findingOf(id: string, same: readonly Observation[], graph: CallGraph): Finding {
+function findingOf(id: string, same: readonly Observation[], graph: () => CallGraph): Finding {
   const { cause, harm } = same[0] as Observation;
   const { subject, fact, isUnknown, failure } = cause;
   const details = distinct(
@@ -123,8 +125,11 @@ function distinct<T>(items: readonly T[], idOfItem: (item: T) => string): T[] {
   return [...groupedBy(items, idOfItem).values()].map(([first]) => first as T);
 }
 
-function chainOf({ at, calling, entrance, cause: { subject, through = [] } }: Observation, graph: CallGraph): string[] {
-  const way = [...(at ? graph.wayTo(at, entrance) : []), ...(calling ? [calling] : []), ...through];
+function chainOf(
+  { at, calling, entrance, cause: { subject, through = [] } }: Observation,
+  graph: () => CallGraph,
+): string[] {
+  const way = [...(at ? graph().wayTo(at, entrance) : []), ...(calling ? [calling] : []), ...through];
   // A mistake in a workload's template ends the chain there, although it shows in a pod.
   const upToSubject = way.includes(subject) ? way.slice(0, way.indexOf(subject)) : way;
   return [...new Set([...upToSubject, subject])].reverse();

@@ -1,7 +1,5 @@
-/** Operators that are stuck, autoscalers that cannot calculate, budgets that block a drain, and objects that were refused. */
-import type { HorizontalPodAutoscaler, Node, Pod, PodDisruptionBudget } from '../../../model/api/generated/types.ts';
-import { isBeingDeleted } from '../../../model/api/object.ts';
-import { selects } from '../../../model/api/selectors.ts';
+/** Operators that are stuck, autoscalers that cannot calculate, and objects that were refused. */
+import type { HorizontalPodAutoscaler } from '../../../model/api/generated/types.ts';
 import { isSystemKey, keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { awaitedCode } from '../../../model/operators.ts';
 import { MANIFEST } from '../../../model/protocol/diagnosis.ts';
@@ -10,7 +8,7 @@ import type { FindingFact } from '../../../words/facts.ts';
 import { kindNamed } from '../../api/kinds/index.ts';
 import { componentView } from '../component-view.ts';
 import { refusedObjects } from '../refused-objects.ts';
-import { nameOf, type Observation, titleOf } from './cause.ts';
+import { nameOf, type Observation } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { missingObject } from './references.ts';
 import { isMade } from './workloads.ts';
@@ -63,41 +61,6 @@ export const observeAutoscalers = (exam: Examination): Observation[] =>
       cause: exam.object(target) ? { subject, fact } : { ...missingObject(subject, target), subject },
     };
   });
-
-/** A budget that allows no eviction even while all of its pods are ready, and has one on a cordoned node. */
-export const observeBudgets = (exam: Examination): Observation[] =>
-  exam.list<PodDisruptionBudget>('PodDisruptionBudget').flatMap((budget): Observation | [] => {
-    const { metadata, spec = {}, status } = budget;
-    if (!status?.expectedPods || (status.desiredHealthy ?? 0) < status.expectedPods) return [];
-    const node = exam
-      .list<Pod>('Pod', metadata.namespace)
-      .flatMap((pod) => (selects(spec.selector, pod.metadata.labels) && pod.spec.nodeName) || [])
-      .find((name) => exam.object<Node>(keyOf('Node', '', name))?.spec.unschedulable);
-    if (node === undefined) return [];
-    const subject = keyIn(budget);
-    const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
-    const fact = { say: 'budget-blocks', budget: nameOf(subject), rule: `${field}: ${spec[field]}`, node } as const;
-    return { harm: 'waits', cause: { subject, fact, through: [keyOf('Node', '', node)] } };
-  });
-
-/** The API server refuses to evict a pod that has more than one budget. */
-export function observeOverlappingBudgets(exam: Examination): Observation[] {
-  const all = exam.list<PodDisruptionBudget>('PodDisruptionBudget');
-  if (all.length < 2) return [];
-  return exam.list<Pod>('Pod').flatMap((pod): Observation | [] => {
-    const { namespace, labels } = pod.metadata;
-    const node = pod.spec.nodeName ?? '';
-    const nodeKey = keyOf('Node', '', node);
-    if (!exam.object<Node>(nodeKey)?.spec.unschedulable || pod.status?.phase !== 'Running') return [];
-    const own = all.filter(({ metadata, spec }) => metadata.namespace === namespace && selects(spec?.selector, labels));
-    const [, second] = own;
-    const workload = exam.workloadOf(pod);
-    if (second === undefined || workload.kind === 'DaemonSet' || isBeingDeleted(pod)) return [];
-    const budgets = own.map(({ metadata }) => metadata.name).join(', ');
-    const fact = { say: 'budgets-overlap', budgets, app: titleOf(keyIn(workload)), node } as const;
-    return { harm: 'waits', cause: { subject: keyIn(second), fact, through: [nodeKey] } };
-  });
-}
 
 export function observeRefusals({ kernel }: Examination, dismissedAt: number | undefined): Observation[] {
   const [fact, ...details] = refusedObjects(kernel, dismissedAt).map(factOfRefusal);

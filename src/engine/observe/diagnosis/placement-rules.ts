@@ -2,7 +2,7 @@
 import type { Node, PersistentVolumeClaim, Pod, PodAffinityTerm } from '../../../model/api/generated/types.ts';
 import { containersOf } from '../../../model/api/pod-template.ts';
 import { selects } from '../../../model/api/selectors.ts';
-import { keyIn } from '../../../model/objects/keys.ts';
+import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
 import type { FindingFact } from '../../../words/facts.ts';
 import { type Cause, nameOf, selectorText, titleOf } from './cause.ts';
@@ -48,6 +48,23 @@ function ofAntiAffinity(patient: Patient, app: string, message: string): Finding
   if (own) return { say: 'kept-apart', app, selector: selectorText(own.labelSelector), topologyKey: own.topologyKey };
   const other = placed.find((one) => repellingTermsOf(one).some((term) => matchesAny(term, [pod])));
   return other && { say: 'kept-out', app, other: titleOf(keyIn(exam.workloadOf(other))) };
+}
+
+/** The pod's anti-affinity, if that alone keeps it off all of these nodes. */
+export function keptApartOn({ exam, pod, workload }: Patient, nodes: readonly Node[]): FindingFact | undefined {
+  const excludesAll = ({ topologyKey, labelSelector }: PodAffinityTerm): boolean => {
+    const domainOf = (name = ''): string | undefined =>
+      exam.object(keyOf('Node', '', name))?.metadata.labels?.[topologyKey];
+    const others = exam
+      .list<Pod>('Pod', pod.metadata.namespace)
+      .filter((one) => selects(labelSelector, one.metadata.labels));
+    const taken = new Set(others.flatMap(({ spec }) => domainOf(spec.nodeName) ?? []));
+    return nodes.every(({ metadata }) => taken.has(domainOf(metadata.name) ?? ''));
+  };
+  const term = nodes.length > 0 ? repellingTermsOf(pod).find(excludesAll) : undefined;
+  if (term === undefined) return undefined;
+  const { labelSelector, topologyKey } = term;
+  return { say: 'kept-apart', app: titleOf(keyIn(workload)), selector: selectorText(labelSelector), topologyKey };
 }
 
 function ofAffinity(patient: Patient, app: string, message: string): FindingFact | undefined {

@@ -10,7 +10,7 @@ import type {
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { bytes, cpuMillis, quantityOf } from '../../../model/api/quantity.ts';
 import { matchesAll } from '../../../model/api/selectors.ts';
-import type { Refusals } from '../../../model/machines/node-refusals.ts';
+import { isForLackOfRoom, type Refusals } from '../../../model/machines/node-refusals.ts';
 import { keyIn, keyOf } from '../../../model/objects/keys.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import { claimKeyIn } from '../../../model/pods/why-pod-waits.ts';
@@ -23,8 +23,9 @@ import {
 } from '../../components/scheduler/placement.ts';
 import { type Cause, labelsText, nameOf, reachedThrough, titleOf, withDetails } from './cause.ts';
 import { whyNodeFails } from './components.ts';
+import type { Patient } from './containers.ts';
 import type { Examination } from './examination.ts';
-import { whichRuleRefuses } from './placement-rules.ts';
+import { keptApartOn, whichRuleRefuses } from './placement-rules.ts';
 import { changingPods, inTurn, uncordoning, untainting } from './repairs.ts';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
@@ -55,26 +56,47 @@ export function whyUnschedulable(exam: Examination, pod: Pod, workload: Kubernet
   if (claim && terms && !all.some(reachesVolume))
     return { subject: claim, fact: { say: 'volume-without-node', claim: nameOf(claim), terms: termsText(terms) } };
   const nodes = roomy.filter(reachesVolume);
-  const unavailable = whyUnavailable(exam, pod, app, nodes);
-  const [only] = nodes;
-  const pinned: FindingFact[] =
-    claim && only && nodes.length === 1
-      ? [{ say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name }]
-      : [];
-  if (unavailable && claim && pinned.length > 0) return reachedThrough(withDetails(unavailable, ...pinned), claim);
+  const patient = { exam, pod, workload };
   // The volume matters only if it rules out a node that would do otherwise.
-  const details = roomy.length > 1 ? pinned : [];
-  const rule = whichRuleRefuses({ exam, pod, workload }, said.message, nodes);
-  // The rule says why the other nodes do not help.
-  const confinement = rule?.fact ?? confinementOf(pod, app, said.message);
-  if (unavailable) return confinement ? withDetails(unavailable, confinement) : unavailable;
-  const short = RESOURCES.find((one) => one === said.short);
-  const most = short && Math.max(0, ...freeOn(exam, nodes, short));
-  if (short && most !== undefined && most < requestOf(pod, short))
-    return { subject, fact: { say: 'no-room', app, ...amounts(pod, short, most) }, details };
-  if (rule) return withDetails(rule, ...details);
+  const pinned = claim && terms && nodes.length < roomy.length ? [pinningOf(claim, terms, nodes)] : [];
+  const rule = whichRuleRefuses(patient, said.message, nodes);
+  const crowded = lackOfRoom(
+    patient,
+    said,
+    nodes.filter((node) => isOpen(node, pod)),
+  );
+  const unavailable = whyUnavailable(exam, pod, app, nodes);
+  if (unavailable) {
+    // These say why the other nodes do not help. The scheduler names only its first objection to each of them.
+    const others = roomy.filter((node) => isOpen(node, pod));
+    const confinement = rule?.fact ?? keptApartOn(patient, others) ?? confinementOf(pod, app, said.message);
+    const cause = withDetails(unavailable, ...pinned, ...[crowded ?? [], confinement ?? []].flat());
+    return claim && pinned.length > 0 ? reachedThrough(cause, claim) : cause;
+  }
+  if (crowded?.say === 'no-room') return { subject, fact: crowded, details: pinned };
+  if (rule) return withDetails(rule, ...pinned);
   const refusals = withoutTaintsOf(said.refusals, ordinary.length > 0 ? reservedAmong(all, pod) : 0);
   return { subject, fact: { say: 'fits-nowhere', app, refusals } };
+}
+
+const isOpen = (node: Node, pod: Pod): boolean => !node.spec.unschedulable && obstaclesOn(node, pod).length === 0;
+
+function pinningOf(claim: string, terms: readonly NodeSelectorTerm[], [only, second]: readonly Node[]): FindingFact {
+  if (only && !second) return { say: 'volume-pinned', claim: nameOf(claim), node: only.metadata.name };
+  return { say: 'volume-confined', claim: nameOf(claim), terms: termsText(terms) };
+}
+
+/** Undefined if one of these nodes may have room for the pod. */
+function lackOfRoom({ exam, pod, workload }: Patient, said: Refusals, nodes: readonly Node[]): FindingFact | undefined {
+  if (nodes.length === 0) return undefined;
+  const app = titleOf(keyIn(workload));
+  const short = RESOURCES.find((one) => one === said.short);
+  if (short === undefined) {
+    const refusals = said.refusals.filter(isForLackOfRoom);
+    return refusals.length > 0 ? { say: 'fits-nowhere', app, refusals } : undefined;
+  }
+  const most = Math.max(0, ...freeOn(exam, nodes, short));
+  return most < requestOf(pod, short) ? { say: 'no-room', app, ...amounts(pod, short, most) } : undefined;
 }
 
 const RESOURCES: readonly Resource[] = ['cpu', 'memory'];
@@ -148,7 +170,7 @@ const obstaclesOn = ({ spec }: Node, pod: Pod): Taint[] =>
 
 /** Of nodes that the pod would fit, those that are down come first, then the cordoned and the tainted ones. */
 function whyUnavailable(exam: Examination, pod: Pod, app: string, nodes: readonly Node[]): Cause | undefined {
-  const closed = nodes.filter((node) => node.spec.unschedulable || obstaclesOn(node, pod).length > 0);
+  const closed = nodes.filter((node) => !isOpen(node, pod));
   for (const { metadata } of closed) {
     const cause = whyNodeFails(exam, metadata.name);
     if (cause !== undefined) return cause;

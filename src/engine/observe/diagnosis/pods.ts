@@ -21,7 +21,7 @@ import {
 } from './containers.ts';
 import { whyInitWaits, whyPodLingers } from './lingering.ts';
 import { whyUnschedulable } from './placement.ts';
-import { missingIn, missingItemIn, missingObject, whyClaimIsUnbound } from './references.ts';
+import { attachedDiskIn, missingIn, missingItemIn, missingObject, whyClaimIsUnbound } from './references.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
@@ -121,6 +121,7 @@ function ofWait(patient: Patient, wait: PodWait): Cause | undefined {
     case 'mount':
       return (
         missingIn(wait.message, subject) ??
+        attachedDiskIn(exam, wait.message, subject) ??
         missingItemIn(wait.message, pod, subject) ?? {
           subject,
           fact: { say: 'mount-fails', app, message: wait.message },

@@ -9,10 +9,17 @@ import type {
 import type { Template } from '../../../model/api/pod-template.ts';
 import { portsOf } from '../../../model/api/service-pods.ts';
 import { templateIn } from '../../../model/apps/blocked-calls.ts';
-import { type Direction, isPeerOf, policiesOf, rulesOf, takes } from '../../../model/network/network-policies.ts';
+import {
+  type Direction,
+  idlePoliciesIn,
+  isPeerOf,
+  policiesOf,
+  rulesOf,
+  takes,
+} from '../../../model/network/network-policies.ts';
 import { proxiesOf } from '../../../model/network/routes.ts';
 import { workloadsBehind } from '../../../model/network/service-workloads.ts';
-import { keyIn } from '../../../model/objects/keys.ts';
+import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { FindingFact } from '../../../words/facts.ts';
 import { type Cause, nameOf, selectorText, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
@@ -23,7 +30,12 @@ const MOST_PEERS = 3;
 export function blockedBy(exam: Examination, subject: string, from: string | undefined, service: string): Cause {
   const fact = { say: 'policy-blocks', policy: nameOf(subject), service: nameOf(service) } as const;
   if (from === undefined) return { subject, fact };
-  return { subject, fact: { ...fact, app: titleOf(from) }, details: whatItAllows(exam, subject, from, service) };
+  const allowed = whatItAllows(exam, subject, from, service);
+  return {
+    subject,
+    fact: { ...fact, app: titleOf(from) },
+    details: allowed.length > 0 ? allowed : idleBeside(exam, subject),
+  };
 }
 
 function whatItAllows(exam: Examination, key: string, from: string, service: string): FindingFact[] {
@@ -55,21 +67,35 @@ function mismatchOf({ exam, policy, called, callee }: Call, direction: Direction
   const own = policy.metadata.namespace ?? '';
   const rules = rulesOf(policy, direction);
   const isOther = (peer: NetworkPolicyPeer): boolean => !peer.ipBlock && isPeerOf(exam.store, peer, own, other);
-  const fitting = rules.filter(({ peers }) => peers.length === 0 || peers.some(isOther));
-  if (fitting.length === 0) {
-    const home = other.metadata?.namespace === own ? undefined : own;
-    const all = [...new Set(rules.flatMap(({ peers }) => peers.map((peer) => peerText(peer, home))))];
-    const peers = all.slice(0, MOST_PEERS).join('; ') + (all.length > MOST_PEERS ? '; …' : '');
-    return all.length > 0 ? [{ say: 'policy-peers', isIngress: direction === 'Ingress', peers }] : [];
-  }
-  const allowed = fitting.flatMap(({ ports }) => ports);
   const targets = portsOf(called, callee as Pod);
-  const isAllowed = ({ port = 0, protocol = 'TCP' }: (typeof targets)[number]): boolean =>
-    allowed.some((one) => takes(one, { port, protocol: protocol.toLowerCase() }, callee));
-  if (targets.length === 0 || targets.some(isAllowed) || fitting.some(({ ports }) => ports.length === 0)) return [];
-  return [
-    { say: 'policy-ports', service: nameOf(keyIn(called)), allowed: portsText(allowed), ports: portsText(targets) },
-  ];
+  const takesTarget = (allowed: NetworkPolicyPort): boolean =>
+    targets.some(({ port = 0, protocol = 'TCP' }) =>
+      takes(allowed, { port, protocol: protocol.toLowerCase() }, callee),
+    );
+  const forPods = rules.filter(({ peers }) => peers.length === 0 || peers.some(isOther));
+  const forPort = rules.filter(({ ports }) => ports.length === 0 || ports.some(takesTarget));
+  if (rules.length === 0 || targets.length === 0 || forPods.some((rule) => forPort.includes(rule))) return [];
+  // A rule for anybody, such as one for DNS, was less likely meant for this call than one with the right port.
+  const isPortWrong = forPods.some(({ peers }) => peers.length > 0 || forPort.length === 0);
+  if (isPortWrong) {
+    const allowed = portsText(forPods.flatMap(({ ports }) => ports));
+    return [{ say: 'policy-ports', service: nameOf(keyIn(called)), allowed, ports: portsText(targets) }];
+  }
+  const home = other.metadata?.namespace === own ? undefined : own;
+  const meant = forPort.length > 0 ? forPort : rules;
+  const all = [...new Set(meant.flatMap(({ peers }) => peers.map((peer) => peerText(peer, home))))];
+  const peers = all.slice(0, MOST_PEERS).join('; ') + (all.length > MOST_PEERS ? '; …' : '');
+  return [{ say: 'policy-peers', isIngress: direction === 'Ingress', peers }];
+}
+
+/** A policy that allows something, but to no pod, may be the exception that somebody meant to make. */
+function idleBeside(exam: Examination, key: string): FindingFact[] {
+  const idle = idlePoliciesIn(exam.store, splitKey(key).namespace).find(
+    (one) => keyIn(one) !== key && (one.spec?.ingress?.length || one.spec?.egress?.length),
+  );
+  return idle
+    ? [{ say: 'policy-idle', policy: nameOf(keyIn(idle)), selector: selectorText(idle.spec?.podSelector) }]
+    : [];
 }
 
 /** `home` is the policy's namespace, if it is worth saying that a podSelector alone means only that. */

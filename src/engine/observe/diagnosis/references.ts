@@ -58,6 +58,16 @@ export function missingItemIn(message: string, pod: Pod, workload: string): Caus
   return missingObject(workload, keyOf(kind, pod.metadata.namespace, holder.name), key);
 }
 
+/** The controller's event names the volume, but not the claim. */
+export function attachedDiskIn(exam: Examination, message: string, workload: string): Cause | undefined {
+  const [, volume = ''] = /Multi-Attach error for volume "([^"]+)"/.exec(message) ?? [];
+  const { namespace, name } =
+    exam.object<PersistentVolume>(keyOf('PersistentVolume', '', volume))?.spec?.claimRef ?? {};
+  if (name === undefined) return undefined;
+  const subject = keyOf('PersistentVolumeClaim', namespace, name);
+  return { subject, fact: { say: 'disk-elsewhere', app: titleOf(workload), claim: nameOf(subject) } };
+}
+
 /** `message` is what the claim's events say. */
 export function whyClaimIsUnbound(exam: Examination, subject: string, message: string): Cause {
   const claim = nameOf(subject);

@@ -103,7 +103,7 @@ function ofPods(object: KubernetesObject, template: Template): Asked[] {
 const OF_PROBLEMS: readonly (readonly [RegExp, Asked])[] = [
   [/^(room-awaited|no-room|request-too-large)$/, ['capacity', 'unfit']],
   [/^(no-node-|nodes-|fits-nowhere)/, 'placement'],
-  [/^(claim-|class-|mount-)/, 'storage'],
+  [/^(claim-|class-|mount-|disk-)/, 'storage'],
   [/^probe-/, 'probes'],
   [/^(image-|container-|reference-)/, ['pod', 'unstarted']],
   [/^quota-/, 'namespaces'],
