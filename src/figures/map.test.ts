@@ -61,6 +61,7 @@ it.each([
   ['ingress-nginx-on-worker', 'kind-worker'],
 ])('with %s, the users come in through %s', (addOn, node) => {
   const text = `manifest: [./images.yaml, ./tiers.yaml]
+view: map
 install: ${addOn}
 prepare: kubectl get pods -n ingress-nginx --field-selector spec.nodeName=${node} -o name | grep controller`;
   expect(textOf(onPhone(text).first.boxes)).toMatch(/100\s% served/);

@@ -2,6 +2,7 @@
 import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { LessonError } from '../../model/lessons/calls.ts';
+import { runsIngressNginx } from '../../model/network/routes.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
 import { workloadKeyOf } from '../../model/pods/workload-key.ts';
@@ -59,10 +60,17 @@ function workloadIn(cluster: Cluster, written: string, sender: string | undefine
   return pod && !written.includes(pod.metadata.name) ? workloadKeyOf(pod) : undefined;
 }
 
+/** Of the nodes that have an Ingress controller the first, or else the first of all. */
+function nodeOfController(cluster: Cluster): string | undefined {
+  const hosts = (cluster.list('Pod') as Pod[]).filter(runsIngressNginx).map(({ spec }) => spec.nodeName);
+  const names = cluster.list('Node').map(({ metadata }) => metadata.name);
+  return names.find((name) => hosts.includes(name)) ?? names[0];
+}
+
 /** The way in for a host that an Ingress or an HTTPRoute names. */
 function entranceFor(cluster: Cluster, host: string): string | undefined {
   if (ownObjects<Ingress>(cluster, 'Ingress').some(({ spec }) => spec?.rules?.some((rule) => rule.host === host)))
-    return `http://${cluster.list('Node')[0]?.metadata.name}`;
+    return `http://${nodeOfController(cluster)}`;
   type Route = KubernetesObject & {
     spec?: { hostnames?: string[]; parentRefs?: { name: string; namespace?: string }[] };
   };

@@ -30,7 +30,7 @@ export type PrognosisWork = Generator<readonly Prognosis[], readonly Prognosis[]
 const HORIZON_MS = 600_000;
 /** A crash loop is invisible for a while after each start, so a recovery has to last this long. */
 const LASTING_MS = 90_000;
-const MESSAGES_AT_ONCE = 100;
+const MESSAGES_AT_ONCE = 50;
 /** A busy cluster is followed for less time. */
 const MOST_MESSAGES = 150_000;
 const MOST_REQUESTS = 5_000;
@@ -39,9 +39,12 @@ const MOST_TRIES = 4;
 
 /** `start` is a copy, which is not advanced. */
 export function* prognosesOf(start: Copy): PrognosisWork {
+  // Copying a cluster and examining it are the longest steps, so each is followed by a pause.
+  yield [];
   const { findings, candidates } = start.examine();
   const prognoses: Prognosis[] = [];
   if (findings.length === 0) return prognoses;
+  yield [];
   const outlooks = yield* telling(prognoses, outlooksOf(start, findings));
   for (const { id } of findings) prognoses.push({ id, outlook: outlooks.get(id) as Outlook });
   for (const [i, finding] of findings.slice(0, MOST_REPAIRED).entries()) {
@@ -73,8 +76,9 @@ const needsUsers = ({ symptoms, fact }: Finding): boolean =>
     : /table-full|dns-overloaded/.test(fact.say);
 
 /** Requests cost far more than everything else, so the users stop unless a finding or an autoscaler depends on them. */
-function copyFor(start: Copy, findings: readonly Finding[]): Copy {
+function* copyFor(start: Copy, findings: readonly Finding[]): Generator<void, Copy> {
   const copy = start.fork();
+  yield;
   const matters = findings.some(needsUsers) || copy.list('HorizontalPodAutoscaler').length > 0;
   if (!matters && copy.usersTotal().sent > 0) copy.stopAsking();
   return copy;
@@ -92,7 +96,9 @@ function* watch(copy: Copy, look: (findings: readonly Finding[]) => boolean): Ge
       copy.advanceTo(Math.min(next, copy.now + 1_000), () => --left <= 0);
       yield;
     }
-    if (look(copy.examine().findings)) return;
+    const isOver = look(copy.examine().findings);
+    yield;
+    if (isOver) return;
   }
 }
 
@@ -100,7 +106,7 @@ function* watch(copy: Copy, look: (findings: readonly Finding[]) => boolean): Ge
 const intervalAfter = (ms: number): number => 1_000 * Math.min(10, Math.ceil((ms + 1) / 10_000));
 
 function* outlooksOf(start: Copy, findings: readonly Finding[]): Generator<void, ReadonlyMap<string, Outlook>> {
-  const copy = copyFor(start, findings);
+  const copy = yield* copyFor(start, findings);
   const recoveries = new Map<string, Extract<Outlook, { at: number }>>();
   const hasLasted = ({ id }: Finding): boolean => {
     const recovery = recoveries.get(id);
@@ -142,13 +148,14 @@ function* repairs(
   finding: Finding,
   { acts }: Repair,
 ): Generator<void, boolean> {
-  const copy = copyFor(start, before);
+  const copy = yield* copyFor(start, before);
   for (const act of acts) {
     const started = perform(copy, act);
     const poll = (): Outcome | undefined => (typeof started === 'function' ? started(copy) : started);
     let outcome = poll();
     for (const end = copy.now + LASTING_MS; outcome === undefined && copy.now < end; outcome = poll()) {
-      copy.advanceTo(copy.now + 100, () => false);
+      let left = MESSAGES_AT_ONCE;
+      copy.advanceTo(copy.now + 100, () => --left <= 0);
       yield;
     }
     if (outcome === undefined || outcome.error) return false;
