@@ -10,6 +10,9 @@ export const MOST_JUDGED = 30;
 /** So many of them are drawn, and searched for error pages. */
 export const LATEST = 12;
 
+/** So many failures in a row are rarely chance. */
+const ENOUGH_FAILURES = 8;
+
 export interface JudgedRequest
   extends Pick<PastRequest, 'sentAt' | 'service' | 'endpoint' | 'pod' | 'end' | 'status' | 'failure'> {
   /** The node whose rules chose its endpoint. */
@@ -57,6 +60,9 @@ export function servedOf(
 /** The tallies' share lags behind an outage and its end, and counts a 404 as an answer. The latest requests correct it. */
 function percentServed(past: readonly JudgedRequest[], counted: number, backends: Backends): number {
   if (past.at(-1)?.failure?.because === 'no-address' || hasNoPodLeft(past, backends)) return 0;
+  // The second in which a fault begins also has the answers from before it.
+  const sinceFault = past.filter(({ sentAt }) => sentAt > (backends.brokenAt ?? Number.POSITIVE_INFINITY));
+  if (sinceFault.length >= ENOUGH_FAILURES && !sinceFault.some(isGood)) return 0;
   // Rules that nobody updates go on failing a share of the requests, however the last few have fared.
   if (past.some((one) => metStaleRule(one, backends))) return percentGood(past);
   if (hasRecovered(past, backends)) return 100;

@@ -14,6 +14,7 @@ import { useIsReady, useView } from '../session/selectors.ts';
 import { Breadcrumb } from './Breadcrumb.tsx';
 import { Band } from './band/Band.tsx';
 import { Controls } from './band/Controls.tsx';
+import type { WordsProps } from './band/Words.tsx';
 import styles from './Diagram.module.css';
 import type { FlowProps } from './Flow.tsx';
 
@@ -54,6 +55,8 @@ export interface DiagramProps {
   readonly hasBreadcrumb?: boolean;
   /** Whether the band says what happens while no story is told. */
   readonly hasEvents?: boolean;
+  /** Puts the diagnosis into words, once a story's last step has been read. */
+  readonly AtRest?: WordsProps['AtRest'];
   /** It stands beside the selected box. */
   readonly beside?: ReactNode;
 }
@@ -67,6 +70,7 @@ export function Diagram({
   hasWords = true,
   hasBreadcrumb = true,
   hasEvents,
+  AtRest,
   beside,
   perform,
   renderFollowed,
@@ -105,7 +109,7 @@ export function Diagram({
           {!(Flow && isReady) && starting}
         </Boundary>
       </div>
-      {hasWords && <Band isInert={request !== null} controls={<Controls />} hasEvents={hasEvents} />}
+      {hasWords && <Band isInert={request !== null} controls={<Controls />} AtRest={AtRest} hasEvents={hasEvents} />}
       {request !== null && renderFollowed(request)}
     </div>
   );

@@ -1,20 +1,18 @@
 import type { ReactNode } from 'react';
 import styles from './Band.module.css';
-import { Words } from './Words.tsx';
+import { Words, type WordsProps } from './Words.tsx';
 
-interface BandProps {
+interface BandProps extends Pick<WordsProps, 'AtRest' | 'hasEvents'> {
   readonly isInert?: boolean;
   readonly controls?: ReactNode;
-  /** Whether it says what happens while no story is told. */
-  readonly hasEvents?: boolean;
 }
 
 /** The sentence below a diagram, for a page that leads through the story with buttons of its own. */
-export function Band({ isInert, controls, hasEvents }: BandProps): ReactNode {
+export function Band({ isInert, controls, AtRest, hasEvents }: BandProps): ReactNode {
   return (
     <div className={styles.container} inert={isInert}>
       <div className={styles.band}>
-        <Words hasEvents={hasEvents} />
+        <Words AtRest={AtRest} isScripted hasEvents={hasEvents} />
         <div className={styles.controls}>{controls}</div>
       </div>
     </div>

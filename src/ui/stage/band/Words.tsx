@@ -21,24 +21,30 @@ import styles from './Words.module.css';
 
 export interface AtRestProps {
   readonly verdict: Verdict;
+  /** A script leads the reader, who is not invited to do something else. */
+  readonly isScripted?: boolean;
   render(situation: Situation): ReactNode;
 }
 
-interface WordsProps {
+export interface WordsProps {
   /** What it says when there is nothing else to say. */
   readonly invitation?: Situation;
   /** Puts the diagnosis into words. A page without it says only what happens. */
   readonly AtRest?: ComponentType<AtRestProps>;
+  /** A lesson or an embed moves the clock. The diagnosis then speaks only in the place of a story's step. */
+  readonly isScripted?: boolean;
   /** Whether it says what happens while no story is told. */
   readonly hasEvents?: boolean;
 }
 
 /** The one place of the story's sentence. It fills the room that it is given, whatever it says. */
-export function Words({ invitation, AtRest, hasEvents = true }: WordsProps): ReactNode {
+export function Words({ invitation, AtRest, isScripted, hasEvents = true }: WordsProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   useFit(element);
   const event = useEvent();
-  const chosen = useSaid({ hasDiagnosis: AtRest !== undefined, event: hasEvents ? event : undefined });
+  const hasStep = useStore(useSession().story, ({ told }) => told !== undefined && told.beat >= 0);
+  const hasDiagnosis = AtRest !== undefined && (!isScripted || hasStep);
+  const chosen = useSaid({ hasDiagnosis, event: hasEvents ? event : undefined }, isScripted);
   const isOpening = useIsOpening();
   const isTelling = useStore(useSession().story, ({ told }) => told !== undefined);
   const said: Said = isOpening ? { voice: 'none' } : chosen;
@@ -61,7 +67,7 @@ export function Words({ invitation, AtRest, hasEvents = true }: WordsProps): Rea
       case 'finding':
       case 'health':
       case 'calm':
-        return AtRest && <AtRest verdict={said} render={stated} />;
+        return AtRest && <AtRest verdict={said} isScripted={isScripted} render={stated} />;
       case 'none':
         return !isOpening && !isTelling && invitation && stated(invitation);
     }

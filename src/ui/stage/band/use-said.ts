@@ -9,7 +9,7 @@ import { useHealth, useMirror, usePlayback } from '../../session/selectors.ts';
 import { hasNextBeat } from '../../session/story.ts';
 import { situationStore } from './situation.ts';
 
-export function useSaid(voices: Pick<Voices, 'hasDiagnosis' | 'event' | 'isLeftOut'>): Said {
+export function useSaid(voices: Pick<Voices, 'hasDiagnosis' | 'event' | 'isLeftOut'>, isScripted = false): Said {
   const session = useSession();
   // These render again when something changes that `saidIn` reads.
   useStore(session.direction, ({ says }) => says);
@@ -19,15 +19,16 @@ export function useSaid(voices: Pick<Voices, 'hasDiagnosis' | 'event' | 'isLeftO
   useHealth();
   const { lead, rest = '' } = useStore(situationStore(session));
   const picture = lead === undefined ? undefined : { lead, rest };
-  return saidIn(session, { ...voices, picture, isRead: useHasBeenRead(), isStalled: useIsStalled() });
+  return saidIn(session, { ...voices, picture, isRead: useHasBeenRead(isScripted), isStalled: useIsStalled() });
 }
 
-/** Whether the story's last step has stood long enough to be read. While the clock is paused, it keeps standing. */
-function useHasBeenRead(): boolean {
+/** Whether the story's last step has stood long enough to be read. While the reader has paused the clock, it keeps standing. */
+function useHasBeenRead(isScripted: boolean): boolean {
   const { story } = useSession();
   const last = useStore(story, (state) => (state.told?.isShown && !hasNextBeat(state) ? state.told : undefined));
   const standsMs = useStore(story, (state) => state.standsMs);
-  const isPlaying = usePlayback(({ playing }) => playing);
+  // A script keeps the clock paused, and asks for each step by itself.
+  const isPlaying = usePlayback(({ playing }) => playing) || isScripted;
   const step = last && `${last.story} ${last.beat}`;
   const [read, setRead] = useState<string>();
   useEffect(() => {

@@ -14,12 +14,15 @@ import { addOpenedPod, card, containerName } from '../../../kit/sheet/opened-pod
 import { badge, cross, part, partColours, pill, tick } from '../../../kit/sheet/shapes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { podSubject } from '../../../kit/sheet/subjects.ts';
-import { BODY, HUGE, TITLE, text } from '../../../kit/sheet/type.ts';
-import { nodeStatus } from '../../../kit/status.ts';
+import { BODY, HUGE, SMALL, TITLE, text } from '../../../kit/sheet/type.ts';
+import { nodeStatus, replicasOf } from '../../../kit/status.ts';
+import { TEXT as SHARED } from '../../../kit/text.ts';
 import { TEXT } from './text.ts';
 
 const WIDE = {
   apiserver: rect(6, 6, 948, 68),
+  'controller-manager': rect(486, 6, 270, 68),
+  scheduler: rect(768, 6, 186, 68),
   tray: rect(6, 116, 948, 420),
   kubelet: rect(26, 136, 290, 136),
   containerd: rect(26, 334, 290, 136),
@@ -27,6 +30,8 @@ const WIDE = {
 };
 const NARROW: typeof WIDE = {
   apiserver: rect(4, 4, 472, 60),
+  'controller-manager': rect(156, 4, 198, 60),
+  scheduler: rect(360, 4, 116, 60),
   tray: rect(4, 104, 472, 552),
   kubelet: rect(16, 116, 204, 116),
   containerd: rect(260, 116, 204, 116),
@@ -51,7 +56,7 @@ export function drawOnNode(sheet: Sheet): void {
   }
   const places = sheet.by(WIDE, NARROW);
   addNode(sheet, node, places.tray);
-  addApiServer(sheet, node, places.apiserver);
+  addControlPlane(sheet, node);
   addAgent(sheet, 'kubelet', node, places.kubelet);
   addAgent(sheet, 'containerd', node, places.containerd);
   addCalls(sheet, node);
@@ -75,6 +80,30 @@ const newestOn = ({ state }: Sheet, node: string): Pod | undefined =>
 
 const runs = ({ state }: Sheet, address: string): boolean => state.component(address)?.running === true;
 
+const DECIDERS = ['controller-manager', 'scheduler'] as const;
+
+/** The node needs only the API server. The other parts appear when one is stopped, to show what goes on without it. */
+function addControlPlane(sheet: Sheet, node: string): void {
+  const places = sheet.by(WIDE, NARROW);
+  const stopped = DECIDERS.filter((one) => {
+    const replicas = replicasOf(sheet.state, one);
+    return replicas.length > 0 && replicas.every(({ running }) => !running);
+  });
+  const { apiserver } = places;
+  const width = stopped.length > 0 ? places['controller-manager'].x - sheet.by(12, 6) - apiserver.x : apiserver.width;
+  addApiServer(sheet, node, { ...apiserver, width });
+  if (stopped.length === 0) return;
+  const names = { 'controller-manager': SHARED.controllers.title, scheduler: SHARED.scheduler.title };
+  for (const one of DECIDERS) {
+    const job = stopped.includes(one) ? TEXT.node.jobs.down : undefined;
+    const drawing = part(places[one], names[one], { job, mode: job ? 'down' : 'idle', size: sheet.by(BODY, SMALL) });
+    sheet.add(one, drawing, { area: places[one], label: [names[one], job].filter(Boolean).join(', ') });
+  }
+}
+
+/** In a narrower box, the API server's name leaves no room for the node's status. */
+const WIDTH_WITH_STATUS = 400;
+
 function addApiServer(sheet: Sheet, node: string, area: Rect): void {
   const { isReady } = nodeStatus(sheet.state, node);
   const { y } = centre(area);
@@ -86,7 +115,8 @@ function addApiServer(sheet: Sheet, node: string, area: Rect): void {
     [
       box(area, { fill: SURFACE, stroke: colour }),
       text(point(area.x + 20, y), TEXT.node.apiserver, { width: 210, size, colour, isBold: true, align: 'start' }),
-      pill(point(right(area) - 14, y), status, { width: 300, size, align: 'end', tone: isReady ? 'plain' : 'bad' }),
+      area.width >= WIDTH_WITH_STATUS &&
+        pill(point(right(area) - 14, y), status, { width: 300, size, align: 'end', tone: isReady ? 'plain' : 'bad' }),
     ],
     { label: `${TEXT.node.apiserver}, ${status}` },
   );

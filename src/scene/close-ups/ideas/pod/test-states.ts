@@ -15,6 +15,13 @@ export const STATES: States = {
         fault: { kind: 'kubelet-stop', target: (reader.cluster.list('Pod', 'default')[0] as Pod).spec.nodeName ?? '' },
       })
       .until(/Node: NotReady.*stopped.*is running/, { stepMs: 5_000 }),
+  'its process runs on without the controller manager and the scheduler': (reader) =>
+    reader
+      .example()
+      .choose('detail', 'node')
+      .act({ act: 'inject', fault: { kind: 'component-crash', target: 'controller-manager', stay: true } })
+      .act({ act: 'inject', fault: { kind: 'component-crash', target: 'scheduler', stay: true } })
+      .until(/Controller manager.stopped.Scheduler.stopped.*is running/),
   'its node restarts a process': (reader) =>
     reader
       .example()

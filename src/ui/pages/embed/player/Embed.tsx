@@ -18,7 +18,7 @@ import { TEXT } from '../text.ts';
 import { Controls } from './Controls.tsx';
 import type { Director } from './director.ts';
 import styles from './Embed.module.css';
-import { EmbedStage } from './EmbedStage.tsx';
+import { AtRest, EmbedStage } from './EmbedStage.tsx';
 import { Header } from './Header.tsx';
 import { OpenLink } from './OpenLink.tsx';
 import type { Show } from './show.ts';
@@ -87,7 +87,7 @@ export function Embed({ director, options }: EmbedProps) {
       )}
       {options.caption && isLow && (
         <div className="visually-hidden">
-          <Words />
+          <Words AtRest={AtRest} isScripted />
         </div>
       )}
       {stop?.question !== undefined && !isTold && (

@@ -13,6 +13,7 @@ import { guidanceAt, isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';
 import type { Director } from './director.ts';
 
+export const AtRest = lazy(() => import('../../../features/health/AtRest.tsx'));
 const DeletePod = lazy(() => import('./DeletePod.tsx'));
 
 /** From this size on, a story may open the map's layers as it does in the full page. */
@@ -43,6 +44,7 @@ export function EmbedStage({ director, options, hasWords }: EmbedStageProps) {
     <Diagram
       isEmbedded
       hasWords={hasWords}
+      AtRest={AtRest}
       hasBreadcrumb={address !== own}
       // Before a story's first step, the newest event is about its preparation.
       hasEvents={options.speed !== 'story'}

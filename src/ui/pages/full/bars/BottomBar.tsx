@@ -30,7 +30,7 @@ export function BottomBar({ hasLesson }: { readonly hasLesson: boolean }): React
         <Timeline />
         <TimeControls />
         <div className={styles.words}>
-          <Words invitation={INVITATION} AtRest={isRunning && !hasLesson ? AtRest : undefined} />
+          <Words invitation={INVITATION} AtRest={isRunning ? AtRest : undefined} isScripted={hasLesson} />
         </div>
         <Boundary isFloating>
           <NextThing hasLesson={hasLesson} />

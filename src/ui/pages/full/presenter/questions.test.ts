@@ -2,23 +2,30 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
+import { SEED } from '../../../../engine/testing/effort.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { filesAt } from '../../../../model/lessons/stop-files.ts';
 import { VISIT_CLUSTER, VISIT_SETUP } from '../../../../model/runs/first-visit.ts';
 import { unansweredOf } from '../../../../model/traffic/tallies.ts';
-import type { UsersView } from '../../../../model/views/users.ts';
+import { ANY_NODE, type UsersView } from '../../../../model/views/users.ts';
 import { lessonHostOf } from '../../../../worker/lessons/performer.ts';
 import { enter } from '../../../../worker/lessons/stops.ts';
 import { SHOP_SETUP } from '../../../features/free-play/shop.ts';
-import { QUESTIONS, type Share } from './test-questions.ts';
+import { PER_SECOND } from '../../../session/users.ts';
+import { QUESTIONS, type Question, type Share } from './test-questions.ts';
 
 const AS_IN_THE_PAGE = { shortcuts: false } as const;
 
-function lecture(): SimulatedCluster {
-  const lesson = lessonAt('src/lessons/lectures/architecture.yaml');
-  const index = lesson.stops.findIndex(({ name }) => name === 'Without the API server');
+const lesson = lessonAt('src/lessons/lectures/architecture.yaml');
+
+/** A slide without users gets those that a detour brings. */
+function slide(title: string): SimulatedCluster {
+  const index = lesson.stops.findIndex(({ name }) => name === title);
   const cluster = createCluster({ ...lesson.cluster, seed: 1, ...AS_IN_THE_PAGE });
   enter(lessonHostOf(cluster), { stop: lesson.stops[index]!, files: filesAt(lesson, index), names: {} });
+  if (cluster.isAsked) return cluster;
+  cluster.ask({ to: 'Service/default/shop', via: ANY_NODE, perSecond: PER_SECOND, waits: true });
+  cluster.advance(400);
   return cluster;
 }
 
@@ -45,7 +52,9 @@ const usersIn = (cluster: SimulatedCluster): UsersView => cluster.users().find((
 /** Fills in the names that the questions use. */
 function namesIn(cluster: SimulatedCluster): (text: string) => string {
   const { entry } = usersIn(cluster);
-  const pods = (cluster.list('Pod', 'default') as Pod[]).filter(({ spec }) => spec.nodeName !== entry);
+  const pods = (cluster.list('Pod', 'default') as Pod[]).filter(
+    ({ spec, metadata }) => metadata.labels?.app === 'shop' && spec.nodeName !== entry,
+  );
   const [other, third] = pods.map(({ spec }) => spec.nodeName);
   const names: Record<string, string | undefined> = { entry, other, third, pod: pods[0]?.metadata.name };
   expect(new Set([entry, other, third])).toEqual(new Set(['kind-worker', 'kind-worker2', 'kind-worker3']));
@@ -96,27 +105,64 @@ function expectTrueEntry(cluster: SimulatedCluster): void {
   if (arrival !== undefined) expect(arrival).toBe(entry);
 }
 
-describe.each([
-  ['the lecture', lecture],
-  ['the first visit', firstVisit],
-  ['free play', freePlay],
-])('in %s', (_, open) => {
+/** The sentence at rest says that users fail exactly while they do. */
+function expectTrueVerdict(cluster: SimulatedCluster, share: Share): void {
+  const { findings } = cluster.diagnosis();
+  expect(findings[0]?.harm === 'users', JSON.stringify(findings[0]?.fact)).toBe(share !== 'all');
+}
+
+function ask(start: SimulatedCluster, { steps, prints = {} }: Question): void {
+  const cluster = start.fork();
+  const named = namesIn(cluster);
+  for (const step of steps) {
+    if (typeof step === 'string') expect(cluster.run(named(step)), step).toMatchObject({ status: 0 });
+    else if ('stop' in step) stopAll(cluster, step.stop);
+    else if ('act' in step) expect(perform(cluster, JSON.parse(named(JSON.stringify(step))))).toBeTypeOf('function');
+    else if (step[1] === undefined) cluster.advance(1_000 * step[0]);
+    else {
+      expect(watchUsers(cluster, step[0])).toEqual({ counted: step[1], shown: new Set([step[1]]) });
+      expectTrueVerdict(cluster, step[1]);
+    }
+  }
+  expectTrueEntry(cluster);
+  for (const [command, printed] of Object.entries(prints)) expect(outputOf(cluster, named(command))).toMatch(printed);
+}
+
+/**
+ * The slides that begin with the healthy shop, and with nothing that changes the answers. Of those that are prepared
+ * in the same way, this has the first.
+ */
+const FITTING_SLIDES = [
+  'A shop on three machines',
+  'The whole cluster',
+  'API server: checks at the door',
+  'etcd: the memory',
+  'Without a majority',
+  'Controller manager: the loop',
+  'A chain of controllers',
+  'Without the kubelet',
+  'A node dies',
+  'A node is drained',
+];
+
+/** Each question is asked on one of these slides, and SEED moves it on to the next. */
+const onSlides = FITTING_SLIDES.map((title, place): Start => {
+  const questions = QUESTIONS.filter((_, i) => (i + SEED) % FITTING_SLIDES.length === place);
+  return [`on the slide "${title}"`, () => slide(title), questions];
+});
+
+type Start = readonly [where: string, open: () => SimulatedCluster, questions: readonly Question[]];
+
+describe.each<Start>([
+  ['in the lecture', () => slide('Without the API server'), QUESTIONS],
+  ['in the first visit', firstVisit, QUESTIONS],
+  ['in free play', freePlay, QUESTIONS],
+  ...onSlides,
+])('%s', (_, open, questions) => {
   let start: SimulatedCluster;
   beforeAll(() => {
     start = open();
   });
 
-  it.each(QUESTIONS)('what if $whatIf', ({ steps, prints = {} }) => {
-    const cluster = start.fork();
-    const named = namesIn(cluster);
-    for (const step of steps) {
-      if (typeof step === 'string') expect(cluster.run(named(step)), step).toMatchObject({ status: 0 });
-      else if ('stop' in step) stopAll(cluster, step.stop);
-      else if ('act' in step) expect(perform(cluster, JSON.parse(named(JSON.stringify(step))))).toBeTypeOf('function');
-      else if (step[1] === undefined) cluster.advance(1_000 * step[0]);
-      else expect(watchUsers(cluster, step[0])).toEqual({ counted: step[1], shown: new Set([step[1]]) });
-    }
-    expectTrueEntry(cluster);
-    for (const [command, printed] of Object.entries(prints)) expect(outputOf(cluster, named(command))).toMatch(printed);
-  });
+  it.each(questions)('what if $whatIf', (question) => ask(start, question));
 });
