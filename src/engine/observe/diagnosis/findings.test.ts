@@ -299,7 +299,7 @@ describe('the apps', () => {
     expect(seenIn(60, app('web', 'image: example.com/does-not-exist:1', 3))).toEqual([
       [
         'waits',
-        'web: the new version waits',
+        'web cannot finish its rollout',
         'Deployment web uses the image example.com/does-not-exist:1, which the registry does not have.',
       ],
     ]);

@@ -171,6 +171,7 @@ class Person {
     source.pause();
     await pass(0);
     const target = this.#dice.pick(['kind-worker', 'kind-worker2']);
+    if (!mirror.machine(target)?.powered) return;
     const { error } = await source.input({ act: 'inject', fault: { kind: 'node-power-off', target } });
     await pass(0);
     for (const { served } of error ? [] : mirror.users)

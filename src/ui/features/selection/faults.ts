@@ -91,7 +91,7 @@ export function podFaults(mirror: Mirror, { metadata, spec, status }: Pod): Offe
     );
   if (image !== undefined && !isImageGone)
     offers.push(injecting('image-gone', { kind: 'image-pull-error', target: image }));
-  if (spec.containers.some(({ readinessProbe }) => readinessProbe))
+  if (spec.nodeName !== undefined && spec.containers.some(({ readinessProbe }) => readinessProbe))
     offers.push(injecting('probe-fail', { kind: 'probe-fail', target }));
   return offers;
 }
