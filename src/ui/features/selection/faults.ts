@@ -84,14 +84,16 @@ export function podFaults(mirror: Mirror, { metadata, spec, status }: Pod): Offe
   const image = spec.containers[0]?.image;
   const isImageGone = mirror.faults.some(({ fault }) => fault.kind === 'image-pull-error' && fault.target === image);
   const offers: Offer[] = [];
-  if (status?.phase === 'Running')
+  // The API goes on calling a pod Running after its machine has lost power.
+  const isRunning = status?.phase === 'Running' && mirror.machine(spec.nodeName ?? '')?.powered === true;
+  if (isRunning)
     offers.push(
       injecting('container-crash', { kind: 'container-crash', target }),
       injecting('container-oom', { kind: 'container-oom', target }),
     );
   if (image !== undefined && !isImageGone)
     offers.push(injecting('image-gone', { kind: 'image-pull-error', target: image }));
-  if (spec.nodeName !== undefined && spec.containers.some(({ readinessProbe }) => readinessProbe))
+  if (isRunning && spec.containers.some(({ readinessProbe }) => readinessProbe))
     offers.push(injecting('probe-fail', { kind: 'probe-fail', target }));
   return offers;
 }
