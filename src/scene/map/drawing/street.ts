@@ -4,7 +4,7 @@ import { mainUsers } from '../../../model/traffic/requests.ts';
 import { BAD, GOOD } from '../../kit/colours.ts';
 import { bottom, clamp, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { customers } from '../../kit/sheet/customers.ts';
-import { boundsOf, line, shifted } from '../../kit/sheet/marks.ts';
+import { boundsOf, faded, line, shifted } from '../../kit/sheet/marks.ts';
 import { pill } from '../../kit/sheet/shapes.ts';
 import type { BoxOptions, Sheet } from '../../kit/sheet/sheet.ts';
 import { addBrowser, addPage, type Shopfront, verdict } from '../../kit/sheet/shopfront.ts';
@@ -37,7 +37,7 @@ export function addStreet(map: MapDrawing, area: Rect, front: Shopfront | undefi
   if (area.height <= STREET.low) addPage(sheet, shop, front?.shown);
   else addBrowser(sheet, shop, front?.shown);
   const crowd = customers(people, front?.pleased ?? 100, scale);
-  sheet.add('users', crowd, { ...options, area: boundsOf(crowd) });
+  sheet.add('users', faded(crowd, front?.isOutdated === true), { ...options, area: boundsOf(crowd) });
   sheet.add('users/verdict', said, { aliases: ['users'] });
   if (front && guided?.isBesideTask && hasScenery && area.width >= WIDE_STREET)
     addVoice(sheet, shifted(people, 0, -36 * scale), front);
