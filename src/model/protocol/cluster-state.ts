@@ -47,4 +47,4 @@ export interface PodCount {
 
 /** The objects that exist among these keys. */
 export const objectsOf = <T extends KubernetesObject>(state: ClusterState, keys: readonly string[]): T[] =>
-  keys.flatMap((key) => state.object<T>(key) ?? []);
+  keys.map((key) => state.object<T>(key)).filter((object) => object !== undefined);

@@ -63,7 +63,19 @@ export const oldestFirst = (pods: readonly Pod[]): readonly Pod[] =>
 /** The pods of each of a workload's controllers: itself, or its ReplicaSets or Jobs. */
 type Groups = readonly (readonly Pod[])[];
 
-const joined = (groups: Groups): readonly Pod[] => oldestFirst(([] as Pod[]).concat(...groups));
+/** By the first of their groups. */
+const lastJoined = new WeakMap<readonly Pod[], { readonly groups: Groups; readonly pods: readonly Pod[] }>();
+
+/** The same array for as long as none of the pods changes, so that they are not sorted or counted again. */
+function joined(groups: Groups): readonly Pod[] {
+  const [first] = groups;
+  if (first === undefined) return [];
+  const last = lastJoined.get(first);
+  if (last?.groups.length === groups.length && last.groups.every((group, i) => group === groups[i])) return last.pods;
+  const pods = oldestFirst(([] as Pod[]).concat(...groups));
+  lastJoined.set(first, { groups, pods });
+  return pods;
+}
 
 /** An index of a cluster's workloads, made once for a scene. */
 export class Apps {

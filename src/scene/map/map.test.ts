@@ -14,6 +14,7 @@ import { callingApps, objectsAlone } from '../testing/calling-apps.ts';
 import { manifestsOf, type Watched, watch } from '../testing/clusters.ts';
 import { textOf } from '../testing/flaws.ts';
 import { appManifest, denyAll, THREE_TIERS, type Tier } from '../testing/random-apps.ts';
+import { registeredNodes } from './contents/registered.ts';
 import { upgradeTargetOf, versionNotes } from './contents/versions.ts';
 import { FAILING_PIPE } from './drawing/shapes.ts';
 import { mapAt } from './index.ts';
@@ -518,14 +519,16 @@ it('the nodes show the versions of their kubelets only while those differ, and t
       (node) => /v1[\d.]+/.exec(look(watched).text(`node/${node}`))?.[0],
     );
   expect(versions()).toEqual([undefined, undefined, undefined]);
-  expect(upgradeTargetOf(watched.state)).toBeUndefined();
+  expect(upgradeTargetOf(registeredNodes(watched.state), watched.state.machineNames())).toBeUndefined();
   watched.cluster.run(
     "ssh kind-worker 'apt-mark unhold kubelet; apt-get install -y kubelet=1.35.7-1.1; systemctl restart kubelet'",
   );
   watched.cluster.advance(15_000);
   expect(versions()).toEqual(['v1.35.6', 'v1.35.7', 'v1.35.6']);
   expect(look(watched).boxes.find(({ id }) => id === 'node/kind-worker')?.label).toContain('v1.35.7');
-  expect(versionNotes(watched.state, watched.state.machineNames(), upgradeTargetOf(watched.state))).toMatchObject([
+  const registered = registeredNodes(watched.state);
+  const names = watched.state.machineNames();
+  expect(versionNotes(registered, names, upgradeTargetOf(registered, names))).toMatchObject([
     { words: 'v1.35.7: 1', colour: BRAND },
     { words: 'v1.35.6: 2', colour: SOFT },
   ]);

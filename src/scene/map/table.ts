@@ -14,11 +14,10 @@ import { SHARED, TEXT } from './text.ts';
 
 const MOST_LISTED = 6;
 
-export function tableOf({ state }: Sheet, contents: Contents, { columns }: Layout): SceneTable {
+export function tableOf({ state }: Sheet, contents: Contents, { columns, podsByColumn }: Layout): SceneTable {
   const { calls, failures, system } = contents;
   const rows = system ? [...contents.rows, system] : contents.rows;
   const cellsOf = (row: ShownRow): string[] => {
-    const byNode = groupBy(row.shown, ({ node }) => node ?? '');
     const called = calls.filter(({ from }) => from.id === row.id).map(({ service }) => splitKey(service).name);
     const notes = [statusOf(state, row), ...row.notes].map(({ words }) => words);
     if (called.length > 0) notes.push(TEXT.row.calls(called.join(', ')));
@@ -26,10 +25,8 @@ export function tableOf({ state }: Sheet, contents: Contents, { columns }: Layou
       titleOf(row).join(' ').trim(),
       row.apps.length > 0 || row.folded ? notes.join('; ') : '',
       row.services.map((service) => serviceLabel(state, service, failures)).join('; '),
-      ...columns.map(({ node: open, nodes }) =>
-        podsText((open && row.opened) || nodes.flatMap((node) => byNode.get(node) ?? [])),
-      ),
-      podsText(byNode.get('') ?? []),
+      ...columns.map(podsByColumn(row)).map(podsText),
+      podsText(row.shown.filter(({ node }) => node === undefined)),
     ];
   };
   return {

@@ -7,8 +7,15 @@ import type { Colour, Mark, Paint, RectMark } from '../scene.ts';
 /** Marks from the back to the front, in any nesting. What is false or missing is left out. */
 export type Drawing = Mark | false | undefined | null | readonly Drawing[];
 
-export const marksOf = (drawing: Drawing): Mark[] =>
-  Array.isArray(drawing) ? drawing.flatMap(marksOf) : drawing ? [drawing as Mark] : [];
+export function marksOf(drawing: Drawing): Mark[] {
+  const marks: Mark[] = [];
+  const add = (one: Drawing): void => {
+    if (Array.isArray(one)) for (const part of one) add(part);
+    else if (one) marks.push(one as Mark);
+  };
+  add(drawing);
+  return marks;
+}
 
 /** Shading and texture. They do not count towards a thing's extent, and figures leave them out. */
 export const ornament = (drawing: Drawing): Drawing => marksOf(drawing).map((mark) => ({ ...mark, isOrnament: true }));

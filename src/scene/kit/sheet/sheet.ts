@@ -6,7 +6,7 @@ import { Apps } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 import type { Point, Rect, Size } from '../geometry.ts';
 import { Questions } from '../questions.ts';
-import type { Action, Box, Colour, Example, Live, PipeBead, Situation, Tiles, Wire } from '../scene.ts';
+import type { Action, Box, Colour, Example, Live, PipeBead, Situation, TextMark, Tiles, Wire } from '../scene.ts';
 import { boundsOf, type Drawing, isEssential, marksOf } from './marks.ts';
 
 export const WIDE: Size = { width: 960, height: 540 };
@@ -103,11 +103,14 @@ export class Sheet implements Size {
     return this.canAct && isNamed(this.focus.guided?.touch ?? ['*'], id);
   }
 
-  /** Whether a lesson names this control. One that takes room, or changes what a click does, is drawn only then. */
-  isAskedFor(id: string): boolean {
+  /** The controls that a lesson names. One that takes room, or changes what a click does, is drawn only then. */
+  get askedFor(): readonly string[] {
     const { touch, guided } = this.focus;
-    const names = (touch ?? (guided?.isInFrame ? [] : guided?.touch) ?? []).filter((name) => name !== '*');
-    return this.offers(id) && isNamed(names, id);
+    return (touch ?? (guided?.isInFrame ? [] : guided?.touch) ?? []).filter((name) => name !== '*');
+  }
+
+  isAskedFor(id: string): boolean {
+    return this.offers(id) && isNamed(this.askedFor, id);
   }
 
   /** The first value on a wide sheet, and the second on a narrow one. */
@@ -130,7 +133,7 @@ export class Sheet implements Size {
     const marks = this.focus.figure ? marksOf(drawing).filter(isEssential) : marksOf(drawing);
     if (marks.length === 0 && area === undefined) return;
     const { x, y, width, height } = area ?? boundsOf(marks);
-    const [whole] = marks.flatMap((mark) => (mark.type === 'text' && mark.whole) || []);
+    const cut = marks.find((mark): mark is TextMark => mark.type === 'text' && Boolean(mark.whole));
     const works = action !== undefined && (this.offers(id) || isForViewing(action));
     this.boxes.push({
       id,
@@ -140,7 +143,7 @@ export class Sheet implements Size {
       width,
       height,
       marks,
-      tooltip: whole,
+      tooltip: cut?.whole,
       isFixed: !glides,
       ...options,
       ...(works && { action }),

@@ -1,5 +1,6 @@
 /** Rows stand in bands, one for each namespace and one for the system, which the reader can fold. */
 
+import type { Pod } from '../../../model/api/generated/types.ts';
 import { SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -8,6 +9,9 @@ import type { Row } from './rows.ts';
 
 /** Bands are open until they have this many rows together. A larger namespace is divided into several. */
 const MOST_OPEN_ROWS = 40;
+
+/** `flatMap` would take the system's thousands of pods one by one. */
+const podsOf = (rows: readonly Row[]): Pod[] => ([] as Pod[]).concat(...rows.map(({ pods }) => pods));
 
 /** The rows that are drawn, with the bands' headings among them. A band that has one of the `wanted` rows is open. */
 export function inBands(sheet: Sheet, parts: Parts, rows: readonly Row[], wanted: readonly Row[]): Row[] {
@@ -32,7 +36,7 @@ export function inBands(sheet: Sheet, parts: Parts, rows: readonly Row[], wanted
       const isOpen = choice === undefined ? fits || members.some((row) => wanted.includes(row)) : choice === 'open';
       const band: Row = { ...first, id, type: 'band', colour: SYSTEM_COLOUR, apps: [], pods: [], services: [] };
       if (fits) open += members.length;
-      if (!isOpen) shown.push({ ...band, folded: members, pods: members.flatMap(({ pods }) => pods) });
+      if (!isOpen) shown.push({ ...band, folded: members, pods: podsOf(members) });
       else if (needsNoHeading && fits) shown.push(...members);
       else shown.push(band, ...members);
     }

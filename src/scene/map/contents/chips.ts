@@ -63,7 +63,7 @@ export function otherObjects(
     .kinds()
     .filter((kind) => !NO_CHIPS.has(kind))
     .flatMap((kind) => objectsOf(state, state.keysOfKind(kind)))
-    .filter((object) => !drawn.has(keyIn(object)) && isAdded(object));
+    .filter((object) => isAdded(object) && !drawn.has(keyIn(object)));
 }
 
 /** The objects that affect a row, and those of its `entrances` that are not on the users' way. */

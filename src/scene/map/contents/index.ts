@@ -24,6 +24,7 @@ import { type Note, notesOf } from './notes.ts';
 import { byArrival, type Call, callsAmong, enteredFirst, inOrder, settledOrder } from './order.ts';
 import { type Plane, planeOf } from './plane.ts';
 import { type ShownPod, shownPods } from './pod-looks.ts';
+import { type RegisteredNodes, registeredNodes } from './registered.ts';
 import { type Row, rowsOf, rowWith } from './rows.ts';
 import { type TrailStep, trailOf } from './trail.ts';
 import { upgradeTargetOf } from './versions.ts';
@@ -58,6 +59,7 @@ export interface Contents {
   readonly rowIds: readonly string[];
   readonly arrivals: readonly string[];
   readonly nodes: readonly string[];
+  readonly registered: RegisteredNodes;
   readonly pooling?: Pooling;
   /** The nodes that should not be folded, the most important first. */
   important(): readonly string[];
@@ -181,6 +183,7 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
   const nodes = wanted.nodes?.filter((node) => state.machine(node)) ?? nodesOf(sheet, parts, rows);
   const firstPods = rows.flatMap(({ isSystem, pods }) => (isSystem || pods.length > FEW_PODS ? [] : pods.map(keyIn)));
   const entries = (way?.nodes ?? []).slice(0, 1).map((node) => `Node//${node}`);
+  const registered = registeredNodes(state);
   const agents = AGENTS.filter((agent) => parts.has(agent));
   return {
     parts,
@@ -192,9 +195,10 @@ export function contentsOf(sheet: Sheet, wanted: Wanted): Contents {
     rowIds: all.map(({ id }) => id),
     arrivals: unordered.map(({ id }) => id),
     nodes,
+    registered,
     important: () =>
       importantNodes(state, nodes, [...selected, sheet.subject ?? ''], [...entries, ...named, ...firstPods]),
-    upgradeTarget: upgradeTargetOf(state),
+    upgradeTarget: upgradeTargetOf(registered, state.machineNames()),
     plane: parts.has('apiserver')
       ? planeOf(
           sheet,

@@ -40,7 +40,8 @@ export function nodeNotesOf(sheet: Sheet, contents: Contents, column: Column, ha
   if (keptBy !== undefined && contents.parts.has('causes'))
     notes.push({ words: TEXT.node.keptBy(keptBy.slice(keptBy.indexOf('/') + 1)), short: TEXT.node.kept, colour: SOFT });
   const isSelected = focus.selection?.type === 'object' && focus.selection.key === `Node//${node}`;
-  if (contents.upgradeTarget || isSelected) notes.push(...versionNotes(state, nodes, contents.upgradeTarget));
+  if (contents.upgradeTarget || isSelected)
+    notes.push(...versionNotes(contents.registered, nodes, contents.upgradeTarget));
   if (column.node === undefined && nodes.length <= 2)
     notes.push(...nodes.map((one) => ({ words: shortHost(one), colour: SOFT })));
   const hasZones = contents.nodes.some((other) => state.machine(other)?.zone !== zone);
@@ -90,7 +91,7 @@ function foldedTroubles(state: ClusterState, nodes: readonly string[]): Note[] {
 
 /** Without the system's pods, a screen reader hears of as many pods as are drawn. */
 export function columnLabel(state: ClusterState, contents: Contents, { node, nodes, zone, isPool }: Column): string {
-  const versions = spokenVersions(state, nodes, contents.upgradeTarget);
+  const versions = spokenVersions(contents.registered, nodes, contents.upgradeTarget);
   if (node === undefined) {
     // A zone of tiles says itself what is wrong with its nodes.
     const troubles = contents.tiling ? [] : foldedTroubles(state, nodes).map(({ words }) => words);

@@ -1,6 +1,6 @@
 /** What a row's heading says about its workload. */
 
-import type { CronJob, Deployment } from '../../../model/api/generated/types.ts';
+import type { CronJob, Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { controllerOf } from '../../../model/api/object.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
@@ -57,13 +57,31 @@ export function statusOf(state: ClusterState, row: Row): Note & { readonly short
   };
 }
 
-function summaryOfPods({ pods }: Row): Summary {
+interface Tally {
+  readonly active: number;
+  readonly ready: number;
+}
+
+/** A folded band may have thousands of pods, and most scenes find them unchanged. */
+const tallies = new WeakMap<readonly Pod[], Tally>();
+
+function tallyOf({ pods }: Row): Tally {
+  const known = tallies.get(pods);
+  if (known !== undefined) return known;
   const active = pods.filter(isActive);
-  const ready = active.filter((pod) => podState(pod).look === 'running').length;
+  const tally = { active: active.length, ready: active.filter((pod) => podState(pod).look === 'running').length };
+  tallies.set(pods, tally);
+  return tally;
+}
+
+function summaryOfPods(row: Row): Summary {
+  const all = (row.folded ?? [row]).map(tallyOf);
+  const active = all.reduce((sum, one) => sum + one.active, 0);
+  const ready = all.reduce((sum, one) => sum + one.ready, 0);
   return {
-    short: SHARED.summary.of(ready, active.length),
-    long: SHARED.summary.ready(ready, active.length),
-    counts: { actual: ready, desired: active.length, of: 'ready' },
+    short: SHARED.summary.of(ready, active),
+    long: SHARED.summary.ready(ready, active),
+    counts: { actual: ready, desired: active, of: 'ready' },
   };
 }
 

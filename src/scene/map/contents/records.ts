@@ -1,14 +1,13 @@
 /** Pods and nodes as the API server has them, which may differ from what really runs. */
 
-import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
-import { readyOf } from '../../kit/apps.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { SHARED, TEXT } from '../text.ts';
+import type { Contents } from './index.ts';
 import { countOf, type ShownPod } from './pod-looks.ts';
-import type { Waits } from './waits.ts';
+import type { RegisteredNode } from './registered.ts';
+import type { Silence, Waits } from './waits.ts';
 
 export interface ApiRecord {
   readonly id: string;
@@ -98,35 +97,37 @@ export function* podRecords(
   yield counted(all, ({ pod, state }) => `/${state}/${pod.node === undefined}`, true);
 }
 
-function nodeStatusOf(state: ClusterState, waits: Waits, name: string): Status | undefined {
-  const node = state.object<Node>(`Node//${name}`);
-  if (node === undefined) return undefined;
-  if (readyOf(node) !== 'True') return { word: 'NotReady', state: 'bad' };
-  const silence = waits.silenceOf(name);
-  if (silence) return { word: TEXT.node.silent, state: 'waits', share: silence.share };
-  return node.spec?.unschedulable ? { word: SHARED.node.cordoned, state: 'waits' } : { word: 'Ready', state: 'good' };
+export interface NodeStatus extends Status {
+  readonly key: string;
+  readonly name: string;
+  readonly silence?: Silence;
 }
 
-/** The same for nodes. With `saysWhy`, one that is in trouble has its state beside its name, if there is room. */
-export function* nodeRecords(
-  state: ClusterState,
-  waits: Waits,
-  nodes: readonly string[],
-  saysWhy: boolean,
-): Generator<ApiRecord[]> {
-  const all = nodes.flatMap((name) => {
-    const status = nodeStatusOf(state, waits, name);
-    return status ? { key: `Node//${name}`, name, ...status } : [];
-  });
-  type Listed = (typeof all)[number];
-  const single = ({ key, name, state: is, share }: Listed): ApiRecord => ({
+function nodeStatusOf(waits: Waits, { key, name, isReady, isCordoned }: RegisteredNode): NodeStatus {
+  if (!isReady) return { key, name, word: 'NotReady', state: 'bad' };
+  const silence = waits.silenceOf(name);
+  if (silence) return { key, name, word: TEXT.node.silent, state: 'waits', share: silence.share, silence };
+  if (isCordoned) return { key, name, word: SHARED.node.cordoned, state: 'waits' };
+  return { key, name, word: 'Ready', state: 'good' };
+}
+
+/** Of those of the map's nodes that the API server knows. */
+export const nodeStatusesOf = ({ nodes, registered, waits }: Contents): NodeStatus[] =>
+  nodes
+    .map((name) => registered.get(name))
+    .filter((node) => node !== undefined)
+    .map((node) => nodeStatusOf(waits, node));
+
+/** The ways to list nodes. With `saysWhy`, one that is in trouble has its state beside its name, if there is room. */
+export function* nodeRecords(all: readonly NodeStatus[], saysWhy: boolean): Generator<ApiRecord[]> {
+  const single = ({ key, name, state: is, share }: NodeStatus): ApiRecord => ({
     id: `record/${key}`,
     words: shortHost(name),
     state: is,
     share,
     keys: [key],
   });
-  const counted = (some: readonly Listed[], isBrief: boolean): ApiRecord[] =>
+  const counted = (some: readonly NodeStatus[], isBrief: boolean): ApiRecord[] =>
     [...groupBy(some, ({ word }) => word)].map(([word, group]) => ({
       id: `records/nodes/${word}`,
       words: isBrief ? String(group.length) : `${group.length} ${word}`,
@@ -136,7 +137,7 @@ export function* nodeRecords(
     }));
   const troubled = all.filter((one) => one.state !== 'good');
   const well = all.filter((one) => one.state === 'good');
-  const withWord = (one: Listed): ApiRecord =>
+  const withWord = (one: NodeStatus): ApiRecord =>
     well.includes(one) ? single(one) : { ...single(one), words: `${shortHost(one.name)} ${one.word}` };
   if (saysWhy && troubled.length > 0 && all.length <= MOST_LISTED) {
     yield all.map(withWord);

@@ -1,28 +1,33 @@
-import type { Node } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { BRAND, SOFT } from '../../kit/colours.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Note } from './notes.ts';
+import type { RegisteredNodes } from './registered.ts';
 
-/** A node's version is that of its kubelet, as in `kubectl get nodes`. */
-const versionsOf = (state: ClusterState, nodes: readonly string[]): string[] =>
-  nodes.flatMap((node) => state.object<Node>(`Node//${node}`)?.status?.nodeInfo?.kubeletVersion || []);
+const versionsOf = (registered: RegisteredNodes, nodes: readonly string[]): string[] =>
+  nodes.map((node) => registered.get(node)?.version).filter((version) => version !== undefined);
 
 const newestFirst = (one: string, other: string): number => other.localeCompare(one, 'en', { numeric: true });
 
 /** The newest version among the nodes, if some have another one. */
-export function upgradeTargetOf(state: ClusterState): string | undefined {
-  const versions = [...new Set(versionsOf(state, state.machineNames()))];
+export function upgradeTargetOf(registered: RegisteredNodes, machines: readonly string[]): string | undefined {
+  const versions = [...new Set(versionsOf(registered, machines))];
   return versions.length > 1 ? versions.sort(newestFirst)[0] : undefined;
 }
 
 /** What a screen reader says of some nodes' versions, which is nothing while all nodes have the same. */
-export const spokenVersions = (state: ClusterState, nodes: readonly string[], target: string | undefined): string[] =>
-  target === undefined ? [] : versionNotes(state, nodes, target).map(({ words }) => words);
+export const spokenVersions = (
+  registered: RegisteredNodes,
+  nodes: readonly string[],
+  target: string | undefined,
+): string[] => (target === undefined ? [] : versionNotes(registered, nodes, target).map(({ words }) => words));
 
 /** The versions of some nodes, counted if they differ. The target of an upgrade stands out. */
-export function versionNotes(state: ClusterState, nodes: readonly string[], target: string | undefined): Note[] {
-  const groups = [...groupBy(versionsOf(state, nodes), (version) => version)];
+export function versionNotes(
+  registered: RegisteredNodes,
+  nodes: readonly string[],
+  target: string | undefined,
+): Note[] {
+  const groups = [...groupBy(versionsOf(registered, nodes), (version) => version)];
   return groups
     .sort(([one], [other]) => newestFirst(one, other))
     .map(([version, all]) => {

@@ -27,7 +27,7 @@ export interface Wait {
   readonly share: number;
 }
 
-type Silence = Wait & { readonly seconds: number; readonly most: number };
+export type Silence = Wait & { readonly seconds: number; readonly most: number };
 
 const silenceFor = (seconds: number, most: number): Silence => ({
   of: 'silence',
@@ -75,10 +75,10 @@ export class Waits {
 
   #findSilence(node: string): Silence | undefined {
     const { state } = this.#sheet;
-    const since = secondsSinceHeartbeat(state, node);
-    if (this.#graceMs === undefined || since === undefined) return undefined;
     const isMute = state.machine(node)?.running.includes('kubelet') === false || isCutOff(state, node);
-    const isOverdue = since > OVERDUE_SECONDS && this.#hearsAll;
+    const since = isMute || this.#hearsAll ? secondsSinceHeartbeat(state, node) : undefined;
+    if (this.#graceMs === undefined || since === undefined) return undefined;
+    const isOverdue = since > OVERDUE_SECONDS;
     if (!(isMute || isOverdue) || readyOf(state.object<Node>(`Node//${node}`)) !== 'True') return undefined;
     const most = Math.round(this.#graceMs / 1000);
     // The controller looks every few seconds, so it may notice a little later.

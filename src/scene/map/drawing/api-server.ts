@@ -1,9 +1,7 @@
 /** The API server, with its records of the Services and the nodes. Those of the workloads are in headings.ts. */
 
-import type { Node } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { countEndpoints, endpointsOf } from '../../../model/traffic/requests.ts';
-import { readyOf } from '../../kit/apps.ts';
 import {
   ACTING_SURFACE,
   BAD,
@@ -23,7 +21,7 @@ import { named, SMALL, text } from '../../kit/sheet/type.ts';
 import { replicasOf } from '../../kit/status.ts';
 import { endpointsText } from '../contents/bars.ts';
 import type { Note } from '../contents/notes.ts';
-import { nodeRecords } from '../contents/records.ts';
+import { type NodeStatus, nodeRecords, nodeStatusesOf } from '../contents/records.ts';
 import type { PlaneLayout } from '../layout/plane.ts';
 import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
 import { GAP, LINE, RECORD_PITCH, widthOf } from '../measures.ts';
@@ -66,7 +64,7 @@ export function addApiServer(map: MapDrawing, plane: PlaneLayout): void {
   });
   const room = right(line) - right(boundsOf(title)) - 2 * GAP;
   const own: Note = { words: says[0] ?? '', short: says[1], colour: mode === 'down' ? BAD : SOFT };
-  const remark = mode === 'down' || layout.side === 'plane' ? own : (newsOfNodes(map) ?? own);
+  const remark = mode === 'down' || layout.side === 'plane' ? own : (newsOfNodes(nodeStatusesOf(map.contents)) ?? own);
   if (mode === 'down') drawn.red.add(id);
   const ground = [
     acts && box(inset(area, -5), { radius: 19, fill: mix(BRAND, 22, 'transparent') }),
@@ -96,35 +94,29 @@ const divider = ({ x, width }: Rect, y: number): Drawing =>
   line([point(x, y), point(x + width, y)], { stroke: RULE, strokeWidth: 1.2 });
 
 /** What the API server knows of the nodes, if anything is wrong. */
-function newsOfNodes({ sheet: { state }, contents }: MapDrawing): Note | undefined {
-  const silent = contents.nodes.flatMap((node) => {
-    const wait = contents.waits.silenceOf(node);
-    return wait ? { wait, node } : [];
-  });
-  const [longest] = silent.toSorted((one, other) => other.wait.seconds - one.wait.seconds);
-  if (longest !== undefined) {
-    const { seconds, most, share } = longest.wait;
-    const name = shortHost(longest.node);
+function newsOfNodes(nodes: readonly NodeStatus[]): Note | undefined {
+  const silent = nodes.filter(({ silence }) => silence !== undefined);
+  const [longest] = silent.toSorted((one, other) => (other.silence?.seconds ?? 0) - (one.silence?.seconds ?? 0));
+  if (longest?.silence !== undefined) {
+    const { seconds, most, share } = longest.silence;
+    const name = shortHost(longest.name);
     const isAlone = silent.length === 1;
     const words = isAlone
       ? TEXT.node.hasBeenSilent(name, seconds, most)
       : TEXT.node.areSilent(silent.length, seconds, most);
-    return { words, short: `${isAlone ? name : silent.length}: ${longest.wait.words}`, colour: WARN, share };
+    return { words, short: `${isAlone ? name : silent.length}: ${longest.silence.words}`, colour: WARN, share };
   }
-  const isUnready = (node: string): boolean => {
-    const object = state.object<Node>(`Node//${node}`);
-    return object !== undefined && readyOf(object) !== 'True';
-  };
-  const unready = contents.nodes.filter(isUnready);
+  const unready = nodes.filter(({ state }) => state === 'bad');
   if (unready[0] === undefined) return undefined;
-  return { words: TEXT.node.areUnready(unready.length, shortHost(unready[0])), short: 'NotReady', colour: BAD };
+  return { words: TEXT.node.areUnready(unready.length, shortHost(unready[0].name)), short: 'NotReady', colour: BAD };
 }
 
 function addNodeRecords(map: MapDrawing, room: Rect): void {
   const { sheet, contents } = map;
   const records = rect(room.x, bottom(room) - RECORD_PITCH - 3, room.width, RECORD_PITCH);
   const hasLine = room.height > RECORD_PITCH + LINE;
-  const news = newsOfNodes(map);
+  const nodes = nodeStatusesOf(contents);
+  const news = newsOfNodes(nodes);
   const title: Note = news ? { ...news, share: undefined } : { words: TEXT.node.all, colour: SOFT };
   sheet.add(
     'nodes-title',
@@ -133,7 +125,7 @@ function addNodeRecords(map: MapDrawing, room: Rect): void {
       label: news?.words,
     },
   );
-  addRecords(map, nodeRecords(sheet.state, contents.waits, contents.nodes, !hasLine), records, {
+  addRecords(map, nodeRecords(nodes, !hasLine), records, {
     optionsOf: ({ keys: [key = '', other] }) => ({
       aliases: ['records/nodes'],
       ...(other === undefined && { tooltip: key.replace('Node//', '') }),

@@ -49,7 +49,7 @@ function addMachine(map: MapDrawing, name: string, area: Rect, among: number): v
   const title = among > 1 ? fitting(width, [own, own.replace('-plane', ''), number], true) : alone;
   const { word, colour } = nodeStatus(state, name);
   const showsVersion = contents.upgradeTarget !== undefined || isSelected(sheet, `Node//${name}`);
-  const version = showsVersion ? versionNotes(state, [name], undefined)[0]?.short : undefined;
+  const version = showsVersion ? versionNotes(contents.registered, [name], undefined)[0]?.short : undefined;
   const says = isDead ? TEXT.node.isOff : colour === FAINT ? version : word;
   const drawing = plateShape(area, ['', title], { isDead, width, says });
   if (isColumn) {
@@ -62,7 +62,7 @@ function addMachine(map: MapDrawing, name: string, area: Rect, among: number): v
     area,
     handle: rect(0, 0, area.width - (hasPlug ? PLUG_WIDTH : 0), area.height),
     isPinned: layout.side === 'plane',
-    label: [nodeLabel(state, name), ...spokenVersions(state, [name], contents.upgradeTarget)].join(', '),
+    label: [nodeLabel(state, name), ...spokenVersions(contents.registered, [name], contents.upgradeTarget)].join(', '),
     selects: role === 'control-plane' ? selecting(`Node//${name}`) : { type: 'machine', name },
     opens: role === 'control-plane' ? `node/${name}` : undefined,
   });

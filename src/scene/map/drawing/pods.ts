@@ -3,7 +3,6 @@
 import { keyIn } from '../../../model/objects/keys.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, INK, mix, ON_APP, SOFT, SURFACE, TRACK } from '../../kit/colours.ts';
 import { centre, clamp, inset, point, type Rect, right } from '../../kit/geometry.ts';
-import { groupBy } from '../../kit/group-by.ts';
 import type { Box } from '../../kit/scene.ts';
 import { doing, remove } from '../../kit/sheet/acts.ts';
 import { MANILA, washed } from '../../kit/sheet/colours.ts';
@@ -42,7 +41,7 @@ export function placePods(sheet: Sheet, contents: Contents, layout: Layout): Pic
   const isIndented = layout.hasRuleDots || contents.calls.length > 0;
   for (const row of layout.rows.filter(({ folded }) => folded === undefined)) {
     const reserved = volumesOf(sheet, contents, row).length > 0 ? DISK + 6 : 0;
-    const own = cellsOf(sheet, row, layout.columns, { isIndented, reserved });
+    const own = cellsOf(sheet, row, layout, { isIndented, reserved });
     cells.set(row.id, own);
     for (const { column, items } of own)
       for (const item of items) for (const { key } of item.pods) places.set(key, { item, row, column });
@@ -145,9 +144,10 @@ function deletionOf({ sheet, contents }: MapDrawing, { key, pod }: ShownPod): Bo
 
 /** A folded namespace counts its pods on each node. */
 function addFolded({ sheet, layout }: MapDrawing, row: PlacedRow): void {
-  const byNode = groupBy(row.shown, ({ node }) => node);
-  for (const { id, node: open, nodes, area } of layout.columns) {
-    const pods = (open && row.opened) || nodes.flatMap((node) => byNode.get(node) ?? []);
+  const podsIn = layout.podsByColumn(row);
+  for (const column of layout.columns) {
+    const { id, area } = column;
+    const pods = podsIn(column);
     if (pods.length === 0) continue;
     const all = countOf(pods);
     const troubled = countOf(pods.filter(({ tone }) => tone === BAD));

@@ -28,10 +28,11 @@ export const agentName = ({ parts }: Contents, agent: string): string =>
   agent === 'containerd' && parts.has('unabridged') ? TEXT.plane.containerRuntime : (NAMES[agent] ?? agent);
 
 /** The width that an agent needs on every node. */
-export const agentWidth = (sheet: Sheet, contents: Contents, agent: string): number =>
-  widthOf(agentName(contents, agent)) +
-  PADDING +
-  (contents.nodes.some((node) => sheet.isAskedFor(`switch/${agent}@${node}`)) ? SWITCH - 6 : 0);
+export function agentWidth(sheet: Sheet, contents: Contents, agent: string): number {
+  const hasSwitch =
+    sheet.askedFor.length > 0 && contents.nodes.some((node) => sheet.isAskedFor(`switch/${agent}@${node}`));
+  return widthOf(agentName(contents, agent)) + PADDING + (hasSwitch ? SWITCH - 6 : 0);
+}
 
 export function agentsLayoutOf(
   sheet: Sheet,

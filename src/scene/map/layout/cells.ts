@@ -7,7 +7,7 @@ import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import { countOf, isTarget, type ShownPod } from '../contents/pod-looks.ts';
 import { GAP, LINE, widthOf } from '../measures.ts';
-import type { PlacedColumn } from './index.ts';
+import type { Layout, PlacedColumn } from './index.ts';
 import type { PlacedRow } from './rows.ts';
 
 /** One pod, or several in the same state. */
@@ -42,15 +42,13 @@ const MOST_DOTS = 24;
 const CAPTION = 104;
 const WIDEST_PITCH = 132;
 
-export function cellsOf(sheet: Sheet, row: PlacedRow, columns: readonly PlacedColumn[], given: CellRoom): Cell[] {
-  const columnOf = new Map(columns.flatMap((column) => column.nodes.map((node) => [node, column] as const)));
-  const byColumn = groupBy(row.shown, ({ node }) => columnOf.get(node ?? ''));
+export function cellsOf(sheet: Sheet, row: PlacedRow, layout: Layout, given: CellRoom): Cell[] {
+  const { columns } = layout;
   const roomIn = ({ area, ruleX }: PlacedColumn): Rect => {
     const x = given.isIndented ? ruleX + (area.width < 200 ? -2 : 14) : area.x + GAP;
     return rect(x, row.cells.y, right(area) - 6 - given.reserved - x, row.cells.height);
   };
-  const podsIn = (column: PlacedColumn): readonly ShownPod[] =>
-    (column.node === undefined ? undefined : row.opened) ?? byColumn.get(column) ?? [];
+  const podsIn = layout.podsByColumn(row);
   const groups = new Map(columns.map((column) => [column, withFinishedFolded(podsIn(column))]));
   const open = columns.filter(({ node, isPool }) => node !== undefined || isPool);
   const fullest = Math.max(0, ...open.map((column) => groups.get(column)?.length ?? 0));

@@ -4,9 +4,11 @@
  */
 
 import { bottom, clamp, type Rect, rect, right } from '../../kit/geometry.ts';
+import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import { type Column, columnsOf, isOff, poolsOf } from '../contents/columns.ts';
-import type { Contents, Remark } from '../contents/index.ts';
+import type { Contents, Remark, ShownRow } from '../contents/index.ts';
+import type { ShownPod } from '../contents/pod-looks.ts';
 import { endOf, GAP, LINE, METERS, PLATE, type Placed } from '../measures.ts';
 import { limitsBesideNodes, stripFor, type TileStrip } from '../tiles/grid.ts';
 import { type AgentsLayout, agentsLayoutOf } from './agents.ts';
@@ -21,6 +23,8 @@ export interface Layout {
   /** What stands to the left of the nodes: the API server's records, the rows' names, or nothing. */
   readonly side: Side['kind'];
   readonly columns: readonly PlacedColumn[];
+  /** The pods of a row that stand in each column. */
+  podsByColumn(row: Pick<ShownRow, 'shown' | 'opened'>): (column: PlacedColumn) => readonly ShownPod[];
   /** The machine of the control plane at which the users enter, where that is drawn beside the nodes. */
   readonly annex?: PlacedColumn;
   readonly hasRuleDots: boolean;
@@ -141,6 +145,7 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
   return {
     side: side.kind,
     columns: placed,
+    podsByColumn: podSorter(placed),
     annex,
     hasRuleDots,
     rows,
@@ -155,6 +160,16 @@ export function layoutOf(sheet: Sheet, contents: Contents, fit: Fit): Layout {
     footnotes: notesAt((side.kind === 'none' ? shelfY + shelf.height : plateY + plateHeight) + GAP),
     footer: rect(margin, plateY + plateHeight + below - CREDIT - footerHeight, end - margin, footerHeight),
     height: plateY + plateHeight + below,
+  };
+}
+
+/** A fleet has a thousand nodes and few pods to look at, so the nodes are visited once and not for each row. */
+function podSorter(columns: readonly PlacedColumn[]): Layout['podsByColumn'] {
+  const columnOf = new Map<string | undefined, PlacedColumn>();
+  for (const column of columns) for (const node of column.nodes) columnOf.set(node, column);
+  return ({ shown, opened }) => {
+    const byColumn = groupBy(shown, ({ node }) => columnOf.get(node));
+    return (column) => (column.node === undefined ? undefined : opened) ?? byColumn.get(column) ?? [];
   };
 }
 
