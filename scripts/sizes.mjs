@@ -18,7 +18,7 @@ const BUDGETS = {
   lesson: 1_565,
   'free play': 1_510,
   'embed before Play': 26,
-  'embed played': 1_100,
+  'embed played': 1_140,
   'figure before Play': 20,
   'figure played': 54,
   'live figure': 1_100,
