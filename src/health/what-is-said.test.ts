@@ -73,3 +73,13 @@ it('failing requests are not told while all users are drawn as served', () => {
     progressOf(beat, { now, users: [{ isAsking: true, spec: {}, served: { percent } } as unknown as UsersView] });
   expect([at(1_000, 100), at(2_000, 67), at(7_000, 100)]).toEqual(['ahead', 'moving', 'shown']);
 });
+
+it('a recovery is not told while some users are drawn as failing', () => {
+  const beat = beatOf('requests-healed', { to: 7_000 });
+  const at = (percent: number): Progress =>
+    progressOf(beat, {
+      now: 1_000,
+      users: [{ isAsking: true, spec: {}, served: { percent } } as unknown as UsersView],
+    });
+  expect([at(33), at(100)]).toEqual(['ahead', 'moving']);
+});

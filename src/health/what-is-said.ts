@@ -112,6 +112,7 @@ const NEAR_MS = 1_000;
 export function progressOf(beat: Beat, { now, users }: Pick<ClusterState, 'now' | 'users'>): Progress {
   if (now >= beat.to) return 'shown';
   const isSkipping = beat.from + (beat.laterMs ?? 0) - now > NEAR_MS;
-  const awaitsFailure = beat.fact.say === 'requests-fail' && (mainUsers(users)?.served?.percent ?? 100) === 100;
-  return isSkipping || awaitsFailure ? 'ahead' : 'moving';
+  const areAllServed = (mainUsers(users)?.served?.percent ?? 100) === 100;
+  const awaitsUsers = beat.fact.say === (areAllServed ? 'requests-fail' : 'requests-healed');
+  return isSkipping || awaitsUsers ? 'ahead' : 'moving';
 }

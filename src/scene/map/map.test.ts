@@ -6,7 +6,7 @@ import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { zoneNames } from '../../model/runs/sizes.ts';
 import '../../words/index.ts';
 import { wordCount } from '../close-ups/ideas/testing/flaws.ts';
-import { BAD, BRAND, SOFT } from '../kit/colours.ts';
+import { BAD, BRAND, CANVAS, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { centre, distanceTo, right } from '../kit/geometry.ts';
 import { DEAD_BAR } from '../kit/sheet/colours.ts';
@@ -120,6 +120,15 @@ describe('traffic', () => {
     cluster.advance(320_000);
     expect(look(watched).all('drop/')).toHaveLength(3);
     expect(look(watched).text('users')).toContain('100 % served');
+  });
+
+  it('the users are pale only until a request has tried the cluster as it is', () => {
+    const watched = running(THREE_TIERS);
+    const isPale = (): boolean => JSON.stringify(look(watched).box('users')?.marks).includes(CANVAS);
+    expect(isPale()).toBe(true);
+    watched.cluster.ask({ to: 'Service/default/tickets', perSecond: 10 });
+    watched.cluster.advance(3_000);
+    expect(isPale()).toBe(false);
   });
 
   it('three tiers with a dead node have at most 160 words', () => {

@@ -96,3 +96,13 @@ it('a rollout loses requests to the rules of a kube-proxy that still waits for a
   expect(first?.details.map(({ say }) => say)).toContain('watch-hangs');
   expect(others).toEqual([]);
 });
+
+it('the failures of a headless Service keep their cause just after its selector has been repaired', () => {
+  const cluster = start.fork();
+  cluster.run('kubectl delete service api');
+  cluster.run('kubectl expose deployment api --port=80 --cluster-ip=None --selector=app=typo');
+  cluster.advance(10_000);
+  cluster.run('kubectl set selector service api app=api');
+  cluster.advance(100);
+  expect(cluster.diagnose({ forecast: false }).map(({ fact }) => fact.say)).toEqual(['service-was-empty']);
+});

@@ -38,7 +38,7 @@ const LOSES_REQUESTS = /^(container-exits|container-out-of-memory|probe-fails)$/
 const ROUTE = /^(Ingress|HTTPRoute)\//;
 
 /** For so long, a failed request counts against the share that is served. */
-const RECENT_MS = 15_000;
+export const RECENT_MS = 15_000;
 
 /** `nodes` are those whose rules may have routed it. Each cause is reached from the Service. */
 export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readonly string[]): Cause[] {

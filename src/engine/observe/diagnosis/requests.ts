@@ -1,5 +1,5 @@
 /** Users whose requests fail, and pods that wait for a call, traced to the end of the chain of calls. */
-import type { Node, Pod } from '../../../model/api/generated/types.ts';
+import type { Node, Pod, Service } from '../../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../../model/api/object.ts';
 import type { UsersView } from '../../../model/cluster.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
@@ -19,7 +19,7 @@ import {
   withDetails,
 } from './cause.ts';
 import type { Examination } from './examination.ts';
-import { causesOfCall, type Evidence } from './failed-calls.ts';
+import { causesOfCall, type Evidence, RECENT_MS } from './failed-calls.ts';
 
 export const failingUsersIn = (exam: Examination): UsersView[] =>
   exam.users.filter((users) => {
@@ -130,6 +130,10 @@ function unexplained(evidence: Evidence, users: UsersView, call: FailedCall, app
   if (passing) return passing;
   const newest = seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
   if (newest && unansweredOf(newest) === 0) return { subject, fact: { say: 'requests-recover', service } };
+  const hasJustHealed = exam.kernel.log.acts.some(
+    ({ body, dueAt }) => body.type === 'heal' && exam.kernel.now - dueAt < RECENT_MS,
+  );
+  if (hasJustHealed) return { subject, fact: { say: 'fault-just-ended', service } };
   if (failure?.because === 'no-route')
     return { subject, fact: { say: 'no-route', machine: failure.machine, address: failure.address }, isUnknown: true };
   return { subject, fact: { say: 'requests-fail', service }, isUnknown: true, ...(failure && { failure }) };
@@ -140,7 +144,10 @@ const STARTING_MS = 60_000;
 
 /** The rules have led to a pod that was stopping or starting, or for a moment to none. */
 function ofPassingPod(exam: Examination, { service, failure }: FailedCall): Cause | undefined {
-  if (failure?.because === 'rejected' && failure.service && exam.readyEndpointsOf(service).length > 0)
+  // A headless Service has no rules. Without a ready pod it has no name either, which DNS remembers for a while.
+  const isHeadless = exam.object<Service>(service)?.spec.clusterIP === 'None';
+  const foundNone = isHeadless ? failure?.because === 'no-name' : failure?.because === 'rejected' && failure.service;
+  if (foundNone && exam.readyEndpointsOf(service).length > 0)
     return { subject: service, fact: { say: 'service-was-empty', service: nameOf(service) } };
   if (failure?.because !== 'nobody-listens' && failure?.because !== 'nobody-there' && failure?.because !== 'reset')
     return undefined;

@@ -152,9 +152,20 @@ export function brokenPromisesOf({ cluster, app, causes }: Trial, finding: Findi
       const poll = perform(copy, act);
       if (typeof poll === 'function') copy.runUntil(() => poll(copy) !== undefined, 60_000);
     }
+    broken.push(...unexplainedAfterRepair(copy));
     let tries = 0;
     while (tries < 45 && !(works(copy, app) && !isThere(copy))) tries++;
     if (tries === 45) broken.push(`The repair ${repair.command ?? 'of the fault'} has not helped.`);
   }
   return broken;
+}
+
+/** The last failures still count for a few seconds, in which their cause is gone. It advances the cluster. */
+function unexplainedAfterRepair(cluster: SimulatedCluster): string[] {
+  for (const ms of [0, 100, 400, 500, 1_000, 2_000]) {
+    cluster.advance(ms);
+    const unknown = cluster.diagnose({ forecast: false }).find(({ isUnknown }) => isUnknown);
+    if (unknown) return [`Just after the repair: ${unknown.sentence}`];
+  }
+  return [];
 }

@@ -72,7 +72,7 @@ export function addUsers(map: MapDrawing): void {
     0.94 * scale,
   );
   const controlY = top + shown.length * LINE;
-  sheet.add('users', [faded(people, front === undefined || front.isOutdated), words], {
+  sheet.add('users', [faded(people, front === undefined || front.isOutdated === true), words], {
     ...options,
     tooltip: options.label,
     area,
