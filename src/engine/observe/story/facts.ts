@@ -228,7 +228,8 @@ const FACTS: Readonly<Record<CommonTopic, Say>> = {
     if (act.type !== 'fault') return undefined;
     const etcd = scene.quorum();
     const isOfEtcd = etcd !== undefined && etcd.left < etcd.members;
-    const { nodes, pods } = scene.hitBy(act.fault, by);
+    const { nodes, pods: all } = scene.hitBy(act.fault, by);
+    const pods = all.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     if (act.fault.kind === 'zone-outage' && !isOfEtcd)
       return { say: 'zone-lost', zone: String(act.fault.target), nodes, pods: pods.length };
     return {
