@@ -16,7 +16,8 @@ test('inside the control plane, the picture says why a request was forbidden', {
 
   const controller = say('scene.controllers.named', { name: 'ReplicaSet' });
   await page.goto('index.html?seed=1&paused&view=control-plane/controllers');
-  await button(page, say('control-plane.loop.show', { name: controller })).click();
+  // Above the open panel the list is out of sight, and the keyboard scrolls to it.
+  await button(page, say('control-plane.loop.show', { name: controller })).press('Enter');
   await expect(stage.getByText(controller)).toBeVisible();
   await expect(stage.getByText(say('control-plane.loop.of.pods'))).toBeVisible();
   const breadcrumb = page.getByRole('navigation', { name: say('diagram.breadcrumb') });
