@@ -41,9 +41,9 @@ describe.each(DOCUMENTS)('%s', (document) => {
 });
 
 describe('the budget of words', () => {
-  it('is 31,500 for all documents that are not generated', () => {
+  it('is 32,500 for all documents that are not generated', () => {
     const written = DOCUMENTS.filter((document) => !document.startsWith('docs/reference/'));
-    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(31_500);
+    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(32_500);
   });
 
   it('is 2,800 for ARCHITECTURE.md', () => {

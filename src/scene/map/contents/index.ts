@@ -7,7 +7,7 @@ import type { PastRequest } from '../../../model/pictures/past.ts';
 import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
-import { BAD, WARN } from '../../kit/colours.ts';
+import { BAD, FAINT, WARN } from '../../kit/colours.ts';
 import { Roles } from '../../kit/focus.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
@@ -247,6 +247,8 @@ function servicesByImportance(
   );
 }
 
+const MOST_FAILED_OPEN = 2;
+
 function importantNodes(
   state: ClusterState,
   nodes: readonly string[],
@@ -256,9 +258,12 @@ function importantNodes(
   const nodeOf = (key: string): string =>
     key.startsWith('Node/') ? splitKey(key).name : (state.object<Pod>(key)?.spec?.nodeName ?? '');
   const byStatus = groupBy(nodes, (node) => nodeStatus(state, node).colour);
+  const failed = byStatus.get(BAD) ?? [];
+  // However many nodes have failed, one that works stays open beside them.
+  const working = failed.length > MOST_FAILED_OPEN ? (byStatus.get(FAINT) ?? []).slice(0, 1) : [];
   return [
     ...selected.map(nodeOf),
-    ...(byStatus.get(BAD) ?? []),
+    ...failed.toSpliced(MOST_FAILED_OPEN, 0, ...working),
     ...state.faults.flatMap(({ fault }) => fault.target ?? []).map(hostOf),
     ...(byStatus.get(WARN) ?? []),
     ...named.map(nodeOf),
