@@ -1,7 +1,7 @@
 /** What is said while a healthy app is being changed under traffic. */
 import { expect, it } from 'vitest';
 import { WITH_CALLS } from '../../../model/views/users.ts';
-import { createCluster, type SimulatedCluster } from '../../index.ts';
+import { createCluster, perform, type SimulatedCluster } from '../../index.ts';
 import { bySuite, SEED } from '../../testing/effort.ts';
 import { Dice } from '../../testing/known-causes/random-app.ts';
 
@@ -105,4 +105,14 @@ it('the failures of a headless Service keep their cause just after its selector 
   cluster.run('kubectl set selector service api app=api');
   cluster.advance(100);
   expect(cluster.diagnose({ forecast: false }).map(({ fact }) => fact.say)).toEqual(['service-was-empty']);
+});
+
+it('an app with more pods than it wants is not yet in its desired state', () => {
+  const cluster = start.fork();
+  const said = (): string[] => cluster.diagnose({ forecast: false }).map(({ fact }) => fact.say);
+  perform(cluster, { act: 'scale', ref: { kind: 'Deployment', namespace: 'default', name: 'api' }, replicas: 1 });
+  cluster.runUntil(() => said().length > 0, 1_000);
+  expect(said()).toEqual(['change-awaited']);
+  cluster.advance(30_000);
+  expect(said()).toEqual([]);
 });

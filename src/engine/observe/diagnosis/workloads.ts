@@ -86,6 +86,10 @@ function ofWorkload(exam: Examination, workload: Counted): Complaint[] {
     const harm = ready.length === 0 ? 'fails' : 'waits';
     for (const cause of causes)
       complaints.push({ fact, cause, harm: ON_THEIR_WAY.has(cause.fact.say) ? 'starts' : harm });
+  } else if (ready.length > wanted && replacesOldPods(exam, workload)) {
+    const subject = keyIn(workload);
+    const cause: Cause = { subject, fact: { say: 'change-awaited', app: titleOf(subject) } };
+    complaints.push({ fact: { say: 'app-changes', app, isHeld: false }, cause, harm: 'starts' });
   }
   const restarted = ready.filter((pod) => statusesOf(pod).some(({ restartCount }) => restartCount > 0));
   for (const cause of causesAmong(exam, workload, restarted))
