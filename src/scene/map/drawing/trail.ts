@@ -55,7 +55,7 @@ function placeTrail(map: MapDrawing, corner: Rect): PlacedStep[] {
   const isWhole = parts.has('whole-trail');
   const usual = corner.width >= LEAST_FOR_LINE ? 'line' : 'stacked';
   const wanted = byWorth(map, trail).slice(0, MOST[isWhole ? 'ofWhole' : usual]);
-  const forms: Form[] = isWhole ? [usual, 'brief'] : [usual];
+  const forms: Form[] = isWhole ? [usual, 'stacked', 'brief'] : [usual];
   const ways = forms.map((form) => placeSteps(wanted, corner, form));
   return ways.find(({ length }) => length === wanted.length) ?? ways[0] ?? [];
 }

@@ -11,6 +11,7 @@ import { doing, patch, typed } from '../../../kit/sheet/acts.ts';
 import { button, field, note, segments } from '../../../kit/sheet/controls.ts';
 import { GLYPHS } from '../../../kit/sheet/glyphs.ts';
 import { curve, line, shifted } from '../../../kit/sheet/marks.ts';
+import { workersOf } from '../../../kit/sheet/nodes.ts';
 import { addQuestion } from '../../../kit/sheet/question.ts';
 import { badge, cross, person, pill, pipe, thinLine } from '../../../kit/sheet/shapes.ts';
 import type { Picture, Sheet } from '../../../kit/sheet/sheet.ts';
@@ -103,6 +104,13 @@ function addResult(sheet: Sheet, { last, isFollowed, rules }: Site, user: Point,
     sheet.add('cause', pill(shifted(at, 0, 62), TEXT.noRule, { width: 204, lines: 2, tone: 'bad' }));
 }
 
+/** The example's controller runs on the control plane. Here it has to run on the node at which the users come in. */
+function installLine(node: string | undefined): string {
+  const file = '~/examples/install/ingress-nginx.yaml';
+  if (node === undefined) return `kubectl apply -f ${file}`;
+  return `sed 's|node-role.kubernetes.io/control-plane: .*|kubernetes.io/hostname: ${node}|' ${file} | kubectl apply -f -`;
+}
+
 function addControls(sheet: Sheet, site: Site): void {
   const { last, rules, object, proxy, gateway, users } = site;
   const host = last?.host || users?.spec.host || rules[0]?.host.replace('*', 'www') || 'localhost';
@@ -113,7 +121,8 @@ function addControls(sheet: Sheet, site: Site): void {
   const corner = sheet.by(point(948, 68), point(472, 82));
   const split = isHttpRoute(object) ? splitOf(object) : -1;
   if (proxy === undefined && gateway === undefined) {
-    const install = doing(typed('kubectl apply -f ~/examples/install/ingress-nginx.yaml'));
+    const entry = sheet.state.machine(users?.entry ?? '') ? users?.entry : workersOf(sheet)[0];
+    const install = doing(typed(installLine(entry)));
     button(sheet, 'install', corner, TEXT.install, install, { isPrimary: true, align: 'end', width: 330 });
   } else if (last === undefined)
     button(sheet, 'send', corner, TEXT.send, doing(acts), { isPrimary: true, align: 'end' });
