@@ -224,6 +224,7 @@ describe('parts that are loaded when they are missed', () => {
     await lazy.wait(4_000);
     const node = await lazy.answer(NODE);
     await lazy.answer({ ask: 'picture', name: 'podLives', about: { namespace: 'default', prefix: '' } });
+    const diagnosis = await lazy.answer({ ask: 'diagnosis' });
     const run = await lazy.answer({ ask: 'run' });
     for (const name of lazy.downloads) needed.add(name);
 
@@ -241,6 +242,7 @@ describe('parts that are loaded when they are missed', () => {
       expect(page.heard('loaded'), parts).toEqual([{ type: 'loaded', name: run?.name }]);
       expect(await page.answer({ ask: 'digest' })).toBe(run?.digest);
       expect(await page.answer(NODE)).toEqual(node);
+      expect(await page.answer({ ask: 'diagnosis' })).toEqual(diagnosis);
       expect(page.objects).toEqual(lazy.objects);
     }
   });
