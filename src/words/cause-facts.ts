@@ -121,7 +121,8 @@ export interface CauseFacts {
   'ready-too-soon': { app: string };
   'requests-get-error': { service: string; status: number };
   'requests-fail': { service: string };
-  'fault-just-ended': { service: string };
+  'fault-just-ended': object;
+  'port-left-service': { service: string; port: string };
   'requests-recover': { service: string };
   'called-service-missing': { service: string };
   'no-route': { machine: string; address: string };

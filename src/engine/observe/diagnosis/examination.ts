@@ -45,6 +45,11 @@ export class Examination implements PodSurroundings {
     };
   }
 
+  /** What a fault has broken takes a moment to recover after it has ended. */
+  get hasJustHealed(): boolean {
+    return this.kernel.log.acts.some(({ body, dueAt }) => body.type === 'heal' && this.kernel.now - dueAt < RECENT_MS);
+  }
+
   get hasScheduler(): boolean {
     return !this.hasStopped('scheduling');
   }
@@ -110,6 +115,9 @@ export class Examination implements PodSurroundings {
     return readyIn(this.slicesOf(service));
   }
 }
+
+/** For so long, a failed request counts against the share that is served. */
+export const RECENT_MS = 15_000;
 
 export const readyIn = (slices: readonly EndpointSlice[]): Endpoint[] =>
   slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);

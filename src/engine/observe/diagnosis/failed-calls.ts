@@ -18,7 +18,7 @@ import {
 } from './cause.ts';
 import { whyNobodyLeads, whyProcessIsDown } from './components.ts';
 import { statusesOf, whyContainerEnded } from './containers.ts';
-import { type Endpoint, type Examination, readyIn } from './examination.ts';
+import { type Endpoint, type Examination, RECENT_MS, readyIn } from './examination.ts';
 import { causeOfFault, faultBetween, machineKey } from './faults.ts';
 import { whyRulesAreOld, whyWatchHangs } from './infrastructure.ts';
 import { whyMachineIsDown } from './machines.ts';
@@ -36,9 +36,6 @@ export interface Evidence {
 const LOSES_REQUESTS = /^(container-exits|container-out-of-memory|probe-fails)$/;
 
 const ROUTE = /^(Ingress|HTTPRoute)\//;
-
-/** For so long, a failed request counts against the share that is served. */
-export const RECENT_MS = 15_000;
 
 /** `nodes` are those whose rules may have routed it. Each cause is reached from the Service. */
 export function causesOfCall(evidence: Evidence, call: FailedCall, nodes: readonly string[]): Cause[] {

@@ -8,6 +8,8 @@ import { leads } from '../../kernel/disturbances.ts';
 import type { Cause } from './cause.ts';
 import type { Examination } from './examination.ts';
 
+export const JUST_HEALED = { say: 'fault-just-ended' } as const;
+
 export const causeOfFault = (exam: Examination, active: ActiveFault): Cause => ({
   subject: subjectOf(exam, active.fault),
   fact: { say: 'fault-begun', fault: active.fault },

@@ -18,7 +18,7 @@ import {
   whyUntrusted,
 } from './components.ts';
 import type { Examination } from './examination.ts';
-import { causeOfFault, faultBetween } from './faults.ts';
+import { causeOfFault, faultBetween, JUST_HEALED } from './faults.ts';
 import { quoteOfContainer } from './logs.ts';
 import { whyAgentIsDown, whyMachineIsDown } from './machines.ts';
 
@@ -94,6 +94,7 @@ function overloadedPartIn(fact: HealthLine['fact']): string | undefined {
 
 function unexplained(exam: Examination, fact: HealthLine['fact']): Cause {
   const [subject = 'apiserver'] = addressesOf(exam, 'apiserver');
+  if (exam.hasJustHealed) return { subject, fact, details: [JUST_HEALED], isInfrastructure: true };
   const [, host = ''] = subject.split('@');
   const details = quoteOfContainer(exam.kernel, host, `kube-system/kube-apiserver-${host}`, 'kube-apiserver');
   return { subject, fact, details, isInfrastructure: true, isUnknown: true };

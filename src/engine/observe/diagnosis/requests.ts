@@ -19,7 +19,8 @@ import {
   withDetails,
 } from './cause.ts';
 import type { Examination } from './examination.ts';
-import { causesOfCall, type Evidence, RECENT_MS } from './failed-calls.ts';
+import { causesOfCall, type Evidence } from './failed-calls.ts';
+import { JUST_HEALED } from './faults.ts';
 
 export const failingUsersIn = (exam: Examination): UsersView[] =>
   exam.users.filter((users) => {
@@ -129,11 +130,11 @@ function unexplained(evidence: Evidence, users: UsersView, call: FailedCall, app
   const passing = ofPassingPod(exam, call);
   if (passing) return passing;
   const newest = seconds.findLast((second) => second.answered + unansweredOf(second) > 0);
-  if (newest && unansweredOf(newest) === 0) return { subject, fact: { say: 'requests-recover', service } };
-  const hasJustHealed = exam.kernel.log.acts.some(
-    ({ body, dueAt }) => body.type === 'heal' && exam.kernel.now - dueAt < RECENT_MS,
-  );
-  if (hasJustHealed) return { subject, fact: { say: 'fault-just-ended', service } };
+  const tally = users.calls?.find(({ from, to }) => from === call.from && to === subject);
+  const isCallAnswered = !failure && tally !== undefined && tally.lately.made > 0 && tally.lately.failed === 0;
+  if (isCallAnswered || (newest && unansweredOf(newest) === 0))
+    return { subject, fact: { say: 'requests-recover', service } };
+  if (exam.hasJustHealed) return { subject, fact: { say: 'requests-fail', service }, details: [JUST_HEALED] };
   if (failure?.because === 'no-route')
     return { subject, fact: { say: 'no-route', machine: failure.machine, address: failure.address }, isUnknown: true };
   return { subject, fact: { say: 'requests-fail', service }, isUnknown: true, ...(failure && { failure }) };
@@ -160,6 +161,9 @@ function ofPassingPod(exam: Examination, { service, failure }: FailedCall): Caus
       ? { subject: service, fact: { say: 'requests-outlive-pod', service: nameOf(service) } }
       : undefined;
   }
+  const ports = exam.slicesOf(service).flatMap((slice) => slice.ports ?? []);
+  if (failure.because === 'nobody-listens' && ports.length > 0 && !ports.some(({ port }) => port === failure.port))
+    return { subject: service, fact: { say: 'port-left-service', service: nameOf(service), port: `${failure.port}` } };
   const subject = keyIn(exam.workloadOf(pod));
   const about = { subject, through: [subject] };
   if (isBeingDeleted(pod)) return { ...about, fact: { say: 'stops-before-rules', app: titleOf(subject) } };
