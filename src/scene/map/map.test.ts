@@ -426,7 +426,9 @@ describe('the cluster', () => {
     watched.cluster.advance(1_000);
     const { nodes = [], looks = [] } = look(watched, 'traffic').box('tiles/nodes/')?.tiles ?? {};
     expect(nodes).toHaveLength(9);
-    expect(nodes.filter((_, i) => JSON.stringify(looks[i]).includes(DEAD_BAR))).toEqual(['kind-worker9']);
+    // Two of the failed nodes have a column, beside one that works.
+    expect(nodes.filter((_, i) => JSON.stringify(looks[i]).includes(DEAD_BAR))).toEqual(off.slice(2));
+    expect(nodes).not.toContain('kind-worker');
     const { box } = look(watched, 'traffic', { selection: { type: 'object', key: 'Node//kind-worker12' } });
     expect(box('node/kind-worker12')).toBeDefined();
     expect(box('tiles/nodes/')?.tiles?.nodes).not.toContain('kind-worker12');
