@@ -63,7 +63,11 @@ export async function chooseInShareMenu(page: Page, item: string): Promise<void>
 
 export async function add(page: Page, item: string): Promise<void> {
   await page.getByRole('button', { name: say('free-play.add.title'), exact: true }).click();
-  await page.getByRole('menuitem', { name: pattern`^${item}` }).click();
+  // "Web app" stands before "Web app with a database".
+  await page
+    .getByRole('menuitem', { name: pattern`^${item}` })
+    .first()
+    .click();
 }
 
 const listedSteps = (page: Page): Locator =>

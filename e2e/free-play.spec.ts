@@ -141,7 +141,7 @@ test('on a phone three taps connect, and a refusal stands where it was tried', {
     if (!isAgain) await finish(page, 60);
   }
   await expect(service(page, 'api', 2)).toBeVisible();
-  await expect(upperBar(page).getByRole('alert')).toContainText(
+  await expect(page.getByRole('alert')).toContainText(
     say('free-play.connect.callsAlready', { from: 'shop', to: 'api' }),
   );
   expect(await textBelow(page, 14)).toEqual([]);
@@ -149,7 +149,7 @@ test('on a phone three taps connect, and a refusal stands where it was tried', {
   await ready(page, 'api', 2).press('Enter');
   await expect(selectionMenu(page)).toBeInViewport({ ratio: 0.99 });
   await button(selectionMenu(page), say('free-play.changes.broken')).click();
-  await expect(upperBar(page)).toContainText('kubectl set image deployment/api');
+  await expect(page.locator('[data-command]')).toContainText('kubectl set image deployment/api');
 });
 
 test('after Learn the home page has the shop, also after a reload', { tag: '@long' }, async ({ page }) => {
