@@ -63,11 +63,7 @@ export async function chooseInShareMenu(page: Page, item: string): Promise<void>
 
 export async function add(page: Page, item: string): Promise<void> {
   await page.getByRole('button', { name: say('free-play.add.title'), exact: true }).click();
-  // "Web app" stands before "Web app with a database".
-  await page
-    .getByRole('menuitem', { name: pattern`^${item}` })
-    .first()
-    .click();
+  await page.getByRole('menuitem').getByText(item, { exact: true }).click();
 }
 
 const listedSteps = (page: Page): Locator =>

@@ -27,7 +27,7 @@ test('the page names a cause two calls away, says that it stays, and repairs it'
 }) => {
   await openBrokenShop(page);
   const cause = like('cluster/causes.selector-matches-none', { service: 'db', selector: 'app=bd' });
-  const health = button(upperBar(page), like('cluster/facts.app-answers', { app: 'web' }));
+  const health = button(upperBar(page), say('health.requestsFail', { app: 'web' }));
   await expect(health).toBeVisible();
   await play(page);
   await expect(lowerBar(page)).toContainText(cause);

@@ -8,7 +8,7 @@ import { togglePanel } from './bars.ts';
 import { button, object } from './locators.ts';
 import { type SomeHost, STRICT, someHost } from './some-host.ts';
 import { advance } from './time.ts';
-import { like, pattern, say } from './words.ts';
+import { like, say } from './words.ts';
 
 const OPERATOR = readFileSync('src/model/operator.yaml', 'utf8');
 const WEBSITE_FILE = 'ui/features/examples/operator-object.yaml';
@@ -70,11 +70,8 @@ test('an operator is written in the page, which shows its log and its mistakes a
   await expect(page.locator('.cm-line:has-text("console.log") + .remark')).toHaveText('ready pods: 2');
   await expect(page.locator('.js-keyword').first()).toBeVisible();
   await stuck(page, 'code').click();
-  await expect(
-    page
-      .getByRole('banner')
-      .getByText(pattern`^${say('cluster/facts.operator-logs', { line: 24, text: 'TypeError' })}`),
-  ).toBeVisible();
+  const health = page.getByRole('region', { name: say('health.title') });
+  await expect(health).toContainText(say('cluster/facts.operator-logs', { line: 24, text: 'TypeError' }));
   await page.keyboard.press('Escape');
 
   await page.locator('.cm-line:has-text("parent.nothing")').click();
@@ -87,13 +84,9 @@ test('an operator is written in the page, which shows its log and its mistakes a
   await expect(button(page, say('health.allWell'))).toBeVisible(SLOW);
   await apply(page, restricted.replace('port: 80', 'port: 81'));
   await stuck(page, 'permission').click(SLOW);
-  await expect(
-    page
-      .getByRole('banner')
-      .getByText(
-        like('cluster/facts.operator-denied', { account: 'my-operator', verb: 'patch', resource: 'services' }),
-      ),
-  ).toBeVisible();
+  await expect(health).toContainText(
+    like('cluster/facts.operator-denied', { account: 'my-operator', verb: 'patch', resource: 'services' }),
+  );
 });
 
 test('an operator runs in the single file', { tag: '@long' }, async ({ page, context }) => {

@@ -1,6 +1,6 @@
 /** The most important thing that is true of a cluster now: its first finding, in two or three sentences. */
 import type { HealthLine } from '../model/cluster.ts';
-import type { Diagnosis, Finding } from '../model/protocol/diagnosis.ts';
+import { type Diagnosis, type Finding, isOfUsers } from '../model/protocol/diagnosis.ts';
 import type { Situation } from '../scene/kit/scene.ts';
 import { say } from '../words/index.ts';
 import { briefOf, causeOf, detailsOf, linkOf } from './finding-text.ts';
@@ -35,12 +35,15 @@ export function troubleOf(health: readonly HealthLine[], diagnosis: Diagnosis): 
 
 export const calmOf = (diagnosis: Diagnosis): Situation => wordsOfVerdict(calmIn(diagnosis));
 
-/** The symptom, the cause and the outlook are always said. The way between them and the evidence are, if there is room. */
+/**
+ * The symptom, the cause and the outlook are always said. The way between them and the evidence are, if there is room.
+ * The cause comes first, unless users fail.
+ */
 export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST_LETTERS }: Room = {}): Situation {
   const brief = briefOf(finding);
   const cause = causeOf(finding);
-  const lead = brief === undefined ? cause : stopped(brief);
-  const said = brief === undefined ? [] : [cause];
+  const symptom = brief === undefined ? '' : stopped(brief);
+  const [lead = '', ...said] = (finding.symptoms.some(isOfUsers) ? [symptom, cause] : [cause, symptom]).filter(Boolean);
   const fits = (more: string): boolean => [lead, ...said, more, outlook].join(' ').length <= mostLetters;
   const link = linkOf(finding);
   if (fits(link)) said.unshift(link);

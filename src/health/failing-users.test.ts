@@ -128,3 +128,20 @@ it('does not call a Service unreachable while only its new pod is not listening'
   cluster.advance(15_000);
   expect(briefsIn(watched)).toEqual(['slow refuses some connections']);
 });
+
+it('calls a Service unreachable only once its endpoints have followed its selector', () => {
+  const cluster = createCluster({ seed: 1 });
+  for (const name of ['front', 'back'])
+    cluster.run(`kubectl create deployment ${name} --image=nginx && kubectl expose deployment ${name} --port=80`);
+  cluster.run('kubectl set env deployment/front BACK_URL=http://back');
+  cluster.advance(40_000);
+  const isCutOff = (): boolean =>
+    cluster.diagnosis().findings.some(({ symptoms }) => symptoms.some(({ fact }) => fact.say === 'app-cut-off'));
+  cluster.inject({ kind: 'component-crash', target: 'kube-controller-manager', stay: true });
+  cluster.run('kubectl set selector service/back app=other');
+  cluster.advance(2_000);
+  expect(isCutOff()).toBe(false);
+  cluster.heal();
+  cluster.advance(90_000);
+  expect(isCutOff()).toBe(true);
+});

@@ -41,6 +41,12 @@ it('ends a story with the diagnosis of the app that it was about', () => {
   expect(voiceOf({ step, examine: examine([NODE]) })).toBe('step');
 });
 
+it('does not announce a failure that has already happened', () => {
+  const step = { beat: beatOf('image-missing'), progress: 'moving', isStalled: true } as const;
+  expect(whatIsSaid({ step, examine: examine([NODE, DB]) })).toEqual({ voice: 'finding', finding: DB });
+  expect(voiceOf({ step, examine: examine([NODE]) })).toBe('coming');
+});
+
 it('prefers written words, then the picture, an event, a finding and the health', () => {
   const all = { written: WORDS, picture: WORDS, event: {} as Caption, examine: examine([NODE], 'stopped') };
   const moments = [

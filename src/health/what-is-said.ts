@@ -72,6 +72,9 @@ export function whatIsSaid(moment: Moment): Said {
 /** These steps sum up what stands in the way. The diagnosis follows that to its cause. */
 const ENDINGS: ReadonlySet<Beat['fact']['say']> = new Set(['app-stuck', 'calls-broken', 'only-retries']);
 
+/** The kubelet meets these failures at every try, so they are no news once the diagnosis has them. */
+const TRIED_AGAIN: ReadonlySet<Beat['fact']['say']> = new Set(['image-missing', 'container-crashed', 'probe-failed']);
+
 function ofStep({ beat, progress, isStalled }: Step, { examine }: Moment): Said {
   if (progress === 'outdated') return { voice: 'earlier', beat };
   if (ENDINGS.has(beat.fact.say) && examine !== undefined) {
@@ -84,8 +87,9 @@ function ofStep({ beat, progress, isStalled }: Step, { examine }: Moment): Said 
     return (examined && troubleIn(examined)) ?? { voice: 'wait', beat };
   }
   // What is said of requests holds all through its step.
-  const isComing = progress === 'moving' && isStalled && !beat.isOfRequests;
-  return { voice: isComing ? 'coming' : 'step', beat };
+  if (progress !== 'moving' || !isStalled || beat.isOfRequests) return { voice: 'step', beat };
+  const known = TRIED_AGAIN.has(beat.fact.say) ? findingAbout(beat, examine?.()?.findings ?? []) : undefined;
+  return known === undefined ? { voice: 'coming', beat } : { voice: 'finding', finding: known };
 }
 
 function findingAbout({ fact, objects }: Beat, findings: readonly Finding[]): Finding | undefined {

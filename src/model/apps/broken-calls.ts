@@ -122,7 +122,8 @@ function whyBroken(
   // A headless Service has no rules for ports.
   if (port && clusterIP && !isHeadless && meant.length === 0) return { because: 'no-port', port };
   const endpoints = endpointsOf(store, namespace, name);
-  if (isIdle(store, called) || (clusterIP && !selector && endpoints.length === 0)) return { because: 'no-pods' };
+  // Calls follow the endpoints, which outlast a change of the selector until their controller has seen it.
+  if (endpoints.length === 0 && (isIdle(store, called) || (clusterIP && !selector))) return { because: 'no-pods' };
   const [member = '', next] = call.host.split('.');
   if (isHeadless && next === name && member !== name && call.source.in !== 'file' && !hasMember(store, called, member))
     return { because: 'no-member', pod: member };

@@ -115,8 +115,9 @@ function notesOf({ sheet, contents }: MapDrawing, front: Shopfront | undefined):
       : { words: users?.isAsking ? unknown : TEXT.users.none, colour: SOFT };
   const failed = isBad && failures.size === 0 ? front?.requests.findLast((one) => !isGood(one)) : undefined;
   const decided = hasRecovered ? TEXT.users.lostEarlier : TEXT.users.lost;
+  const undecided = hasRecovered ? TEXT.users.unservedEarlier : TEXT.users.lostOrWaiting;
   const total = {
-    words: (isUndecided ? TEXT.users.lostOrWaiting : decided)(lost),
+    words: (isUndecided ? undecided : decided)(lost),
     short: SHARED.users.failed(lost),
     colour: SOFT,
   };

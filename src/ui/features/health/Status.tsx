@@ -50,10 +50,16 @@ function troubleOf(findings: readonly Finding[], lines: readonly HealthLine[]): 
   const app = findings.find(({ symptoms }) => symptoms.length > 0);
   const cluster = summaryOf(lines);
   const verdicts = [
-    ...(app === undefined ? [] : [{ tone: TONES[app.harm], text: briefOf(app) ?? '' }]),
+    ...(app === undefined ? [] : [{ tone: TONES[app.harm], text: headlineOf(app) }]),
     { tone: TONES[cluster.state], text: cluster.text },
   ];
   return WORST_FIRST.flatMap((worst) => verdicts.filter(({ tone }) => tone === worst))[0];
+}
+
+/** The picture has the share of requests that are served, and would always be a moment behind a second copy of it. */
+function headlineOf(finding: Finding): string {
+  const fact = finding.symptoms[0]?.fact;
+  return fact?.say === 'app-answers' ? TEXT.requestsFail(fact.app) : (briefOf(finding) ?? '');
 }
 
 function withoutTrouble(faults: number, findings: readonly Finding[], isUnproven: boolean): Verdict {

@@ -1,5 +1,7 @@
+import type { TerminalView } from '../../../model/cluster.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { perSession } from '../../session/per-session.ts';
+import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';
 import { lessonStore } from '../lesson/store.ts';
@@ -11,7 +13,14 @@ const PATIENCE_MS = 4_000;
 const LONGEST_COMMAND_MS = 30_000;
 const LOOK_EVERY_MS = 40;
 
-const queueOf = perSession(() => ({ lines: new Queue(), typedAt: Number.NEGATIVE_INFINITY }));
+interface Clicked {
+  readonly lines: Queue;
+  typedAt: number;
+  /** A terminal shows its prompt until the line arrives. This is where its text ended when the line was sent. */
+  sent?: { readonly id: string; readonly end: number };
+}
+
+const queueOf = perSession((): Clicked => ({ lines: new Queue(), typedAt: Number.NEGATIVE_INFINITY }));
 
 /** Opens the terminal and types a line at the laptop's prompt: in another terminal, where this one is busy. */
 export function runInTerminal(session: Session, line: string): Promise<void> {
@@ -32,23 +41,31 @@ async function runNow(session: Session, line: string): Promise<void> {
   const { current, ids } = terminalsStore(session).getState();
   await untilFree(session, current, PATIENCE_MS);
   const all = [current, ...ids];
-  const areFree = await Promise.all(all.map((id) => isFree(session, id)));
-  showTerminal(session, all[areFree.indexOf(true)]);
+  const free = (await Promise.all(all.map((id) => lookAt(session, id)))).find(isFree);
+  showTerminal(session, free?.id);
   // In Present mode, a slide shows the command and its output by itself.
   const { lesson, isHeld } = lessonStore(session).getState();
   if (!session.view.getState().presenting || !lesson || isHeld) showTab(session, 'terminal');
+  // In the past, a command that only reads never arrives at the terminal.
+  queue.sent = isInPast(session) ? undefined : { id: terminalsStore(session).getState().current, end: free?.from ?? 0 };
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
 }
 
 /** Gives up so long after the last line was typed. */
 async function untilFree(session: Session, id: string, mostMs: number): Promise<void> {
-  const { typedAt } = queueOf(session);
-  while (performance.now() - typedAt < mostMs && !(await isFree(session, id)))
+  const { typedAt, sent } = queueOf(session);
+  while (performance.now() - typedAt < mostMs) {
+    const terminal = await lookAt(session, id);
+    const isOnItsWay = sent?.id === id && sent.end === terminal.from;
+    if (isFree(terminal) && !isOnItsWay) return;
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  }
 }
 
-async function isFree({ source }: Session, id: string): Promise<boolean> {
-  const one = await source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
-  return one.isClosed || (one.waitsFor === 'command' && one.host === undefined);
-}
+/** Without its text, so `from` is where that ends. */
+const lookAt = ({ source }: Session, id: string): Promise<TerminalView> =>
+  source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
+
+const isFree = ({ isClosed, waitsFor, host }: TerminalView): boolean =>
+  isClosed === true || (waitsFor === 'command' && host === undefined);
