@@ -228,6 +228,7 @@ export const LONG: readonly string[] = [
 
 /** These take a minute or more. They start first, so that no core waits for one of them at the end. */
 export const LONGEST: readonly string[] = [
+  'src/worker/teaching/built-in-lessons.test.ts',
   'src/scene/close-ups/ideas/states.test.ts',
   'src/scene/close-ups/ideas/layout.test.ts',
   'src/headless/lesson-sweep/',
@@ -238,6 +239,10 @@ export const LONGEST: readonly string[] = [
   'src/engine/observe/story/',
   'src/worker/parts.test.ts',
   'src/headless/picture-moves.test.ts',
+  'src/engine/observe/diagnosis/known-causes.test.ts',
+  'src/worker/teaching/review.test.ts',
+  'src/ui/features/lesson/random-acts.test.ts',
+  'src/figures/map.test.ts',
 ];
 
 export const isListed = (file: string, entry: string): boolean =>

@@ -10,6 +10,8 @@ import { calmIn, troubleIn, type Verdict } from './what-is-said.ts';
 
 /** What fits into two lines. */
 const MOST_LETTERS = 230;
+/** What fits into the first line, whose type is larger. */
+const MOST_LEADING_LETTERS = 90;
 
 export interface Room {
   /** What will become of the first finding, once that is known. */
@@ -37,13 +39,14 @@ export const calmOf = (diagnosis: Diagnosis): Situation => wordsOfVerdict(calmIn
 
 /**
  * The symptom, the cause and the outlook are always said. The way between them and the evidence are, if there is room.
- * The cause comes first, unless users fail.
+ * The cause comes first, unless users fail or it is too long for the first line.
  */
 export function situationOf(finding: Finding, { outlook = '', mostLetters = MOST_LETTERS }: Room = {}): Situation {
   const brief = briefOf(finding);
   const cause = causeOf(finding);
   const symptom = brief === undefined ? '' : stopped(brief);
-  const [lead = '', ...said] = (finding.symptoms.some(isOfUsers) ? [symptom, cause] : [cause, symptom]).filter(Boolean);
+  const causeLeads = !finding.symptoms.some(isOfUsers) && cause.length <= MOST_LEADING_LETTERS;
+  const [lead = '', ...said] = (causeLeads ? [cause, symptom] : [symptom, cause]).filter(Boolean);
   const fits = (more: string): boolean => [lead, ...said, more, outlook].join(' ').length <= mostLetters;
   const link = linkOf(finding);
   if (fits(link)) said.unshift(link);
