@@ -1,6 +1,4 @@
 /** The menu behind the clock. */
-import type { BeatFact } from '../../../../words/beat-facts.ts';
-import { beatText } from '../../../../words/first-words.ts';
 import { actionItems, SPEEDS } from '../../../features/actions/actions.ts';
 import { branchItems } from '../../../features/timeline/branch-items.ts';
 import { TEXT as FREE_PLAY } from '../../../kit/free-play-text.ts';
@@ -12,6 +10,7 @@ import { seek } from '../../../session/seek.ts';
 import type { Session } from '../../../session/session.ts';
 import { goToTold, historyOf, tell } from '../../../session/story.ts';
 import { TEXT } from '../parts/text.ts';
+import { stepTitle } from './step-title.ts';
 
 const MOST_STEPS = 40;
 const ICONS: Readonly<Record<string, IconName>> = { undo: 'undo', history: 'branch' };
@@ -32,19 +31,11 @@ function stepsSoFar(session: Session): MenuItem[] {
     .map((step) => ({
       id: `${step.story} ${step.beat}`,
       group: FREE_PLAY.told,
-      label: titleOf(step.fact),
+      label: stepTitle(step.fact),
       hint: minuteText(step.date),
       checked: step.story === told?.story && step.beat === told.beat,
       run: () => (step.date === step.at ? goToTold(session, step) : seek(session, step.date)),
     }));
-}
-
-/** In a list of several stories, a step has to say what it is about. */
-function titleOf(fact: BeatFact): string {
-  const { title } = beatText(fact);
-  const { app, names = [] } = fact as { app?: string; names?: readonly string[] };
-  const subject = app ?? (names.length === 1 ? names[0] : undefined);
-  return subject === undefined || title.includes(subject) ? title : `${title} · ${subject}`;
 }
 
 /** How much is told, and at whose pace. */
