@@ -1,12 +1,13 @@
 /** The first and the last steps of the story stand in a corner. The same numbers stand on who has acted, and on what has changed. */
 
 import { BRAND, INK, SOFT } from '../../kit/colours.ts';
-import { centre, point, type Rect, rect } from '../../kit/geometry.ts';
+import { centre, type Point, point, type Rect, rect } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';
-import { shifted } from '../../kit/sheet/marks.ts';
+import { around, shifted } from '../../kit/sheet/marks.ts';
 import { text } from '../../kit/sheet/type.ts';
 import type { TrailStep } from '../contents/trail.ts';
 import { fitting, GAP, LINE, widthOf } from '../measures.ts';
+import { clearOfText, textsOn } from './clear-of-text.ts';
 import { NUMBER_RADIUS, numberBadge } from './shapes.ts';
 import { type MapDrawing, noteText } from './shared.ts';
 
@@ -131,11 +132,15 @@ function addNumbers({ sheet, drawn }: MapDrawing, steps: readonly ShownStep[]): 
     const spot = drawn.spots.get(one.id);
     return spot ? { ...one, spot } : [];
   });
+  const texts = textsOn(sheet);
   for (const [, all] of groupBy(spotted, ({ spot }) => `${spot.x} ${spot.y}`)) {
     const shown = all.slice(-all[0].most);
-    for (const [i, { id, step, spot }] of shown.entries()) {
-      const at = shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1));
-      sheet.add(`number/${step.number}/${id}`, numberBadge(at, step.badge, step.isNow), {
+    const inLine = shown.map(({ spot }, i) => shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1)));
+    const places = clearOfText(texts, inLine, NUMBER_RADIUS);
+    // The next badge keeps clear of these as well.
+    texts.push(...places.map((at) => around(at, NUMBER_RADIUS)));
+    for (const [i, { id, step }] of shown.entries()) {
+      sheet.add(`number/${step.number}/${id}`, numberBadge(places[i] as Point, step.badge, step.isNow), {
         layer: 'control',
         isPinned: id.startsWith('node/'),
       });
