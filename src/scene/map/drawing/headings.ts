@@ -16,7 +16,7 @@ import { GAP, RECORD, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { addConnector, connectable } from './connectors.ts';
 import { addPodRecords, addWaiting } from './pod-records.ts';
-import { addBand, addStepper, addTab } from './row-controls.ts';
+import { addBand, addStepper, addTab, hasTabs } from './row-controls.ts';
 import { hueIn } from './shapes.ts';
 import { isSelected, leftOf, type MapDrawing, noteText, noteWidth, rightOf, selecting } from './shared.ts';
 
@@ -63,8 +63,9 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const { title, stepper } = heading;
   const isInline = layout.side === 'none';
   const isBrief = row.isThin && !isInline;
-  const tab = isBrief ? addTab(map, row, title) : 0;
-  const line = inset({ ...title, x: title.x + tab, width: title.width - tab }, isInline ? 10 : 0, 0);
+  const tab = isBrief || hasTabs(map, row) ? addTab(map, row, title) : 0;
+  const afterTab = { ...title, x: title.x + tab, width: title.width - tab };
+  const line = inset(afterTab, isInline ? 10 : 0, 0);
   const hasAllRecords = layout.side === 'plane' && heading.records !== undefined;
   const lines = linesBesideRecords(map, row, heading, line, hasAllRecords);
   const { status, note } = wordsOf(map, row, hasAllRecords, lines.status.width);
@@ -72,7 +73,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const start = lines.isShared ? right(boundsOf(name)) + GAP : lines.status.x;
   const rest = { ...lines.status, x: start, width: right(lines.status) - start };
   const drawing = [
-    isInline && box(title, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
+    isInline && box(afterTab, { radius: 10, fill: mix(hueIn(row, row.colour), 20) }),
     name,
     statusIn(rest, lines.isShared || note ? status : withCalls(map, row, status), note, {
       isAtEnd: isBrief,
@@ -84,7 +85,7 @@ function addHeading(map: MapDrawing, row: PlacedRow, heading: Heading): void {
   const spoken = spokenOf(map, row, note);
   drawn.spots.set(row.id, point(line.x - tab - 14, centre(title).y));
   sheet.add(row.id, drawing, {
-    area: isInline ? title : own,
+    area: isInline ? afterTab : own,
     glides: true,
     label: spoken.join(', '),
     tooltip: spoken.join('\n'),

@@ -11,10 +11,11 @@ import { isStarting } from '../../kit/trouble.ts';
 import { hasRules, missedLabels, serviceLabel } from '../contents/bars.ts';
 import { isOff } from '../contents/columns.ts';
 import type { Item } from '../layout/cells.ts';
-import type { PlacedBar, PlacedRow } from '../layout/rows.ts';
+import { MOST_ROOMY, type PlacedBar, type PlacedRow } from '../layout/rows.ts';
 import type { Landing } from '../layout/top.ts';
 import { fitting, GAP, LINE, PIPE, widthOf } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
+import { hasTabs } from './row-controls.ts';
 import { FAILING_PIPE, hueIn, pipeOf } from './shapes.ts';
 import { isSelected, type MapDrawing, noteText, selecting } from './shared.ts';
 
@@ -29,13 +30,21 @@ export function addPipes(map: MapDrawing, calls: ReadonlyMap<string, readonly Po
       if (!isDrawn(map, row, bar)) continue;
       const sign = bar.isThin || !map.contents.parts.has('services') ? undefined : addSign(map, row, bar);
       const callers = [...calls].flatMap(([id, points]) => (id.endsWith(` ${bar.id}`) ? points.slice(-1) : []));
-      addPipe(map, row, bar, sign ? [...callers, centre(sign)] : callers, sign !== undefined);
+      const start = sign ? [centre(sign)] : belowTab(map, row, bar);
+      addPipe(map, row, bar, [...callers, ...start], sign !== undefined);
     }
 }
 
-/** Among many rows, a pipe appears for the selection and for what that calls. */
+/** Where a row's heading stands above its pods, a thin pipe begins below its tab. */
+function belowTab(map: MapDrawing, row: PlacedRow, { isThin, y }: PlacedBar): Point[] {
+  const isAbove = map.layout.side === 'none' && isThin && hasTabs(map, row);
+  return isAbove && row.heading ? [point(row.heading.title.x + GAP, y)] : [];
+}
+
+/** Among many rows, a pipe appears for the selection, for what that calls, and while the sentence is about it. */
 export function isDrawn({ sheet, contents, layout }: MapDrawing, row: PlacedRow, bar: PlacedBar): boolean {
-  if (!bar.isThin || row.isSelected || contents.way?.services.includes(bar.key)) return true;
+  if (!bar.isThin || layout.rows.length <= MOST_ROOMY || contents.roles.concerns(bar.key)) return true;
+  if (row.isSelected || contents.way?.services.includes(bar.key)) return true;
   if (isSelected(sheet, bar.key) || contents.failures.has(bar.key)) return true;
   return contents.calls.some(
     ({ from, service }) => service === bar.key && layout.rows.find(({ id }) => id === from.id)?.isSelected,

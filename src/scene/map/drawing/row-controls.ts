@@ -1,6 +1,6 @@
 /** What can be pressed at the start of a row: a Service's tab, a namespace's fold, and the buttons that scale. */
 
-import { BAD, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
+import { BAD, BRAND, CANVAS, INK, ON_APP, SOFT } from '../../kit/colours.ts';
 import { centre, columns, inset, point, type Rect, rect } from '../../kit/geometry.ts';
 import { box, icon } from '../../kit/sheet/marks.ts';
 import { named, SMALL } from '../../kit/sheet/type.ts';
@@ -9,11 +9,16 @@ import { serviceLabel } from '../contents/bars.ts';
 import { type Note, titleOf } from '../contents/notes.ts';
 import { countOf } from '../contents/pod-looks.ts';
 import type { PlacedRow } from '../layout/rows.ts';
+import { TARGET } from '../measures.ts';
 import { SHARED, TEXT } from '../text.ts';
 import { hueIn } from './shapes.ts';
 import { addButton, type MapDrawing, noteText, rightOf, selecting } from './shared.ts';
 
-const TAB = 34;
+const TAB = TARGET + 3;
+
+/** A Service that has no line of its own is a tab before its row's name. */
+export const hasTabs = ({ contents }: MapDrawing, { bars }: PlacedRow): boolean =>
+  contents.parts.has('services') && bars.some(({ isThin }) => isThin);
 
 /** A thin row's colour, which stands for its Service if it has one. Returns its width. */
 export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Rect): number {
@@ -27,10 +32,12 @@ export function addTab({ sheet, contents }: MapDrawing, row: PlacedRow, line: Re
       { glides: true },
     );
   for (const [i, { id, key, service }] of bars.entries()) {
-    const area = rect(line.x + i * TAB - 2, y - 16, TAB - 3, 32);
+    const area = rect(line.x + i * TAB - 2, y - TARGET / 2, TARGET, TARGET);
     const label = serviceLabel(sheet.state, service, contents.failures);
     const isBad = contents.parts.has('causes') && contents.failures.has(key);
+    const isNamed = contents.roles.concerns(key);
     const drawing = [
+      isNamed && box(inset(area, -3, 2), { radius: 14, stroke: BRAND, strokeWidth: 3 }),
       box(inset(area, 0, 5), { radius: 11, fill, stroke: isBad ? BAD : undefined, strokeWidth: 3 }),
       icon(centre(area), 'service', 18, ON_APP),
     ];
