@@ -13,6 +13,7 @@ import {
 } from './bars.ts';
 import { untilDrawn } from './drawn.ts';
 import { findings } from './findings.ts';
+import { kept } from './free-play.ts';
 import { button, node, object, plug, service } from './locators.ts';
 import { textBelow } from './text-size.ts';
 import { advance } from './time.ts';
@@ -58,6 +59,11 @@ async function openThreeTiers(page: Page): Promise<void> {
   await expect(service(page, 'web', 3)).toBeVisible();
 }
 
+async function gapBetween(upper: Locator, lower: Locator): Promise<number> {
+  const [above, below] = [(await upper.boundingBox())!, (await lower.boundingBox())!];
+  return below.y - above.y - above.height;
+}
+
 /** The names of the visible controls outside the map. The glossary's words in the sentence are text. */
 const controlsAround = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
@@ -73,8 +79,9 @@ const heightAround = async (page: Page): Promise<number> =>
 const hiddenBy = (cover: Locator): Promise<string[]> =>
   cover.evaluate((element) => {
     const own = element.getBoundingClientRect();
-    const kept = '[data-part^="plug/"], [data-part*="@"], [data-part="scheduler"], [data-part="etcd"], [data-sentence]';
-    return [...document.querySelectorAll<HTMLElement>(kept)]
+    const inSight =
+      '[data-part^="plug/"], [data-part*="@"], [data-part="scheduler"], [data-part="etcd"], [data-sentence]';
+    return [...document.querySelectorAll<HTMLElement>(inSight)]
       .filter((one) => {
         const { left, right, top, bottom } = one.getBoundingClientRect();
         return left < own.right && own.left < right && top < own.bottom && own.top < bottom;
@@ -198,6 +205,32 @@ test('on a phone the bars keep their height, and the editor has room', { tag: '@
   await togglePanel(page, 'yaml');
   // The lines are wider than the screen.
   await expect(manifestEditor(page).locator('.cm-line').nth(16)).toBeInViewport();
+});
+
+test('on a phone nothing covers a plug or a Service, and a remark is whole', { tag: '@long' }, async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await openThreeTiers(page);
+  await expect(service(page, 'db', 1)).toBeVisible();
+  await object(page, 'Deployment', 'web,').press('Enter');
+  await button(selectionMenu(page), say('free-play.details')).press('Enter');
+  const drawer = page.getByRole('region', { name: say('app.inspector') });
+  const credit = page.locator('.react-flow__attribution');
+  const lastPlug = plug(page, 'kind-worker3');
+  await expect(drawer).toBeVisible();
+  await expect.poll(() => gapBetween(lastPlug, credit)).toBeGreaterThanOrEqual(0);
+  await expect.poll(() => gapBetween(credit, drawer)).toBeGreaterThanOrEqual(-1);
+  await expect(lastPlug).toBeInViewport({ ratio: 0.99 });
+  await expect.poll(() => hiddenBy(selectionMenu(page))).not.toContainEqual(expect.stringMatching(/^plug/));
+
+  await button(drawer, say('app.close')).click();
+  const map = await page.locator('.react-flow').boundingBox();
+  await plug(page, 'kind-worker2').click();
+  await kept(page, 'node-power-off');
+  await page.reload();
+  const remark = page.getByText(say('runs.backAfterReload'));
+  await expect(remark).toBeInViewport({ ratio: 1 });
+  expect(await remark.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  expect(await page.locator('.react-flow').boundingBox()).toEqual(map);
 });
 
 for (const width of [1100, 390]) {

@@ -9,7 +9,7 @@ interface DrawerProps {
   readonly children: ReactNode;
 }
 
-/** A panel over the lower part of a small screen. Not modal: the diagram above stays in use. */
+/** A panel that takes the lower part of a small screen. The diagram has the room above it, and stays in use. */
 export function Drawer({ title, closeLabel, onClose, children }: DrawerProps) {
   return (
     <section className={styles.sheet} aria-label={title}>

@@ -1,4 +1,13 @@
-import { Fragment, type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react';
+import {
+  Fragment,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { Icon, type IconName } from './icons.tsx';
 import styles from './Menu.module.css';
 import { useGivesFocusBack } from './use-gives-focus-back.ts';
@@ -45,7 +54,10 @@ export function MenuList({
     const usual = '[role="menuitem"]:enabled, [role="menuitemcheckbox"], [aria-checked="true"]';
     const chosen = menu?.querySelector<HTMLElement>(usual) ?? menu?.querySelector<HTMLElement>('button');
     chosen?.focus({ preventScroll: true });
-    if (chosen?.ariaChecked === 'true') chosen.scrollIntoView({ block: 'nearest' });
+  }, []);
+  // The menu has to be inside the window first, or the page would scroll sideways.
+  useEffect(() => {
+    list.current?.querySelector('[aria-checked="true"]:focus')?.scrollIntoView({ block: 'nearest' });
   }, []);
   const onKeyDown = (event: KeyboardEvent): void => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button:enabled') ?? [])];

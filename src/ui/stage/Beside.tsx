@@ -7,7 +7,7 @@ import { useSize } from '../kit/use-size.ts';
 import { useView } from '../session/selectors.ts';
 import styles from './Diagram.module.css';
 import { handleOf, isShownBy, objectKeyOf } from './keyboard.ts';
-import { obstaclesIn } from './obstacles.ts';
+import { obstaclesIn, withPinnedAbove } from './obstacles.ts';
 
 interface BesideProps {
   readonly scene: Scene;
@@ -20,7 +20,9 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
   const element = useRef<HTMLDivElement>(null);
   const size = useSize(element);
   const [left, top, zoom] = useStore(({ transform }) => transform);
-  const box = useSubject(scene);
+  const height = useStore((stage) => stage.height);
+  const shown = withPinnedAbove(scene, (height - top) / zoom);
+  const box = useSubject(shown);
   const area = box ? handleOf(box) : { x: scene.width / 2, y: 0, width: 1, height: 1 };
   // biome-ignore lint/correctness/useExhaustiveDependencies: it moves with its box, and not with everything else in the scene.
   useLayoutEffect(() => {
@@ -33,10 +35,10 @@ export default function Beside({ scene, room, children }: BesideProps): ReactNod
       width: one.width * zoom,
       height: one.height * zoom,
     });
-    const { x, y } = placeBeside(onScreen(area), size, obstaclesIn(scene).map(onScreen), room);
+    const { x, y } = placeBeside(onScreen(area), size, obstaclesIn(shown).map(onScreen), room);
     menu.style.translate = `${x}px ${y}px`;
     menu.dataset.placed = '';
-  }, [size, room, left, top, zoom, area.x, area.y, area.width, area.height]);
+  }, [size, room, height, left, top, zoom, area.x, area.y, area.width, area.height]);
   return (
     <div ref={element} className={styles.beside} data-has-box={box !== undefined}>
       {children}

@@ -110,6 +110,7 @@ function Canvas({ size, isEmbedded, perform, renderOver, beside }: FlowProps): R
       data-waiting={!position.ready || isOpening || undefined}
       data-map={scene.table && true}
       data-whole={isWhole || undefined}
+      data-scrolls={height * scale > size.height + 2 || undefined}
       data-lens={scene.boxes.some((box) => box.id === 'lens') || undefined}
       onPointerMoveCapture={() => setTouched(true)}
       {...events}
