@@ -1,6 +1,6 @@
 /** A badge stands on a corner of something else, where words may come close to it. */
 
-import { bottom, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
+import { bottom, distanceTo, type Point, point, type Rect, rect, right, type Size } from '../../kit/geometry.ts';
 import { shifted } from '../../kit/sheet/marks.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 
@@ -13,6 +13,10 @@ const SHIFTS = STEPS.flatMap((x) => STEPS.map((y) => point(x, y))).sort(
   (one, other) => Math.hypot(one.x, one.y) - Math.hypot(other.x, other.y),
 );
 
+interface Surroundings extends Size {
+  readonly wires: readonly { readonly points: readonly Point[] }[];
+}
+
 /** Where the letters are that have been drawn so far. */
 export const textsOn = ({ boxes }: Sheet): Rect[] =>
   boxes
@@ -21,17 +25,28 @@ export const textsOn = ({ boxes }: Sheet): Rect[] =>
     .map(({ x, y, width, size }) => rect(x, y - size / 2, width, size));
 
 /** Moves some discs together, as little as keeps them clear of all text, or else to where they have the most room. */
-export function clearOfText(texts: readonly Rect[], discs: readonly Point[], radius: number): Point[] {
+export function clearOfText(
+  sheet: Surroundings,
+  texts: readonly Rect[],
+  discs: readonly Point[],
+  radius: number,
+): Point[] {
   const near = texts.filter((text) => discs.some((at) => distance(at, text) < radius + REACH));
   let best = { moved: [...discs], room: -Infinity };
   for (const { x, y } of SHIFTS) {
     const moved = discs.map((at) => shifted(at, x, y));
+    if ((x !== 0 || y !== 0) && !moved.every((at) => isFree(sheet, at, radius))) continue;
     const room = Math.min(...moved.flatMap((at) => near.map((text) => distance(at, text)))) - radius;
     if (room >= CLEARANCE) return moved;
     if (room > best.room) best = { moved, room };
   }
   return best.moved;
 }
+
+/** A badge moves neither onto a wire nor off the sheet. */
+const isFree = ({ width, height, wires }: Surroundings, at: Point, radius: number): boolean =>
+  Math.min(at.x, at.y, width - at.x, height - at.y) >= radius &&
+  wires.every(({ points }) => distanceTo(points, at) >= radius);
 
 const distance = ({ x, y }: Point, area: Rect): number =>
   Math.hypot(Math.max(area.x - x, 0, x - right(area)), Math.max(area.y - y, 0, y - bottom(area)));

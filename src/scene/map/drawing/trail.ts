@@ -136,7 +136,7 @@ function addNumbers({ sheet, drawn }: MapDrawing, steps: readonly ShownStep[]): 
   for (const [, all] of groupBy(spotted, ({ spot }) => `${spot.x} ${spot.y}`)) {
     const shown = all.slice(-all[0].most);
     const inLine = shown.map(({ spot }, i) => shifted(spot, (i + 1 - shown.length) * (2 * NUMBER_RADIUS + 1)));
-    const places = clearOfText(texts, inLine, NUMBER_RADIUS);
+    const places = clearOfText(sheet, texts, inLine, NUMBER_RADIUS);
     // The next badge keeps clear of these as well.
     texts.push(...places.map((at) => around(at, NUMBER_RADIUS)));
     for (const [i, { id, step }] of shown.entries()) {
