@@ -125,7 +125,7 @@ export function followStories(session: Session): void {
 /** What was done before is not told: it only sets the stage. */
 export function tellSince(session: Session, at: number): void {
   const { run, epoch } = session.mirror;
-  Object.assign(narratorOf(session), { since: at, decidedIn: { run, epoch } });
+  Object.assign(narratorOf(session), { since: at, decidedIn: { run, epoch }, lastBeats: undefined });
   update(session);
 }
 
@@ -162,7 +162,7 @@ function update(session: Session): void {
     at <= newest || (id === told?.story && place <= told.beat);
   const list = all.flatMap(linesOf).filter(hasHappened);
   const { beat: before, told: wasTold } = session.story.getState();
-  const staged = stagedBeats(narrator, told, present);
+  const staged = stagedBeats(narrator, position, present);
   session.story.setState({
     story: present,
     staged,

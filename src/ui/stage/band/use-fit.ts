@@ -1,6 +1,9 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
 const SHRINKS = [1, 0.88, 0.78, 0.68];
+/** The text gets a little smaller rather than touch the edges. */
+const SLIGHT_SHRINKS = SHRINKS.slice(0, 2);
+const MARGINS_PX = 10;
 
 /** Sets `--shrink` on an element to the largest value at which its text fits. If none does, the keyboard can scroll it. */
 export function useFit(element: RefObject<HTMLElement | null>): void {
@@ -11,8 +14,9 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
       box.style.setProperty('--shrink', String(shrink));
       return box.scrollHeight <= box.clientHeight;
     };
+    const hasMarginsAt = (shrink: number): boolean => fitsAt(shrink) && heightIn(box) + MARGINS_PX <= box.clientHeight;
     const fit = (): void => {
-      if (SHRINKS.some(fitsAt)) box.removeAttribute('tabindex');
+      if (SLIGHT_SHRINKS.some(hasMarginsAt) || SHRINKS.some(fitsAt)) box.removeAttribute('tabindex');
       else box.tabIndex = 0;
     };
     // Sizes are known when an observer calls back, so measuring them then forces no layout of the map.
@@ -30,3 +34,6 @@ export function useFit(element: RefObject<HTMLElement | null>): void {
     };
   }, [element]);
 }
+
+const heightIn = (box: HTMLElement): number =>
+  [...box.children].reduce((sum, child) => sum + child.getBoundingClientRect().height, 0);
