@@ -5,6 +5,7 @@ import { openRun } from './bench-overload.mjs';
 
 const PATIENCE_MS = 120_000;
 const HEALTH = 'header button[title^="What works now"]';
+const PANEL = 'section[aria-label="What works now"]';
 
 /**
  * A click pulls the plug of a node, and another opens the health. `cause` is the longer of the two times until the upper
@@ -15,8 +16,8 @@ export async function timesOfCause(page, base) {
   await page.locator(HEALTH).waitFor();
   const plug = page.getByRole('button', { name: /^Pull the plug of/ }).last();
   const symptom = await timeOfClick(page, plug, HEALTH, 'without power|answers');
-  const cause = await timeOfClick(page, page.locator(HEALTH), 'header', 'has no power');
-  const task = await page.evaluate(longestTaskUntil, 'Kubernetes will|Left alone');
+  const cause = await timeOfClick(page, page.locator(HEALTH), PANEL, 'has no power');
+  const task = await page.evaluate(longestTaskUntil, { selector: PANEL, pattern: 'Kubernetes will|Left alone' });
   if (process.env.EACH) console.error({ symptom, cause, task });
   return { cause: Math.max(symptom, cause), task };
 }
@@ -41,12 +42,12 @@ function watchClick(button, { selector, pattern }) {
 }
 
 /** Runs in the page. The browser reports only tasks of 50 ms or more, so the result is 0 without one. */
-async function longestTaskUntil(pattern) {
+async function longestTaskUntil({ selector, pattern }) {
   let longest = 0;
   new PerformanceObserver((list) => {
     for (const { duration } of list.getEntries()) longest = Math.max(longest, duration);
   }).observe({ type: 'longtask' });
-  while (!new RegExp(pattern).test(document.querySelector('header').textContent))
+  while (!new RegExp(pattern).test(document.querySelector(selector).textContent))
     await new Promise((resolve) => setTimeout(resolve, 200));
   return longest;
 }
