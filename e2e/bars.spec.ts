@@ -220,7 +220,7 @@ test('on a phone nothing covers a plug or a Service, and a remark is whole', { t
   await expect.poll(() => gapBetween(lastPlug, credit)).toBeGreaterThanOrEqual(0);
   await expect.poll(() => gapBetween(credit, drawer)).toBeGreaterThanOrEqual(-1);
   await expect(lastPlug).toBeInViewport({ ratio: 0.99 });
-  await expect.poll(() => hiddenBy(selectionMenu(page))).not.toContainEqual(expect.stringMatching(/^plug/));
+  await expect.poll(() => hiddenBy(page.locator('[data-has-box]'))).not.toContainEqual(expect.stringMatching(/^plug/));
 
   await button(drawer, say('app.close')).click();
   const map = await page.locator('.react-flow').boundingBox();
