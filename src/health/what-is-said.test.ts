@@ -16,29 +16,35 @@ const examine =
 const NODE = findingOf('Node//kind-worker');
 const DB = findingOf('Deployment/default/db');
 const WORDS = { lead: 'Look.', rest: '' };
-const READY = beatOf('pods-ready');
+const PLACED = beatOf('pods-placed');
 
 const voiceOf = (moment: Moment): string => whatIsSaid(moment).voice;
 
 it('says a step from its start, and marks it once it takes long', () => {
   const voices = (isStalled: boolean): string[] =>
     (['ahead', 'moving', 'shown', 'read', 'outdated'] satisfies Progress[]).map((progress) =>
-      voiceOf({ step: { beat: READY, progress, isStalled }, examine: examine([NODE]) }),
+      voiceOf({ step: { beat: PLACED, progress, isStalled }, examine: examine([NODE]) }),
     );
   expect(voices(false)).toEqual(['wait', 'step', 'step', 'finding', 'finding']);
   expect(voices(true)).toEqual(['finding', 'coming', 'step', 'finding', 'finding']);
 });
 
 it('keeps the last step while nothing is wrong, but never one that is outdated', () => {
-  expect(voiceOf({ step: { beat: READY, progress: 'read' }, examine: examine([]) })).toBe('step');
-  expect(voiceOf({ step: { beat: READY, progress: 'outdated' }, examine: examine([]) })).toBe('calm');
-  expect(voiceOf({ step: { beat: READY, progress: 'outdated' } })).toBe('earlier');
+  expect(voiceOf({ step: { beat: PLACED, progress: 'read' }, examine: examine([]) })).toBe('step');
+  expect(voiceOf({ step: { beat: PLACED, progress: 'outdated' }, examine: examine([]) })).toBe('calm');
+  expect(voiceOf({ step: { beat: PLACED, progress: 'outdated' } })).toBe('earlier');
 });
 
 it('ends a story with the diagnosis of the app that it was about', () => {
   const step = { beat: beatOf('app-stuck'), progress: 'shown' } as const;
   expect(whatIsSaid({ step, examine: examine([NODE, DB]) })).toEqual({ voice: 'finding', finding: DB });
   expect(voiceOf({ step, examine: examine([NODE]) })).toBe('step');
+});
+
+it('does not count pods as ready before they are', () => {
+  const beat = beatOf('apps-ready');
+  expect(voiceOf({ step: { beat, progress: 'moving' } })).toBe('coming');
+  expect(voiceOf({ step: { beat, progress: 'shown' } })).toBe('step');
 });
 
 it('does not announce a failure that has already happened', () => {

@@ -72,6 +72,14 @@ export function whatIsSaid(moment: Moment): Said {
 /** These steps sum up what stands in the way. The diagnosis follows that to its cause. */
 const ENDINGS: ReadonlySet<Beat['fact']['say']> = new Set(['app-stuck', 'calls-broken', 'only-retries']);
 
+/** These steps count what is ready at their end, so they are not true while they move. Others tell of an action. */
+const RESULTS: ReadonlySet<Beat['fact']['say']> = new Set([
+  'pods-ready',
+  'apps-ready',
+  'members-ready',
+  'rollout-done',
+]);
+
 /** The kubelet meets these failures at every try, so they are no news once the diagnosis has them. */
 const TRIED_AGAIN: ReadonlySet<Beat['fact']['say']> = new Set(['image-missing', 'container-crashed', 'probe-failed']);
 
@@ -87,7 +95,9 @@ function ofStep({ beat, progress, isStalled }: Step, { examine }: Moment): Said 
     return (examined && troubleIn(examined)) ?? { voice: 'wait', beat };
   }
   // What is said of requests holds all through its step.
-  if (progress !== 'moving' || !isStalled || beat.isOfRequests) return { voice: 'step', beat };
+  if (progress !== 'moving' || beat.isOfRequests) return { voice: 'step', beat };
+  if (RESULTS.has(beat.fact.say)) return { voice: 'coming', beat };
+  if (!isStalled) return { voice: 'step', beat };
   const known = TRIED_AGAIN.has(beat.fact.say) ? findingAbout(beat, examine?.()?.findings ?? []) : undefined;
   return known === undefined ? { voice: 'coming', beat } : { voice: 'finding', finding: known };
 }

@@ -61,7 +61,7 @@ export interface DiagramProps {
   readonly beside?: ReactNode;
 }
 
-/** Below this width the guide covers the picture, so it gives way when the story begins. */
+/** Below this width a panel leaves little of the picture, so it gives way when a story begins, unless it is the terminal. */
 const PHONE_WIDTH = 600;
 
 /** Takes the size of the element that it is in. */
@@ -86,7 +86,9 @@ export function Diagram({
   const isPhone = size !== undefined && size.width < PHONE_WIDTH;
   const isTelling = useStore(session.story, ({ told }) => told !== undefined);
   useEffect(() => {
-    if (isPhone && isTelling) session.view.setState({ sheet: null });
+    const { sheet, dockTab } = session.view.getState();
+    const isTyping = sheet === 'dock' && dockTab === 'terminal';
+    if (isPhone && isTelling && !isTyping) session.view.setState({ sheet: null });
   }, [session, isPhone, isTelling]);
   useEffect(() => {
     // The full page has its own table of keys.

@@ -10,12 +10,10 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
+import { ALIKE, likenessOfTexts } from '../../../model/text/likeness.ts';
 import { type Cause, labelsText, nameOf, titleOf } from './cause.ts';
 import type { Examination } from './examination.ts';
 import { scaling, selecting } from './repairs.ts';
-
-/** Labels that share more than this part of their text differ by a slip of the pen. */
-const ALIKE = 0.5;
 
 const labelsOf = (workload: KubernetesObject): Labels => podTemplateOf(workload)?.metadata?.labels ?? {};
 
@@ -65,17 +63,7 @@ function nearestTo(exam: Examination, { metadata, spec: { selector = {} } }: Ser
 
 /** That of the label that differs most. */
 const likenessOf = (selector: Labels, labels: Labels): number =>
-  Math.min(...Object.entries(selector).map(([key, value]) => alike(value, labels[key] ?? '')));
-
-/** 1 for equal texts, and less the fewer letters they begin and end with alike. */
-function alike(one: string, other: string): number {
-  if (one === other) return 1;
-  let same = 0;
-  while (one[same] !== undefined && one[same] === other[same]) same++;
-  let end = 0;
-  while (end < Math.min(one.length, other.length) - same && one.at(-1 - end) === other.at(-1 - end)) end++;
-  return (same + end) / (Math.max(one.length, other.length) + 1);
-}
+  Math.min(...Object.entries(selector).map(([key, value]) => likenessOfTexts(value, labels[key] ?? '')));
 
 /**
  * Whether a chart has kept the Service of a part that is turned off: nothing leads to it from outside, and no workload

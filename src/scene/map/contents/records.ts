@@ -137,14 +137,18 @@ export function* nodeRecords(all: readonly NodeStatus[], saysWhy: boolean): Gene
     }));
   const troubled = all.filter((one) => one.state !== 'good');
   const well = all.filter((one) => one.state === 'good');
+  // A node that is cordoned or silent is Ready too, so beside it a count of Ready nodes would be wrong.
+  const others = counted(well, false).map((record) =>
+    troubled.some(({ state }) => state === 'waits') ? { ...record, words: TEXT.node.others(well.length) } : record,
+  );
   const withWord = (one: NodeStatus): ApiRecord =>
     well.includes(one) ? single(one) : { ...single(one), words: `${shortHost(one.name)} ${one.word}` };
   if (saysWhy && troubled.length > 0 && all.length <= MOST_LISTED) {
     yield all.map(withWord);
-    yield [...counted(well, false), ...troubled.map(withWord)];
+    yield [...others, ...troubled.map(withWord)];
   }
   if (all.length <= MOST_LISTED) yield all.map(single);
-  if (troubled.length <= MOST_LISTED) yield [...counted(well, false), ...troubled.map(single)];
+  if (troubled.length <= MOST_LISTED) yield [...others, ...troubled.map(single)];
   yield counted(all, false);
   yield counted(all, true);
 }

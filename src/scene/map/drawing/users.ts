@@ -118,7 +118,7 @@ function notesOf({ sheet, contents }: MapDrawing, front: Shopfront | undefined):
   const undecided = hasRecovered ? TEXT.users.unservedEarlier : TEXT.users.lostOrWaiting;
   const total = {
     words: (isUndecided ? undecided : decided)(lost),
-    short: SHARED.users.failed(lost),
+    short: (isUndecided ? TEXT.users.unserved : SHARED.users.failed)(lost),
     colour: SOFT,
   };
   const isInside = users?.isAsking && (users.spec.from ?? 'outside') !== 'outside';

@@ -4,6 +4,7 @@ import type { Pod } from '../../../../model/api/generated/types.ts';
 import { matches, type Requirement } from '../../../../model/api/selectors.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
+import { ALIKE, likenessOfTexts } from '../../../../model/text/likeness.ts';
 import { endpointsOf } from '../../../../model/traffic/requests.ts';
 import { isGood } from '../../../../model/traffic/served.ts';
 import { BAD, INK, SOFT, WARN } from '../../../kit/colours.ts';
@@ -27,11 +28,15 @@ export interface Shown {
   readonly others: readonly Pod[];
 }
 
+const isMisspelt = ({ key, values }: Requirement, { metadata }: Pod): boolean =>
+  values.some((value) => likenessOfTexts(value, metadata.labels?.[key] ?? '') > ALIKE);
+
 /** Of those that do not match, the near misses are the most telling. */
 export function podsToShow(sheet: Sheet, { matching, others, requirements }: Selection): Shown {
   const most = sheet.by(5, 4);
   const isNear = (pod: Pod): boolean =>
-    isOrphan(pod) || requirements.some((one) => matches([one], pod.metadata.labels));
+    isOrphan(pod) ||
+    requirements.some((one) => matches([one], pod.metadata.labels) || (matching.length === 0 && isMisspelt(one, pod)));
   const near = others.filter(isNear);
   const shown = fewOf(matching, most - Math.min(2, others.length), (pod) => podState(pod).look !== 'running');
   const room = Math.min(most - shown.length, Math.max(2, near.length));

@@ -6,6 +6,15 @@ metadata: { name: shop, labels: { app: shop, tier: web } }
 spec: { containers: [{ name: shop, image: "orrery/shop:1.0" }] }
 `;
 
+const pod = (name: string, app: string): string =>
+  `{ apiVersion: v1, kind: Pod, metadata: { name: ${name}, labels: { app: ${app} } }, spec: { containers: [{ name: main, image: nginx }] } }`;
+
+const MISSPELT = [
+  ...['a', 'b', 'c'].map((name) => pod(name, 'shop')),
+  pod('d', 'rental'),
+  '{ apiVersion: v1, kind: Service, metadata: { name: front }, spec: { selector: { app: rentl }, ports: [{ port: 80 }] } }',
+].join('\n---\n');
+
 export const STATES: States = {
   'a Service selects by two labels': (reader) => reader.example().until(/matches 2 of 4 pods/),
   'a label is dragged away': (reader) =>
@@ -34,6 +43,12 @@ export const STATES: States = {
       .act({ act: 'apply', text: BARE_POD })
       .wait(5_000)
       .until(/shop.*app=shop.*tier=web.*Nothing here has a selector/),
+  'a misspelt selector stands beside the label that it misses': (reader) =>
+    reader
+      .start()
+      .act({ act: 'apply', text: MISSPELT })
+      .wait(5_000)
+      .until(/app=rental/),
   'a set-based selector of a policy': (reader) => reader.example('sets').until(/app in \(shop,stock\).*matches 3 of 4/),
   'relabelled pods keep their places, and none is added': (reader) =>
     reader

@@ -12,7 +12,7 @@ export function Narration(): ReactNode {
   const said = useStepSaid();
   const text = useLesson((state) => {
     if (said.voice === 'wait') return waitText(said.beat);
-    return said.voice === 'step' ? beatSentence(state) : TEXT.watch;
+    return 'beat' in said ? beatSentence(state) : TEXT.watch;
   });
   return <Said key={text} className={styles.beat} text={text} />;
 }
