@@ -17,6 +17,7 @@ export interface CauseFacts {
   'node-missing': { app: string; node: string };
   'component-down': { component: string; machine: string };
   'certificate-expired': { machine: string; until: string };
+  'other-instances-down': { count: number };
   'component-has-no-pod': { component: string; isStatic: boolean };
   'rules-frozen': { node: string };
   'watch-hangs': { node: string; machine: string };

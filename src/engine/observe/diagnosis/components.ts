@@ -74,14 +74,18 @@ function firstOf(addresses: readonly string[], why: (address: string) => Cause |
   return undefined;
 }
 
+/** One instance of several does not stop a component, so the cause of the first says how many more are down. */
+function whyInstancesAreDown(exam: Examination, addresses: readonly string[]): Cause | undefined {
+  const [first, ...others] = addresses.flatMap((address) => whyProcessIsDown(exam, address) ?? []);
+  if (first?.fact.say !== 'component-down' || others.length === 0) return first;
+  return { ...first, details: [{ say: 'other-instances-down', count: others.length }, ...(first.details ?? [])] };
+}
+
 /** Undefined while it has a leader. */
 export function whyEtcdFails(exam: Examination): Cause | undefined {
   if (!exam.hasStopped('etcd')) return undefined;
   const members = addressesOf(exam, 'etcd');
-  return (
-    firstOf(members, (member) => whyProcessIsDown(exam, member)) ??
-    firstOf(members, (member) => faultBetween(exam, member, members))
-  );
+  return whyInstancesAreDown(exam, members) ?? firstOf(members, (member) => faultBetween(exam, member, members));
 }
 
 /** Why a client gets no answers from the API server, as far as anything explains it. */
@@ -90,7 +94,7 @@ export function whyApiFails(exam: Examination, client?: string): Cause | undefin
   const balancers = addressesOf(exam, 'load-balancer');
   const outage = exam.hasStopped('writes')
     ? (whyEtcdFails(exam) ??
-      firstOf(servers, (server) => whyProcessIsDown(exam, server)) ??
+      whyInstancesAreDown(exam, servers) ??
       firstOf(servers, (server) => faultBetween(exam, server, addressesOf(exam, 'etcd'))))
     : firstOf(servers, (server) => whyUntrusted(exam, server));
   if (outage !== undefined || client === undefined) return outage ?? slowness(exam, []);
@@ -128,8 +132,7 @@ export function whyNobodyLeads(exam: Examination, of: 'scheduling' | 'controller
     of
   ];
   const candidates = addressesOf(exam, component);
-  const cause =
-    firstOf(candidates, (one) => whyProcessIsDown(exam, one)) ?? firstOf(candidates, (one) => whyApiFails(exam, one));
+  const cause = whyInstancesAreDown(exam, candidates) ?? firstOf(candidates, (one) => whyApiFails(exam, one));
   if (cause !== undefined) return cause;
   const running = candidates.find((one) => exam.kernel.processes.has(one));
   const fact = { say: 'leader-missing', of, isRunning: running !== undefined } as const;

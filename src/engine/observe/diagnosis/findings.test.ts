@@ -382,3 +382,11 @@ it('says that an operator still runs its earlier code, and no longer blames that
   expect(seenIn(0.2, '')).toEqual([['waits', 'widgets still runs its earlier code', expect.stringContaining('90')]]);
   expect(seenIn(90, '')).toEqual([]);
 });
+
+it('does not blame one member of etcd for the loss of its quorum', () => {
+  cluster = createCluster({ seed: 1, etcdMembers: 3 });
+  for (const target of [...cluster.kernel.processes.keys()].filter((address) => address.startsWith('etcd@')))
+    cluster.inject({ kind: 'component-crash', target, stay: true });
+  cluster.advance(20_000);
+  expect(findings()[0]?.sentence).toMatch(/^etcd is not running on \S+\. 2 other instances are down too\./);
+});

@@ -22,6 +22,8 @@ import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { LOCAL_PATH_NAMESPACE } from '../../api/volumes.ts';
 import type { EtcdState } from '../../components/etcd/state.ts';
+import { keyOf as probeKeyOf } from '../../components/kubelet/probe-results.ts';
+import type { KubeletState } from '../../components/kubelet/state.ts';
 import { machinesOfOutage } from '../../inputs/faults/targets.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { type Address, componentOf, hostOf, type Message } from '../../kernel/types.ts';
@@ -176,10 +178,20 @@ export class StoryContext {
     return this.podsOf(app).filter((pod) => condition(pod, 'Ready')?.status === 'True');
   }
 
-  /** Whether a pod runs and is not ready, or the other way round: a probe may still have its say. */
+  /** Whether a probe may still have its say: a pod runs and is not ready, or has not passed its latest liveness probe. */
   isWaiting(): boolean {
-    const pods = this.store.list('Pod') as readonly Pod[];
-    return pods.some((pod) => pod.status?.phase === 'Running' && condition(pod, 'Ready')?.status !== 'True');
+    const running = (this.store.list('Pod') as readonly Pod[]).filter((pod) => pod.status?.phase === 'Running');
+    return running.some((pod) => condition(pod, 'Ready')?.status !== 'True' || this.awaitsLiveness(pod));
+  }
+
+  private awaitsLiveness(pod: Pod): boolean {
+    const probed = pod.spec.containers.filter(({ livenessProbe }) => livenessProbe !== undefined);
+    if (probed.length === 0 || this.isClustersOwn(keyOf(pod), pod)) return false;
+    const probes = this.kernel.state<KubeletState>(`kubelet@${pod.spec.nodeName}`)?.probes;
+    return probed.some(({ name }) => {
+      const probe = probes?.get(probeKeyOf(pod.metadata.uid ?? '', name, 'liveness'));
+      return probe !== undefined && probe.last !== 'success';
+    });
   }
 
   get nodes(): number {

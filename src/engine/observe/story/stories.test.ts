@@ -175,6 +175,13 @@ it.each(['set image deployment/web nginx=nginx:1.28', 'set env deployment/web A=
   },
 );
 
+it.each([1, 2, 3])('does not end before a wrong liveness probe has had its effect, with seed %i', (seed) => {
+  const container = '{ name: main, image: nginx, livenessProbe: { httpGet: { port: 9999 }, initialDelaySeconds: 5 } }';
+  const text = `{ apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [${container}] } }`;
+  const cluster = begin({ title: '', act: (it) => void perform(it, { act: 'apply', text }) }, seed);
+  expect(lookAhead(cluster, 'gist').beats.map(({ fact }) => fact.say)).toContain('container-crashed');
+});
+
 function firstSentence(cluster: ReturnType<typeof begin>): string {
   const look = new Lookahead(cluster.fork(), 'gist');
   look.goOn(() => look.beats.length > 0);
