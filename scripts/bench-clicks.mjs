@@ -32,14 +32,18 @@ export async function timesOfClicks(page, base) {
   };
 }
 
-export async function boutiqueRun() {
+export async function boutiqueText() {
   const { module } = await runnerImport('./scripts/bench-apps.ts');
   const documents = module.boutique('default').map((manifest) => JSON.stringify(manifest));
+  return documents.join('\n---\n');
+}
+
+export async function boutiqueRun() {
   const users = { to: 'Service/default/frontend', from: '*', perSecond: 10, followsCalls: true };
   return {
     options: { seed: 1, workers: 3 },
     inputs: [
-      { at: 1_000, after: 0, input: { act: 'apply', text: documents.join('\n---\n') } },
+      { at: 1_000, after: 0, input: { act: 'apply', text: await boutiqueText() } },
       { at: 110_000, after: 0, input: { act: 'ask', users } },
     ],
   };

@@ -1,11 +1,12 @@
 // `npm run bench -- page-frames-map`: the time between frames at 1440 × 900, while users call an app on the map.
-// `MAP_APP=FILE MAP_SERVICE=NAME` measures another app than the bookshop.
+// `MAP_APP=FILE MAP_SERVICE=NAME` measures another app than Online Boutique.
 import { readFileSync } from 'node:fs';
+import { boutiqueText } from './bench-clicks.mjs';
 import { frameTime } from './bench-frames.mjs';
 import { playRun } from './bench-overload.mjs';
 
 const WATCHED_MS = 15_000;
-const { MAP_APP = 'src/engine/testdata/field/manifests/bookshop.yaml', MAP_SERVICE = 'front' } = process.env;
+const { MAP_APP, MAP_SERVICE = 'frontend' } = process.env;
 
 const THOUSAND_PODS = Array.from(
   { length: 10 },
@@ -45,7 +46,7 @@ export async function framesOfMap(page, base) {
     return time;
   };
   return {
-    app: await measure(3, readFileSync(MAP_APP, 'utf8'), MAP_SERVICE),
+    app: await measure(3, MAP_APP ? readFileSync(MAP_APP, 'utf8') : await boutiqueText(), MAP_SERVICE),
     '1000-pods': await measure(50, THOUSAND_PODS, 'app0'),
   };
 }

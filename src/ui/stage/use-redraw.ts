@@ -8,7 +8,11 @@ const REDRAW_MS = {
   large: 250,
   /** While nothing but heartbeats and requests happen, and among thousands of pods. */
   calm: 400,
+  /** The same among hundreds of pods, where each drawing makes two frames late. */
+  calmAndFull: 1_000,
 } as const;
+
+const MANY_PODS = 500;
 
 type Pace = keyof typeof REDRAW_MS;
 
@@ -40,9 +44,9 @@ export function useRedraw(mirror: Mirror, version: unknown, pace: Pace, redraw: 
     };
     atOnce.current = () => plan(0);
     const stop = mirror.subscribe('frame', () => {
-      const { settled, epoch } = mirror;
-      const isCalm = before.ready && (mirror.isCrowded || (settled && before.settled)) && epoch === before.epoch;
-      plan(REDRAW_MS[isCalm ? 'calm' : latest.current.pace]);
+      const isSameRun = before.ready && mirror.epoch === before.epoch;
+      const calm = isSameRun ? calmPaceOf(mirror, before.settled) : undefined;
+      plan(REDRAW_MS[calm ?? latest.current.pace]);
       before = mirror.store.getState();
     });
     plan(0);
@@ -52,4 +56,9 @@ export function useRedraw(mirror: Mirror, version: unknown, pace: Pace, redraw: 
       atOnce.current = undefined;
     };
   }, [mirror]);
+}
+
+function calmPaceOf(mirror: Mirror, wasSettled: boolean): Pace | undefined {
+  if (mirror.settled && wasSettled) return mirror.countOfKind('Pod') > MANY_PODS ? 'calmAndFull' : 'calm';
+  return mirror.isCrowded ? 'calm' : undefined;
 }

@@ -5,7 +5,16 @@ import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useHealth, useMirror } from '../../session/selectors.ts';
 
-const Status = lazy(() => import('./Status.tsx'));
+let LoadedPanel: (() => ReactNode) | undefined;
+
+const Status = lazy(async () => {
+  const code = await import('./Status.tsx');
+  LoadedPanel = code.HealthPanel;
+  return code;
+});
+
+/** Its code has come with the button that opens it. `lazy` would suspend all the same, and React would then wait 300 ms. */
+export const OpenHealth = (): ReactNode => LoadedPanel && <LoadedPanel />;
 
 /** How the cluster and its apps are, in a few words. The recorded first frame lacks the words for that. */
 export function Health(): ReactNode {

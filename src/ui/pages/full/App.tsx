@@ -4,6 +4,7 @@ import { isOpened } from '../../features/actions/lesson-actions.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
+import { OpenHealth } from '../../features/health/Health.tsx';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { CommandNote } from '../../features/selection/CommandNote.tsx';
 import { TimelineNotice } from '../../features/timeline/Timeline.tsx';
@@ -31,9 +32,6 @@ import { useSelectionMenu } from './parts/use-selection-menu.tsx';
 
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
-);
-const HealthPanel = lazy(() =>
-  import('../../features/health/Status.tsx').then(({ HealthPanel }) => ({ default: HealthPanel })),
 );
 const Guide = lazy(() =>
   import('../../features/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
@@ -304,7 +302,7 @@ function LateInspector() {
   if (showsHealth) {
     return (
       <Late>
-        <HealthPanel />
+        <OpenHealth />
       </Late>
     );
   }
