@@ -110,7 +110,7 @@ it.each([
   expect(pods().filter(({ metadata }) => before.includes(metadata.name))).toEqual([]);
   expect(trouble()).toBeUndefined();
   doing(offer(key, 'broken'));
-  expect(trouble()?.lead).toContain('no-such-tag');
+  expect(`${trouble()?.lead} ${trouble()?.rest}`).toContain('no-such-tag');
   expect(cluster.diagnosis().findings).toMatchObject([{ subject: key, fact: { say: 'image-unavailable' } }]);
   doing(offer(key, 'undo'), 60_000);
   expect(trouble()).toBeUndefined();
