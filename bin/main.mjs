@@ -11,8 +11,9 @@ const USUAL_PORT = 4173;
 const V8_FLAGS = {
   // A picture runs much code briefly. For a large dump, V8's compiler and collector would take 40 % of the CPU time.
   render: ['--no-turbo-inlining', '--heap-growing-percent=200', '--no-parallel-scavenge', ...OPTIMISE_LATER],
-  // Nearly all that a request allocates is short-lived, so further threads would find nothing to copy.
-  drill: ['--no-parallel-scavenge'],
+  // Nearly all that a request allocates is short-lived, so further threads would find nothing to copy. The
+  // cluster's start runs much code briefly, and optimising that would cost more than it saves.
+  drill: ['--no-parallel-scavenge', ...OPTIMISE_LATER],
 };
 
 /** `building` settles when the last files of the site have been built. */
