@@ -141,7 +141,7 @@ test(
     const envFrom = ['keys', 'answered'].map((name) => ({ secretRef: { name } }));
     const pod = { containers: [{ name: 'web', image: 'nginx:1.27', envFrom }] };
     mkdirSync(folder, { recursive: true });
-    writeFileSync(`${folder}/kube-orrery.answers`, 'confirm: [Secret/answered]\nrole: [wbe=stateless]\n');
+    writeFileSync(`${folder}/kube-orrery.answers`, 'confirm: [Secret/answered, Secret/gone]\nrole: [wbe=stateless]\n');
     writeFileSync(
       `${folder}/web.json`,
       JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: pod }),
@@ -162,6 +162,7 @@ test(
       .filter({ has: page.getByRole('button', { name: say('drill-page.confirm') }) });
     await expect(question).toContainText('Secret/keys', { timeout: 60_000 });
     await expect(question).not.toContainText('Secret/answered');
+    await expect(dialog.getByText('No question asks about Secret/gone')).toBeVisible();
     await question.getByRole('button').click();
     await expect(question).toBeHidden();
   },

@@ -23,8 +23,15 @@ function addressesIn({ name, value, secret, in: where }: Setting): Mention[] {
     .map(([, host = '', port]) => ({ host, port: Number(port) || undefined, isCertain: true }));
 }
 
+/** Only its name says that a setting holds a login. `USER` alone is not enough, because a Service may be called that. */
+const LOGIN = '(?:user.?name|password|(?:db|database|pg|postgres|mysql).?user)';
+const LOGIN_SETTING = new RegExp(`${LOGIN}$`, 'i');
+const LOGIN_IN_TEXT = new RegExp(`(${LOGIN})["']? ?[=:] ?["']?[\\w-]+(?![\\w:/.-])`, 'gi');
+
 function valuesIn(setting: Setting): Mention[] {
-  const text = setting.in === 'file' ? withoutComments(setting.value) : setting.value;
+  if (setting.in === 'env' && /^[\w-]+$/.test(setting.value) && LOGIN_SETTING.test(setting.name)) return [];
+  const whole = setting.in === 'file' ? withoutComments(setting.value) : setting.value;
+  const text = whole.replace(LOGIN_IN_TEXT, '$1');
   const words = [...` ${text}`.matchAll(VALUE)].map(([, host = '']) => ({ host, isCertain: false }));
   return [...(setting.mentions ?? mentionsIn(text, '', setting.in)), ...addressesIn(setting), ...words];
 }

@@ -2,6 +2,7 @@
 
 import type { Evidence, Unconfirmed } from '../../model/drill/evidence.ts';
 import type { Survey } from '../../model/drill/survey.ts';
+import type { Answer } from '../../model/import/answers.ts';
 import type { ImportPlan, ImportResult, Need, Trouble } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 
@@ -101,9 +102,27 @@ export const stillUnconfirmed = (
   );
 };
 
+/** A line that confirms nothing would hide the next mistake of that name. A flag may be meant for several apps. */
+export function staleAnswers(
+  survey: Survey,
+  assumed: readonly Unconfirmed[],
+  confirmed: readonly Answer[],
+  shown = (path: string): string => path,
+): string[] {
+  const all = stillUnconfirmed(survey, assumed, []);
+  const names = [...new Set(all.map(({ name }) => name))].join(', ') || 'nothing';
+  return confirmed.flatMap(({ value, path, line }) =>
+    patternsIn(value).flatMap((pattern) => {
+      if (path === undefined || all.some((one) => confirms(pattern, one))) return [];
+      const place = line === undefined ? shown(path) : `${shown(path)}:${line}`;
+      return `${place}: confirm: No question asks about ${pattern}. Correct or remove it. The drill has assumed: ${names}.`;
+    }),
+  );
+}
+
 /** Each value of `--confirm` is a list. */
-export const patternsIn = (value: string): string[] => value.split(/, */);
+const patternsIn = (value: string): string[] => value.split(/, */);
 
 /** A pattern that ends in `*` covers all names that begin like it. */
-export const confirms = (pattern: string, { name }: Unconfirmed): boolean =>
+const confirms = (pattern: string, { name }: Unconfirmed): boolean =>
   pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;

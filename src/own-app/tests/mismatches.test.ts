@@ -111,13 +111,21 @@ it('asks about a policy that cuts the way to a host outside', async () => {
 });
 
 it('takes a word for no call if its Service is needed anyway, or a database is given it too', async () => {
-  const user = (value: string): object => ({ ...GRACEFUL, env: [{ name: 'DATABASE_USERNAME', value }] });
+  const user = (value: string): object => ({ ...GRACEFUL, env: [{ name: 'ACCOUNT', value }] });
   const web = app('web', { container: GRACEFUL, calls: 'api', service: { type: 'NodePort' } });
   const shopWith = (name: string): string => web + app('api', { container: user(name) }) + published('admin');
   expect(await checked(shopWith('web'))).toMatchObject({ code: 0 });
   expect(await checked(shopWith('admin'))).toMatchObject(open('may be the address of admin'));
   const store = redis('store', { container: { env: [{ name: 'LOGIN', value: 'admin' }] } });
   expect((await checked(shopWith('admin') + store)).err).not.toContain('may be the address');
+});
+
+it('takes a login for no call, and still asks if another setting has the same word', async () => {
+  const env = ['DATABASE_USERNAME', 'PGUSER'].map((name) => ({ name, value: 'admin' }));
+  const shopWith = (...more: string[]): string =>
+    published('api', { env, args: ['--db-user=admin', ...more] }) + published('admin');
+  expect(await checked(shopWith())).toMatchObject({ code: 0 });
+  expect(await checked(shopWith('--mode=admin'))).toMatchObject(open('may be the address of admin'));
 });
 
 const server = (container: object, pod: object = {}): string =>

@@ -5,10 +5,9 @@ import type { Replay } from '../../export/replay.ts';
 import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf, type WantedImport } from '../../headless/import.ts';
 import { PictureError } from '../../headless/picture-error.ts';
 import { inReplay } from '../../headless/pictures.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../model/drill/survey.ts';
-import { type Answer, answersTo, lastAnswerTo } from '../../model/import/answers.ts';
+import { answersTo, lastAnswerTo } from '../../model/import/answers.ts';
 import type { ImportPlan, Trouble } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { ClusterOptions } from '../../model/runs/options.ts';
@@ -27,7 +26,7 @@ import type { Thresholds } from '../../own-app/report/thresholds.ts';
 import { checkOf } from '../../own-app/report/thresholds.ts';
 import { plain } from '../../own-app/report/words.ts';
 import { answeredSettings } from '../../own-app/shared/answered-settings.ts';
-import { assumedBy, confirms, patternsIn, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';
+import { assumedBy, staleAnswers, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';
 import { jsonAt, reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';
@@ -152,24 +151,12 @@ const drilled = (job: Job, seed: number, order: DrillOrder): Promise<Drilled> =>
       // The report says itself what is not ready.
       notes: notesOf(plan, { ...result, unready: [] }, wanted.shown),
       mainNotes: [...headlinesOf(plan, result, wanted.shown), ...result.assumed.map(skippedScriptsOf)],
-      mistakes: staleAmong(confirmed, [...assumed, ...(played.survey.unconfirmed ?? [])], wanted),
+      mistakes: staleAnswers(played.survey, assumed, confirmed, wanted.shown),
     };
   });
 
 const skippedScriptsOf = ({ key, why }: Trouble): string =>
   `${splitKey(key).name} fails in the model with “${why.replace(/\.$/, '')}”, so its scripts and probes are skipped. It may fail in your cluster too.`;
-
-/** A line that confirms nothing would hide the next mistake of that name. A flag may be meant for several apps. */
-function staleAmong(confirmed: readonly Answer[], all: readonly Unconfirmed[], { shown }: WantedImport): string[] {
-  const names = [...new Set(all.map(({ name }) => name))].join(', ') || 'nothing';
-  return confirmed.flatMap(({ value, path, line }) =>
-    patternsIn(value).flatMap((pattern) => {
-      if (path === undefined || all.some((one) => confirms(pattern, one))) return [];
-      const what = `confirm: No question asks about ${pattern}. Correct or remove it. The drill has assumed: ${names}.`;
-      return reportOf(shown(path), { line, what });
-    }),
-  );
-}
 
 function clusterOf(given: DrillArguments): ClusterOptions {
   const { seed = 1, 'kubernetes-version': version, workers = USUAL_WORKERS, cpu, memory, zones, cloud } = given;

@@ -11,7 +11,7 @@ import { questionsOf } from '../../../own-app/report/questions.ts';
 import { type DrillProgress, distinct } from '../../../own-app/report/run.ts';
 import { headlineOf } from '../../../own-app/report/verdict.ts';
 import { warningsOf } from '../../../own-app/report/warnings.ts';
-import { MOST_NAMES, TEXT } from '../../../own-app/report/words.ts';
+import { MOST_NAMES, quoted, TEXT } from '../../../own-app/report/words.ts';
 import { allOf } from '../../../words/lists.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
@@ -100,7 +100,7 @@ function titleOf({ status, progress }: DrillState): string {
 
 function Report({ state, progress }: { readonly state: DrillState; readonly progress: DrillProgress }): ReactNode {
   const session = useSession();
-  const { status, order, base } = state;
+  const { status, order, base, mistakes = [] } = state;
   const { survey, rows } = progress;
   const isFinal = rows.length === survey.failures.length;
   const say = new Namer(progress.survey);
@@ -108,7 +108,7 @@ function Report({ state, progress }: { readonly state: DrillState; readonly prog
   const findings = findingsOf(progress, say);
   const patches = findings.flatMap(({ effect }) => effect?.fix?.changes ?? []);
   const changes = distinct([...(order.changes ?? []), ...patches]);
-  const warnings = warningsOf(survey, say);
+  const warnings = [...warningsOf(survey, say), ...mistakes.map(quoted)];
   const options = base?.options ?? {};
 
   return (

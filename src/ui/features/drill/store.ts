@@ -10,7 +10,7 @@ import { storeOf } from '../../../model/objects/object-store.ts';
 import type { ClusterOptions } from '../../../model/runs/options.ts';
 import type { Run } from '../../../model/runs/run.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
-import { stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
+import { staleAnswers, stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
 import { openLine } from '../../../worker/client.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -40,6 +40,8 @@ export interface DrillState {
   readonly progress?: DrillProgress;
   /** The names of the assumptions that the reader has said to be true. */
   readonly confirmed?: readonly string[];
+  /** The lines in the file of answers that confirm nothing. */
+  readonly mistakes?: readonly string[];
   readonly error?: string;
   readonly abort?: AbortController;
 }
@@ -80,12 +82,13 @@ export async function runDrill(session: Session, order: Order): Promise<void> {
     const steps = drill(replay, rest);
     for (let isDone = false; !isDone; ) {
       const { value, done = false } = await steps.next();
-      const { gaps, assumed, origins } = doubtsAround(session, value.survey.workloads);
+      const { gaps, assumed, origins, answers } = doubtsAround(session, value.survey.workloads);
       const base = store.getState().base ?? (await replay.query({ ask: 'run', isQuick: true }));
       abort.signal.throwIfAborted();
       const unconfirmed = stillUnconfirmed(value.survey, assumed, store.getState().confirmed ?? []);
       const progress = { ...value, survey: { ...value.survey, ...gaps, origins, unconfirmed } };
-      store.setState({ progress, base, status: done ? 'done' : 'running' });
+      const mistakes = staleAnswers(value.survey, assumed, answersTo(answers, 'confirm'));
+      store.setState({ progress, base, mistakes, status: done ? 'done' : 'running' });
       isDone = done;
     }
   } catch (error) {
