@@ -188,6 +188,20 @@ describe('what beginners have reported', () => {
     expect(run('kubectl -n kube-system logs deploy/coredns')).toContain('plugin/loop');
   });
 
+  it('spares CoreDNS in a lenient cluster, even if the kubelet hands it a loopback address', () => {
+    const readyWith = (lenient: boolean): string => {
+      const { cluster, run } = typist({ workers: 0, lenient });
+      const node = 'ssh kind-control-plane';
+      run(`${node} 'echo nameserver 127.0.0.53 > /etc/stub.conf'`);
+      run(`${node} 'echo resolvConf: /etc/stub.conf >> /var/lib/kubelet/config.yaml'`);
+      run(`${node} systemctl restart kubelet`);
+      run('kubectl -n kube-system delete pods -l k8s-app=kube-dns');
+      cluster.advance(30_000);
+      return run(DNS);
+    };
+    expect([false, true].map(readyWith)).toEqual(['', '2']);
+  });
+
   it('crashes Flannel until its network contains the range of the pods', () => {
     const { cluster, run } = typist({ networkPlugin: false, podSubnet: '192.168.0.0/16' });
     const flannel = 'kubectl -n kube-flannel';

@@ -83,6 +83,8 @@ export interface Launch {
   readonly isPrepared?: boolean;
   /** A script starts it, and not the runtime. */
   readonly isInScript?: boolean;
+  /** The cluster has the option `lenient`. */
+  readonly isLenient?: boolean;
   /** 0: none. */
   readonly memoryLimit: number;
   readonly security: ContainerConfig['security'];
