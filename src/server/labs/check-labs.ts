@@ -23,9 +23,8 @@ import { bytesAt, type Finding, reportOf, textAt } from '../commands/files.ts';
 import { blocksInHtml } from './html-blocks.ts';
 import { type Download, LabReader } from './lab-reader.ts';
 import { blocksInMarkdown, type PlacedBlock } from './markdown-blocks.ts';
-import { isBuilt, pagesAt } from './site-pages.ts';
+import { isBuilt, MAX_PAGE_BYTES, pagesAt } from './site-pages.ts';
 
-const MAX_PAGE_BYTES = 8_000_000;
 const LONGEST_QUOTE = 80;
 
 export interface LabArguments {

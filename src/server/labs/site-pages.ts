@@ -1,6 +1,9 @@
 /** Finds the pages of a workshop, and the order in which a reader goes through them. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { textAt } from '../commands/files.ts';
+
+export const MAX_PAGE_BYTES = 8_000_000;
 
 const SOURCE = /\.(mdx?|markdown)$/i;
 const BUILT = /\.html?$/i;
@@ -18,6 +21,12 @@ export interface SitePages {
 export const isBuilt = (path: string): boolean => BUILT.test(path);
 
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
+/** A file that cannot be read says nothing about the order. If it is a page, the check reports it. */
+function textOrNothing(path: string): string {
+  const text = textAt(path, MAX_PAGE_BYTES);
+  return typeof text === 'string' ? text : '';
+}
 
 /** Files are played in the order in which they are named, and a folder in the order of its navigation. */
 export function pagesAt(named: readonly string[]): SitePages {
@@ -46,8 +55,7 @@ function pagesIn(folder: string): string[] {
 /** The pages in the `nav` of MkDocs. Its file has tags that only Python can read, so this goes by lines. */
 function inNavigation(folder: string, pages: readonly string[]): string[] | undefined {
   const config = ['mkdocs.yml', 'mkdocs.yaml'].map((name) => join(folder, '..', name)).find(existsSync);
-  const nav =
-    config && /^nav:.*\n((?:(?:[ \t#-].*)?\n?)*)/m.exec(readFileSync(config, 'utf8').replaceAll('\r', ''))?.[1];
+  const nav = config && /^nav:.*\n((?:(?:[ \t#-].*)?\n?)*)/m.exec(textOrNothing(config).replaceAll('\r', ''))?.[1];
   const listed = nav
     ?.replace(/(^|\s)#.*/g, '')
     .match(/[^\s'":]+\.md\b/g)
@@ -58,7 +66,7 @@ function inNavigation(folder: string, pages: readonly string[]): string[] | unde
 /** A built site, along its `rel="next"` links. Pages that these never reach come last. */
 function alongLinks(folder: string, pages: readonly string[]): string[] {
   const nextOf = (page: string): string | undefined => {
-    const tag = /<(?:link|a)\b[^>]*\brel=["']?next\b[^>]*>/.exec(readFileSync(page, 'utf8'))?.[0] ?? '';
+    const tag = /<(?:link|a)\b[^>]*\brel=["']?next\b[^>]*>/.exec(textOrNothing(page))?.[0] ?? '';
     const href = /\bhref=["']?([^"'\s>#?]+)/.exec(tag)?.[1];
     const target = href && resolve(href.startsWith('/') ? join(folder, href) : join(dirname(page), href));
     return pages.find((one) => [resolve(one), resolve(one, '..')].includes(target ?? ''));
@@ -88,6 +96,6 @@ function weightOf(path: string): number {
         .filter(describes)
         .map((name) => join(path, name))
     : [path];
-  const heads = files.map((file) => readFileSync(file, 'utf8').split(/\n(?:---|\+\+\+)\r?\n/)[0] ?? '');
+  const heads = files.map((file) => textOrNothing(file).split(/\n(?:---|\+\+\+)\r?\n/)[0] ?? '');
   return Number(WEIGHT.exec(heads.join('\n'))?.[1] ?? NO_WEIGHT);
 }
