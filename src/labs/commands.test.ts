@@ -106,6 +106,12 @@ describe('the commands of a block', () => {
     expect(textsIn('# kubectl is needed for this\nkubectl version')).toEqual(['kubectl version']);
   });
 
+  it('leave out what a comment offers as an alternative', () => {
+    const block = 'kubectl get po\n# or, in full:\nkubectl get pods\n\nls\nOR\n\nls -l\npwd\n# Order them\nls -t';
+    expect(textsIn(block)).toEqual(['kubectl get po', 'ls', 'ls -t']);
+    expect(textsIn('# Or use Helm\nhelm list')).toEqual(['helm list']);
+  });
+
   it('know when they are meant for a container', () => {
     expect(commandsIn('kubectl exec -it web -- sh\n/ # ls\nbin etc\nroot@web:/# exit', true)).toEqual([
       { text: 'kubectl exec -it web -- sh', line: 0 },

@@ -21,6 +21,9 @@ const PROGRAMS = new Set(
   choco winget scoop snap apt apt-get yum dnf apk iptables iptables-save ip ps`.split(/\s+/),
 );
 
+/** A comment that announces another way to do what the command before it does. */
+const ALTERNATIVE = /^(#+ *[-(]* *(or|alternative(ly)?|equivalent(ly)?|(option|method) ([2-9]|b))\b|or:?$)/i;
+
 /** The gap between the columns of a table. */
 const COLUMNS = /\S( {3,}|\t)[^\s\\#|]/;
 
@@ -60,12 +63,20 @@ export function commandsIn(block: string, isShell: boolean): Command[] {
   const prompt = promptIn(lines);
   const commands: Command[] = [];
   let isInOutput = false;
+  // An alternative reaches from its comment to the next blank line or comment below its commands.
+  let isAlternative = false;
+  let announcedAt = -1;
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] as string;
     const behindRoot = prompt && ROOT_PROMPT.exec(line);
     const shown = behindRoot ?? prompt?.exec(line);
     const start = line.slice(shown?.[0].length).trimStart();
-    if (start === '' || start.startsWith('#')) continue;
+    const announcesAlternative = commands.length > 0 && ALTERNATIVE.test(line.trim());
+    if (start === '' || start.startsWith('#') || announcesAlternative) {
+      isAlternative = announcesAlternative || (isAlternative && at === announcedAt + 1);
+      if (announcesAlternative) announcedAt = at;
+      continue;
+    }
     const isFirst = commands.length === 0 && !isInOutput;
     const isUnprompted = prompt === undefined || isFirst;
     const isLikely = prompt === undefined && !isInOutput && (isShell || !isFirst) && mayBeCommand(start);
@@ -81,7 +92,7 @@ export function commandsIn(block: string, isShell: boolean): Command[] {
       text += `\n${shown ? next.replace(/^(heredoc|quote|pipe)?>( |$)/, '') : next}`;
     }
     isInOutput = false;
-    if (!readShell(text).isOpen)
+    if (!readShell(text).isOpen && !isAlternative)
       commands.push({ text: withoutAnnotations(text).trim(), line: from, ...(behindRoot && { isInside: true }) });
   }
   return commands;

@@ -30,11 +30,14 @@ export const usesClusterTool = (command: string): boolean =>
 export const usesCluster = (command: string): boolean =>
   programLines(command).some((line) => CLUSTER_TOOL.test(line) && !/^\S+ (version|--version|completion)\b/.test(line));
 
-const ENDLESS = [
+const WATCHING = [
   /^(watch|stern) /,
-  /^(kubectl|k) (.* )?(port-forward|proxy)\b/,
   /^(kubectl|k) (.* )?(get|events) (.* )?(-[A]?w|--watch(-only|=true)?)( |$)/,
   /^((kubectl|k|docker|crictl) (.* )?logs|tail|journalctl) (.* )?(-f|--follow(=true)?)( |$)/,
+];
+const ENDLESS = [
+  ...WATCHING,
+  /^(kubectl|k) (.* )?(port-forward|proxy)\b/,
   /^minikube (tunnel|dashboard|service)\b/,
   /^sleep inf/,
   /^ping (?!.*-c)/,
@@ -46,6 +49,10 @@ export function isEndless(command: string): boolean {
   if (/[^&]&\s*(#.*)?$/.test(command)) return false;
   return ENDLESS_LOOP.test(command) || programLines(command).some((line) => ENDLESS.some((form) => form.test(line)));
 }
+
+/** Whether it goes on showing what happens, and does nothing else. */
+export const onlyWatches = (command: string): boolean =>
+  programLines(command).some((line) => WATCHING.some((form) => form.test(line)));
 
 /** The ports of the laptop that its `kubectl port-forward` listens on. */
 export const forwardedPorts = (command: string): string[] =>

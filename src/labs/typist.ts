@@ -1,12 +1,12 @@
 /** Types a lab's steps into the right terminal, as a reader would. The panel and `kube-orrery check --labs` share it. */
-import { writeFileAct } from '../model/lessons/tasks.ts';
+import { linesToWrite } from '../model/lessons/tasks.ts';
 import type { Act } from '../model/protocol/act.ts';
-import type { TerminalView } from '../model/protocol/terminal.ts';
+import { HIDDEN_TERMINAL, isAtLaptopPrompt, LAPTOP_HOME, type TerminalView } from '../model/protocol/terminal.ts';
 import { quoted } from '../model/text/shell-word.ts';
 import type { Command } from './commands.ts';
 import type { Step, Writing } from './offers.ts';
 import { hasPlaceholder, type Placeholder, placeholderIn } from './placeholders.ts';
-import { forwardedPorts, isEndless, opensSession, usesClusterTool } from './purposes.ts';
+import { forwardedPorts, isEndless, onlyWatches, opensSession, usesClusterTool } from './purposes.ts';
 
 export type TerminalAct = Extract<Act, { readonly terminal: string }>;
 
@@ -24,6 +24,8 @@ export interface Desk {
   pause(): Promise<number>;
   /** Puts a line at the prompt for the reader to complete. Resolves with whether they have entered it. */
   offer(line: string, placeholder: Placeholder): Promise<boolean>;
+  /** A file has been replaced, and its old text is now in `copy`. */
+  tellOfCopy(copy: string): void;
 }
 
 /** `open`: it still runs, or has opened a shell or an editor. `dropped`: nobody has filled in its placeholder. */
@@ -33,15 +35,14 @@ export type Ending = 'done' | 'failed' | 'open' | 'dropped';
 const PATIENCE_MS = 180_000;
 /** A command that should run on, such as a port-forward, has so long to fail. */
 const START_MS = 1_000;
-/** Where `writeFileAct` types. Terminals with such names are not shown. */
-export const HIDDEN_TERMINAL = 'lesson-files';
-const HOME = '/home/user';
+/** A shell in a container has so long to end. */
+const LEAVING_MS = 5_000;
+/** Once there are so many terminals, one that only watches or waits in a container is taken back. */
+const ENOUGH_TERMINALS = 3;
 const CTRL_C = '\x03';
+const CTRL_D = '\x04';
 
 const isBusy = ({ isClosed, waitsFor }: TerminalView): boolean => waitsFor === 'nothing' && !isClosed;
-
-const isAtLaptopPrompt = ({ isClosed, waitsFor, host }: TerminalView): boolean =>
-  isClosed || (waitsFor === 'command' && host === undefined);
 
 export class Typist {
   readonly #desk: Desk;
@@ -92,13 +93,16 @@ export class Typist {
 
   async #write({ path, text, isEdit }: Writing, onSent: () => void): Promise<Ending> {
     const desk = this.#desk;
-    const { id, editor, host, directory = HOME } = await this.#settled(desk.current(), 0);
+    const { id, editor, host, directory = LAPTOP_HOME } = await this.#settled(desk.current(), 0);
     const absolute = path
       .replace(/^(?![~/])(\.\/)?/, `${directory}/`)
-      .replace(/^~/, host === undefined || isEdit ? HOME : '/root');
+      .replace(/^~/, host === undefined || isEdit ? LAPTOP_HOME : '/root');
     const old = isEdit || host !== undefined || absolute.startsWith('/tmp/') ? undefined : await desk.read(absolute);
     // The block may be only an excerpt, or the reader may have changed the file.
-    if (old?.trim() && old.trim() !== text.trim()) desk.act(writing(`${absolute}.bak`, old));
+    if (old?.trim() && old.trim() !== text.trim()) {
+      desk.act(writing(`${absolute}.bak`, old));
+      desk.tellOfCopy(`${path}.bak`);
+    }
     const isEdited = editor !== undefined && `/${editor.path}`.endsWith(`/${path.replace(/^[.~]?\//, '')}`);
     const act: TerminalAct = isEdited ? { act: 'leaveEditor', terminal: id, text } : writing(absolute, text);
     // The hidden terminal is on the laptop, and a reader who has logged in to a node means that node's disk.
@@ -142,13 +146,31 @@ export class Typist {
   async #changeTerminal(): Promise<TerminalView> {
     const desk = this.#desk;
     const inherits = desk.current();
-    for (let number = 1; ; number++) {
-      const terminal = String(number);
-      if (!isAtLaptopPrompt(await desk.look(terminal))) continue;
-      desk.act({ act: 'type', terminal, text: '', inherits });
-      desk.show(terminal);
-      return this.#settled(terminal, 0);
+    let terminal = await this.#firstFree();
+    if (Number(terminal) > ENOUGH_TERMINALS) terminal = (await this.#takeBack()) ?? terminal;
+    desk.act({ act: 'type', terminal, text: '', inherits });
+    desk.show(terminal);
+    return this.#settled(terminal, 0);
+  }
+
+  async #firstFree(): Promise<string> {
+    let number = 1;
+    while (!isAtLaptopPrompt(await this.#desk.look(String(number)))) number++;
+    return String(number);
+  }
+
+  /** Frees an earlier terminal in which nothing runs that the cluster or a later step could need. */
+  async #takeBack(): Promise<string | undefined> {
+    const desk = this.#desk;
+    const { id: current, all } = await desk.look(desk.current());
+    for (const terminal of all.filter((id) => id !== current && /^\d+$/.test(id))) {
+      const view = await desk.look(terminal);
+      const isWatching = isBusy(view) && onlyWatches(await desk.lastCommand(terminal));
+      if (!isWatching && view.waitsFor !== 'line') continue;
+      desk.act({ act: 'type', terminal, text: isWatching ? CTRL_C : CTRL_D });
+      if (isAtLaptopPrompt(await this.#settled(terminal, LEAVING_MS))) return terminal;
     }
+    return undefined;
   }
 
   async #endIn(terminal: string, patienceMs: number): Promise<Ending> {
@@ -171,7 +193,8 @@ export class Typist {
 }
 
 /** Writes a file, by its absolute path, at a terminal that is not shown. */
-function writing(path: string, text: string): TerminalAct {
-  const write = writeFileAct(path, text) as Extract<Act, { act: 'type' }>;
-  return { ...write, text: `mkdir -p ${quoted(path.replace(/[^/]*$/, ''))} && ${write.text}` };
-}
+const writing = (path: string, text: string): TerminalAct => ({
+  act: 'type',
+  terminal: HIDDEN_TERMINAL,
+  text: `mkdir -p ${quoted(path.replace(/[^/]*$/, ''))} && ${linesToWrite(path, text)}`,
+});

@@ -12,6 +12,7 @@ import {
 import { MARKING_RULES } from '../model/lessons/lesson.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { SavedChoices } from '../model/protocol/choices.ts';
+import { HIDDEN_TERMINAL } from '../model/protocol/terminal.ts';
 import type { Run, RunInput } from '../model/runs/run.ts';
 import { CUT_OFF, readJson } from '../model/text/read-json.ts';
 import { whyNotJson } from '../words/files.ts';
@@ -69,7 +70,7 @@ export function beforeGoingTo(work: HandIn, index: number): HandIn {
   return isSafe ? work : { ...work, versions: [...versions, stops] };
 }
 
-const isSaving = ({ input }: RunInput): boolean => input.act === 'type' && input.terminal === 'lesson-files';
+const isSaving = ({ input }: RunInput): boolean => input.act === 'type' && input.terminal === HIDDEN_TERMINAL;
 
 function inputOf({ input, refused }: RunInput, ms: number): StudentInput | undefined {
   // What has prepared the stop may have ended at its very beginning.
@@ -81,7 +82,7 @@ function inputOf({ input, refused }: RunInput, ms: number): StudentInput | undef
     return { ms, terminal, download: input.text ?? '', status: input.status, url: input.url };
   if (input.act !== 'type' || input.text === '') return undefined;
   const [, save, text = ''] =
-    (terminal === 'lesson-files' && /^cat > (\S+) <<'\w+'\n(.*)\n\w+\n$/s.exec(input.text)) || [];
+    (terminal === HIDDEN_TERMINAL && /^cat > (\S+) <<'\w+'\n(.*)\n\w+\n$/s.exec(input.text)) || [];
   return save === undefined ? { ms, terminal, type: input.text } : { ms, save, text };
 }
 

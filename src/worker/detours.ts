@@ -1,4 +1,5 @@
 import type { DetourOrder, DetourStart } from '../model/protocol/detour.ts';
+import { HIDDEN_TERMINAL } from '../model/protocol/terminal.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
@@ -94,5 +95,5 @@ export class Detours {
 /** Only the bridge can tell whether the request of a real program is an act. */
 function isUnscripted(message: ToWorker): boolean {
   if (message.type === 'query') return message.query.ask === 'lesson' && message.query.call === 'runImport';
-  return message.type === 'input' && !('terminal' in message.input && message.input.terminal === 'lesson-files');
+  return message.type === 'input' && !('terminal' in message.input && message.input.terminal === HIDDEN_TERMINAL);
 }

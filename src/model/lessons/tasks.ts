@@ -1,5 +1,7 @@
 /** Tasks are what the reader does in a stop. They are marked from the state of the cluster. */
+
 import type { Act } from '../protocol/act.ts';
+import { HIDDEN_TERMINAL } from '../protocol/terminal.ts';
 import { sh, withInput } from '../text/shell-word.ts';
 import type { Lesson, Step, Stop, Task } from './lesson.ts';
 import { editedIn } from './stop-files.ts';
@@ -79,12 +81,19 @@ export function scoreOf(tasks: readonly Task[], marks: readonly TaskMark[]): { e
   return { earned: sum(tasks.filter((_, i) => marks[i]?.isDone)), possible: sum(tasks) };
 }
 
-/** Writes a file into the laptop's home directory, at a terminal that is not shown. */
-export function writeFileAct(name: string, text: string): Act {
+/** The lines that write a file when they are typed. */
+export function linesToWrite(path: string, text: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal would take these for Ctrl-C and Ctrl-D.
   const lines = text.replace(/[\x03\x04]/g, '').trimEnd();
-  return { act: 'type', terminal: 'lesson-files', text: `${withInput(sh`cat > ${name}`, lines, 'END_OF_FILE')}\n` };
+  return `${withInput(sh`cat > ${path}`, lines, 'END_OF_FILE')}\n`;
 }
+
+/** Writes a file into the laptop's home directory, at a terminal that is not shown. */
+export const writeFileAct = (name: string, text: string): Act => ({
+  act: 'type',
+  terminal: HIDDEN_TERMINAL,
+  text: linesToWrite(name, text),
+});
 
 /** Whether the users' browser is shown at a stop: as it says, or as the last stop that said so. */
 export const hasShopAt = ({ stops }: Lesson, index: number): boolean =>

@@ -3,9 +3,10 @@ import { createCluster, perform, type SimulatedCluster } from '../../engine/clus
 import { loadAllParts } from '../../engine/parts.ts';
 import type { Step } from '../../labs/offers.ts';
 import { type LabSettings, MAX_LAB_FILE_BYTES, optionsOf } from '../../labs/settings.ts';
-import { type Desk, HIDDEN_TERMINAL, Typist } from '../../labs/typist.ts';
+import { type Desk, Typist } from '../../labs/typist.ts';
 import { indexFilterFor } from '../../model/helm/chart-index.ts';
 import type { Conditions } from '../../model/lessons/conditions.ts';
+import { HIDDEN_TERMINAL } from '../../model/protocol/terminal.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
 import { lessonHostOf, Performer } from '../../worker/lessons/performer.ts';
 import { withoutEscapes } from '../../worker/lessons/typed-commands.ts';
@@ -81,6 +82,7 @@ export class LabReader {
         return cluster.now;
       },
       offer: async () => false,
+      tellOfCopy: () => {},
     };
   }
 

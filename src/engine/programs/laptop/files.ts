@@ -1,3 +1,4 @@
+import { LAPTOP_HOME } from '../../../model/protocol/terminal.ts';
 import type { Env } from '../../kernel/types.ts';
 import { type NodeSetup, nodeFiles, nodeFilesAt } from '../../os/node/node-files.ts';
 import { directories, treeOf } from '../../os/shell/disk.ts';
@@ -6,7 +7,7 @@ import { type DiskLocation, type FileSystem, fileSystem, type User } from '../..
 import { accountFiles } from '../../os/shell/operating-systems.ts';
 import type { Laptop } from './state.ts';
 
-export const HOME = '/home/user';
+export const HOME = LAPTOP_HOME;
 export const USER: User = { uid: 1000, gid: 1000, groups: [] };
 
 /** The user owns these, because `sudo` changes no permissions here. */

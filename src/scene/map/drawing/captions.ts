@@ -92,7 +92,7 @@ function addCaption(map: MapDrawing, row: PlacedRow, item: Item, room: Rect, { s
   } = item;
   const isBeside = room.x >= right(area);
   const fits = (words: string | undefined): boolean => words !== undefined && widthOf(words) <= room.width;
-  const names = row.isThin ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
+  const names = row.isThin && row.type !== 'bare-pods' ? [titleOf(row)[1]] : namesOf(sheet, contents.parts, pod);
   const own = isCount ? undefined : (names.find(fits) ?? (room.width > 90 ? names.at(-1) : undefined));
   const name = own !== undefined && withKind ? `Pod ${own}` : own;
   const hasAddress = contents.parts.has('rules') && row.services.some((service) => service === contents.service);

@@ -6,6 +6,7 @@ import { isPlayed } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { HIDDEN_TERMINAL } from '../../../model/protocol/terminal.ts';
 import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { DROPPED, Walk } from '../../../stepping/walk.ts';
@@ -342,7 +343,7 @@ async function rewind(session: Session): Promise<void> {
   session.source.pause();
   await stepperOf(session).goTo(visit.at);
   // An act in the past begins a new branch, in which the reader's acts are not replayed.
-  await session.source.input({ act: 'type', terminal: 'lesson-files', text: '' });
+  await session.source.input({ act: 'type', terminal: HIDDEN_TERMINAL, text: '' });
   await stepperOf(session).passTo(visit.at);
   walkOf(session).branch = session.mirror.branch;
   set(session, {

@@ -11,7 +11,8 @@ import { PausedBar } from './PausedBar.tsx';
 import { plain } from './paint.ts';
 import { Screen } from './screen.ts';
 import styles from './Terminal.module.css';
-import { act, followEngine, showTerminal, terminalsStore, type } from './terminals.ts';
+import { TerminalBar } from './TerminalBar.tsx';
+import { act, followEngine, terminalsStore, type } from './terminals.ts';
 import { TEXT } from './text.ts';
 import { takeTypedAhead } from './type-ahead.ts';
 
@@ -69,7 +70,7 @@ export function Terminal({ marked, takesFocus = true, turn, old, below }: Termin
         <PausedBar />
         {below}
       </div>
-      <Bar />
+      <TerminalBar />
     </div>
   );
 }
@@ -200,30 +201,5 @@ function Transcript() {
         <div key={from + skipped + line.index}>{plain(line[0])}</div>
       ))}
     </div>
-  );
-}
-
-function Bar() {
-  const session = useSession();
-  const { ids, current } = useStore(terminalsStore(session));
-  return (
-    <nav className={styles.bar} aria-label={TEXT.terminals}>
-      {ids.length > 1 &&
-        ids
-          .toSorted((one, other) => Number(one) - Number(other))
-          .map((id) => (
-            <Button
-              key={id}
-              small
-              look="plain"
-              label={TEXT.terminal(id)}
-              aria-pressed={id === current}
-              onClick={() => showTerminal(session, id)}
-            >
-              {id}
-            </Button>
-          ))}
-      <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal(session)} />
-    </nav>
   );
 }

@@ -1,4 +1,4 @@
-import type { TerminalView } from '../../../model/cluster.ts';
+import { isAtLaptopPrompt, type TerminalView } from '../../../model/protocol/terminal.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
@@ -38,7 +38,7 @@ async function runNow(session: Session, line: string): Promise<void> {
   const { current, ids } = terminalsStore(session).getState();
   await untilFree(session, current, PATIENCE_MS);
   const all = [current, ...ids];
-  const free = (await Promise.all(all.map((id) => lookAt(session, id)))).find(isFree);
+  const free = (await Promise.all(all.map((id) => lookAt(session, id)))).find(isAtLaptopPrompt);
   showTerminal(session, free?.id);
   // In Present mode, a slide shows the command and its output by itself.
   const { lesson, isHeld } = lessonStore(session).getState();
@@ -51,7 +51,7 @@ async function runNow(session: Session, line: string): Promise<void> {
 async function untilFree(session: Session, id: string, mostMs: number): Promise<void> {
   const { typedAt } = queueOf(session);
   while (performance.now() - typedAt < mostMs) {
-    if (isFree(await lookAt(session, id))) return;
+    if (isAtLaptopPrompt(await lookAt(session, id))) return;
     await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
   }
 }
@@ -60,5 +60,5 @@ async function untilFree(session: Session, id: string, mostMs: number): Promise<
 export const lookAt = ({ source }: Session, id: string): Promise<TerminalView> =>
   source.query({ ask: 'terminal', id, since: Number.MAX_SAFE_INTEGER });
 
-const isFree = ({ isClosed, waitsFor, host, hasUnread }: TerminalView): boolean =>
-  !hasUnread && (isClosed === true || (waitsFor === 'command' && host === undefined));
+export const lastCommandAt = async ({ source }: Session, id: string): Promise<string> =>
+  (await source.query({ ask: 'commandHistory', id })).at(-1) ?? '';

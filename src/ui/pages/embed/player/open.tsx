@@ -9,6 +9,7 @@ import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
+import { followSight } from '../../../session/sight.ts';
 import { setChoice } from '../../../session/view.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
 import { isExercise, SCENARIO_LAYERS } from '../guidance.ts';
@@ -57,17 +58,10 @@ export const openPlayer: OpenPlayer = async (opening) => {
     if (said.event !== 'end' || director.store.getState().teller !== 'reader') tell(said);
   });
   const report = ({ message }: Error): void => tell({ event: 'error', message });
-  let isOnScreen = true;
-  const see = (isSeen: boolean): void => {
-    isOnScreen = isSeen;
-    session.source.visible(isSeen && document.visibilityState === 'visible');
-  };
-  // After the engine's own listener for hidden tabs, which knows less.
-  document.addEventListener('visibilitychange', () => see(isOnScreen));
   const stops = lessonStore(session).getState().lesson?.stops ?? [];
   return {
     isAsking: stops.some((stop) => stop.question !== undefined || isExercise(stop)),
-    see,
+    see: followSight(session),
     obey(command) {
       if (command.command === 'still')
         void stillNow(session, title).then((picture) => tell({ event: 'still', picture }));

@@ -113,7 +113,7 @@ function Running({ site, startAgain }: PanelProps): ReactNode {
           <Handle
             edge="top"
             label={TEXT.terminalHeight}
-            size={height ?? Math.round(innerHeight * 0.42)}
+            size={height ?? Math.round(innerHeight * 0.4)}
             least={LEAST_HEIGHT}
             most={innerHeight - LEAST_HEIGHT}
             onResize={setHeight}
@@ -152,13 +152,14 @@ function MapWithSentence(): ReactNode {
 
 function Notices(): ReactNode {
   const lab = labStore(useSession());
-  const { unsaved, notices } = useStore(lab);
+  const { unsaved, notices, remark } = useStore(lab);
   const refusal = useView((state) => state.refusal?.message);
   const problem = usePlayback(({ stopped }) => stopped && TEXT.engineStopped(stopped)) ?? refusal;
   return (
     <div role="alert" className={styles.notices}>
       {unsaved !== undefined && <p>{TEXT.unsaved[unsaved]}</p>}
       {problem !== undefined && <p>{problem}</p>}
+      {remark !== undefined && <p className={styles.remark}>{remark}</p>}
       {notices.slice(0, 1).map((notice) => (
         <p key={notice}>
           {notice}

@@ -2,7 +2,7 @@
 import type { Job } from '../../../../labs/saved-lab.ts';
 import { arrivalAt } from '../../../../labs/settings.ts';
 import { type Desk, Typist } from '../../../../labs/typist.ts';
-import { lookAt } from '../../../features/terminal/run.ts';
+import { lastCommandAt, lookAt } from '../../../features/terminal/run.ts';
 import { act, showTerminal, terminalsStore } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
 import { perSession } from '../../../session/per-session.ts';
@@ -32,7 +32,7 @@ function deskOf(session: Session): Desk {
     current: () => terminals.getState().current,
     show: (terminal) => showTerminal(session, terminal),
     look: (terminal) => lookAt(session, terminal),
-    lastCommand: async (id) => (await session.source.query({ ask: 'commandHistory', id })).at(-1) ?? '',
+    lastCommand: (terminal) => lastCommandAt(session, terminal),
     read: async (path) => (await session.source.query({ ask: 'laptopFile', path })) ?? undefined,
     act(input) {
       const { size, current } = terminals.getState();
@@ -40,6 +40,7 @@ function deskOf(session: Session): Desk {
       if (isShown) remember(session, recallable([input.text.slice(0, -1)]));
       void act(session, input.act === 'type' && size ? { ...input, size } : input);
     },
+    tellOfCopy: (copy) => labStore(session).setState({ remark: TEXT.keptCopy(copy) }),
     pause: () => moment().then(() => session.mirror.now),
     async offer(line, { text, at }) {
       const lab = labStore(session);
@@ -99,7 +100,7 @@ export function enqueue(session: Session, job: Job): void {
   const state = lab.getState().states[job.id];
   // An impatient second press must not create everything twice.
   const isUnderWay = state === 'waiting' || state === 'running';
-  if (!isUnderWay) lab.setState(({ queue }) => ({ queue: [...queue, job] }));
+  if (!isUnderWay) lab.setState(({ queue }) => ({ queue: [...queue, job], remark: undefined }));
   setState(session, job.id, isUnderWay ? state : 'waiting');
   if (!workOf(session).isBusy) void work(session);
 }

@@ -1,4 +1,5 @@
 /** Opens the panel of a lab in its frame. */
+
 import { createRoot } from 'react-dom/client';
 import { readSavedLab } from '../../../../labs/saved-lab.ts';
 import { createWorkerSource } from '../../../../worker/client.ts';
@@ -8,6 +9,7 @@ import { SessionContext } from '../../../session/context.ts';
 import { createSession } from '../../../session/create-session.ts';
 import { preferences, showTheme } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
+import { followSight } from '../../../session/sight.ts';
 import { when } from '../../../session/when.ts';
 import { loadPicture } from '../../../stage/Diagram.tsx';
 import { guidanceAt } from '../../embed/guidance.ts';
@@ -98,13 +100,6 @@ async function openCluster(session: Session, site: LabSite, kept: Kept | undefin
 
 function panelOf(session: Session, site: LabSite): LabPanel {
   const lab = labStore(session);
-  let isOpen = true;
-  const see = (isSeen: boolean): void => {
-    isOpen = isSeen;
-    session.source.visible(isSeen && document.visibilityState === 'visible');
-  };
-  // After the session's own listener for hidden tabs, which knows less.
-  document.addEventListener('visibilitychange', () => see(isOpen));
   return {
     run(job) {
       const { file } = lab.getState();
@@ -121,7 +116,7 @@ function panelOf(session: Session, site: LabSite): LabPanel {
     serves: (host) => ingressOf(session, host) !== undefined,
     turnPage: () => turnPage(session, site.page()),
     followTheme: () => followTheme(site),
-    see,
+    see: followSight(session),
     focus: () => lab.setState(({ turn = 0 }) => ({ tab: 'terminal', turn: turn + 1 })),
   };
 }

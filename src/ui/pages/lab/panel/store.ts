@@ -20,6 +20,8 @@ export interface LabState {
   readonly unsaved?: 'full' | 'blocked';
   /** What has gone wrong, until the reader closes it. */
   readonly notices: readonly string[];
+  /** What the last press has done out of sight. */
+  readonly remark?: string;
   /** Why there is no cluster to show. */
   readonly stopped?: { readonly why: 'taken' | 'unreadable' | 'settings'; readonly text: string };
   /** The text of a block, for which the reader is asked for a file name. */

@@ -1,0 +1,57 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { isAtLaptopPrompt } from '../../../model/protocol/terminal.ts';
+import { Button } from '../../kit/Button.tsx';
+import { useSession } from '../../session/context.ts';
+import { useNow } from '../../session/selectors.ts';
+import type { Session } from '../../session/session.ts';
+import { lastCommandAt, lookAt } from './run.ts';
+import styles from './Terminal.module.css';
+import { showTerminal, terminalsStore } from './terminals.ts';
+import { TEXT } from './text.ts';
+
+const LOOK_EVERY_MS = 1_000;
+
+/** Chooses among the terminals, and opens another one. */
+export function TerminalBar(): ReactNode {
+  const session = useSession();
+  const ids = useStore(terminalsStore(session), (state) => state.ids);
+  const hasSeveral = ids.length > 1;
+  return (
+    <nav className={styles.bar} aria-label={TEXT.terminals} data-several={hasSeveral}>
+      {hasSeveral && ids.toSorted((one, other) => Number(one) - Number(other)).map((id) => <Tab key={id} id={id} />)}
+      <Button small look="plain" icon="plus" label={TEXT.another} onClick={() => showTerminal(session)} />
+    </nav>
+  );
+}
+
+/** A terminal that is not shown says what still runs in it. */
+function Tab({ id }: { readonly id: string }): ReactNode {
+  const session = useSession();
+  const isShown = useStore(terminalsStore(session), ({ current }) => current === id);
+  const now = useNow(LOOK_EVERY_MS);
+  const [running, setRunning] = useState('');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it asks again as time passes.
+  useEffect(() => {
+    if (isShown) setRunning('');
+    else void runningAt(session, id).then(setRunning);
+  }, [session, id, isShown, now]);
+  return (
+    <Button
+      small
+      look="plain"
+      label={TEXT.terminal(id)}
+      aria-description={running || undefined}
+      aria-pressed={isShown}
+      onClick={() => showTerminal(session, id)}
+    >
+      {id}
+      {running !== '' && <code>{running.replace(/^kubectl /, '')}</code>}
+    </Button>
+  );
+}
+
+async function runningAt(session: Session, id: string): Promise<string> {
+  if (!session.source.isConnected()) return '';
+  return isAtLaptopPrompt(await lookAt(session, id)) ? '' : lastCommandAt(session, id);
+}
