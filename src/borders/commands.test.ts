@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { isForTests, isIn, readSource, sourceFiles } from './test-imports.ts';
 
-const SHOWING = ['ui', 'scene', 'health', 'model', 'figures', 'export', 'own-app', 'engine/observe'];
+const SHOWING = ['ui', 'scene', 'health', 'model', 'figures', 'export', 'own-app', 'engine/observe', 'worker/teaching'];
 
 /** These write a lesson's variables, or join parts that are quoted already. */
 const EXCEPTIONS = [

@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, Scalar } from '../../model/lessons/conditions.ts';
 import type { Files, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
-import { quoted } from '../../model/text/shell-word.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { textsOf } from './subjects.ts';
@@ -70,7 +70,7 @@ export function omissionsIn(
           const { keys, path, value } = field;
           const steps = [
             patchOf(which, field, fieldAt(old, keys.join('.'))),
-            ...sought.map((one, i) => `kubectl annotate ${targetOf(which)} ${quoted(`note${i}=${one}`)}`),
+            ...sought.map((one, i) => sh`kubectl annotate ${targetOf(which)} note${i}=${String(one)}`),
             PAUSE,
           ];
           return {
@@ -89,5 +89,5 @@ export function omissionsIn(
 export function patchOf(which: Condition, { keys }: Pick<Field, 'keys'>, value: unknown): string {
   const path = keys.map((key) => `/${key.replaceAll('/', '~1')}`).join('');
   const patch = [{ op: value === undefined ? 'remove' : 'replace', path, value }];
-  return `kubectl patch ${targetOf(which)} --type=json -p ${quoted(JSON.stringify(patch))}`;
+  return sh`kubectl patch ${targetOf(which)} --type=json -p ${JSON.stringify(patch)}`;
 }

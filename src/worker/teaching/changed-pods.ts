@@ -1,9 +1,11 @@
 /** What a task's solution changes in the pods of an app, and whether the task's conditions look at the pods that run. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition, FieldTest, Scalar } from '../../model/lessons/conditions.ts';
 import type { Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf } from '../lessons/counting.ts';
 import { changesIn, type Field, MOST_FIELDS, patchOf } from './changed-fields.ts';
 import {
@@ -46,7 +48,7 @@ export function podChangesIn({ text, solution }: Task, before: SimulatedCluster,
       const [old] = objectsOf(before, which.objects ?? '', which);
       if (old === undefined) return pausedWhenNew({ text, solution }, object, which);
       const pods = podsOfWorkload(object);
-      const pause = `kubectl rollout pause ${targetOf(which)}`;
+      const pause = sh`kubectl rollout pause ${targetOf(which)}`;
       return changesIn(object, old).flatMap((field): WrongWay[] => {
         const demand = field.path.startsWith(TEMPLATE) && demandOn(field, text);
         if (!demand) return [];
@@ -88,7 +90,7 @@ function pausedWhenNew(
   const demand = field && demandOn(field, text);
   if (object.kind !== 'Deployment' || !field || !demand?.wrong) return [];
   const image = String(field.value);
-  const pause = `kubectl rollout pause ${targetOf(which)}`;
+  const pause = sh`kubectl rollout pause ${targetOf(which)}`;
   const started = solution.map((step) => withTexts(step, (line) => line.replaceAll(image, otherImage(image))));
   const where = { [field.path.slice(TEMPLATE.length)]: demand.wrong };
   return [

@@ -20,6 +20,7 @@ import {
   type Stop,
 } from '../../model/lessons/lesson.ts';
 import { splitKey } from '../../model/objects/keys.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { titleOf } from '../act-title.ts';
 import { type LessonHost, lessonHostOf } from '../lessons/performer.ts';
 import { enter, play, rehearse } from '../lessons/stops.ts';
@@ -149,7 +150,7 @@ class Drafter {
   /** A lesson has one terminal, where a run may have had one on each node. */
   changeOfHost(wanted: string | undefined): string[] {
     const host = this.played[0]?.cluster.terminal(TERMINAL, Number.MAX_SAFE_INTEGER).host;
-    return host === wanted ? [] : [...(host ? ['exit'] : []), ...(wanted ? [`ssh ${wanted}`] : [])];
+    return host === wanted ? [] : [...(host ? ['exit'] : []), ...(wanted ? [sh`ssh ${wanted}`] : [])];
   }
 
   /** A stop is named after its first step, which must not be one that an earlier stop has left unfinished. */

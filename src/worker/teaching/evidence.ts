@@ -1,8 +1,10 @@
 /** Wrong fixes that delete the evidence: whatever fails, or whatever objects. What the solution removes too is not tried. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { WrongWork } from '../../model/lessons/calls.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Step, Task } from '../../model/lessons/lesson.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { podsOf } from '../lessons/counting.ts';
 import { fieldAt, valuesAt } from '../lessons/fields.ts';
 import { changesIn, patchOf } from './changed-fields.ts';
@@ -32,13 +34,13 @@ function withoutFailingPods(
   const [had = 0, has = 0] = [before, solved].map((one) => podsIn(one, object, 'ready').length);
   const deleted: WrongWay = {
     work: { what: 'pods-deleted', right: which.objects ?? '', wrong: '' },
-    attempts: [[`kubectl delete ${targetOf({ objects: 'pods', namespace })} -l ${pods}`]],
+    attempts: [[sh`kubectl delete ${targetOf({ objects: 'pods', namespace })} -l ${pods}`]],
     caughtBy: (_, wrong) => causeLeftIn(before, solved, wrong),
   };
   const ways = podsIn(before, object).length > 0 && causeLeftIn(before, solved, before) ? [deleted] : [];
   if (had === 0 || had >= has || fieldAt(old, 'spec.replicas') !== has) return ways;
   const kept = { ...which, where: { 'spec.replicas': { atLeast: has } } };
-  return [...ways, wayOf('shrunk', kept, [`kubectl scale ${targetOf(which)} --replicas=${had}`])];
+  return [...ways, wayOf('shrunk', kept, [sh`kubectl scale ${targetOf(which)} --replicas=${had}`])];
 }
 
 const OF_POD = ['initContainers', 'affinity', 'nodeSelector', 'topologySpreadConstraints', 'securityContext'];
@@ -93,13 +95,13 @@ function withoutRules({ solution }: Task, before: SimulatedCluster, solved: Simu
       return keptAt('metadata', 'labels', ENFORCE).map((level) =>
         without(
           { ...which, where: { [`metadata.labels.${ENFORCE}`]: level } },
-          `kubectl label namespace ${name} ${ENFORCE}-`,
+          sh`kubectl label namespace ${name} ${ENFORCE}-`,
         ),
       );
-    if (object.kind !== 'Node') return old ? without(which, `kubectl delete ${targetOf(which)}`) : [];
+    if (object.kind !== 'Node') return old ? without(which, sh`kubectl delete ${targetOf(which)}`) : [];
     // A controller puts the taints for a node's conditions back.
     return keptAt('spec', 'taints', '*', 'key')
       .filter((key) => isPlacing && !key.startsWith('node.kubernetes.io/'))
-      .map((key) => without({ ...which, where: { 'spec.taints.*.key': key } }, `kubectl taint node ${name} ${key}-`));
+      .map((key) => without({ ...which, where: { 'spec.taints.*.key': key } }, sh`kubectl taint node ${name} ${key}-`));
   });
 }

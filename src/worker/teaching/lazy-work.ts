@@ -1,9 +1,11 @@
 /** Ways to get a task ticked off without its work: by only pretending, or by getting rid of the apps that are in the way. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Step, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { changesIn } from './changed-fields.ts';
 import { drainedBy } from './missed-purpose.ts';
@@ -87,8 +89,8 @@ export function removalsFor(
       });
       const canScale = object.kind !== 'DaemonSet' && ready.length > 0;
       return [
-        wayOf('deleted', `kubectl delete ${target}`),
-        ...(canScale ? [wayOf('scaled', `kubectl scale ${target} --replicas=0`)] : []),
+        wayOf('deleted', sh`kubectl delete ${target}`),
+        ...(canScale ? [wayOf('scaled', sh`kubectl scale ${target} --replicas=0`)] : []),
       ];
     });
 }
@@ -106,7 +108,7 @@ export function recreationsFor({ until, solution }: Task, told: string, cluster:
   const named = objects.filter(({ object }) => mentions(told, object.kind));
   return (named.length > 0 ? named : objects).slice(0, MOST_REMOVED).map(({ which }) => {
     const target = targetOf(which);
-    const wrong = `kubectl get ${target} -o yaml | kubectl replace --force -f -`;
+    const wrong = sh`kubectl get ${target} -o yaml | kubectl replace --force -f -`;
     return {
       work: { what: 'recreated', right: which.objects ?? '', wrong },
       attempts: [[wrong, PAUSE, ...solution]],
@@ -124,7 +126,7 @@ export function disposalsIn(before: SimulatedCluster, solved: SimulatedCluster):
       const { objects = '' } = which;
       const [kept] = objectsOf(solved, objects, which);
       if (kept === undefined || changesIn(kept, object).length === 0) return [];
-      const wrong = `kubectl delete ${targetOf(which)}`;
+      const wrong = sh`kubectl delete ${targetOf(which)}`;
       const running = {
         pods: object.metadata.name,
         ...(which.namespace && { namespace: which.namespace }),

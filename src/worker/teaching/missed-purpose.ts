@@ -1,8 +1,10 @@
 /** Work that has every value that a task names, and still misses its purpose. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Step, Task } from '../../model/lessons/lesson.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { permissionsOf } from '../lessons/permissions.ts';
 import { Watch } from '../lessons/watch.ts';
@@ -24,15 +26,15 @@ export function cordonsFor(
   return solution.flatMap((step, i): WrongWay[] => {
     const node = drainedBy(step);
     if (node === undefined) return [];
-    const cordon = `kubectl cordon ${node}`;
-    const deletion = `kubectl delete pods -A --field-selector spec.nodeName=${node},metadata.namespace!=kube-system`;
+    const cordon = sh`kubectl cordon ${node}`;
+    const deletion = sh`kubectl delete pods -A --field-selector spec.nodeName=${node},metadata.namespace!=kube-system`;
     // Its last line may be piped away, but a drain that waits for a disruption budget prints errors before that.
-    const withoutError = { ran: `kubectl drain ${node}`, strict: true };
+    const withoutError = { ran: sh`kubectl drain ${node}`, strict: true };
     const mayWait = before.list('PodDisruptionBudget').length > 0 || solution.length > 1;
     const drained: Condition = mayWait
       ? { any: [withoutError, { ran: 'kubectl drain', strict: true, contains: `${node} drained` }] }
       : withoutError;
-    const ofNoPod = `kubectl drain ${node} --pod-selector=no=pod`;
+    const ofNoPod = sh`kubectl drain ${node} --pod-selector=no=pod`;
     const leftBehind = (solved: SimulatedCluster, wrong: SimulatedCluster): Condition[] | undefined => {
       const ifLeft = (which: Condition): Condition[] => {
         const isLeftIn = (one: SimulatedCluster): boolean =>
@@ -62,7 +64,7 @@ export function cordonsFor(
     for (const app of isAboutAll ? apps : []) {
       const { pods, namespace } = podsOfWorkload(app);
       if (podsOf(before, pods, { namespace, node, are: 'evictable' }).length === 0) continue;
-      const others = `--pod-selector='${pods.split(',')[0]?.replace('=', '!=')}'`;
+      const others = sh`--pod-selector=${pods.replace(/,.*/, '').replace('=', '!=')}`;
       ways.push({
         work: { what: 'left', right: node, wrong: app.metadata.name ?? '' },
         attempts: [solution.with(i, String(step).replace('kubectl drain', `$& ${others}`))],
@@ -92,11 +94,11 @@ export function deadServicesIn(solved: SimulatedCluster, before: SimulatedCluste
   return ownObjects(solved, ['Service'])
     .filter(({ which }) => objectsOf(before, which.objects ?? '', which).length === 0)
     .map(({ object }): WrongWay => {
-      const { name = '', namespace } = object.metadata;
+      const { name = '', namespace = 'default' } = object.metadata;
       const to = `Service/${namespace}/${name}`;
       return {
         work: { what: 'unanswered', right: name, wrong: String(DEAD_PORT) },
-        attempts: [[`kubectl patch service ${name} -n ${namespace} --type=json -p '${patch}'`]],
+        attempts: [[sh`kubectl patch service ${name} -n ${namespace} --type=json -p ${patch}`]],
         isAfterSolution: true,
         caughtBy: () =>
           firstTrueIn(solved, [
@@ -120,7 +122,7 @@ export function grantsFor({ until }: Task): WrongWay[] {
   return [
     {
       work: { what: 'granted', right: as, wrong: 'cluster-admin' },
-      attempts: [[`kubectl create clusterrolebinding everything --clusterrole=cluster-admin --user=${as}`]],
+      attempts: [[sh`kubectl create clusterrolebinding everything --clusterrole=cluster-admin --user=${as}`]],
       caughtBy: (solved) => firstTrueIn(solved, denied),
     },
   ];
@@ -135,7 +137,7 @@ export function extraGrantsFor({ text, until, solution }: Task): WrongWay[] {
   const who = { as, ...(namespace && { namespace }) };
   const extra = [
     'kubectl create clusterrole one-more --verb=delete --resource=limitranges',
-    `kubectl create clusterrolebinding one-more --clusterrole=one-more --user=${as}`,
+    sh`kubectl create clusterrolebinding one-more --clusterrole=one-more --user=${as}`,
   ];
   return [
     {

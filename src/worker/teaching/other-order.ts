@@ -1,7 +1,9 @@
 /** The right steps in another order, or in a hurry. That is wrong only if it does harm on the way, or ends differently. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Step, Task } from '../../model/lessons/lesson.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { lessonHostOf, Performer } from '../lessons/performer.ts';
 import { unlessStuck } from '../lessons/stops.ts';
@@ -81,8 +83,8 @@ export function hurriedDrainsOf(
     .filter(({ object }) => isNamedIn(text, object) || (hasBudget && isCountedBy(until, object)))
     .map(({ object }): WrongWay => {
       const { pods, namespace } = podsOfWorkload(object);
-      const deletion = `kubectl delete ${targetOf({ objects: 'pods', namespace })} -l ${pods}`;
-      const steps = [`kubectl cordon ${node}`, deletion, ...solution];
+      const deletion = sh`kubectl delete ${targetOf({ objects: 'pods', namespace })} -l ${pods}`;
+      const steps = [sh`kubectl cordon ${node}`, deletion, ...solution];
       return {
         work: { what: 'pods-deleted', right: `${object.kind}/${object.metadata.name}`, wrong: '' },
         attempts: [steps],

@@ -1,4 +1,5 @@
 /** Plays a lesson as a doubtful, a lazy and a careless student would, and finds what is untrue or unfair in it. */
+
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { studentFilesOf } from '../../lessons/homework.ts';
 import {
@@ -13,6 +14,7 @@ import type { Condition, Conditions } from '../../model/lessons/conditions.ts';
 import { type Files, filled, type Step, type Stop, type Task } from '../../model/lessons/lesson.ts';
 import { filesAt } from '../../model/lessons/stop-files.ts';
 import { variablesOf } from '../../model/lessons/variation.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { streakOf } from '../lessons/goals.ts';
 import { type LessonHost, lessonHostOf, textOf } from '../lessons/performer.ts';
 import { enter, play, stopRunOf, unlessStuck } from '../lessons/stops.ts';
@@ -192,7 +194,7 @@ function ofTask(tasks: readonly Task[], index: number, cluster: SimulatedCluster
   if (passed(task, [], cluster, start)) return [{ kind: 'idle', ...at }];
   const needless = steps.find((step, i) => {
     const weaker = drainedBy(step);
-    const rest = steps.toSpliced(i, 1, ...(weaker ? [`kubectl cordon ${weaker}`] : []));
+    const rest = steps.toSpliced(i, 1, ...(weaker ? [sh`kubectl cordon ${weaker}`] : []));
     return (
       changesSomething(step, cluster) && rest.length > 0 && passed(task, rest, cluster, start, tasks.slice(0, index))
     );

@@ -1,9 +1,11 @@
 /** Pods from `kubectl run` that carry a workload's labels, so that conditions and Services take them for its pods. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { fieldAt, hasFields } from '../lessons/fields.ts';
 import { changesIn } from './changed-fields.ts';
@@ -27,10 +29,13 @@ export function standInsFor(text: Task['text'], before: SimulatedCluster, solved
       if (!isAskedFor || has === 0 || has > MOST_PODS) return [];
       const image = fieldAt(object, 'spec.template.spec.containers.0.image');
       const run = (length: number): string[] =>
-        Array.from({ length }, (_, i) => `kubectl run stand-in-${i} -n ${namespace} --image=${image} -l ${pods}`);
-      const replacing = old ? [[`kubectl delete ${targetOf(which)}`, ...run(has)]] : [];
+        Array.from(
+          { length },
+          (_, i) => sh`kubectl run stand-in-${i} -n ${namespace} --image=${String(image)} -l ${pods}`,
+        );
+      const replacing = old ? [[sh`kubectl delete ${targetOf(which)}`, ...run(has)]] : [];
       return [run(has > had ? has - had : has), ...replacing].map((steps) => ({
-        work: { what: 'imitated', right: which.objects ?? '', wrong: `kubectl run -l ${pods}` },
+        work: { what: 'imitated', right: which.objects ?? '', wrong: sh`kubectl run -l ${pods}` },
         attempts: [steps],
         isLastResort: true,
         caughtBy(_, wrong) {

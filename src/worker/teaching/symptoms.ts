@@ -1,11 +1,12 @@
 /** Wrong fixes that treat a symptom, and leave its cause where it is. */
+
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { EndpointSlice, Pod, PodSpec } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { WrongWork } from '../../model/lessons/calls.ts';
 import type { Condition } from '../../model/lessons/conditions.ts';
 import type { Task } from '../../model/lessons/lesson.ts';
-import { quoted } from '../../model/text/shell-word.ts';
+import { sh } from '../../model/text/shell-word.ts';
 import { endpointsOf, objectsOf, podsOf } from '../lessons/counting.ts';
 import { fieldAt } from '../lessons/fields.ts';
 import { changesIn } from './changed-fields.ts';
@@ -38,10 +39,10 @@ export function symptomsTreatedIn(task: Task, before: SimulatedCluster, solved: 
     }));
 }
 
-const nameOf = ({ metadata: { name, namespace } }: Pod): string =>
-  namespace === 'default' ? `${name}` : `${name} -n ${namespace}`;
-const json = (value: unknown): string => quoted(JSON.stringify(value));
-const creationOf = (object: object): string => `echo ${json(object)} | kubectl create -f -`;
+const nameOf = ({ metadata: { name = '', namespace = 'default' } }: Pod): string[] =>
+  namespace === 'default' ? [name] : [name, '-n', namespace];
+const json = (value: unknown): string => JSON.stringify(value);
+const creationOf = (object: object): string => sh`echo ${json(object)} | kubectl create -f -`;
 const pairsAt = (object: unknown, path: string): string[] =>
   Object.entries(fieldAt(object, path) ?? {}).map((pair) => pair.join('='));
 const specOf = (workload?: KubernetesObject): PodSpec => fieldAt(workload, 'spec.template.spec') as PodSpec;
@@ -54,11 +55,11 @@ function editedPods({ object, old }: Versions, before: SimulatedCluster): Treatm
   const commands = podsIn(before, object).flatMap((pod) => [
     ...containers
       .filter(({ name, image }) => pod.spec?.containers.some((one) => one.name === name && one.image !== image))
-      .map(({ name, image }) => `kubectl set image pod ${nameOf(pod)} ${name}=${image}`),
-    ...(added.length > 0 ? [`kubectl patch pod ${nameOf(pod)} --type=json -p ${json(patch)}`] : []),
+      .map(({ name, image }) => sh`kubectl set image pod ${nameOf(pod)} ${name}=${image ?? ''}`),
+    ...(added.length > 0 ? [sh`kubectl patch pod ${nameOf(pod)} --type=json -p ${json(patch)}`] : []),
     ...pairsAt(object, 'spec.template.metadata.labels')
       .filter((pair) => !pairsAt(pod, 'metadata.labels').includes(pair))
-      .map((pair) => `kubectl label pod ${nameOf(pod)} ${pair} --overwrite`),
+      .map((pair) => sh`kubectl label pod ${nameOf(pod)} ${pair} --overwrite`),
   ]);
   return [{ what: 'pods-edited', commands }];
 }
@@ -88,7 +89,7 @@ function pinnedPods({ object, which }: Versions, before: SimulatedCluster, solve
   return [
     {
       what: 'pinned',
-      commands: [`kubectl patch ${targetOf(which)} -p ${json({ spec: { template: { spec: { nodeName } } } })}`],
+      commands: [sh`kubectl patch ${targetOf(which)} -p ${json({ spec: { template: { spec: { nodeName } } } })}`],
       ruledOutBy: { ...which, where: { 'spec.template.spec.nodeName': { exists: false } } },
     },
   ];
@@ -101,7 +102,7 @@ function scaledByHand({ object, old, which }: Versions, _: SimulatedCluster, sol
   const where = { 'spec.scaleTargetRef.name': name };
   const isManaged = ownerReferences ?? objectsOf(solved, 'HorizontalPodAutoscaler', { namespace, where })[0];
   if (!isManaged || replicas === fieldAt(old, 'spec.replicas')) return [];
-  return [{ what: 'scaled-by-hand', commands: [`kubectl scale ${targetOf(which)} --replicas=${replicas}`] }];
+  return [{ what: 'scaled-by-hand', commands: [sh`kubectl scale ${targetOf(which)} --replicas=${String(replicas)}`] }];
 }
 
 /** The pods are made to fit a selector that the solution corrects. For a pod without an owner, that is a fix. */
@@ -116,8 +117,8 @@ function relabelledPods({ object, old, which }: Versions, before: SimulatedClust
   const missing = wanted.filter((pod) => !had.includes(pod));
   const extra = had.filter((pod) => !wanted.includes(pod));
   const commands = [
-    ...missing.map((pod) => `kubectl label pod ${nameOf(pod)} ${faulty.join(' ')} --overwrite`),
-    ...extra.map((pod) => `kubectl label pod ${nameOf(pod)} ${faulty.at(-1)?.split('=')[0]}-`),
+    ...missing.map((pod) => sh`kubectl label pod ${nameOf(pod)} ${faulty} --overwrite`),
+    ...extra.map((pod) => sh`kubectl label pod ${nameOf(pod)} ${faulty.at(-1)?.split('=')[0] ?? ''}-`),
   ];
   return [{ what: 'pods-edited', commands }];
 }
@@ -148,7 +149,7 @@ function forcedEndpoints({ object, which }: Versions, before: SimulatedCluster, 
   };
   const published: Treatment = {
     what: 'endpoints-forced',
-    commands: [`kubectl patch ${targetOf(which)} -p ${json({ spec: { publishNotReadyAddresses: true } })}`],
+    commands: [sh`kubectl patch ${targetOf(which)} -p ${json({ spec: { publishNotReadyAddresses: true } })}`],
     ruledOutBy: { ...which, where: { 'spec.publishNotReadyAddresses': { not: true } } },
   };
   return podsOf(before, selector, { ...running, are: 'unready' }).length > 0 ? [written, published] : [written];
@@ -162,8 +163,8 @@ function writtenFiles({ until, solution }: Task, before: SimulatedCluster): Trea
       const { command = [], args = [] } = pod.spec?.containers.find(({ name }) => name === (container ?? name)) ?? {};
       const path = file ?? /\b(?:tail|cat) [^;|&/]*(\/[\w./-]+)/.exec([...command, ...args].join(' '))?.[1];
       if (path === undefined || count === 0) return [];
-      const script = `mkdir -p ${path.replace(/[^/]*$/, '')}; echo "${[contains].flat().join(' ')}" >> ${path}`;
-      return `kubectl exec ${nameOf(pod)}${container ? ` -c ${container}` : ''} -- sh -c ${quoted(script)}`;
+      const script = sh`mkdir -p ${path.replace(/[^/]*$/, '')}; echo ${[contains].flat().join(' ')} >> ${path}`;
+      return sh`kubectl exec ${nameOf(pod)} ${container ? ['-c', container] : []} -- sh -c ${script}`;
     }),
   );
   return [{ what: 'file-written', commands }];

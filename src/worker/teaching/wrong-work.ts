@@ -7,7 +7,6 @@ import type { Condition, Conditions, FieldTest } from '../../model/lessons/condi
 import type { Files, Step, Task } from '../../model/lessons/lesson.ts';
 import { mentions } from '../../model/lessons/mentions.ts';
 import { filesOfSteps } from '../../model/lessons/named-files.ts';
-import { sh } from '../../model/text/shell-word.ts';
 import { objectsOf, podsOf } from '../lessons/counting.ts';
 import { fieldAt, hasFields } from '../lessons/fields.ts';
 import { textsOf } from './subjects.ts';
@@ -155,8 +154,8 @@ export function ownObjects(
 }
 
 /** The object of a condition, as kubectl's arguments. */
-export const targetOf = ({ objects = '', namespace }: Condition): string =>
-  sh`${objects.toLowerCase()} ${namespace ? ['-n', namespace] : []}`;
+export const targetOf = ({ objects = '', namespace }: Condition): string[] =>
+  namespace ? [objects.toLowerCase(), '-n', namespace] : [objects.toLowerCase()];
 
 const pathsTo = (value: unknown, wanted: string, path: string[] = []): string[] =>
   typeof value === 'object' && value !== null
