@@ -27,7 +27,7 @@ export function readYaml(text: string): ReadYaml {
 function mistakeAsJson(text: string): TextMistake | undefined {
   if (text.length > YAML_LIMITS.bytes || !JSON_START.test(text)) return undefined;
   const json = readJson(text);
-  return 'mistake' in json ? json.mistake : undefined;
+  return 'mistake' in json ? { ...json.mistake, isCertain: true } : undefined;
 }
 
 /** YAML takes a comment that begins with a slash for a part of the next key or of the last value. */
@@ -52,6 +52,6 @@ function mistakeOf(error: YamlError): TextMistake {
   const cause = message.replace(/^line [^:]*: |\.$/g, '').replace(/^The/, 'the');
   // Where the cause is known, the parser's own complaint follows in brackets.
   const [known = cause, complaint] = cause.split(/ \(line \d+, column /);
-  const isCertain = complaint !== undefined || cause.startsWith('tab characters');
+  const isCertain = complaint !== undefined || /^tab characters|excessive aliasing$/.test(cause);
   return { line, column, cause: known, ...(isCertain && { isCertain }) };
 }
