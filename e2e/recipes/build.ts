@@ -1,6 +1,6 @@
 /** Builds a site once, however many tests look at it. It is built again when its files or the package change. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { HOME, installOrrery, installTool, once, type Tool } from './tools.ts';
 
@@ -31,6 +31,14 @@ const SETTINGS = {
   DOCUSAURUS_NO_PERSISTENT_CACHE: 'true',
 };
 
+/** Recording takes most of a build's time, and all sites have the same figures, so they share Orrery's own cache. */
+function shareRecordings(root: string): void {
+  const shared = join(HOME, 'recordings');
+  const caches = join(root, 'node_modules/.cache');
+  for (const folder of [shared, caches]) mkdirSync(folder, { recursive: true });
+  symlinkSync(shared, join(caches, 'kube-orrery'), 'junction');
+}
+
 export function build(site: Site): Built {
   const version = installOrrery();
   const env = { ...process.env, ...SETTINGS, PATH: installTool(site.tool) };
@@ -41,6 +49,7 @@ export function build(site: Site): Built {
       mkdirSync(dirname(join(root, file)), { recursive: true });
       writeFileSync(join(root, file), text);
     }
+    shareRecordings(root);
     const { status, stdout, stderr } = spawnSync(site.build, { cwd: root, env, shell: true, encoding: 'utf8' });
     return { status, printed: stdout + stderr, folder: join(root, site.out) };
   });

@@ -44,7 +44,8 @@ for (const [name, site] of Object.entries<DocsSite>(SITES)) {
   test(`with ${name}, a wrong caption fails the build`, () => {
     const file = `${site.pages}/updating.md`;
     const text = site.files[file] ?? '';
-    const files = { ...site.files, [file]: text.replace('  request lost:', '  node not ready:') };
+    // No other site has this text, so the engine runs inside this generator, whatever the cache holds.
+    const files = { ...site.files, [file]: text.replace('  request lost:', `  node not ready: ${name}.`) };
     const { status, printed } = build({ ...site, name: 'wrong', files });
     const line = text.split('\n').findIndex((one) => one.includes('request lost:')) + 1;
     expect(printed).toContain(`updating.md:${line}: This caption is never shown`);
