@@ -9,19 +9,20 @@ function stepsOf(durationMs: number, ...shown: Shown[]): number[][] {
   return slideSteps({ frames, durationMs } as unknown as Film).map(({ fromMs, toMs }) => [fromMs, toMs]);
 }
 
-it('each step begins with a change, and halts on the last frame of its sentence', () => {
+it('each step begins with a change, and halts before the picture has moved on from its sentence', () => {
   const steps = stepsOf(
     900,
     [0, 'A'],
     [50, 'A', { isStep: false }],
     [100, 'B 1'],
-    [200, 'B 2'],
+    [150, 'B 2', { isStep: false }],
+    [200, 'B 3'],
     [300, 'C'],
     [900, 'D'],
   );
   expect(steps).toEqual([
-    [100, 299],
-    [300, 899],
+    [100, 199],
+    [200, 899],
     [900, 900],
   ]);
 });

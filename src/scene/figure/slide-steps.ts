@@ -1,4 +1,4 @@
-/** How a presenter steps through a film: each key press brings one sentence, and plays until just before the next. */
+/** How a presenter steps through a film: each key press plays it up to the next sentence. */
 import type { Film, FilmFrame } from './film.ts';
 
 export interface SlideStep {
@@ -13,20 +13,21 @@ export const wordingOf = ({ caption }: FilmFrame): string => caption.replace(/\d
 /** The first frame needs no step, and the last step ends with the film. */
 export function slideSteps({ frames, durationMs }: Film): SlideStep[] {
   if (durationMs === 0) return [];
-  const endOf = (frame: FilmFrame): number => frames[frames.indexOf(frame) + 1]?.startMs ?? Number.POSITIVE_INFINITY;
-  const told = frames.filter((frame, i) => i === 0 || (!frame.isFiller && endOf(frame) > frame.startMs));
-  const lastOfEach = told.filter((frame, i) => {
-    const next = told[i + 1];
-    return next === undefined || wordingOf(next) !== wordingOf(frame);
-  });
-  const halts = [...lastOfEach.slice(1, -1).map((frame) => endOf(frame) - 1), durationMs];
-  return halts.map((toMs, i) => {
+  const isSeen = (frame: FilmFrame, i: number): boolean => frames[i + 1]?.startMs !== frame.startMs;
+  const told = frames.filter((frame, i) => i === 0 || (!frame.isFiller && isSeen(frame, i)));
+  const wordings = told.map(wordingOf);
+  const sentences = told.filter((_, i) => i > 0 && wordings[i] !== wordings[i - 1]);
+  // A sentence halts on the picture that it has appeared with, because later ones may already show what follows.
+  const halts = sentences.slice(0, -1).map(({ startMs }) => (changeAfter(frames, startMs) ?? durationMs) - 1);
+  // The film's time for reading is left out, because the presenter has had their own.
+  return [...halts, durationMs].map((toMs, i) => {
     const haltedMs = halts[i - 1] ?? 0;
-    const halted = frames.findLast(({ startMs }) => startMs <= haltedMs) as FilmFrame;
-    // The film's time for reading is left out, because the presenter has had their own.
-    const change = frames.find(
-      (frame) => frame.startMs > haltedMs && (frame.isStep || wordingOf(frame) !== wordingOf(halted)),
-    );
-    return { fromMs: Math.min(change?.startMs ?? haltedMs, toMs), toMs };
+    return { fromMs: Math.min(changeAfter(frames, haltedMs) ?? haltedMs, toMs), toMs };
   });
+}
+
+/** When the sentence or the picture next changes by more than a number. */
+function changeAfter(frames: readonly FilmFrame[], ms: number): number | undefined {
+  const wording = wordingOf(frames.findLast(({ startMs }) => startMs <= ms) as FilmFrame);
+  return frames.find((frame) => frame.startMs > ms && (frame.isStep || wordingOf(frame) !== wording))?.startMs;
 }
