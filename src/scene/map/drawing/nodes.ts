@@ -55,9 +55,10 @@ function addPlate(map: MapDrawing, column: PlacedColumn, verdict: Note | undefin
   const { id, node, nodes, plate } = column;
   const isDead = nodes.every((one) => isOff(state, one));
   const hasPlug = node !== undefined && addPlug(map, node, plate);
-  // All plates say the same, whichever of them has lost its power.
-  const width = plate.width - INDENT - (hasPlug || sheet.canAct ? PLUG_WIDTH + 4 : GAP);
   const names = layout.columns.flatMap((one) => one.node ?? []);
+  // All plates say the same, whichever of them has lost its power.
+  const keepsRoom = hasPlug || sheet.canAct || names.some((name) => isOff(state, name));
+  const width = plate.width - INDENT - (keepsRoom ? PLUG_WIDTH + 4 : GAP);
   const fits = (form: (name: string) => string, kind: string): boolean =>
     names.every((name) => widthOf(`${kind} `) + widthOf(form(name), true) + 12 <= width);
   const isWhole = sheet.choice('names') === undefined && fits((name) => name, '');
