@@ -114,6 +114,33 @@ test("the speaker view of reveal.js shows a figure's present step and its next",
   await speaker.screenshot({ path: test.info().outputPath('speaker.png') });
 });
 
+test('in the scroll view of reveal.js, a figure fits its slide and has no empty steps', async ({ page, publish }) => {
+  await publish(DECKS['reveal.js with the script alone']);
+  await page.setViewportSize({ width: 427, height: 240 });
+  await page.goto(SITE);
+  await expect(page.locator('.reveal-scroll')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'First' })).toBeInViewport();
+  const scrollPage = page.locator('.scroll-page').nth(1);
+  await expect(scrollPage.locator('.scroll-snap-point')).toHaveCount(3, SLOW);
+  await page.keyboard.press('ArrowDown');
+  await expect(captionIn(page)).toHaveText(START);
+  await expect(scrollPage.getByRole('heading')).toBeInViewport({ ratio: 0.99 });
+  await look(page, 'scrolled');
+});
+
+test('a printout of reveal.js has a page for each step', async ({ page, publish }) => {
+  await publish(DECKS['reveal.js with recordings']);
+  await page.goto(`${SITE}?print-pdf`);
+  const pages = page.locator('.pdf-page').filter({ hasText: 'A node loses its power' });
+  await expect(pages.locator('figcaption')).toHaveText([START, LOST, END], SLOW);
+  for (const printedPage of await pages.all()) {
+    await printedPage.evaluate((element) => element.scrollIntoView());
+    await expect(printedPage.locator('kube-orrery')).toBeInViewport({ ratio: 0.99 });
+    expect((await printedPage.boundingBox())?.height).toBeLessThan(800);
+  }
+  await pages.last().screenshot({ path: test.info().outputPath('printed.png') });
+});
+
 test("the presenter of Slidev sees a figure's present step and its next, in a dark deck", async ({ page, publish }) => {
   await publish(DECKS.Slidev);
   await page.emulateMedia({ colorScheme: 'dark' });

@@ -14,7 +14,7 @@ import { backgroundOf, channelsOf, hexOf, isLight } from '../../kit/page-colours
 import { readTextFile } from '../../kit/read-file.ts';
 import { type FigureCommand, type FigureData, type FigureScope, loadScript, type OpenFigure } from '../figure/api.ts';
 import { blocksIn, isParsed } from '../figure/blocks.ts';
-import { addFragments, markersOf, REVEAL_SLIDE } from '../figure/markers.ts';
+import { addFragments, dropSpareFragments, REVEAL_SLIDE } from '../figure/markers.ts';
 import { OPTIONS } from './attributes.ts';
 import { type Command, type EmbedEvent, heightFor, VERSION } from './protocol.ts';
 
@@ -220,7 +220,7 @@ class KubeOrrery extends HTMLElement {
   }
 
   #fail({ message }: Error): void {
-    for (const marker of markersOf(this)) marker.remove();
+    dropSpareFragments(this, 0);
     this.#root.firstElementChild?.append(message);
     this.dispatchEvent(
       new CustomEvent('orrery-error', { detail: { orrery: VERSION, event: 'error', message }, bubbles: true }),

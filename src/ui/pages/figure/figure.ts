@@ -1,6 +1,7 @@
 /** `figures/figure.js`: shows the first frame of a figure, and loads its player when the reader wants more. */
 import { type FigureCommand, type FigurePlayer, type FigureScope, loadScript } from './api.ts';
 import styles from './figure.css?inline';
+import { dropSpareFragments } from './markers.ts';
 import { TEXT } from './text.ts';
 import { FigureView } from './view.ts';
 
@@ -21,7 +22,10 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     if (player === undefined) {
       if (command.command === 'pause' || command.command === 'part') return;
       view.element.ariaBusy = 'true';
-      await loadScript('player', home).catch(() => view.fail(TEXT.notLoaded));
+      await loadScript('player', home).catch(() => {
+        view.fail(TEXT.notLoaded);
+        dropSpareFragments(host, 0);
+      });
       view.element.ariaBusy = null;
       room.style.opacity = '';
       if (isOpen) player ??= scope.orreryFigurePlayer?.(view, data, home);
@@ -54,9 +58,9 @@ scope.orreryFigure = (host, room, data, home, sizes) => {
     if (data.still) view.showStill(data.still);
     else if (!data.isOnSlide) near.observe(host);
     if (host.clientWidth) view.resize(host.clientWidth);
-    room.style.contentVisibility = 'auto';
     // It is the player that fits a figure to its slide.
     if (data.isOnSlide) room.style.opacity = '0';
+    else room.style.contentVisibility = 'auto';
     room.replaceChildren(view.element);
     resized.observe(host);
   };

@@ -22,3 +22,11 @@ export function addFragments(host: Element, steps: number | undefined): void {
     host.append(marker);
   }
 }
+
+/** Call it when the number of steps is known. A figure that cannot be loaded has none. */
+export function dropSpareFragments(host: Element, steps: number): void {
+  const spare = [...host.querySelectorAll('.fragment[data-orrery-step]')].slice(steps);
+  for (const marker of spare) marker.remove();
+  // The scroll view, which reveal.js uses on a phone, counts fragments only when it is laid out.
+  if (spare.length > 0) dispatchEvent(new Event('resize'));
+}

@@ -18,8 +18,7 @@ export function fitToSlide({ host, element, still }: FigureView): void {
   const room = element.parentElement;
   const slide = host.closest<HTMLElement>(`${REVEAL_SLIDE}, .slidev-layout, .slidev-page`);
   if (room === null || slide === null || host.offsetWidth === 0) return;
-  // In reveal.js, a slide is only as high as its content.
-  const whole = Number.parseFloat(getComputedStyle(slide).getPropertyValue('--slide-height')) || slide.offsetHeight;
+  const whole = heightOfSlide(slide);
   room.style.height = `${whole}px`;
   const free = Math.max(LEAST_SHARE * whole, 2 * whole - heightOfContent(slide, host));
   room.style.height = `${free}px`;
@@ -39,6 +38,14 @@ export function fitToSlide({ host, element, still }: FigureView): void {
   element.style.setProperty('--caption-height', `${captionHeight}px`);
   element.style.setProperty('--column', `${COLUMN}px`);
   if (still.letters !== 0 && beside > WORTH_A_COLUMN * above) element.dataset.slide = 'beside';
+}
+
+/** In reveal.js, a slide is only as high as its content, and the element around all slides has the deck's height. */
+function heightOfSlide(slide: HTMLElement): number {
+  const slides = slide.closest<HTMLElement>('.reveal .slides');
+  if (slides === null) return slide.offsetHeight;
+  // The variable may be a percentage, but it is all that a printout has.
+  return Number.parseFloat(slides.style.height || getComputedStyle(slides).getPropertyValue('--slide-height'));
 }
 
 function topOf(element: Element | null): number {

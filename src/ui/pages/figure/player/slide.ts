@@ -1,5 +1,5 @@
 /** Lets a deck step through a figure: it shows as many steps as the deck has shown of its markers. */
-import { markersOf } from '../markers.ts';
+import { dropSpareFragments, markersOf } from '../markers.ts';
 import type { FigureView } from '../view.ts';
 import { fitToSlide } from './slide-fit.ts';
 
@@ -48,7 +48,7 @@ export class Slide {
     const { host } = this.#view;
     const count = await this.#player.countSteps();
     if (this.#isClosed) return;
-    for (const spare of markersOf(host).slice(count)) if (spare.matches('.fragment')) spare.remove();
+    dropSpareFragments(host, count);
     if (count === 0) return;
     this.#markers.observe(host, { subtree: true, attributeFilter: ['class'] });
     this.#follow();
