@@ -35,6 +35,8 @@ it.each([
   ['postgres:16', '/disk', { args: ['-D', '/disk'] }, 'unclear'],
   ['postgres:16', '/backups', { command: ['sleep', 'infinity'] }, 'volume'],
   ['bitnami/postgresql:16', '/bitnami/postgresql', {}, 'volume'],
+  ['minio/minio', '/data', { args: ['server', '/tmp/data'], ports: [{ containerPort: 9000 }] }, 'container'],
+  ['minio/minio', '/data', { args: ['server', '/tmp/data', '/data'], ports: [{ containerPort: 9000 }] }, 'unclear'],
   ['mongo:8', '/disk', { args: ['--dbpath', '/disk'] }, 'volume'],
 ])('%s with a claim at %s and %j has the place %s', (image, mountPath, more, place) => {
   const workload = workloadOf({ image, volumeMounts: [{ name: 'disk', mountPath }], ...more });

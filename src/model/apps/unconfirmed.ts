@@ -4,6 +4,7 @@ import type { Evidence, Unconfirmed } from '../drill/evidence.ts';
 import { keyIn } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
+import { lateVariablesOf } from './late-variables.ts';
 import { strayProbePortsOf, unstatedPortsOf } from './probe-ports.ts';
 import { assumedDataPathsOf } from './workload-data.ts';
 import { settingsOf } from './workload-settings.ts';
@@ -28,6 +29,7 @@ export function unconfirmedOf(
   return [
     ...each(ports, 'port', 'listens', 'port'),
     ...each(loopbackSettingsOf(store, workload, images), 'loopback', 'loopback', 'loopback'),
+    ...lateVariablesOf(store, workload),
     ...each(paths, 'data', 'writes', 'mount'),
   ];
 }

@@ -5,13 +5,15 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   StatefulSet,
+  Volume,
   VolumeMount,
 } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { Template } from '../api/pod-template.ts';
 import type { DataLoss } from '../drill/rows.ts';
-import type { Storage } from '../drill/survey.ts';
+import type { MountedVolume, Storage } from '../drill/survey.ts';
 import { isAssumed } from '../import/assumed.ts';
+import { keyIn, keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { declaredRoleOf, softwareIn } from './app-roles.ts';
@@ -50,19 +52,31 @@ function placeOfClaim(store: ObjectStore, namespace: string, name: string): Plac
 interface Mount {
   readonly at: string;
   readonly storage: Place;
+  readonly mount: VolumeMount;
+}
+
+const withoutLastSlash = (path: string): string => path.replace(/\/$/, '');
+
+const volumeNamed = (workload: KubernetesObject, name: string): Volume | undefined =>
+  podTemplateOf(workload)?.spec?.volumes?.find((one) => one.name === name);
+
+/** The claim behind a volume. Of a StatefulSet's claims, it is that of the first pod. */
+function claimOf(workload: KubernetesObject, volume: string): string | undefined {
+  const { volumeClaimTemplates = [], ordinals } = (workload as StatefulSet).spec;
+  if (volumeClaimTemplates.some(({ metadata }) => metadata?.name === volume))
+    return `${volume}-${workload.metadata.name}-${ordinals?.start ?? 0}`;
+  return volumeNamed(workload, volume)?.persistentVolumeClaim?.claimName;
 }
 
 /** Where a container can write to a volume. */
 function mountsOf(store: ObjectStore, workload: KubernetesObject, { volumeMounts = [] }: Container): Mount[] {
-  const { namespace = '', name: own } = workload.metadata;
-  const { volumeClaimTemplates = [], ordinals } = (workload as StatefulSet).spec;
+  const { namespace = '' } = workload.metadata;
   const storageOf = ({ name, mountPath }: VolumeMount): Place | undefined => {
-    if (volumeClaimTemplates.some(({ metadata }) => metadata?.name === name))
-      return placeOfClaim(store, namespace, `${name}-${own}-${ordinals?.start ?? 0}`);
-    const volume = podTemplateOf(workload)?.spec?.volumes?.find((one) => one.name === name);
+    const claim = claimOf(workload, name);
+    if (claim !== undefined) return placeOfClaim(store, namespace, claim);
+    const volume = volumeNamed(workload, name);
     if (volume === undefined || OF_SETTINGS.some((kind) => kind in volume)) return undefined;
-    const { persistentVolumeClaim: claim, hostPath, emptyDir, ephemeral } = volume;
-    if (claim) return placeOfClaim(store, namespace, claim.claimName);
+    const { hostPath, emptyDir, ephemeral } = volume;
     // The claim of an ephemeral volume is deleted with the pod too.
     if (emptyDir || ephemeral) return { place: 'emptyDir', path: mountPath };
     if (!hostPath) return { place: 'volume' };
@@ -73,8 +87,25 @@ function mountsOf(store: ObjectStore, workload: KubernetesObject, { volumeMounts
   };
   return volumeMounts.flatMap((mount) => {
     const storage = mount.readOnly ? undefined : storageOf(mount);
-    return storage ? { at: mount.mountPath.replace(/\/$/, ''), storage } : [];
+    return storage ? { at: withoutLastSlash(mount.mountPath), storage, mount } : [];
   });
+}
+
+/** What says which data a new pod of the workload finds. */
+export function mountedVolumesOf(store: ObjectStore, workload: KubernetesObject): MountedVolume[] {
+  const containers = podTemplateOf(workload)?.spec?.containers ?? [];
+  return containers
+    .flatMap((one) => mountsOf(store, workload, one))
+    .flatMap(({ at, mount }): MountedVolume | [] => {
+      const subPath = withoutLastSlash(mount.subPath || mount.subPathExpr || '');
+      const place = { workload: keyIn(workload), mountPath: at, ...(subPath && { subPath }) };
+      const claim = claimOf(workload, mount.name);
+      const { hostPath, nfs } = volumeNamed(workload, mount.name) ?? {};
+      if (claim)
+        return { ...place, kind: 'claim', name: keyOf('PersistentVolumeClaim', workload.metadata.namespace, claim) };
+      if (hostPath) return { ...place, kind: 'hostPath', name: withoutLastSlash(hostPath.path) };
+      return nfs ? { ...place, kind: 'nfs', name: withoutLastSlash(`${nfs.server}:${nfs.path}`) } : [];
+    });
 }
 
 export const isDurable = (storage: Place | undefined): boolean =>
@@ -130,7 +161,10 @@ function placeOfServer(
   // An image may declare a volume at its directory, which then hides one that is mounted further up.
   const mayBeHidden = mount && data && lasting.includes(mount) && isWithin(path, data) && !isWithin(mount.at, data);
   if (mount && !mayBeHidden) return mount.storage;
-  const mayBeUsed = ({ at }: Mount): boolean => isWithin(at, path) || settings.includes(at);
+  // The directory `/tmp/data` is no mention of a volume at `/data`.
+  const isMentioned = (at: string): boolean =>
+    (path.includes(at) ? settings.replaceAll(path, '') : settings).includes(at);
+  const mayBeUsed = ({ at }: Mount): boolean => isWithin(at, path) || isMentioned(at);
   const mayBeMoved = moved === undefined && lasting.length > 0 && lacksSettings(store, workload, server, dataSettings);
   if (mayBeHidden || mayBeMoved || lasting.some(mayBeUsed)) return { place: 'unclear', path };
   const mountPath = mounts.find(({ storage }) => isDurable(storage) || storage.place === 'hostPathVolume')?.at;

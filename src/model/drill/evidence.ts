@@ -27,6 +27,7 @@ export interface Evidence extends Place {
     | 'failed'
     | 'mount'
     | 'loopback'
+    | 'literal'
     | 'idle'
     | 'wrongPort'
     | 'wrongName'
@@ -50,6 +51,7 @@ export interface Unconfirmed {
     | 'healthy'
     | 'writes'
     | 'loopback'
+    | 'literal'
     | 'idle'
     | 'address'
     | 'isolated';

@@ -52,7 +52,8 @@ export interface Exposure {
   readonly unprotected: readonly string[];
   /** Those whose policies admit every pod on some ports. */
   readonly admitting: readonly { readonly workload: string; readonly ports: readonly number[] }[];
-  readonly blocked: readonly ({ readonly from: string; readonly to: string } & Block)[];
+  /** With `isLookup` it is no configured call, but a workload that cannot reach the cluster's DNS. */
+  readonly blocked: readonly ({ readonly from: string; readonly to: string; readonly isLookup?: true } & Block)[];
   /** Absent if the chart has no such policies for the unprotected workloads, or if they could not be tried. */
   readonly chartPolicies?: PolicyTrial;
   /** For each workload that a policy guards, those of the app that may connect to it. */

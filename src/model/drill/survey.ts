@@ -132,6 +132,16 @@ export interface Storage {
   readonly mountPath?: string;
 }
 
+/** A volume that outlives its pod, and to which a workload can write. */
+export interface MountedVolume {
+  readonly workload: string;
+  readonly mountPath: string;
+  readonly kind: 'claim' | 'hostPath' | 'nfs';
+  /** The key of the claim, which for a StatefulSet is that of its first pod, or else the path. */
+  readonly name: string;
+  readonly subPath?: string;
+}
+
 /** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */
 export interface SharedVolume {
   readonly kind: 'claim' | 'hostPath';
@@ -199,6 +209,8 @@ export interface AbsentServer {
 /** The app before any failure. */
 export interface Survey {
   readonly workloads: readonly string[];
+  /** Those with `replicas: 0`, which are not among the `workloads`. */
+  readonly idle: readonly string[];
   readonly standings: Readonly<Record<string, Standing>>;
   readonly unready: readonly Unready[];
   readonly fit: Fit;
@@ -229,6 +241,7 @@ export interface Survey {
   /** The Deployments whose rollout starts a second pod on a ReadWriteOnce volume. */
   readonly sharingVolumes: readonly string[];
   readonly storage: readonly Storage[];
+  readonly volumes: readonly MountedVolume[];
   readonly shared: readonly SharedVolume[];
   /** Whether a claim has another class than the default one. Such a class would not get a cloud's disks. */
   readonly hasOtherClasses: boolean;

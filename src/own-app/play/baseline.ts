@@ -40,7 +40,11 @@ export function withoutFailing(
           overloaded.set(one.workload, one);
       }
     }
-    if (broken.size === 0) return { ...traffic, failing, denied, overloaded: [...overloaded.values()] };
+    if (broken.size === 0) {
+      // No run adds a policy for an entrance that fails in spite of it.
+      const admitted = denied.filter((service) => !failing.includes(service));
+      return { ...traffic, failing, denied: admitted, overloaded: [...overloaded.values()] };
+    }
     const isBroken = ({ from, to, off }: DrillCall): boolean => off === undefined && broken.has(callId(from, to));
     if (traffic.calls.some(isBroken)) {
       traffic = {

@@ -13,6 +13,7 @@ import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { CHART_POLICIES, chartValuesOf } from '../shared/chart-values.ts';
 import { Copy } from './copy.ts';
+import { CLUSTER_DNS } from './traffic.ts';
 import { appOf, objectAt } from './workloads.ts';
 
 export function blocksIn(
@@ -28,7 +29,7 @@ export function blocksIn(
   const withoutDns = appOf(cluster).flatMap((one): Exposure['blocked'] => {
     const policy = blockOfLookups(cluster, one)?.policy;
     const isNew = policy !== undefined && !blocked.some(({ from }) => from === keyIn(one));
-    return isNew ? [{ from: keyIn(one), to: 'Service/kube-system/kube-dns', because: 'policy', policy }] : [];
+    return isNew ? [{ from: keyIn(one), to: CLUSTER_DNS, because: 'policy', policy, isLookup: true }] : [];
   });
   return {
     blocked: [...blocked, ...withoutDns],

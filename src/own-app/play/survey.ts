@@ -4,6 +4,7 @@ import { appMapOf } from '../../model/apps/app-map.ts';
 import { ROLE } from '../../model/apps/app-roles.ts';
 import { ADDED_CALLS, listedIn } from '../../model/apps/calls.ts';
 import { unconfirmedOf } from '../../model/apps/unconfirmed.ts';
+import { mountedVolumesOf } from '../../model/apps/workload-data.ts';
 import { actOf } from '../../model/drill/changes.ts';
 import type { DrillSettings } from '../../model/drill/protocol.ts';
 import type { DrillFailure, Survey } from '../../model/drill/survey.ts';
@@ -82,9 +83,11 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     ...(zones.length > 1 ? zones : []).map((target) => ({ kind: 'zone', target }) as const),
     { kind: 'api-server', target: '' },
   ];
+  const idle = scaledToZeroIn(cluster);
   return {
     ...traffic,
     workloads,
+    idle: idle.flatMap(({ found }) => found.object ?? []),
     images,
     startMs: settings.startMs ?? startMs,
     isStartGiven: settings.startMs !== undefined,
@@ -107,13 +110,14 @@ export function surveyOf(actor: Actor, settings: DrillSettings): Survey {
     unprobed: unprobedAmong(cluster, workloads).filter((key) => !standings[key]?.isStandIn),
     sharingVolumes: workloads.filter((key) => sharesVolume(cluster, key)),
     storage: storageIn(cluster),
+    volumes: appOf(cluster).flatMap((one) => mountedVolumesOf(cluster, one)),
     shared: sharedVolumesIn(cluster, workloads),
     hasOtherClasses: hasOtherClasses(cluster),
     unknownResources: unknownResourcesIn(cluster),
     // The pods of a copy have passed their probes in the real cluster.
     unconfirmed: [
       ...appOf(cluster).flatMap((one) => unconfirmedOf(cluster, one, isCopy ? [] : images)),
-      ...(isCopy ? [] : scaledToZeroIn(cluster)),
+      ...(isCopy ? [] : idle),
       ...staleAddressesIn(cluster, traffic),
       ...isolatedIn(cluster, map),
     ],

@@ -1,6 +1,6 @@
 /** Why a run has done harm, in sentences. */
 
-import type { Cause } from '../../model/drill/rows.ts';
+import type { Cause, DrillRow } from '../../model/drill/rows.ts';
 import type { FailureKind, Survey } from '../../model/drill/survey.ts';
 import { PAGE_TRANSLATION } from '../../words/catalogue.ts';
 import { findingWordsIn } from '../../words/findings.ts';
@@ -10,6 +10,11 @@ import type { Namer } from './names.ts';
 import { code, keysOf, quoted, TEXT } from './words.ts';
 
 const FINDING_WORDS = findingWordsIn(PAGE_TRANSLATION, sayFact);
+
+const HOLD_UP: readonly Cause['why'][] = ['budget', 'stuck', 'slow-start', 'slow-stop'];
+
+/** What may keep a drain or a rollout from finishing. */
+export const obstaclesIn = ({ causes }: DrillRow): Cause[] => causes.filter(({ why }) => HOLD_UP.includes(why));
 
 /** Workloads with the same cause share a sentence. What becomes of their pods comes after the causes. */
 export function reasonsOf({ standings }: Survey, causes: readonly Cause[], kind: FailureKind, say: Namer): string[] {

@@ -83,8 +83,8 @@ export function lossOf(rows: readonly DrillRow[], { standings }: Survey): string
 /** What harmless runs show, which is no more than was measured. */
 export function quietCostOf(rows: readonly DrillRow[], survey: Survey): string {
   if (!isWhole(survey)) return TEXT.cost.nothingMore;
-  const isCounted = survey.entrances.some(({ isUsed }) => isUsed) && rows.some((row) => !row.isUncounted);
-  return isCounted ? TEXT.cost.none : TEXT.cost.uncounted;
+  if (!survey.entrances.some(({ isUsed }) => isUsed)) return TEXT.cost.uncounted;
+  return rows.some((row) => !row.isUncounted) ? TEXT.cost.none : TEXT.cost.unreached;
 }
 
 export interface RowWords {

@@ -1,12 +1,13 @@
 /** A drill's report for programs. Fields may be added, and none may change its meaning. */
 
 import type { DrillReport } from '../../model/drill/protocol.ts';
-import type { Cause, DrillRow } from '../../model/drill/rows.ts';
+import type { DrillRow } from '../../model/drill/rows.ts';
 import { outageOf } from '../../model/drill/rows.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { assumptionsOf } from './assumptions.ts';
 import type { SavedFailure, SavedReport } from './baseline/saved-report.ts';
 import { capacityOf } from './capacity.ts';
+import { obstaclesIn } from './causes.ts';
 import { lossOf, wordsOfRow } from './costs.ts';
 import type { Finding } from './findings.ts';
 import { findingsOf } from './findings.ts';
@@ -71,6 +72,7 @@ export function jsonOf(report: DrillReport, { notes = [], setup, check }: Report
     })),
     ports: Object.entries(survey.ports).map(([service, ports]) => ({ service, ports })),
     storage: survey.storage,
+    volumes: survey.volumes,
     sharedVolumes: survey.shared,
     failures: report.rows.map(ofRow),
     capacity: { ...survey.fit, summary: survey.workloads.length > 0 ? [`${capacity.lead}.`, ...capacity.rest] : [] },
@@ -98,8 +100,6 @@ export function jsonOf(report: DrillReport, { notes = [], setup, check }: Report
   return value;
 }
 
-const HOLD_UP: readonly Cause['why'][] = ['budget', 'stuck', 'slow-start', 'slow-stop'];
-
 function rowAsJson(row: DrillRow, survey: Survey, findings: readonly Finding[], say: Namer): SavedFailure {
   const value = {
     ...row.failure,
@@ -114,7 +114,7 @@ function rowAsJson(row: DrillRow, survey: Survey, findings: readonly Finding[], 
     outageSeconds: outageOf(row).seconds,
     recovered: !row.isLasting,
     finished: row.unfinished === undefined,
-    stuckOn: row.unfinished ? keysOf(row.causes.filter(({ why }) => HOLD_UP.includes(why))) : [],
+    stuckOn: row.unfinished ? keysOf(obstaclesIn(row)) : [],
     workloads: keysOf(row.causes).filter(Boolean),
     ...wordsOfRow(row, survey, say),
     estimate: lossOf([row], survey)

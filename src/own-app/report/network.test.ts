@@ -92,3 +92,11 @@ it('gives no tick where no call was found to check', () => {
   const report = reportOf(STANDINGS, {}, GUARDED);
   expect(networkOf(report, new Namer(report.survey)).answer.tone).toBe('unknown');
 });
+
+it('does not count a lookup among the calls that the app is configured to make', () => {
+  const lookup = { from: db, to: service('kube-dns'), because: 'policy', policy, isLookup: true } as const;
+  const report = reportOf(STANDINGS, { calls: CALLS }, { blocked: [...blocking('dns').blocked, lookup] });
+  const { answer, items } = networkOf(report, new Namer(report.survey));
+  expect(answer.lead).toContain('block 2 calls');
+  expect(items).toContain('The NetworkPolicy `rules` allows no DNS lookups from `db`.');
+});

@@ -12,8 +12,16 @@ import { type Answer, code, keysOf, listOf, TEXT, when } from './words.ts';
 
 const MOST_PORTS = 8;
 
-export function blockedLeadOf(blocked: Exposure['blocked'], say: Namer): string {
+/** The blocked calls. Lookups that no known call needs count only if nothing else is blocked. */
+export function mainBlocksOf(blocked: Exposure['blocked']): Exposure['blocked'] {
+  const calls = blocked.filter(({ isLookup }) => !isLookup);
+  return calls.length > 0 ? calls : blocked;
+}
+
+export function blockedLeadOf(all: Exposure['blocked'], say: Namer): string {
+  const blocked = mainBlocksOf(all);
   const [first, second] = blocked;
+  if (first?.isLookup) return TEXT.network.blockedLookups(say.names(blocked.map(({ from }) => from)));
   return first && !second
     ? TEXT.network.blockedOne({ from: say.name(first.from), to: say.name(first.to) })
     : TEXT.network.blockedCount(blocked.length);
@@ -28,17 +36,21 @@ export function networkOf(report: DrillReport, say: Namer): Section {
   const words = TEXT.network;
   const all = workloads.length;
   const about = (keys: readonly string[], most = Infinity) => ({ names: say.names(keys, most), count: keys.length });
-  const blocks = groupsOf(blocked, ({ because, policy }) => `${because} ${policy}`).map((group) => {
-    const { because, policy: key, also, from, to } = group[0];
-    const count = group.length;
-    const policy = nameIn(key);
-    if (count === 1 && also)
-      return words.blockedTwice({ from: say.name(from), to: say.name(to), policy, also: nameIn(also) });
-    if (count === 1) return words.blocked({ because, from: say.name(from), to: say.name(to), policy });
-    if (because === 'dns') return words.blockedDns({ policy, count, names: say.names(group.map(({ from }) => from)) });
-    const pairs = group.map(({ from, to }) => `${say.name(from)} → ${say.name(to)}`);
-    return words.blockedCalls({ policy, count, calls: listOf(pairs) });
-  });
+  const blocks = groupsOf(blocked, ({ because, policy, isLookup }) => `${because} ${policy} ${isLookup}`).map(
+    (group) => {
+      const { because, policy: key, also, from, to, isLookup } = group[0];
+      const count = group.length;
+      const policy = nameIn(key);
+      if (isLookup) return words.noLookups({ policy, names: say.names(group.map(({ from }) => from)) });
+      if (count === 1 && also)
+        return words.blockedTwice({ from: say.name(from), to: say.name(to), policy, also: nameIn(also) });
+      if (count === 1) return words.blocked({ because, from: say.name(from), to: say.name(to), policy });
+      if (because === 'dns')
+        return words.blockedDns({ policy, count, names: say.names(group.map(({ from }) => from)) });
+      const pairs = group.map(({ from, to }) => `${say.name(from)} → ${say.name(to)}`);
+      return words.blockedCalls({ policy, count, calls: listOf(pairs) });
+    },
+  );
   const open = [...unprotected, ...keysOf(admitting)];
   const stores = workloads.filter((key) => standings[key]?.isDatabase && !standings[key].isStandIn);
   // An open port of a database may be that of its metrics.

@@ -7,6 +7,7 @@ import type { Survey } from '../../model/drill/survey.ts';
 import { crowdedOut } from '../../model/drill/survey.ts';
 import { budgetCaseOf, obstacleTo } from '../shared/second-replica.ts';
 import { isDrop } from './costs.ts';
+import { mainBlocksOf } from './network.ts';
 import { keysOf, type TEXT } from './words.ts';
 
 export type Weakness = keyof typeof TEXT.findings.title;
@@ -61,7 +62,7 @@ export function sightingsIn({ survey, rows, exposure }: DrillReport): Sighting[]
   return [
     ...each(crowdedOut(survey), 'size'),
     ...each(
-      exposure.blocked.map(({ from }) => from),
+      mainBlocksOf(exposure.blocked).map(({ from }) => from),
       'policy',
     ),
     ...played,

@@ -38,7 +38,7 @@ it.each([
     web({ spec: { strategy: { type: 'Recreate' } } }) + app('cart'),
     /web is rolled out: web is down for \d+ s instead of 0 s/,
   ],
-  [SHOP + budget('cart', 1), 'A node is drained: it now gets stuck'],
+  [SHOP + budget('cart', 1), /A node is drained: it now gets stuck on cart\. The PodDisruptionBudget/],
   [web({ container: { readinessProbe: GRACEFUL.readinessProbe } }) + app('cart'), 'web no longer has a preStop hook'],
   [web() + app('cart', { service: { ports: [{ port: 81, targetPort: 8080 }] } }), 'now fails before any failure'],
   [web(), 'leads to a Service that no longer exists'],
@@ -46,6 +46,21 @@ it.each([
   [web() + app('cart', { container: { resources: { requests: { cpu: '64' } } } }), 'cart has 0 of 1 pod ready'],
 ])('says what got worse: %#', async (after, said) => {
   expect(await compared(SHOP, after)).toMatchObject(ended(1, said));
+});
+
+it('fails if a workload is scaled to zero, unless that is confirmed', async () => {
+  const [before, after] = [1, 0].map((replicas) => app('web') + app('mail', { replicas })) as [string, string];
+  const both = { only: 'rollout', workers: 1 };
+  expect(await compared(before, after, {}, both)).toMatchObject(ended(1, 'mail now has replicas: 0'));
+  const { code, out } = await compared(before, after, { confirm: ['idle/mail'] }, both);
+  expect([code, out.includes('Scaled to zero since'), out.includes('Gone since')]).toEqual([0, true, false]);
+});
+
+it('fails if a StatefulSet is renamed, and so gets new claims', async () => {
+  const printed = await compared(DB, DB.replaceAll('"db"', '"store"'), {}, { only: 'rollout', workers: 1 });
+  expect(printed).toMatchObject(
+    ended(1, 'now mounts the claim data-store-0 at /data, where db had the claim data-db-0'),
+  );
 });
 
 it('notices a second obstacle to a drain that is stuck already', async () => {

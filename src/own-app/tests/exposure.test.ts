@@ -13,6 +13,14 @@ describe('a drill of policies and permissions', () => {
     expect(warningsOf(report.survey, report.say)).toEqual([expect.stringContaining('The drill adds a NetworkPolicy')]);
   });
 
+  it('does not claim to add a policy for an entrance that fails in spite of it', async () => {
+    const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: all},
+      spec: {podSelector: {}, policyTypes: [Ingress, Egress]}}`;
+    const text = app('web', { isEntrance: true, calls: 'cart' }) + app('cart') + policy;
+    const { survey } = await drilled(text, { kinds: [] });
+    expect([survey.failing, survey.denied]).toEqual([['Service/default/web'], []]);
+  });
+
   it('says who may reach the workloads, and which accounts may do much', async () => {
     const policy = (name: string, ingress: object[]) => ({
       apiVersion: 'networking.k8s.io/v1',
@@ -90,7 +98,9 @@ describe('a drill of policies and permissions', () => {
       /^warn: .*`store` stores data, and is published.*`inside` blocks requests from outside.*Every workload of the app may connect to `store`/,
     );
     const withoutDns = app('web') + policy('out', 'egress: [{ports: [{port: 443}]}]');
-    expect(answerOf(await drilled(withoutDns, { kinds: [] }), 'network')).toMatch(/^bad: .*from `web` to .*kube-dns/);
+    expect(answerOf(await drilled(withoutDns, { kinds: [] }), 'network')).toMatch(
+      /^bad: .*`out` allows no DNS lookups from `web`/,
+    );
   });
 
   it('flags the ways to more power, but none that a RoleBinding cannot grant', async () => {

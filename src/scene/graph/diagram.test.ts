@@ -90,6 +90,17 @@ ${workload('Deployment', 'search', '')}
   expect(draw(state)).toEqual(scene);
 });
 
+it('an Ingress names its Service if the workload has another one', () => {
+  const { cluster, state } = watch(createCluster({ seed: 1, workers: 1 }));
+  cluster.apply(`${workload('Deployment', 'shop', '')}
+{apiVersion: v1, kind: Service, metadata: {name: inner}, spec: {selector: {app: shop}, ports: [{port: 81}]}}
+---
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: main}, spec: {rules: [{host: shop.example.com,
+  http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: inner, port: {number: 81}}}}]}}]}}`);
+  cluster.advance(1);
+  expect(textOf(draw(state).boxes.filter(({ id }) => id === 'Ingress/default/main'))).toContain('→ inner');
+});
+
 it('a call back to a caller has a line of its own, which no other callee shares', () => {
   const { wires } = draw(objectsAlone(callingApps([[1, 2], [], [0]])));
   const [back, onward] = ['app-2', 'app-0'].map((name) =>

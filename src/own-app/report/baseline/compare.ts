@@ -2,6 +2,7 @@
 
 import type { DrillReport } from '../../../model/drill/protocol.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../../model/drill/survey.ts';
+import { obstaclesIn, reasonsOf } from '../causes.ts';
 import { groupsOf } from '../groups.ts';
 import { jsonOf } from '../json.ts';
 import { Namer } from '../names.ts';
@@ -54,7 +55,15 @@ export async function compare(
     });
     rises = repeatedIn(again);
   }
-  const worse = [...safeguards, ...sentencesOf(rises, say, true)];
+  const whyOf = (same: readonly Rise[]): string => {
+    // The causes in a row do not explain lost data.
+    const [first, ...others] = same.filter(({ measure }) => measure !== 'data');
+    if (first === undefined) return '';
+    const played = report.rows[after.failures.indexOf(first.row)];
+    if (played === undefined || [first, ...others].some(({ measure }) => measure !== 'stuck')) return first.row.why;
+    return reasonsOf(report.survey, obstaclesIn(played), first.kind, say).join(' ') || first.row.why;
+  };
+  const worse = [...safeguards, ...sentencesOf(rises, say, whyOf)];
   const falls = risesFrom(after, before)
     .filter(({ target, subject }) =>
       [target, subject].every((key) => !without(workloadsOf(before), workloadsOf(after)).includes(key)),
@@ -72,7 +81,7 @@ export async function compare(
     worse,
     better: gaps.length > 0 ? [] : sentencesOf(falls, say),
     gaps,
-    notes: [...lucky, ...notesOn(before, after, say)],
+    notes: [...lucky, ...notesOn(before, after, report.survey.idle, say)],
   };
 }
 
@@ -90,18 +99,15 @@ const FAILURES: Readonly<Record<Exclude<FailureKind, 'rollout'>, string>> = {
 };
 
 /** One for each failure. */
-function sentencesOf(changes: readonly Rise[], say: Namer, saysWhy = false): string[] {
+function sentencesOf(changes: readonly Rise[], say: Namer, whyOf?: (same: readonly Rise[]) => string): string[] {
   const sorted = changes.toSorted((a, b) => FAILURE_KINDS.indexOf(a.kind) - FAILURE_KINDS.indexOf(b.kind));
   return groupsOf(sorted, ({ kind, target }) => `${kind} ${target}`).map((same) => {
     const [{ kind, target }] = same;
-    // The causes in a row do not explain lost data.
-    const row = same.find(({ measure }) => measure !== 'data')?.row;
     const told = same.filter(
       ({ subject }) => subject !== '' || !same.some((one) => one.measure === 'stuck' && one.subject),
     );
     const failure = kind === 'rollout' ? say.failure({ kind, target }) : FAILURES[kind];
-    const why = saysWhy && row?.why ? ` ${row.why}` : '';
-    return `${failure}: ${told.map((one) => changeOf(one, say)).join(', and ')}.${why}`;
+    return `${failure}: ${told.map((one) => changeOf(one, say)).join(', and ')}. ${whyOf?.(same) ?? ''}`.trim();
   });
 }
 
@@ -122,15 +128,22 @@ function changeOf({ measure, subject, value, before }: Rise, say: Namer): string
   }
 }
 
-function notesOn(before: SavedReport, after: SavedReport, say: Namer): string[] {
+function notesOn(before: SavedReport, after: SavedReport, idle: readonly string[], say: Namer): string[] {
   const added = without(workloadsOf(after), workloadsOf(before));
   const gone = without(workloadsOf(before), workloadsOf(after));
+  const removed = without(gone, idle);
+  const stopped = without(gone, removed);
   const kindsIn = ({ failures }: SavedReport): FailureKind[] => [...new Set(failures.map(({ kind }) => kind))];
   const skipped = without(kindsIn(before), kindsIn(after));
   const basis = gone.length > 0 ? 'It is compared with what is gone.' : 'Its own downtime has no baseline.';
   return [
     ...added.map((key) => `${say.name(key)} is new. ${basis}`),
-    ...when(gone.length, () => `Gone since the baseline: ${say.names(gone, Infinity)}.`),
+    ...when(removed.length, () => `Gone since the baseline: ${say.names(removed, Infinity)}.`),
+    ...when(stopped.length, () => `Scaled to zero since the baseline: ${say.names(stopped, Infinity)}.`),
+    ...when(
+      before.volumes === undefined && after.volumes?.length,
+      () => 'The baseline does not name its volumes, so a change to another volume goes unnoticed. Make a new one.',
+    ),
     ...when(skipped.length, () => `Played only in the baseline, and not compared: ${skipped.join(', ')}.`),
   ];
 }

@@ -10,6 +10,7 @@ import type { Namer } from '../names.ts';
 import { failedCallOf, failedStartOf } from '../warnings.ts';
 import { code, TEXT, when } from '../words.ts';
 import { type SavedReport, usedEntrancesOf, without, workloadsOf } from './saved-report.ts';
+import { volumesLeftSince } from './volumes.ts';
 
 /** What worked before any failure, and does not any more. */
 export function breakagesSince(before: SavedReport, { survey, exposure }: DrillReport, say: Namer): string[] {
@@ -44,7 +45,14 @@ export function breakagesSince(before: SavedReport, { survey, exposure }: DrillR
     return `Its address is ${code(withoutMark(source))}${ports.join('')}.`;
   };
   const policyOf = ({ policy }: { readonly policy: string }): string => code(splitKey(policy).name);
+  const stopped = (survey.unconfirmed ?? []).filter(
+    ({ question, found }) => question === 'idle' && workloadsOf(before).includes(found.object ?? ''),
+  );
   return [
+    ...stopped.map(
+      ({ name, found }) =>
+        `${say.name(found.object ?? '')} now has ${code('replicas: 0')}, so it no longer runs. If that is intended, use ${code(`--confirm ${name}`)}.`,
+    ),
     ...unready
       .toSorted((a, b) => Number(b.hasCrashed ?? false) - Number(a.hasCrashed ?? false))
       .map((one) => failedStartOf(one, say)),
@@ -89,6 +97,7 @@ export function safeguardsLostSince(before: SavedReport, report: DrillReport, sa
   });
   return [
     ...volumes,
+    ...volumesLeftSince(before, report.survey, say),
     ...hazards,
     ...guards
       .filter(({ workload, hasPreStop }) => hasPreStop && !standings[workload]?.hasPreStop)

@@ -71,7 +71,10 @@ export function gapsSince(before: SavedReport, report: DrillReport, say: Namer):
 }
 
 /** The first release asked no questions, but it has listed what was uncalled and what its import had assumed. */
-function wasOpen({ questions, input = [], assumptions }: SavedReport, id: Question['id'], subject: string): boolean {
+function wasOpen(before: SavedReport, id: Question['id'], subject: string): boolean {
+  const { questions, input = [], assumptions, volumes } = before;
+  // The releases that named no volumes did not ask this either, and an unchanged app has to pass against their reports.
+  if (id === 'literal' && volumes === undefined) return true;
   if (questions) return questions.some((one) => one.id === id && one.about.includes(subject));
   if (id === 'callers') return assumptions.uncalled?.includes(subject) === true;
   const assumed = input.filter((note) => note.startsWith('Assumed:')).flatMap((note) => note.split(/[,.:]?(?:\s|$)/));

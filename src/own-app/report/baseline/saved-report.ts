@@ -1,6 +1,6 @@
 /** The part of a report in JSON with which a later drill is compared. Fields that some releases lack are optional. */
 
-import type { DrillCall, DrillEntrance, DrillFailure, Storage } from '../../../model/drill/survey.ts';
+import type { DrillCall, DrillEntrance, DrillFailure, MountedVolume, Storage } from '../../../model/drill/survey.ts';
 import type { NodeSize } from '../../../model/machines/node-sizes.ts';
 import type { Setup } from '../outline.ts';
 
@@ -32,6 +32,7 @@ export interface SavedReport {
   }[];
   readonly ports?: readonly { readonly service: string; readonly ports: readonly number[] }[];
   readonly storage: readonly Storage[];
+  readonly volumes?: readonly MountedVolume[];
   readonly failures: readonly SavedFailure[];
   readonly capacity: { readonly nodes: number; readonly nodeSize?: NodeSize };
   readonly network: {
@@ -67,6 +68,7 @@ const SHAPE: Shape = {
   'safeguards?': [{ ...OF_WORKLOAD, hasPreStop: 'boolean', hasProbe: 'boolean', probedPaths: ['string'] }],
   'ports?': [{ ...OF_SERVICE, ports: ['number'] }],
   storage: [{ ...OF_WORKLOAD, place: 'string' }],
+  'volumes?': [{ ...OF_WORKLOAD, mountPath: 'string', kind: 'string', name: 'string', 'subPath?': 'string' }],
   failures: [
     {
       kind: 'string',

@@ -39,10 +39,7 @@ export function addEntrances(graph: GraphBuilder, mayMerge: MayMerge): void {
     const rules = routes
       .flatMap(shownRules)
       .map((rule) => (first.kind.endsWith('TCP') ? { ...rule, path: `:${rule.port}` } : rule));
-    const rows = fewOf(
-      addressesOf(rules, (key) => graph.behind(key)[0]?.name ?? splitKey(key).name),
-      MOST_ADDRESSES,
-    );
+    const rows = fewOf(addressesOf(rules, graph), MOST_ADDRESSES);
     const part = another
       ? graph.add({
           id: keyIn(first),
@@ -107,17 +104,30 @@ function merged(routes: readonly KubernetesObject[], map: AppMap, mayMerge: MayM
 /** Without the pattern that only catches the rest of a path, as in `/api(/|$)(.*)`. */
 const plainPath = (path = '/'): string => path.replace(/\/?\??(\((\/\|\$|\/?\.[*+])?\)\??|\.?\*)+$/, '') || '/';
 
-/** A host is named once. Where a route leads to several workloads, each address says to which. */
-function addressesOf(rules: readonly RouteRule[], nameOf: (service: string) => string): Row[] {
+/** An arrow ends on a card's first bar, which may be that of another Service. */
+function isOneOfSeveralBars(graph: GraphBuilder, service: string): boolean {
+  return graph.behind(service).some(({ ports, rows }) => {
+    const named = rows.filter(({ sign }) => sign === 'service');
+    return named.some(({ name }) => name === splitKey(service).name) && (ports !== undefined || named.length > 1);
+  });
+}
+
+/** A host is named once. Where the arrows do not show to which workload or Service an address leads, it says so. */
+function addressesOf(rules: readonly RouteRule[], graph: GraphBuilder): Row[] {
   const distinct = (all: readonly string[]): string[] => [...new Set(all)];
   const forks = distinct(rules.map(({ service }) => service)).length > 1;
+  const noteOn = (service: string): string | undefined => {
+    const { name } = splitKey(service);
+    if (isOneOfSeveralBars(graph, service)) return `→ ${name}`;
+    return forks ? `→ ${graph.behind(service)[0]?.name ?? name}` : undefined;
+  };
   return distinct(rules.map(({ host = '' }) => host)).flatMap((host) => {
     const own = rules.filter((rule) => (rule.host ?? '') === host);
     const rows = distinct(own.map(({ service }) => service)).map((service): Row => {
       const paths = distinct(own.flatMap((rule) => (rule.service === service ? plainPath(rule.path) : []))).sort();
       const few =
         paths.length > MOST_PATHS + 1 ? [...paths.slice(0, MOST_PATHS), `+${paths.length - MOST_PATHS}`] : paths;
-      return { sign: 'address', name: few.join(' '), note: forks ? `→ ${nameOf(service)}` : undefined };
+      return { sign: 'address', name: few.join(' '), note: noteOn(service) };
     });
     // A default backend often repeats the rule for `/`.
     const isRepeated = (rule: RouteRule): boolean =>
@@ -126,7 +136,7 @@ function addressesOf(rules: readonly RouteRule[], nameOf: (service: string) => s
     const [only, another] = rows as [Row, Row?];
     if (another || only.name.includes(' '))
       return [...(host ? [{ sign: 'address', name: host } as const] : []), ...rows];
-    if (!host && only.name === '/' && !forks) return [];
+    if (!host && only.name === '/' && !only.note) return [];
     return { ...only, name: host && only.name === '/' ? host : host + only.name };
   });
 }

@@ -16,6 +16,7 @@ const BY_CONFIRMING: readonly Question['id'][] = [
   'healthy',
   'writes',
   'loopback',
+  'literal',
   'idle',
   'address',
   'isolated',
