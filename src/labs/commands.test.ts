@@ -112,6 +112,18 @@ describe('the commands of a block', () => {
     expect(textsIn('# Or use Helm\nhelm list')).toEqual(['helm list']);
   });
 
+  it('lose a prompt that only one of them has, also that of macOS', () => {
+    const block = 'cd lab\n[node1 lab]$ kubectl get nodes\nnode/a ready\n[node1 lab]$\n\nls';
+    expect(textsIn(block)).toEqual(['cd lab', 'kubectl get nodes', 'ls']);
+    expect(textsIn('Anns-MacBook:~ ann$ kubectl get po\nNo resources found', false)).toEqual(['kubectl get po']);
+  });
+
+  it('include what is typed into cat', () => {
+    const written = "cat > a.yaml <<'END_OF_FILE'\nkind: Role\n  x: $HOME\nEND_OF_FILE";
+    expect(textsIn('$ cat > a.yaml\nkind: Role\n  x: $HOME\n^C\n$ ls')).toEqual([written, 'ls']);
+    expect(textsIn('cat > a.yaml\nkind: Role\n  x: $HOME')).toEqual([written]);
+  });
+
   it('know when they are meant for a container', () => {
     expect(commandsIn('kubectl exec -it web -- sh\n/ # ls\nbin etc\nroot@web:/# exit', true)).toEqual([
       { text: 'kubectl exec -it web -- sh', line: 0 },
@@ -180,4 +192,16 @@ it.each([
 
 it('a port-forward has the ports in front of the colons', () => {
   expect(forwardedPorts('kubectl -n shop port-forward svc/web2 8080:80 9090')).toEqual(['8080', '9090']);
+});
+
+it.each([
+  ['kubectl get pods web-6n9cj -o yaml', 'web-6n9cj'],
+  ['kubectl exec my-nginx-3800858182-jr4a2 -- printenv', 'my-nginx-3800858182-jr4a2'],
+  ['kubectl delete rs ReplicaSet_name --cascade=false', 'ReplicaSet_name'],
+  ['kubectl get svc web-https', undefined],
+  ['kubectl get ns team-24567', undefined],
+  ['kubectl run web-6n9cj --image=nginx', undefined],
+  ['kubectl exec web -- printenv user_name', undefined],
+])('a name from the author’s cluster is a placeholder, and a chosen one is not: %s', (line, text) => {
+  expect(placeholderIn(line)?.text).toBe(text);
 });

@@ -11,7 +11,7 @@ export interface Command {
 
 /** `$`, `%`, `❯` or `>`, perhaps after a user, a host or a directory; also PowerShell's and oh-my-zsh's. */
 const USER_PROMPT =
-  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%|➜ +\S+|PS(?: [^>]*)?>)(?: +|$)/;
+  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+:\S+ [\w.-]+(?=\$)|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%|➜ +\S+|PS(?: [^>]*)?>)(?: +|$)/;
 const ROOT_PROMPT = /^\s*(?:\[[^\]]+@[^\]]+\]|[\w.-]+@[\w.-]+:\S*?|[~/]\S* |(?:ba)?sh-[\d.]+)#(?: +|$)/;
 
 const PROGRAMS = new Set(
@@ -57,6 +57,21 @@ function promptIn(lines: readonly string[]): RegExp | undefined {
   return isBarePrompt && !written.some(isSurelyCommand) ? bare : undefined;
 }
 
+/** Most lines of a block may have no prompt, and one that was pasted from a terminal still has its own. */
+function strayPromptIn(line: string): RegExpExecArray | null {
+  const found = USER_PROMPT.exec(line);
+  const rest = line.slice(found?.[0].length);
+  return !isSurelyCommand(line) && (rest === '' || isSurelyCommand(rest)) ? found : null;
+}
+
+/** `cat > FILE` takes the lines that its author went on to type, up to Ctrl-C, Ctrl-D or the next prompt. */
+function typedInto(command: string, after: readonly string[]): readonly string[] | undefined {
+  if (!/^cat *>>? *[^\s<|;&]+\s*$/.test(command)) return undefined;
+  const end = after.findIndex((line) => /^\s*\^[CD]/.test(line) || USER_PROMPT.test(line) || ROOT_PROMPT.test(line));
+  const typed = after.slice(0, end < 0 ? undefined : end);
+  return typed[0] === undefined || isSurelyCommand(typed[0]) ? undefined : typed;
+}
+
 /** Without `isShell`, nothing says that the block has commands, so it has to begin with one that is well known. */
 export function commandsIn(block: string, isShell: boolean): Command[] {
   const lines = block.replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' ').trimEnd().split('\n');
@@ -69,7 +84,7 @@ export function commandsIn(block: string, isShell: boolean): Command[] {
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] as string;
     const behindRoot = prompt && ROOT_PROMPT.exec(line);
-    const shown = behindRoot ?? prompt?.exec(line);
+    const shown = behindRoot ?? (prompt ? prompt.exec(line) : strayPromptIn(line));
     const start = line.slice(shown?.[0].length).trimStart();
     const announcesAlternative = commands.length > 0 && ALTERNATIVE.test(line.trim());
     if (start === '' || start.startsWith('#') || announcesAlternative) {
@@ -87,6 +102,11 @@ export function commandsIn(block: string, isShell: boolean): Command[] {
     }
     const from = at;
     let text = start;
+    const typed = typedInto(start, lines.slice(at + 1));
+    if (typed !== undefined) {
+      text = [`${start.trim()} <<'END_OF_FILE'`, ...typed, 'END_OF_FILE'].join('\n');
+      at += typed.length;
+    }
     while (at + 1 < lines.length && readShell(text).isOpen) {
       const next = lines[++at] as string;
       text += `\n${shown ? next.replace(/^(heredoc|quote|pipe)?>( |$)/, '') : next}`;

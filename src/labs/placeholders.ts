@@ -24,6 +24,17 @@ const FORMS: readonly RegExp[] = [
 const CAPITALS =
   /(?<=^\s*(?:kubectl|helm) (?:(?!-- |[|;'"]|set env ).)*\s)[A-Z]+(?:[_-][A-Z]+)*[_-](?:NAME|ID|IP)(?!\S)/g;
 
+/** No object's name has an underscore, so `pod_name` in that place is meant to be replaced. */
+const UNDERSCORED =
+  /(?<=^\s*kubectl (?:get|describe|delete|logs|exec|edit|scale) (?:(?!-- |[|;'"]).)*)(?<=[ /])[A-Za-z]+(?:_[A-Za-z]+)*_name(?!\S)/g;
+
+/** The pod of a ReplicaSet, a DaemonSet or a Job in the author's cluster. Its digit tells it from a word such as `https`. */
+const GENERATED_NAME = new RegExp(
+  `(?<=^\\s*kubectl (?:get|describe|delete|logs|exec|edit|label|attach|port-forward) (?:(?!-- ).)*)(?<=[ /])` +
+    `[a-z][a-z\\d-]*-(?:\\d{8,10}-[a-z\\d]{5}|(?=[a-z]*\\d)(?=\\d*[a-z])${GENERATED}{5})(?!\\S)`,
+  'g',
+);
+
 /** The beginning of a generated name. After `label` and `taint`, such a word removes something instead. */
 const UNFINISHED =
   /(?<=^\s*kubectl (?:get|describe|delete|logs|exec|edit) (?:(?!-- ).)*)(?<=[ /])[a-z\d][a-z\d-]*-(?!\S)/g;
@@ -39,7 +50,7 @@ export interface Placeholder {
 /** The first one in a line of a command. */
 export function placeholderIn(line: string, command: string = line): Placeholder | undefined {
   const code = line.replace(/(^|\s)#[^'"]*$/, '');
-  return [...FORMS, CAPITALS, UNFINISHED]
+  return [...FORMS, CAPITALS, UNDERSCORED, GENERATED_NAME, UNFINISHED]
     .flatMap((form) => [...code.matchAll(form)])
     .filter(([text]) => !isMarkup(text, command))
     .map((found) => ({ text: found[0], at: found.index }))

@@ -200,13 +200,31 @@ describe('what the page is told', () => {
     cluster.apply(deployment(1));
     expect(captions.slice(0, 2)).toEqual([
       'kubectl asks the API server for Deployment web.',
-      'The API server has no Deployment web (404), so kubectl creates it.',
+      'The API server has no Deployment web (404).',
     ]);
     cluster.advance(10_000);
     captions.length = 0;
     cluster.apply(deployment(2));
     expect(captions.filter((text) => text.includes('404'))).toEqual([]);
     expect(captions).toContain('kubectl asks the API server for Deployment web.');
+  });
+
+  it('says that the API server writes to etcd only for a request that stores something', () => {
+    const cluster = createCluster();
+    cluster.run('kubectl run web --image=nginx');
+    cluster.settle();
+    const said: string[] = [];
+    cluster.observe((frame) => said.push(...frame.captions.map(({ fact }) => fact.say)));
+    for (const line of [
+      'exec web -- ls',
+      'auth can-i get pods',
+      'create token default',
+      'label pod web a=b --dry-run=server',
+    ])
+      expect(cluster.run(`kubectl ${line}`).status).toBe(0);
+    expect(said).not.toContain('request-checked');
+    cluster.run('kubectl label pod web a=b');
+    expect(said).toContain('request-checked');
   });
 
   it('says where new rules send connections to a Service', () => {

@@ -38,7 +38,8 @@ export function diagnose(examined: Examined, { dismissedAt, pod }: DiagnosisOpti
   const exam = new Examination(examined);
   const workloads = longRunningIn(exam);
   const jobs = jobsIn(exam);
-  const apps = jobs.length + workloads.filter((one) => !isSystemKey(keyIn(one))).length;
+  const lasting = workloads.filter((one) => !isSystemKey(keyIn(one)) && one.metadata.deletionTimestamp === undefined);
+  const apps = jobs.length + lasting.length;
   // Most questions about one pod need neither of these.
   const observeAll = once(() => [
     // What keeps an operator from its work is the cause of what its children lack, so it comes first.

@@ -83,16 +83,24 @@ function requestBehind(id: number, past: Past): Message<ApiRequest> | undefined 
 }
 
 /** A person's request is described when it arrives, and a component's request when its write is stored. */
-function asked(message: Message, { method }: ApiRequest, past: Past): Observation[] {
+function asked(message: Message, body: ApiRequest, past: Past): Observation[] {
   if (componentOf(message.to) === BALANCER) return [];
   const request = requestBehind(message.id, past);
   if (request === undefined || componentOf(request.from) !== 'kubectl') return [];
-  if (method !== 'GET') return [{ by: message.to, caption: { say: 'request-checked', isKnown: false } }];
+  if (stores(body)) return [{ by: message.to, caption: { say: 'request-checked', isKnown: false } }];
   const what = lookedFor(request);
   return what ? [{ by: request.from, caption: { say: 'object-looked-for', ...what } }] : [];
 }
 
-/** The one object that a person's `apply` reads before it writes. */
+const UNSTORED: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward', 'proxy', 'token']);
+
+/** Streams, tokens, reviews and dry runs leave nothing in etcd. */
+function stores({ method, path, query }: ApiRequest): boolean {
+  const { resource = '', subresource = '' } = splitPath(path) ?? {};
+  return method !== 'GET' && !query?.dryRun && !UNSTORED.has(subresource) && !resource.endsWith('reviews');
+}
+
+/** The one object that a person reads by its name. */
 function lookedFor({ from, body }: Message<ApiRequest>): { kind: string; name: string } | undefined {
   const { method, path } = body;
   if (method !== 'GET' || componentOf(from) !== 'kubectl') return undefined;

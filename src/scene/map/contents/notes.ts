@@ -35,10 +35,14 @@ export function titleOf({
   namespace,
   title,
   pods,
+  apps,
+  services,
 }: Row): readonly [kind: string, name: string] {
   if (title) return title;
   if (type === 'band') return isSystem ? ['', TEXT.systemPods] : ['Namespace', namespace];
-  if (type !== 'bare-pods') return [object.kind, object.metadata.name];
+  // Bare pods have a row for each Service, and those rows would all have the same heading.
+  const isLonePod = apps.length === 1 && services.length > 0;
+  if (type !== 'bare-pods' || isLonePod) return [object.kind, object.metadata.name];
   return ['', pods.every((pod) => controllerOf(pod)?.kind === 'Node') ? TEXT.staticPods : TEXT.barePods];
 }
 

@@ -153,6 +153,7 @@ export function namesOf(sheet: Sheet, parts: Parts, { key, pod }: ShownPod): str
   if (sheet.choice('names') === 'plain') return ['Pod'];
   const { name } = pod.metadata;
   const end = shortPodName(key);
-  const short = end === name ? name : `${sheet.apps.ofPod(pod)?.object.metadata.name ?? ''}${end}`;
+  const abridged = `${sheet.apps.ofPod(pod)?.object.metadata.name ?? ''}${end}`;
+  const short = end === name || abridged.length >= name.length ? name : abridged;
   return parts.has('full-names') ? [name, short, end] : [short, end];
 }

@@ -7,7 +7,7 @@ import { lookAt } from '../../../features/terminal/run.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
-import { moment } from './jobs.ts';
+import { moment } from './store.ts';
 import { TEXT } from './text.ts';
 
 const TERMINAL = 'lesson-browser';
@@ -42,11 +42,20 @@ async function ask(session: Session, url: URL): Promise<Answer> {
   const isLocal =
     /^(localhost|127\.0\.0\.1|.*127\.0\.0\.1\.\w+\.io)$/.test(url.hostname) || ingressOf(session, url.hostname);
   const node = 'error' in answer && isLocal ? nodeWithPort(session, portOf(url)) : undefined;
-  const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+  const address = addressOf(node);
   if (address === undefined) return answer;
   const atNode = Object.assign(new URL(url), { hostname: address });
   const second = await request(session, atNode, `-H ${quoted(`Host: ${url.host}`)} `);
   return 'error' in second ? second : { ...second, node: node?.metadata.name };
+}
+
+const addressOf = (node: Node | undefined): string | undefined =>
+  node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+
+/** The address of a node that has the port at which a command looks for localhost. */
+export function nodeBehindLocalhost(session: Session, command: string): string | undefined {
+  const [asked, port = '80'] = /^(?:curl|wget) .*?(?:localhost|127\.0\.0\.1)(?::(\d+))?/.exec(command) ?? [];
+  return asked === undefined ? undefined : addressOf(nodeWithPort(session, Number(port)));
 }
 
 const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));

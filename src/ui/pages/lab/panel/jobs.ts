@@ -8,16 +8,16 @@ import { draftsOf, remember } from '../../../features/terminal/typed.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 import type { JobState } from '../api.ts';
-import { labStore, notify } from './store.ts';
+import { nodeBehindLocalhost } from './browse.ts';
+import { labStore, moment, notify } from './store.ts';
 import { TEXT } from './text.ts';
 
 /** The id of the job that the author's settings give to a new cluster. */
 export const SET_UP = 'set-up';
 /** Nobody has to wait for a set-up in real time. */
-const SET_UP_SPEED = 10;
-const LOOK_EVERY_MS = 50;
-
-export const moment = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+const FAST = 10;
+/** A command that has kept later presses waiting for so long ends at that speed too. */
+const HURRY_AFTER_MS = 5_000;
 
 export function setState(session: Session, id: string, state: JobState | undefined): void {
   labStore(session).setState((lab) => {
@@ -41,7 +41,11 @@ function deskOf(session: Session): Desk {
       void act(session, input.act === 'type' && size ? { ...input, size } : input);
     },
     tellOfCopy: (copy) => labStore(session).setState({ remark: TEXT.keptCopy(copy) }),
-    pause: () => moment().then(() => session.mirror.now),
+    async pause() {
+      await moment();
+      hurryIfBehind(session);
+      return session.mirror.now;
+    },
     async offer(line, { text, at }) {
       const lab = labStore(session);
       const { typedAt } = terminals.getState();
@@ -70,7 +74,15 @@ export const recallable = (commands: readonly string[]): string[] =>
 
 const typistOf = perSession((session) => new Typist(deskOf(session)));
 
-const workOf = perSession(() => ({ isBusy: false, turning: Promise.resolve() }));
+const workOf = perSession(() => ({ isBusy: false, turning: Promise.resolve(), aheadSince: Infinity }));
+
+/** Nobody should sit through a pod's 30 seconds of grace when they have already asked for the next step. */
+function hurryIfBehind(session: Session): void {
+  const work = workOf(session);
+  if (labStore(session).getState().queue.length < 2) return;
+  work.aheadSince = Math.min(work.aheadSince, session.mirror.now);
+  if (session.mirror.now - work.aheadSince > HURRY_AFTER_MS) session.source.speed(FAST);
+}
 
 /** The reader has come to another page. What they have asked for on the last one still goes where it was meant to. */
 export function turnPage(session: Session, page: string): void {
@@ -110,13 +122,13 @@ async function work(session: Session): Promise<void> {
   workOf(session).isBusy = true;
   await workOf(session).turning;
   for (let job = lab.getState().queue[0]; job !== undefined; job = lab.getState().queue[0]) {
-    if (job.id === SET_UP) session.source.speed(SET_UP_SPEED);
+    if (job.id === SET_UP) session.source.speed(FAST);
     const state = await perform(session, job);
     lab.setState(({ queue }) => ({ queue: queue.slice(1) }));
     setState(session, job.id, state);
-    if (job.id !== SET_UP) continue;
+    workOf(session).aheadSince = Infinity;
     session.source.speed(1);
-    if (state === 'failed') notify(session, TEXT.setUpFailed);
+    if (job.id === SET_UP && state === 'failed') notify(session, TEXT.setUpFailed);
   }
   workOf(session).isBusy = false;
 }
@@ -132,6 +144,8 @@ async function perform(session: Session, { id, steps, mayFail }: Job): Promise<J
     if (ending === 'dropped') return undefined;
     // The hidden terminal has the error, where nobody would see it.
     if (ending === 'failed' && 'path' in step) notify(session, TEXT.notWritten(step.path));
+    const node = ending === 'failed' && !('path' in step) ? nodeBehindLocalhost(session, step.text) : undefined;
+    if (node !== undefined) labStore(session).setState({ remark: TEXT.notForwarded(node) });
     hasFailed ||= ending === 'failed';
   }
   return hasFailed && !mayFail ? 'failed' : 'done';

@@ -38,3 +38,8 @@ export const labStore = perSession(() =>
 
 export const notify = (session: Session, notice: string): void =>
   labStore(session).setState(({ notices }) => ({ notices: [...notices, notice] }));
+
+const LOOK_EVERY_MS = 50;
+
+/** The time between two looks at a terminal. */
+export const moment = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));

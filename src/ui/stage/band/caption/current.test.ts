@@ -19,6 +19,14 @@ it('keeps a caption only until another is about the same object, or time goes ba
   expect(stillHolds(later, [first, other])).toBe(false);
 });
 
+it('no longer says that an image is pulled once a container has been made of it', () => {
+  const [who, image] = ['containerd@worker', 'nginx'];
+  const pull: Caption = { ...first, objects: [], fact: { say: 'image-pulled', who, image } };
+  const made: Caption = { ...later, objects: [], fact: { say: 'container-wanted', who, container: 'web', image } };
+  expect(stillHolds(pull, [pull, other])).toBe(true);
+  expect(stillHolds(pull, [pull, made])).toBe(false);
+});
+
 it('has no caption for what happened long ago', () => {
   expect(newestOf([first, later], 5_000)).toBe(later);
   expect(newestOf([first, later], 120_000)).toBeUndefined();

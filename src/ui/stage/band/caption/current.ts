@@ -13,9 +13,13 @@ export function newestOf(captions: readonly Caption[], now: number, view = ''): 
   return newest !== undefined && now - newest.at <= FRESH_MS ? newest : undefined;
 }
 
-/** Whether a caption belongs to the past of this moment, and no later one is about any of its objects. */
+const imageOf = ({ fact }: Caption): unknown => ('image' in fact ? fact.image : undefined);
+
+/** Whether a caption belongs to the past of this moment, and no later one is about any of its objects or its image. */
 export function stillHolds(caption: Caption, captions: readonly Caption[]): boolean {
   const place = captions.lastIndexOf(caption);
-  const isOvertaken = ({ objects }: Caption): boolean => objects.some((key) => caption.objects.includes(key));
+  const image = imageOf(caption);
+  const isOvertaken = (later: Caption): boolean =>
+    later.objects.some((key) => caption.objects.includes(key)) || (image !== undefined && imageOf(later) === image);
   return place >= 0 && !captions.slice(place + 1).some(isOvertaken);
 }
