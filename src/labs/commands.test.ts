@@ -115,6 +115,7 @@ describe('the commands of a block', () => {
   it('lose a prompt that only one of them has, also that of macOS', () => {
     const block = 'cd lab\n[node1 lab]$ kubectl get nodes\nnode/a ready\n[node1 lab]$\n\nls';
     expect(textsIn(block)).toEqual(['cd lab', 'kubectl get nodes', 'ls']);
+    expect(textsIn('[bay]🚩 >  kubectl get po\nNAME   READY', false)).toEqual(['kubectl get po']);
     expect(textsIn('Anns-MacBook:~ ann$ kubectl get po\nNo resources found', false)).toEqual(['kubectl get po']);
   });
 

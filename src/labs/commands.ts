@@ -9,9 +9,9 @@ export interface Command {
   readonly isInside?: true;
 }
 
-/** `$`, `%`, `❯` or `>`, perhaps after a user, a host or a directory; also PowerShell's and oh-my-zsh's. */
+/** `$`, `%`, `❯` or `>`, perhaps after a user, a host or a directory; also PowerShell's and oh-my-zsh's, and any other in front of kubectl. */
 const USER_PROMPT =
-  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+:\S+ [\w.-]+(?=\$)|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%|➜ +\S+|PS(?: [^>]*)?>)(?: +|$)/;
+  /^\s*(?:(?:\([\w.-]+\) )?(?:\[[^\]]+\]|[\w.-]+@[\w.-]+(?:[: ]\S*?)?|[\w.-]+:\S+ [\w.-]+(?=\$)|[\w.-]+(?::[~/]\S*?)?|[~/]\S*?)? ?[$❯]|(?:[\w.-]+@[\w.-]+ \S+ )?%|➜ +\S+|PS(?: [^>]*)?>|[^#\s].{0,60}?[$>❯%](?= +(?:kubectl|helm|minikube) ))(?: +|$)/;
 const ROOT_PROMPT = /^\s*(?:\[[^\]]+@[^\]]+\]|[\w.-]+@[\w.-]+:\S*?|[~/]\S* |(?:ba)?sh-[\d.]+)#(?: +|$)/;
 
 const PROGRAMS = new Set(

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { offersFor } from '../../labs/offers.ts';
 import { blocksInHtml } from './html-blocks.ts';
-import { blocksInMarkdown } from './markdown-blocks.ts';
+import { codeBlocksInMarkdown } from './markdown-blocks.ts';
 
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n';
 const fenced = (info: string, text: string) => `\`\`\`${info}\n${text.trimEnd()}\n\`\`\`\n\n`;
-const offersIn = (markdown: string) => offersFor(blocksInMarkdown(markdown));
+const offersIn = (markdown: string) => offersFor(codeBlocksInMarkdown(markdown));
 
 describe('a block of YAML', () => {
   it.each([
@@ -74,7 +74,7 @@ it('Markdown has blocks in admonitions, quotes and backticks, and none in commen
     '1. List them: `kubectl get pods`',
     'You can use `kubectl get pods` for that.',
   ].join('\n');
-  expect(blocksInMarkdown(markdown)).toMatchObject([
+  expect(codeBlocksInMarkdown(markdown)).toMatchObject([
     { line: 3, text: 'ls a', language: 'bash', mayFail: true, isSkipped: false },
     { line: 6, text: 'ls b' },
     { line: 10, text: 'ls c', isSkipped: true },

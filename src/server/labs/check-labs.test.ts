@@ -55,6 +55,15 @@ it('types each command where a reader would', async () => {
   expect({ code, lines }).toEqual({ code: 0, lines: ['20 of 20 commands in 2 pages worked as expected.'] });
 });
 
+it('checks a single page under its name in the site, with its settings', async () => {
+  const folder = folderWith({
+    'docs/lab.yaml': 'lab: 1\nsetup: [mkdir work]\npages:\n  day/two: { directory: work }\n  other: { directory: x }\n',
+    'docs/day/two.md': `${sh('test $PWD = /home/user/work')}\`\`\` $ kubectl get nodes \`\`\`\n`,
+  })();
+  const printed = await printedBy(() => checkLabs({ files: [join(folder, 'docs/day/two.md')] }));
+  expect(printed).toMatchObject({ code: 0, err: '', out: expect.stringContaining('2 of 2 commands in 1 page') });
+});
+
 const SETTINGS = `lab: 1
 cluster: { workers: 1 }
 files:

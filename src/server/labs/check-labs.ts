@@ -22,7 +22,7 @@ import { fromUtf8 } from '../../model/text/utf8.ts';
 import { bytesAt, type Finding, reportOf, textAt } from '../commands/files.ts';
 import { blocksInHtml } from './html-blocks.ts';
 import { type Download, LabReader } from './lab-reader.ts';
-import { blocksInMarkdown, type PlacedBlock } from './markdown-blocks.ts';
+import { codeBlocksInMarkdown, type PlacedBlock } from './markdown-blocks.ts';
 import { isBuilt, MAX_PAGE_BYTES, pagesAt } from './site-pages.ts';
 
 const LONGEST_QUOTE = 80;
@@ -71,7 +71,7 @@ class LabCheck {
   }
 
   async run(): Promise<number> {
-    const { root, paths } = pagesAt(this.#asked.files);
+    const { root, paths, isWhole } = pagesAt(this.#asked.files);
     const beside = [root, join(root, '../static')].map((folder) => join(folder, 'lab.yaml')).find(existsSync);
     this.#readSettings(this.#asked.settings ?? beside);
     const pages = paths.flatMap((path) => this.#pageAt(path, root) ?? []);
@@ -83,7 +83,7 @@ class LabCheck {
       console.error('These pages have no commands, so nothing was checked.');
       return 1;
     }
-    await this.#checkCatchUps(pages);
+    await this.#checkCatchUps(pages, isWhole);
     const rest = left === 0 ? '' : ` ${counted(left, 'further command')} had a placeholder, and could not be played.`;
     console.log(
       `${played - failed} of ${counted(played, 'command')} in ${counted(pages.length, 'page')} worked as expected.${rest}`,
@@ -127,7 +127,7 @@ class LabCheck {
     const text = textAt(path, MAX_PAGE_BYTES);
     if (typeof text !== 'string') return void this.#report(path, text);
     const name = pageName(relative(root, path).replaceAll(sep, '/'));
-    return { path, name, blocks: isBuilt(path) ? blocksInHtml(text) : blocksInMarkdown(text) };
+    return { path, name, blocks: isBuilt(path) ? blocksInHtml(text) : codeBlocksInMarkdown(text) };
   }
 
   /** A reader who begins at a page of the settings, or before all of them. */
@@ -213,11 +213,11 @@ class LabCheck {
   }
 
   /** A reader who begins at a page with a `catchUp` has to get through that page. */
-  async #checkCatchUps(pages: readonly Page[]): Promise<void> {
+  async #checkCatchUps(pages: readonly Page[], isWholeSite: boolean): Promise<void> {
     const counts = { ...this.#commands };
     for (const [key, { catchUp }] of Object.entries(this.#settings.pages ?? {})) {
       const page = pages.find(({ name }) => keyOfPage(this.#settings, name) === key);
-      if (page === undefined)
+      if (page === undefined && isWholeSite)
         this.#reportInSettings(`pages[${key}]`, `None of the pages that were checked is "${key}".`, 'warning');
       if (page === undefined || catchUp === undefined) continue;
       const reader = await this.#begin(key);

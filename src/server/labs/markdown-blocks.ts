@@ -11,7 +11,7 @@ export interface PlacedBlock extends CodeBlock {
 
 const FENCE = /^([ \t>]*(?:(?:[-*]|\d+\.) +)?)(`{3,}|~{3,})([^`]*)$/;
 /** Code that stands alone in its line, or ends it after a colon. */
-const INLINE = /(?:^[ \t>]*(?:(?:[-*]|\d+\.) +)?|: *)`([^`]+)`(\{[^}]*\})?\s*$/;
+const INLINE = /(?:^[ \t>]*(?:(?:[-*]|\d+\.) +)?|: *)`+([^`]+)`+(\{[^}]*\})?\s*$/;
 const DIV = /<div\b[^>]*>|<\/div>/g;
 
 const marksIn = (text: string): Pick<CodeBlock, 'isSkipped' | 'mayFail'> => ({
@@ -19,7 +19,7 @@ const marksIn = (text: string): Pick<CodeBlock, 'isSkipped' | 'mayFail'> => ({
   mayFail: /\blab-fails\b/.test(text),
 });
 
-export function blocksInMarkdown(markdown: string): PlacedBlock[] {
+export function codeBlocksInMarkdown(markdown: string): PlacedBlock[] {
   const lines = markdown.split(/\r?\n/);
   const blocks: PlacedBlock[] = [];
   /** The tags of the `div` elements that are open. */
@@ -32,7 +32,8 @@ export function blocksInMarkdown(markdown: string): PlacedBlock[] {
     if (fence === undefined || isInComment) {
       isInComment = /<!--(?!.*-->)/.test(line) || (isInComment && !line.includes('-->'));
       for (const [tag] of line.matchAll(DIV)) tag === '</div>' ? around.pop() : around.push(tag);
-      const [, code = '', classes] = INLINE.exec(line) ?? [];
+      const [, padded = '', classes] = INLINE.exec(line) ?? [];
+      const code = padded.trim();
       if (!isInComment && isInlineCommand(code))
         blocks.push({ line: at + 1, text: code, language: 'sh', ...marksIn([classes, ...around].join(' ')) });
       prose.push(line);

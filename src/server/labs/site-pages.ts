@@ -16,6 +16,8 @@ export interface SitePages {
   /** The folder that stands for the site's root. */
   readonly root: string;
   readonly paths: readonly string[];
+  /** A folder was named, and not only some of its pages. */
+  readonly isWhole: boolean;
 }
 
 export const isBuilt = (path: string): boolean => BUILT.test(path);
@@ -32,7 +34,16 @@ function textOrNothing(path: string): string {
 export function pagesAt(named: readonly string[]): SitePages {
   const paths = named.flatMap((path) => (isFolder(path) ? pagesIn(folderOfPages(path)) : path));
   const [first = '.'] = named;
-  return { root: isFolder(first) ? folderOfPages(first) : dirname(first), paths };
+  return { root: isFolder(first) ? folderOfPages(first) : rootAbove(first), paths, isWhole: named.some(isFolder) };
+}
+
+/** A page's name is its path from the site's root, also when only that page is checked. */
+function rootAbove(page: string): string {
+  const names = dirname(page).split(sep);
+  const at = names.findLastIndex((name) => PAGE_FOLDERS.includes(name));
+  const withSettings = names.findLastIndex((_, i) => existsSync([...names.slice(0, i + 1), 'lab.yaml'].join(sep)));
+  const last = withSettings < 0 ? at : withSettings;
+  return last < 0 ? dirname(page) : names.slice(0, last + 1).join(sep);
 }
 
 function folderOfPages(folder: string): string {
