@@ -116,8 +116,10 @@ test("the speaker view of reveal.js shows a figure's present step and its next",
 
 test('in the scroll view of reveal.js, a figure fits its slide and has no empty steps', async ({ page, publish }) => {
   await publish(DECKS['reveal.js with the script alone']);
-  await page.setViewportSize({ width: 427, height: 240 });
   await page.goto(SITE);
+  // reveal.js throws if it loads in a narrow window before its Markdown has arrived, also without any figure.
+  await expect(page.getByRole('heading', { name: 'First' })).toBeVisible();
+  await page.setViewportSize({ width: 427, height: 240 });
   await expect(page.locator('.reveal-scroll')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'First' })).toBeInViewport();
   const scrollPage = page.locator('.scroll-page').nth(1);
@@ -130,6 +132,8 @@ test('in the scroll view of reveal.js, a figure fits its slide and has no empty 
 
 test('a printout of reveal.js has a page for each step', async ({ page, publish }) => {
   await publish(DECKS['reveal.js with recordings']);
+  // A printed page has a margin around the slide.
+  await page.setViewportSize({ width: 1400, height: 800 });
   await page.goto(`${SITE}?print-pdf`);
   const pages = page.locator('.pdf-page').filter({ hasText: 'A node loses its power' });
   await expect(pages.locator('figcaption')).toHaveText([START, LOST, END], SLOW);

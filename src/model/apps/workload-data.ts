@@ -94,11 +94,18 @@ function mountsOf(store: ObjectStore, workload: KubernetesObject, { volumeMounts
 /** What says which data a new pod of the workload finds. */
 export function mountedVolumesOf(store: ObjectStore, workload: KubernetesObject): MountedVolume[] {
   const containers = podTemplateOf(workload)?.spec?.containers ?? [];
+  const data = dataDirectoryOf(store, workload);
   return containers
     .flatMap((one) => mountsOf(store, workload, one))
     .flatMap(({ at, mount }): MountedVolume | [] => {
       const subPath = withoutLastSlash(mount.subPath || mount.subPathExpr || '');
-      const place = { workload: keyIn(workload), mountPath: at, ...(subPath && { subPath }) };
+      const directory = data !== undefined && isWithin(data, at) && (withoutLastSlash(data.slice(at.length)) || '/');
+      const place = {
+        workload: keyIn(workload),
+        mountPath: at,
+        ...(subPath && { subPath }),
+        ...(directory && { directory }),
+      };
       const claim = claimOf(workload, mount.name);
       const { hostPath, nfs } = volumeNamed(workload, mount.name) ?? {};
       if (claim)
@@ -139,6 +146,22 @@ export function assumedDataPathsOf(store: ObjectStore, workload: KubernetesObjec
   return mounts.flatMap(({ at, storage }) => (isDurable(storage) ? at : []));
 }
 
+const settingsTextOf = (store: ObjectStore, workload: KubernetesObject): string =>
+  settingsOf(store, workload, podTemplateOf(workload) as Template)
+    .map((one) => (one.in === 'env' ? `${one.name}=${one.value}` : withoutComments(one.value)))
+    .join('\n');
+
+const movedDirectoryIn = (settings: string, names: readonly string[]): string | undefined =>
+  names.flatMap((name) => new RegExp(`(?:^|[\\s"]|--)${name}[ =:"']+(/[\\w./-]+)`).exec(settings)?.[1] ?? [])[0];
+
+/** The directory to which the workload's well-known server writes, if it has one. */
+function dataDirectoryOf(store: ObjectStore, workload: KubernetesObject): string | undefined {
+  const server = databaseIn(workload);
+  if (server === undefined) return undefined;
+  const { data, dataSettings = [] } = softwareOfImage(server.image) ?? {};
+  return movedDirectoryIn(settingsTextOf(store, workload), dataSettings) ?? data;
+}
+
 /** What is mounted at the directory to which a well-known server writes. */
 function placeOfServer(
   store: ObjectStore,
@@ -147,12 +170,8 @@ function placeOfServer(
   mounts: readonly Mount[],
 ): Place {
   const { data, dataSettings = [] } = softwareOfImage(server.image) ?? {};
-  const settings = settingsOf(store, workload, podTemplateOf(workload) as Template)
-    .map((one) => (one.in === 'env' ? `${one.name}=${one.value}` : withoutComments(one.value)))
-    .join('\n');
-  const [moved] = dataSettings.flatMap(
-    (name) => new RegExp(`(?:^|[\\s"]|--)${name}[ =:"']+(/[\\w./-]+)`).exec(settings)?.[1] ?? [],
-  );
+  const settings = settingsTextOf(store, workload);
+  const moved = movedDirectoryIn(settings, dataSettings);
   const path = moved ?? data;
   const lasting = mounts.filter(({ storage }) => storage.place !== 'emptyDir');
   if (path === undefined) return { place: lasting.length > 0 || server.args ? 'unclear' : 'cache' };

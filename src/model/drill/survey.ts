@@ -140,6 +140,8 @@ export interface MountedVolume {
   /** The key of the claim, which for a StatefulSet is that of its first pod, or else the path. */
   readonly name: string;
   readonly subPath?: string;
+  /** Where in what is mounted a well-known server keeps its data. */
+  readonly directory?: string;
 }
 
 /** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { type DrillArguments, run } from '../../server/commands/drill.ts';
 import { folderWith, type Printed, printedBy } from '../../server/commands/test-command.ts';
 import { SAMPLES } from '../../server/test-released.ts';
-import { app, budget, DB, GRACEFUL } from './test-apps.ts';
+import { app, budget, CLAIM, DB, GRACEFUL } from './test-apps.ts';
 
 type Flags = Partial<DrillArguments>;
 
@@ -61,6 +61,26 @@ it('fails if a StatefulSet is renamed, and so gets new claims', async () => {
   expect(printed).toMatchObject(
     ended(1, 'now mounts the claim data-store-0 at /data, where db had the claim data-db-0'),
   );
+});
+
+it('fails if a known server is given another directory of its volume, and passes if only the mount moves', async () => {
+  const postgres = (mountPath: string, directory: string): string => {
+    const env = [
+      { name: 'POSTGRES_PASSWORD', value: 'x' },
+      { name: 'PGDATA', value: mountPath + directory },
+    ];
+    return app('db', {
+      kind: 'StatefulSet',
+      container: { image: 'postgres:17', env, volumeMounts: [{ name: 'data', mountPath }] },
+      spec: { serviceName: 'db', volumeClaimTemplates: [CLAIM] },
+    });
+  };
+  const both = { only: 'rollout', workers: 1 };
+  const before = postgres('/data', '/one');
+  expect(await compared(before, postgres('/data', '/two'), {}, both)).toMatchObject(
+    ended(1, 'now looks for its data in /two of the claim data-db-0, and had it in /one'),
+  );
+  expect((await compared(before, postgres('/srv', '/one'), {}, both)).code).toBe(0);
 });
 
 it('notices a second obstacle to a drain that is stuck already', async () => {

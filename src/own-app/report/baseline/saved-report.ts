@@ -68,7 +68,16 @@ const SHAPE: Shape = {
   'safeguards?': [{ ...OF_WORKLOAD, hasPreStop: 'boolean', hasProbe: 'boolean', probedPaths: ['string'] }],
   'ports?': [{ ...OF_SERVICE, ports: ['number'] }],
   storage: [{ ...OF_WORKLOAD, place: 'string' }],
-  'volumes?': [{ ...OF_WORKLOAD, mountPath: 'string', kind: 'string', name: 'string', 'subPath?': 'string' }],
+  'volumes?': [
+    {
+      ...OF_WORKLOAD,
+      mountPath: 'string',
+      kind: 'string',
+      name: 'string',
+      'subPath?': 'string',
+      'directory?': 'string',
+    },
+  ],
   failures: [
     {
       kind: 'string',

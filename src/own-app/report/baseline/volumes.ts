@@ -18,7 +18,8 @@ export function volumesLeftSince(before: SavedReport, survey: Survey, say: Namer
     // A workload that is gone may be any of the new ones, under another name.
     const heirs = remains ? [old.workload] : added;
     const mounted = survey.volumes.filter(({ workload }) => heirs.includes(workload));
-    if (mounted.some((one) => isSame(one, old))) return [];
+    const same = mounted.filter((one) => isSame(one, old));
+    if (same.length > 0) return movedDirectoryOf(old, same, say);
     const replacement = mounted.find(({ mountPath }) => mountPath === old.mountPath);
     if (replacement) return replacementOf(old, replacement, say);
     const hasMoved = survey.volumes.some((one) => isSame(one, old));
@@ -30,6 +31,17 @@ export function volumesLeftSince(before: SavedReport, survey: Survey, say: Namer
 }
 
 const ADVICE = 'It starts without the data that is there. If you move the data or do not need it, make a new baseline.';
+
+/** A server that is given another directory of the same volume, as by `PGDATA`, begins a new database there. */
+function movedDirectoryOf(old: MountedVolume, same: readonly MountedVolume[], say: Namer): string[] {
+  const now = same.find(({ directory }) => directory !== undefined);
+  if (old.directory === undefined || now?.directory === undefined) return [];
+  if (same.some(({ directory }) => directory === old.directory)) return [];
+  const place = `${code(now.directory)} of ${nameOf(now)}`;
+  return [
+    `${say.name(now.workload)} now looks for its data in ${place}, and had it in ${code(old.directory)}. ${ADVICE}`,
+  ];
+}
 
 function replacementOf(old: MountedVolume, now: MountedVolume, say: Namer): string {
   const hasMoved = splitKey(old.workload).namespace !== splitKey(now.workload).namespace;
