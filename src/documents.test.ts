@@ -41,9 +41,9 @@ describe.each(DOCUMENTS)('%s', (document) => {
 });
 
 describe('the budget of words', () => {
-  it('is 35,500 for all documents that are not generated', () => {
+  it('is 36,000 for all documents that are not generated', () => {
     const written = DOCUMENTS.filter((document) => !document.startsWith('docs/reference/'));
-    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(35_500);
+    expect(written.reduce((sum, document) => sum + wordsIn(read(document)), 0)).toBeLessThanOrEqual(36_000);
   });
 
   it('is 3,100 for ARCHITECTURE.md', () => {

@@ -1,7 +1,9 @@
 /** Types a lab's steps into the right terminal, as a reader would. The panel and `kube-orrery check --labs` share it. */
+
+import { HIDDEN_TERMINAL, isAtLaptopPrompt, LAPTOP_HOME } from '../model/laptop.ts';
 import { linesToWrite } from '../model/lessons/tasks.ts';
 import type { Act } from '../model/protocol/act.ts';
-import { HIDDEN_TERMINAL, isAtLaptopPrompt, LAPTOP_HOME, type TerminalView } from '../model/protocol/terminal.ts';
+import type { TerminalView } from '../model/protocol/terminal.ts';
 import { quoted } from '../model/text/shell-word.ts';
 import type { Command } from './commands.ts';
 import type { Step, Writing } from './offers.ts';

@@ -1,5 +1,6 @@
 /** Writes and reads the file that a student hands in. */
 
+import { HIDDEN_TERMINAL } from '../model/laptop.ts';
 import type { Entry, StopRun } from '../model/lessons/calls.ts';
 import {
   type HandIn,
@@ -12,7 +13,6 @@ import {
 import { MARKING_RULES } from '../model/lessons/lesson.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { SavedChoices } from '../model/protocol/choices.ts';
-import { HIDDEN_TERMINAL } from '../model/protocol/terminal.ts';
 import type { Run, RunInput } from '../model/runs/run.ts';
 import { CUT_OFF, readJson } from '../model/text/read-json.ts';
 import { whyNotJson } from '../words/files.ts';

@@ -1,5 +1,5 @@
+import { HIDDEN_TERMINAL } from '../model/laptop.ts';
 import type { DetourOrder, DetourStart } from '../model/protocol/detour.ts';
-import { HIDDEN_TERMINAL } from '../model/protocol/terminal.ts';
 import type { History } from './history.ts';
 import type { Player } from './player.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';

@@ -1,7 +1,7 @@
 /** Tasks are what the reader does in a stop. They are marked from the state of the cluster. */
 
+import { HIDDEN_TERMINAL } from '../laptop.ts';
 import type { Act } from '../protocol/act.ts';
-import { HIDDEN_TERMINAL } from '../protocol/terminal.ts';
 import { sh, withInput } from '../text/shell-word.ts';
 import type { Lesson, Step, Stop, Task } from './lesson.ts';
 import { editedIn } from './stop-files.ts';

@@ -1,8 +1,3 @@
-export const LAPTOP_HOME = '/home/user';
-
-/** Files are written here. Terminals whose names begin with `lesson` are not shown. */
-export const HIDDEN_TERMINAL = 'lesson-files';
-
 /** How many characters fit in a terminal's window. */
 export interface TerminalSize {
   readonly columns: number;
@@ -34,10 +29,6 @@ export interface TerminalView {
   /** The shell has ended; whoever types opens another one. */
   readonly isClosed: boolean;
 }
-
-/** Whether a command that is typed there now runs at once, on the user's computer. */
-export const isAtLaptopPrompt = ({ isClosed, waitsFor, host, hasUnread }: TerminalView): boolean =>
-  !hasUnread && (isClosed || (waitsFor === 'command' && host === undefined));
 
 /** What is on the user's computer. */
 export interface LaptopView {

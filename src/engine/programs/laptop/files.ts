@@ -1,4 +1,4 @@
-import { LAPTOP_HOME } from '../../../model/protocol/terminal.ts';
+import { LAPTOP_HOME } from '../../../model/laptop.ts';
 import type { Env } from '../../kernel/types.ts';
 import { type NodeSetup, nodeFiles, nodeFilesAt } from '../../os/node/node-files.ts';
 import { directories, treeOf } from '../../os/shell/disk.ts';

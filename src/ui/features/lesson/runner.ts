@@ -1,12 +1,12 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
+import { HIDDEN_TERMINAL } from '../../../model/laptop.ts';
 import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
 import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
 import { isPlayed } from '../../../model/lessons/stop-kinds.ts';
 import { isHandsOn } from '../../../model/lessons/tasks.ts';
 import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { HIDDEN_TERMINAL } from '../../../model/protocol/terminal.ts';
 import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { DROPPED, Walk } from '../../../stepping/walk.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { isAtLaptopPrompt } from '../../../model/protocol/terminal.ts';
+import { isAtLaptopPrompt } from '../../../model/laptop.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';

@@ -1,4 +1,5 @@
-import { isAtLaptopPrompt, type TerminalView } from '../../../model/protocol/terminal.ts';
+import { isAtLaptopPrompt } from '../../../model/laptop.ts';
+import type { TerminalView } from '../../../model/protocol/terminal.ts';
 import { Queue } from '../../../stepping/queue.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';

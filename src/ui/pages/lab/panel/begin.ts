@@ -9,7 +9,7 @@ import {
   optionsOf,
   setUpFor,
 } from '../../../../labs/settings.ts';
-import { HIDDEN_TERMINAL } from '../../../../model/protocol/terminal.ts';
+import { HIDDEN_TERMINAL } from '../../../../model/laptop.ts';
 import { showTerminal } from '../../../features/terminal/terminals.ts';
 import { draftsOf, remember } from '../../../features/terminal/typed.ts';
 import { fetchFile } from '../../../kit/hosts/fetch-file.ts';
