@@ -189,7 +189,8 @@ function sayingsOf(state: ClusterState, component: Component, outage: string | u
   if (component !== 'etcd') return [];
   const members = replicasOf(state, 'etcd');
   const { voters = members.length, needed = 1 } = viewOf(foremost(members), 'etcd')?.quorum ?? {};
-  return members.length > 1 ? [TEXT.plane.quorum(needed, voters), TEXT.plane.quorumShort(needed)] : [TEXT.plane.stores];
+  if (members.length <= 1) return [TEXT.plane.stores];
+  return [TEXT.plane.quorum(needed, voters), TEXT.plane.needs(needed, voters), TEXT.plane.quorumShort(needed)];
 }
 
 /** The leaders renew their Leases every two seconds, so the latest renewal tells when the last write got through. */

@@ -38,7 +38,7 @@ export const STATES: States = {
     reader
       .example('ha')
       .wait(20_000)
-      .until(/control2.*control3.*quorum needs 2 of 3/),
+      .until(/control2.*control3.*needs 2 of 3/),
   'the control plane’s own node': (reader) =>
     Object.assign(reader.start({ workers: 2 }), { subject: 'Node/kind-control-plane' }).until(/kind-control-plane/),
   'the node is missed': (reader) =>
