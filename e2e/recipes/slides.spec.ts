@@ -126,7 +126,7 @@ test('in the scroll view of reveal.js, a figure fits its slide and has no empty 
   await expect(scrollPage.locator('.scroll-snap-point')).toHaveCount(3, SLOW);
   await page.keyboard.press('ArrowDown');
   await expect(captionIn(page)).toHaveText(START);
-  await expect(scrollPage.getByRole('heading')).toBeInViewport({ ratio: 0.99 });
+  await expect(scrollPage.locator('h2')).toBeInViewport({ ratio: 0.99 });
   await look(page, 'scrolled');
 });
 
