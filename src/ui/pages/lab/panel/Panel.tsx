@@ -96,7 +96,7 @@ function Running({ site, startAgain }: PanelProps): ReactNode {
           label={TEXT.title}
           tabs={ids.map((id) => ({ id, label: TEXT.tabs[id] }))}
           selected={tab}
-          onSelect={(id) => lab.setState({ tab: id })}
+          onSelect={(id) => lab.setState({ tab: id, remark: undefined })}
           extra={<div className={styles.actions}>{actions}</div>}
         >
           <Boundary resetKey={tab}>
