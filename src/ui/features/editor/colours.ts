@@ -119,6 +119,10 @@ export const theme = EditorView.theme({
     color: 'var(--focus)',
     font: '550 var(--text-s) / 1.65 var(--font)',
   },
+  // At the edge of a narrow editor, the count would lie over its line.
+  '@container (width < 30rem)': {
+    '.cm-line[data-count]::after': { float: 'none', position: 'static', marginLeft: '1em' },
+  },
   '.key': { color: 'var(--focus)' },
   '.comment': { color: 'var(--ink-faint)', fontStyle: 'italic' },
   '.string': { color: 'var(--ink-green)' },
