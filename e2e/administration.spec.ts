@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { pack } from '../src/engine/programs/helm/archive.ts';
 import { web } from '../src/engine/programs/helm/charts/own-charts.ts';
 import { utf8 } from '../src/model/text/utf8.ts';
-import { toPayload } from '../src/worker/payload.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseForNode, typeAndAdvance } from './acts.ts';
 import { typeLine } from './free-play.ts';
 import { button, node, terminalOutput } from './locators.ts';

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { toPayload } from '../src/worker/payload.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { manifestEditor } from './acts.ts';
 import {
   breakButton,

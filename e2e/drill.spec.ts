@@ -15,7 +15,7 @@ test('a drill shows rows as they finish, can be cancelled, and opens the run of 
     const post = Worker.prototype.postMessage;
     let failures = 0;
     Worker.prototype.postMessage = function (message, ...rest) {
-      const isFailure = message.query?.call === 'drill' && message.query.with.call === 'play';
+      const isFailure = message.query?.service === 'drill' && message.query.name === 'play';
       if (!isFailure || ++failures < 8) post.call(this, message, ...rest);
     };`);
   await page.goto('index.html');

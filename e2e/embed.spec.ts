@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { FrameLocator } from '@playwright/test';
 import { expect, type Page, test } from '@playwright/test';
-import { EXAMPLE, lessonOf } from '../src/lessons/test-example.ts';
-import type { Stop } from '../src/model/lessons/lesson.ts';
+import type { Stop } from '../src/lessons/format/lesson.ts';
+import { EXAMPLE, lessonOf } from '../src/lessons/homework/test-example.ts';
+import { fromPayload, toPayload } from '../src/runs/file/payload.ts';
 import { FRAME_WORDS } from '../src/ui/pages/embed/poster/words.ts';
-import { fromPayload, toPayload } from '../src/worker/payload.ts';
 import { chooseInShareMenu } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, node, plug, service } from './locators.ts';
@@ -184,7 +184,7 @@ test('a lesson comes from another server that allows it', async ({ page }) => {
 });
 
 test('Copy embed cuts a run, and its snippet shows that part', { tag: '@long' }, async ({ page }) => {
-  const link = readFileSync('src/worker/testdata/released/deploy-and-node-death.link.txt', 'utf8').trim();
+  const link = readFileSync('src/released/testdata/deploy-and-node-death.link.txt', 'utf8').trim();
   await page.goto(`index.html${link.slice(link.indexOf('#'))}`);
   await expect(page.getByText(like('app.loaded'))).toBeVisible();
   await chooseInShareMenu(page, say('commands.copy-embed'));

@@ -99,7 +99,9 @@ test('a handout has a picture for each step, and can keep its answers for the en
   const steps = await page.getByRole('heading', { level: 2 }).count();
   await expect(page.getByRole('img', { name: like('handout.picture') })).toHaveCount(steps);
   expect(await findings(page)).toEqual([]);
-  const stop = lessonAt('src/lessons/chapters/scheduler.yaml').stops.findLast(({ question }) => question !== undefined);
+  const stop = lessonAt('src/lessons/course/chapters/scheduler.yaml').stops.findLast(
+    ({ question }) => question !== undefined,
+  );
   const outcome = stop?.say?.replaceAll('`', '') as string;
   const answer = page.getByText(outcome);
   await expect(answer).toBeVisible();

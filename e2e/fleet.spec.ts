@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { toPayload } from '../src/worker/payload.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseInMainMenu } from './acts.ts';
 import { findings } from './findings.ts';
 import { button, node, plug } from './locators.ts';

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import type { Stop } from '../src/model/lessons/lesson.ts';
-import { toPayload } from '../src/worker/payload.ts';
+import type { Stop } from '../src/lessons/format/lesson.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { findings } from './findings.ts';
 import { button, openTab, press, prompt, run, tabTo } from './keys.ts';
 import { answerText, builtIn, firstSentence, hintText, shown, stopAt } from './lesson-text.ts';

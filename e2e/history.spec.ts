@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
-import { toPayload } from '../src/worker/payload.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { chooseInMainMenu, chooseInShareMenu, cutPower, deployAndPause, goToStep, stepsSoFar } from './acts.ts';
 import { clockButton, storyPlace } from './bars.ts';
 import { findings } from './findings.ts';
@@ -164,7 +164,7 @@ test('a link and a file replay the run; a damaged one leaves the present run alo
 });
 
 const linkTo = async (name: string): Promise<string> => {
-  const text = await readFile(`src/worker/testdata/released/${name}.json`, 'utf8');
+  const text = await readFile(`src/released/testdata/${name}.json`, 'utf8');
   return `index.html#run=${await toPayload(JSON.stringify(JSON.parse(text)), 'run')}`;
 };
 

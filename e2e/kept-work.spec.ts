@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { toPayload } from '../src/worker/payload.ts';
+import { toPayload } from '../src/runs/file/payload.ts';
 import { deployWeb, kept, typeLine, webService } from './free-play.ts';
 import { apiServer, button, commandLine, terminalOutput } from './locators.ts';
 import { advance } from './time.ts';
@@ -8,7 +8,7 @@ import { pattern, say } from './words.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-const CHALLENGE = readFileSync('src/lessons/challenges/wrong-door.yaml', 'utf8')
+const CHALLENGE = readFileSync('src/lessons/course/challenges/wrong-door.yaml', 'utf8')
   .replace('seconds: 10', 'seconds: 2')
   .replace(
     /^vary:\n( .*\n)+/m,

@@ -6,8 +6,9 @@
 import { basename } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
-import { type Files, filled, type Step, type Stop } from '../src/model/lessons/lesson.ts';
-import { variablesOf } from '../src/model/lessons/variation.ts';
+import type { Stop } from '../src/lessons/format/lesson.ts';
+import { variablesOf } from '../src/lessons/format/variation.ts';
+import { type Files, filled, type Step } from '../src/model/steps/steps.ts';
 import { button, press, run, tabTo } from './keys.ts';
 import { haveItDone, ONWARD, predict, untilTaskIsDone, WAIT, waitUntil } from './steps.ts';
 import { advance } from './time.ts';
@@ -74,9 +75,7 @@ async function prevent(page: Page, { button: trigger = '', outage }: Stop): Prom
   await play(say('outage.verdict', { works: true }));
 }
 
-for (const path of lessonPaths().filter(
-  (one) => WANTED.test(one) && /lessons\/(?!scenarios|lectures)\w+\//.test(one),
-)) {
+for (const path of lessonPaths().filter((one) => WANTED.test(one) && /course\/(?!scenarios|lectures)\w+\//.test(one))) {
   const name = basename(path, '.yaml');
   test(`${name} is finished by keyboard alone`, { tag: '@long' }, async ({ page }, info) => {
     test.slow();

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { COURSE } from '../src/lessons/course.ts';
-import { EXAMPLE } from '../src/lessons/test-example.ts';
+import { COURSE } from '../src/lessons/course/course.ts';
+import { EXAMPLE } from '../src/lessons/homework/test-example.ts';
 import { findings } from './findings.ts';
 import { webService } from './free-play.ts';
 import { press, run } from './keys.ts';

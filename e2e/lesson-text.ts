@@ -1,8 +1,9 @@
 /** The texts of the built-in lessons as the page shows them, so that rewording a lesson breaks no browser test. */
 import { readFileSync } from 'node:fs';
 import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
-import { filled, type Lesson, type Stop } from '../src/model/lessons/lesson.ts';
-import { variablesOf } from '../src/model/lessons/variation.ts';
+import type { Lesson, Stop } from '../src/lessons/format/lesson.ts';
+import { variablesOf } from '../src/lessons/format/variation.ts';
+import { filled } from '../src/model/steps/steps.ts';
 
 /** The lesson with that file name, in its variation for seed 1. */
 export function builtIn(name: string): Lesson {

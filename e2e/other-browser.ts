@@ -1,6 +1,6 @@
 /** Steps in the browsers that people have and Playwright does not drive: see firefox.ts and webdriver.ts. */
 import { expect } from '@playwright/test';
-import type { ToWorker } from '../src/worker/protocol.ts';
+import type { ToWorker } from '../src/model/channel/messages.ts';
 
 /** Keys without a letter, as WebDriver numbers them. Control stays down until the end of a text. */
 export const KEYS = { enter: '\uE007', control: '\uE009' };

@@ -4,9 +4,9 @@ import { lessonAt } from '../scripts/lesson-files.ts';
 import { releasedTextsOf } from '../scripts/released-lessons.ts';
 import { say } from './words.ts';
 
-const FOLDER = 'src/worker/testdata/released-lessons/';
+const FOLDER = 'src/released/testdata/lessons/';
 const released = releasedTextsOf('first-pod').find(({ release }) => release === 'dbdfc09f')?.lesson;
-const present = lessonAt('src/lessons/basics/first-pod.yaml');
+const present = lessonAt('src/lessons/course/basics/first-pod.yaml');
 
 test('homework from a lesson that has been rewritten since is marked against its released text', async ({ page }) => {
   await page.goto('index.html?lesson=first-pod');

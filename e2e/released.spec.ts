@@ -1,7 +1,7 @@
 /** The released samples that only a whole page can read. The unit tests with `released` in their names have the others. */
 import { expect, type Page } from '@playwright/test';
 import mqtt from 'mqtt';
-import { EXAMPLE } from '../src/lessons/test-example.ts';
+import { EXAMPLE } from '../src/lessons/homework/test-example.ts';
 import { classMessages, type KeptByTab, keptBy, sample } from '../src/server/test-released.ts';
 import { apiServer, button, node, object } from './locators.ts';
 import { test } from './own-server.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
+import type { ToWorker } from '../src/model/channel/messages.ts';
 import type { EngineScope } from '../src/worker/open.ts';
-import type { ToWorker } from '../src/worker/protocol.ts';
 
 /** Where an engine is to run: in a worker, or in the thread that asks, from a module or with the engine's script. */
 interface Where {

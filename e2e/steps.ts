@@ -1,6 +1,6 @@
 /** Getting through a lesson's step by keyboard. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Stop } from '../src/model/lessons/lesson.ts';
+import type { Stop } from '../src/lessons/format/lesson.ts';
 import { button, press } from './keys.ts';
 import { like, pattern, say } from './words.ts';
 

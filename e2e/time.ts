@@ -3,7 +3,7 @@
  * moments on every machine, and a minute in the cluster costs it no minute of waiting.
  */
 import { expect, type Page, type Worker } from '@playwright/test';
-import type { FromWorker, ToWorker } from '../src/worker/protocol.ts';
+import type { FromWorker, ToWorker } from '../src/model/channel/messages.ts';
 
 /**
  * Pauses the cluster, and lets exactly so many of its seconds pass. The act before it must have reached the engine, so

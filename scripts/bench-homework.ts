@@ -1,10 +1,11 @@
 /** What marking a class's homework costs: the manual's complete example, as students would do it. */
-import { rowsOf, totalOf, withGrade } from '../src/lessons/gradebook.ts';
-import { COMPLETE_EXAMPLE, lessonOf } from '../src/lessons/test-example.ts';
-import type { HandIn } from '../src/model/lessons/homework.ts';
-import type { Lesson } from '../src/model/lessons/lesson.ts';
-import { gradeOf } from '../src/worker/teaching/grade.ts';
-import { Student } from '../src/worker/teaching/test-student.ts';
+
+import type { HandIn } from '../src/lessons/format/homework.ts';
+import type { Lesson } from '../src/lessons/format/lesson.ts';
+import { gradeOf } from '../src/lessons/grade/grade.ts';
+import { Student } from '../src/lessons/grade/test-student.ts';
+import { rowsOf, totalOf, withGrade } from '../src/lessons/homework/gradebook.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../src/lessons/homework/test-example.ts';
 
 const LOOKS = ['get pods -o wide', 'describe service shop', 'get events', 'get deployment shop -o yaml', 'gte pods'];
 

@@ -6,8 +6,8 @@ const PATIENCE_MS = 120_000;
 
 export async function openingOfRun(page, base) {
   await import('./load-source.mjs');
-  const { emptyRun, trafficRun } = await import('../src/worker/history-bench.ts');
-  const { runToPayload } = await import('../src/worker/run-file.ts');
+  const { emptyRun, trafficRun } = await import('../src/runs/saving/history-bench.ts');
+  const { runToPayload } = await import('../src/runs/file/run-file.ts');
   const { loadAllParts } = await import('../src/engine/parts.ts');
   loadAllParts();
   const linkOf = async (run) => new URL(`index.html#run=${await runToPayload(run)}`, base).href;

@@ -69,7 +69,7 @@ export async function lessonOpening(page, base) {
     await visitor.addInitScript(() => {
       const { postMessage } = Worker.prototype;
       Worker.prototype.postMessage = function (message) {
-        if (message.type === 'query' && message.query.call === 'enter')
+        if (message.type === 'query' && (message.query.name ?? message.query.call) === 'enter')
           this.addEventListener('message', ({ data }) => {
             globalThis.hasEntered ||= data.type === 'answer' && data.id === message.id;
           });

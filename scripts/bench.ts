@@ -16,7 +16,7 @@ import { play, recordedCommands } from '../src/engine/testing/recorded-commands'
 import { planOf } from '../src/engine/testing/simulation/plan';
 import { runPlan } from '../src/engine/testing/simulation/run';
 import { applyDocuments, jobPods } from '../src/engine/testing/workload-bench';
-import { busyHour, seekTimes } from '../src/worker/history-bench';
+import { busyHour, seekTimes } from '../src/runs/saving/history-bench';
 import { draftCosts } from './bench-drafts.ts';
 
 interface Measurement {

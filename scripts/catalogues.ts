@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
-import { sentencesOf } from '../src/lessons/overlay.ts';
+import { sentencesOf } from '../src/lessons/format/overlay.ts';
 import { type Catalogue, isGroup, signatureOf, type Translation } from '../src/words/catalogue.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';
 

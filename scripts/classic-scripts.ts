@@ -26,7 +26,7 @@ export const CLASSIC: Readonly<Record<string, EnvironmentOptions>> = {
   figureExport: classic('src/ui/pages/figure/player/files.ts', 'figures/export.js'),
   playground: classic('src/ui/pages/gallery/playground.ts', 'figures/playground.js'),
   boot: classic('src/boot.ts', 'boot.js'),
-  offline: classic('src/worker/offline.worker.ts', 'offline.js'),
+  offline: classic('src/worker/offline/offline.worker.ts', 'offline.js'),
 };
 
 function classic(input: string, fileName = 'assets/[name]-[hash].js'): EnvironmentOptions {

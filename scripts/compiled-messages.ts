@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import compile from 'icu-minify/compile';
 import type { Plugin } from 'vite';
-import { sentencesOf } from '../src/lessons/overlay.ts';
+import { sentencesOf } from '../src/lessons/format/overlay.ts';
 import { LANGUAGES } from '../src/words/languages.ts';
 import { translationOf } from './catalogues.ts';
 import { lessonAt, lessonPaths } from './lesson-files.ts';

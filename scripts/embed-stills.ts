@@ -16,7 +16,7 @@ export function embedStills(): Plugin {
     async generateBundle() {
       const load = await bundle<typeof import('./first-steps.ts')>(join(import.meta.dirname, 'first-steps.ts'));
       const lessons = SCENARIO_NAMES.map((name) => {
-        return [name, lessonAt(join(import.meta.dirname, `../src/lessons/scenarios/${name}.yaml`))] as const;
+        return [name, lessonAt(join(import.meta.dirname, `../src/lessons/course/scenarios/${name}.yaml`))] as const;
       });
       const english = await load();
       const steps = english.firstSteps(lessons);

@@ -2,20 +2,21 @@
 
 import { createCluster, Lookahead } from '../src/engine/cluster.ts';
 import { loadAllParts } from '../src/engine/parts.ts';
-import { answered, watchCluster } from '../src/headless/scene.ts';
-import { filled, type Lesson, type Stop } from '../src/model/lessons/lesson.ts';
+import type { Lesson, Stop } from '../src/lessons/format/lesson.ts';
+import { enter } from '../src/lessons/play/stops.ts';
+import { filled } from '../src/model/steps/steps.ts';
 import { CURRENT_VERSION } from '../src/model/versions/releases.ts';
+import { Performer, stepHostOf } from '../src/runs/steps/performer.ts';
 import type { Size } from '../src/scene/kit/geometry.ts';
 import type { View } from '../src/scene/kit/scene.ts';
 import { loadView } from '../src/scene/views.ts';
+import { answered, watchCluster } from '../src/server/headless/scene.ts';
 import { guidanceAt, SCENARIO_LAYERS } from '../src/ui/pages/embed/guidance.ts';
 import { PICTURED_WORKERS, STILL_SIZES, type Still } from '../src/ui/pages/embed/picture.ts';
 import { pictureOf } from '../src/ui/pages/embed/player/picture-of.ts';
 import { touchableDrawingOf } from '../src/ui/pages/embed/player/still-drawing.ts';
 import { PAGE_TRANSLATION } from '../src/words/catalogue.ts';
 import { beatText } from '../src/words/index.ts';
-import { lessonHostOf, Performer } from '../src/worker/lessons/performer.ts';
-import { enter } from '../src/worker/lessons/stops.ts';
 
 /** What a lesson shows that has no picture of its own. */
 const EMPTY: Readonly<Record<string, Stop>> = { empty: { name: '' }, workers: { name: '', show: ['workers'] } };
@@ -34,7 +35,7 @@ export function firstSteps(lessons: readonly (readonly [name: string, lesson: Le
   return [...scenarios, ...empty].map(({ name, lesson: { title, stops, files = {} }, cluster }) => {
     const stop = stops[0] as Stop;
     const watched = watchCluster(cluster.fork());
-    const host = lessonHostOf(watched.cluster);
+    const host = stepHostOf(watched.cluster);
     const { names } = enter(host, { stop, files, names: {} });
     new Performer(host, files).together(filled(stop.do ?? [], names), 'do');
     const look = new Lookahead(host.cluster.fork(), 'gist', host.cluster.now + 10_000);

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { type Plugin, runnerImport } from 'vite';
-import { COURSE, type LessonGroup } from '../src/lessons/course.ts';
-import { LESSON_SCHEMA, schemaJson } from '../src/lessons/schema/lesson.ts';
+import { COURSE, type LessonGroup } from '../src/lessons/course/course.ts';
+import { LESSON_SCHEMA, schemaJson } from '../src/lessons/read/schema/lesson.ts';
 import type { PageData } from '../src/ui/pages/learn/catalogue.ts';
 import { lessonAt } from './lesson-files.ts';
 
@@ -44,7 +44,7 @@ async function pagesOf(template: string): Promise<Map<string, string>> {
     oxc: { jsx: { development: false } },
   });
   const lessons = (Object.keys(COURSE) as LessonGroup[]).flatMap((shelf) =>
-    COURSE[shelf].map((id) => ({ id, shelf, lesson: lessonAt(`src/lessons/${shelf}/${id}.yaml`) })),
+    COURSE[shelf].map((id) => ({ id, shelf, lesson: lessonAt(`src/lessons/course/${shelf}/${id}.yaml`) })),
   );
   const catalogue = lessons.map(
     ({ id, shelf, lesson: { title, tagline, description, minutes, parts, topic, difficulty, domains } }) => ({

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { COURSE } from '../src/lessons/course.ts';
-import { readLesson } from '../src/lessons/read.ts';
-import type { Lesson } from '../src/model/lessons/lesson.ts';
+import { COURSE } from '../src/lessons/course/course.ts';
+import type { Lesson } from '../src/lessons/format/lesson.ts';
+import { readLesson } from '../src/lessons/read/read.ts';
 
 const EXAMPLES = 'src/ui/features/examples';
 
@@ -26,15 +26,15 @@ export function lessonAt(path: string): Lesson {
 
 /** Paths of all lessons that come with Orrery. */
 export const lessonPaths = (): string[] =>
-  readdirSync('src/lessons', { recursive: true, encoding: 'utf8' })
+  readdirSync('src/lessons/course', { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.yaml'))
-    .map((name) => `src/lessons/${name.replaceAll('\\', '/')}`)
+    .map((name) => `src/lessons/course/${name.replaceAll('\\', '/')}`)
     .sort();
 
 const titles = (): object[] =>
   Object.entries(COURSE).flatMap(([shelf, ids]) =>
     ids.map((id) => {
-      const { title, tagline } = lessonAt(`src/lessons/${shelf}/${id}.yaml`);
+      const { title, tagline } = lessonAt(`src/lessons/course/${shelf}/${id}.yaml`);
       return { id, title, tagline };
     }),
   );

@@ -5,7 +5,7 @@ import { bundled } from './bundled.ts';
 
 const RECORDERS = {
   [RECORDED_SCRIPT]: '../src/worker/recorded/record.ts',
-  [RECORDED_VISIT_SCRIPT]: '../src/headless/record-visit.ts',
+  [RECORDED_VISIT_SCRIPT]: '../src/server/headless/record-visit.ts',
 };
 
 /**

@@ -1,16 +1,16 @@
-/** Reads and writes the released texts of the lessons, which src/lessons/released-texts.ts describes. */
+/** Reads and writes the released texts of the lessons, which src/released/lessons/released-texts.ts describes. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { signatureOf } from '../src/lessons/homework.ts';
-import { sentencesOf, translated } from '../src/lessons/overlay.ts';
-import type { ReleasedText } from '../src/lessons/released-texts.ts';
-import type { Lesson } from '../src/model/lessons/lesson.ts';
+import type { Lesson } from '../src/lessons/format/lesson.ts';
+import { sentencesOf, translated } from '../src/lessons/format/overlay.ts';
+import { signatureOf } from '../src/lessons/homework/homework.ts';
+import type { ReleasedText } from '../src/released/lessons/released-texts.ts';
 import type { Translation } from '../src/words/catalogue.ts';
 
-const FOLDER = 'src/lessons/released';
-const RELEASES = 'src/lessons/releases.json';
+const FOLDER = 'src/released/lessons/texts';
+const RELEASES = 'src/released/lessons/releases.json';
 
 export interface Release {
   readonly name: string;

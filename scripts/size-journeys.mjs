@@ -38,7 +38,7 @@ async function lesson({ page, reached }) {
   await page.goto('learn/first-pod.html#1');
   await type(page, 'kubectl run shop --image=orrery/shop:1.0');
   await page
-    .getByText(/^ +say: ([^.!]+)/m.exec(read('src/lessons/basics/first-pod.yaml'))[1])
+    .getByText(/^ +say: ([^.!]+)/m.exec(read('src/lessons/course/basics/first-pod.yaml'))[1])
     .first()
     .waitFor();
   await reached('lesson');

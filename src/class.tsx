@@ -6,7 +6,7 @@ import { createSession } from './ui/session/create-session.ts';
 import { preferences } from './ui/session/preferences.ts';
 import type { Session } from './ui/session/session.ts';
 import './words/index.ts';
-import { createWorkerSource } from './worker/client.ts';
+import { createWorkerSource } from './client/client.ts';
 import './ui/kit/styles/fonts.css';
 import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';

@@ -1,4 +1,4 @@
-import { translated } from './lessons/overlay.ts';
+import { translated } from './lessons/format/overlay.ts';
 import { NEWCOMER } from './ui/features/free-play/newcomer.ts';
 import { FREE_PLAY } from './ui/features/runs/kept.ts';
 import { renderPage } from './ui/kit/failures/render-page.tsx';

@@ -1,3 +1,4 @@
+import { createWorkerSource } from './client/client.ts';
 import { FIRST_VIEW, isMap } from './model/view-addresses.ts';
 import { followLessonOfAddress, hasLesson } from './ui/features/actions/lesson-actions.ts';
 import { loadPictureActions } from './ui/features/diagram/perform.ts';
@@ -19,7 +20,6 @@ import { keepPreferences } from './ui/session/preferences.ts';
 import { stepOutOnBack } from './ui/session/step-out.ts';
 import { setChoice } from './ui/session/view.ts';
 import { loadPicture } from './ui/stage/Diagram.tsx';
-import { createWorkerSource } from './worker/client.ts';
 import './ui/kit/styles/fonts.css';
 import './scene/kit/tokens.css';
 import './ui/kit/styles/base.css';

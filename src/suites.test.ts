@@ -37,8 +37,9 @@ it.each([
 
 it('CI runs every test of a released format, and the comparison with the real kernel', () => {
   const inCI = [...unitTests('short'), ...unitTests('ci')];
-  const readsSample = (file: string) => readFileSync(new URL(file, ROOT), 'utf8').includes('testdata/released/');
-  const needed = unitTests('').filter((file) => /released|real-network/.test(file) || readsSample(file));
+  const readsSample = (file: string) =>
+    /released\/testdata\/(?!load-runs|lessons)/.test(readFileSync(new URL(file, ROOT), 'utf8'));
+  const needed = unitTests('').filter((file) => /\/released[^/]*$|real-network/.test(file) || readsSample(file));
   expect(needed.filter((file) => !inCI.includes(file))).toEqual([]);
   const released = browserTests().filter((file) => file.includes('released'));
   expect(released.filter((file) => readFileSync(new URL(file, ROOT), 'utf8').includes('@long'))).toEqual([]);

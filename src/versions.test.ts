@@ -4,7 +4,7 @@ import { COMMANDS, SERVERS } from '../bin/commands.mjs';
 import { lessonAt, lessonPaths } from '../scripts/lesson-files.ts';
 import { createCluster, restore } from './engine/index.ts';
 import { readFigure } from './figures/read.ts';
-import { readLesson } from './lessons/read.ts';
+import { readLesson } from './lessons/read/read.ts';
 import { CURRENT_VERSION, VERSIONS } from './model/versions/releases.ts';
 
 it.each([

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { toPayload } from '../../src/runs/file/payload.ts';
 import { RECIPES, type Site } from '../../src/ui/pages/embed/copy/recipes.ts';
-import { toPayload } from '../../src/worker/payload.ts';
 import { SKELETONS } from './embed-sites.ts';
 import { ORRERY, SITE, test } from './test.ts';
 
@@ -10,7 +10,7 @@ const label = 'Pods & "their" {{ nodes }}';
 
 for (const [site, { darken, ...skeleton }] of Object.entries(SKELETONS)) {
   test(`an embed in ${site} shows the story in the site's theme`, async ({ page, publish }, info) => {
-    const run = await toPayload(readFileSync('src/worker/testdata/released/deploy-and-node-death.json', 'utf8'), 'run');
+    const run = await toPayload(readFileSync('src/released/testdata/deploy-and-node-death.json', 'utf8'), 'run');
     const pieces = RECIPES[site as Site](ORRERY, { label, run });
     const files = Object.entries(skeleton.files).map(([file, text]) => [
       file,

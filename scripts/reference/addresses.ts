@@ -95,6 +95,6 @@ export const addressesPage = (): string =>
     '## Scenarios',
     table(
       ['scenario', 'story'],
-      SCENARIO_NAMES.map((name) => [code(name), lessonAt(`src/lessons/scenarios/${name}.yaml`).title]),
+      SCENARIO_NAMES.map((name) => [code(name), lessonAt(`src/lessons/course/scenarios/${name}.yaml`).title]),
     ),
   );

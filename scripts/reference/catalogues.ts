@@ -6,7 +6,7 @@ import { DEFAULTS } from '../../src/figures/defaults.ts';
 import faults from '../../src/languages/en/cluster/faults.json';
 import form from '../../src/languages/en/faults.json';
 import ideas from '../../src/languages/en/ideas/questions.json';
-import type { FaultKind, FaultOption } from '../../src/model/protocol/faults.ts';
+import type { FaultKind, FaultOption } from '../../src/model/state/faults.ts';
 import { IDEAS, type IdeaName, VIEW_NAMES } from '../../src/model/view-addresses.ts';
 import { capitalized, code, codes, explained, numeral, page, prose, table } from './markdown.ts';
 

@@ -2,7 +2,16 @@
 import { expect, it } from 'vitest';
 import { isForTests, isIn, readSource, sourceFiles } from './test-imports.ts';
 
-const SHOWING = ['ui', 'scene', 'health', 'model', 'figures', 'export', 'own-app', 'engine/observe', 'worker/teaching'];
+const SHOWING = [
+  'ui',
+  'scene',
+  'model',
+  'figures',
+  'client',
+  'own-app',
+  'engine/observe',
+  ...['format', 'review', 'grade', 'draft'].map((folder) => `lessons/${folder}`),
+];
 
 /** These write a lesson's variables, or join parts that are quoted already. */
 const EXCEPTIONS = [

@@ -5,6 +5,7 @@ import { PARTS } from '../engine/parts.ts';
 import { whyWrong } from './test-engine-rules.ts';
 import {
   circleIn,
+  folderCircle,
   isForTests,
   isIn,
   isOfPage,
@@ -26,8 +27,10 @@ describe('imports below the page', () => {
     ['own-app/report/json.ts', "import { createCluster } from '../../engine/cluster.ts';", 'a report knows only'],
     ['own-app/shared/pod-excess.ts', "import { play } from '../play/play.ts';", 'only the model'],
     ['own-app/play/play.ts', "import { say } from '../../words/index.ts';", 'sentences'],
-    ['worker/host.ts', "import { play } from '../own-app/play/play.ts';", 'by an index'],
-    ['worker/host.ts', "import { view } from '../ui/session/view';", 'ui'],
+    ['worker/host.ts', "import { play } from '../own-app/play/play.ts';", 'may import only'],
+    ['own-app/play/copy.ts', "import type { Player } from '../../worker/playback/player.ts';", 'may import only'],
+    ['runs/steps/watch.ts', "import type { Stop } from '../../lessons/format/lesson.ts';", 'may import only'],
+    ['worker/host.ts', "import { view } from '../ui/session/view';", 'may import only'],
     ['worker/host.ts', "import { etcd } from '../engine/components/etcd/step';", 'engine/cluster'],
     ['worker/host.ts', "import { createCluster } from '../engine/index';", 'engine/cluster'],
     ['worker/host.ts', "import { createStore } from 'zustand';", 'zustand'],
@@ -61,8 +64,8 @@ describe('imports below the page', () => {
     ['engine/api/kinds/job.ts', "import { meaningOf } from '../../observe/message-types/index.ts';", 'above'],
     ['engine/api/lists.ts', "import { why } from '../observe/why.ts';", 'api'],
     ['engine/components/kubelet/step.ts', "import { why } from '../../observe/why.ts';", 'above'],
-    ['lessons/course.ts', "import type { Fault } from '../engine/cluster.ts';", 'reader'],
-    ['lessons/read.ts', "import { post } from '../worker/host.ts';", 'lessons'],
+    ['lessons/course/course.ts', "import type { Fault } from '../../engine/cluster.ts';", 'reader'],
+    ['lessons/read/read.ts', "import { post } from '../../worker/host.ts';", 'lessons'],
   ])('a wrong import in %s is seen: %s', (file, source, reason) => {
     const found = wrongImports(whyWrong, file, source);
     expect(found).toHaveLength(1);
@@ -109,9 +112,19 @@ describe('a part of the engine', () => {
 
 describe('files of the model, the engine and the worker', () => {
   it('build on each other, and never in a circle', () => {
-    const files = sourceFiles().filter((file) => /^(model|engine|worker|own-app)\//.test(file) && !isForTests(file));
+    const files = sourceFiles().filter(
+      (file) =>
+        /^(model|engine|runs|worker|own-app|lessons\/(mark|play|prove|review|grade|draft))\//.test(file) &&
+        !isForTests(file),
+    );
     const uses = new Map(files.map((file) => [withoutEnding(file), targetsOf(file, readSource(file))]));
     expect(circleIn(uses)).toEqual([]);
+  });
+
+  it.each(['model', 'lessons'])('the folders of %s never import each other in a circle', (area) => {
+    const files = sourceFiles().filter((file) => isIn(file, area) && !isForTests(file));
+    const sources = files.map((file) => [file, readSource(file)] as const);
+    expect(folderCircle(sources, (path) => path.split('/', 2).join('/'))).toEqual([]);
   });
 
   it('a circle is seen, and named', () => {

@@ -2,15 +2,15 @@
 
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { LESSONS_IN_WORKER } from './test-engine-rules.ts';
 import {
-  circleIn,
+  folderCircle,
   type Import,
   isForTests,
   isIn,
   isOfPage,
   readSource,
   sourceFiles,
-  targetsOf,
   wrongImports,
 } from './test-imports.ts';
 
@@ -37,10 +37,9 @@ describe('imports of the page', () => {
     ['ui/pages/full/App.tsx', "import { help } from '../../helpers/help.ts';", 'no layer'],
     ['ui/features/health/Status.tsx', "import { Part } from '../../stage/Part.tsx';", 'only for its Diagram'],
     ['scene/pods.ts', "import { select } from '../ui/session/view.ts';", 'a scene imports only'],
-    ['export/steps.ts', "import { clockText } from '../ui/kit/time.ts';", 'export may not import the page'],
-    ['export/replay.ts', "import type { Session } from '../ui/session/session.ts';", 'export may not import the page'],
-    ['stepping/stepper.ts', "import type { Session } from '../ui/session/session.ts';", 'stepping knows only'],
-    ['mirror/mirror.ts', "import { createImmerStore } from '../ui/kit/immer-store.ts';", 'the mirror knows only'],
+    ['client/stepper.ts', "import type { Session } from '../ui/session/session.ts';", 'client may not import the page'],
+    ['client/mirror/mirror.ts', "import { stepper } from '../stepper.ts';", 'the mirror knows only'],
+    ['ui/session/story.ts', "import { mark } from '../../lessons/mark/tasks.ts';", 'marked in the worker'],
     ['scene/pods.ts', "import { useMemo } from 'react';", 'a scene imports only'],
     ['ui/session/mirror.ts', "const host = import('../../worker/host');", 'worker/host'],
     ['ui/features/terminal.tsx', "import type { Frame } from '../../engine';", 'engine'],
@@ -53,7 +52,7 @@ describe('imports of the page', () => {
   });
 
   it.each([
-    ['ui/features/terminal.tsx', "import { connect } from '../../worker/client';"],
+    ['ui/features/terminal.tsx', "import { connect } from '../../client/client';"],
     ['main.tsx', "import './ui/kit/styles/base.css';"],
     ['ui/features/terminal.tsx', "import { podState } from '../../model/pods/pod-status.ts';"],
     ['ui/pages/class/StudentPage.tsx', "const page = import('../full/App.tsx');"],
@@ -67,11 +66,11 @@ describe('imports of the page', () => {
 describe('the folders of the page', () => {
   it('never import each other in a circle', () => {
     const files = sourceFiles().filter((file) => file.startsWith('ui/') && !isForTests(file));
-    expect(folderCircle(files.map((file) => [file, readSource(file)]))).toEqual([]);
+    expect(circleOfPage(files.map((file) => [file, readSource(file)]))).toEqual([]);
   });
 
   it('a circle is seen even if no two files are part of one, and through types and late imports', () => {
-    const circle = folderCircle([
+    const circle = circleOfPage([
       ['ui/features/editor/Editor.tsx', "import type { Run } from '../runs/read.ts';"],
       ['ui/features/runs/runs.ts', "import { play } from '../lesson/runner.ts';"],
       ['ui/features/lesson/store.ts', "const files = import('../editor/files.ts');"],
@@ -80,7 +79,7 @@ describe('the folders of the page', () => {
   });
 
   it('so is one between a folder and a folder inside it', () => {
-    const circle = folderCircle([
+    const circle = circleOfPage([
       ['ui/pages/full/App.tsx', "import { Dialogs } from './dialogs/Dialogs.tsx';"],
       ['ui/pages/full/dialogs/Dialogs.tsx', "import { TEXT } from '../text.ts';"],
     ]);
@@ -88,29 +87,18 @@ describe('the folders of the page', () => {
   });
 });
 
-/** The folders of an import cycle, in order; empty when there is none. The stage counts as one folder. */
-function folderCircle(files: readonly (readonly [file: string, source: string])[]): string[] {
-  const folderOf = (path: string): string => (isIn(path, 'ui/stage') ? 'ui/stage' : posix.dirname(path));
-  const uses = new Map<string, string[]>();
-  for (const [file, source] of files) {
-    const folder = folderOf(file);
-    const others = targetsOf(file, source)
-      .map(folderOf)
-      .filter((other) => other !== folder);
-    uses.set(folder, [...(uses.get(folder) ?? []), ...others]);
-  }
-  return circleIn(uses);
-}
+/** The stage counts as one folder. */
+const circleOfPage = (files: Parameters<typeof folderCircle>[0]): string[] =>
+  folderCircle(files, (path) => (isIn(path, 'ui/stage') ? 'ui/stage' : posix.dirname(path)));
 
 /** The folders of src/ui from the bottom up. Each may import itself and those before it. */
 const LAYERS = ['kit', 'session', 'stage', 'features', 'pages', 'testing'];
 const SHARED = [
   'ui',
   'scene',
-  'export',
-  'mirror',
-  'health',
-  'stepping',
+  'client',
+  'runs/file',
+  'released',
   'own-app/report',
   'own-app/shared',
   'single-file',
@@ -121,15 +109,7 @@ const SHARED = [
   'classroom',
   'languages/en',
 ];
-const OF_WORKER = [
-  'figures/client',
-  'worker/client',
-  'worker/protocol',
-  'worker/run-file',
-  'worker/payload',
-  'worker/pace',
-  'worker/part-scripts',
-];
+const OF_WORKER = ['figures/client', 'worker/part-scripts'];
 
 function whyWrongInUi(file: string, target: string): string | undefined {
   const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1]);
@@ -149,13 +129,13 @@ function whyWrong(file: string, { specifier, target }: Import): string | undefin
     !['scene', 'model', 'words', 'languages/en', 'engine'].some((area) => isIn(target ?? '', area))
   )
     return 'a scene imports only the model and words';
-  if (isIn(file, 'export') && /^react|\.tsx$/.test(specifier)) return 'exporting needs no React';
+  if (isIn(file, 'client') && /^react|\.tsx$/.test(specifier)) return 'the client needs no React';
   if (target === undefined) return undefined;
-  if (isIn(file, 'export') && isIn(target, 'ui')) return 'the page imports export, so export may not import the page';
-  if (isIn(file, 'mirror') && !['mirror', 'model', 'worker/protocol'].some((area) => isIn(target, area)))
-    return 'the mirror knows only the model and the protocol';
-  if (isIn(file, 'stepping') && !['stepping', 'model'].some((area) => isIn(target, area)))
-    return 'stepping knows only the model';
+  if (isIn(file, 'client') && isIn(target, 'ui')) return 'the client may not import the page';
+  if (isIn(file, 'client/mirror') && !['client/mirror', 'model'].some((area) => isIn(target, area)))
+    return 'the mirror knows only the model';
+  if (isIn(file, 'client') && isIn(target, 'worker')) return undefined;
+  if (LESSONS_IN_WORKER.some((folder) => isIn(target, folder))) return 'lessons are played and marked in the worker';
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
   if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
   if (SHARED.some((area) => isIn(target, area)) || OF_WORKER.includes(target)) return undefined;

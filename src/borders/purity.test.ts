@@ -26,7 +26,8 @@ describe('the engine and the model', () => {
     // The CEL library holds a timestamp as a Date.
     expect([...new Set(found)].sort()).toEqual([
       'engine/api/kinds/cel/values.ts: Date',
-      'model/protocol/source.ts: Promise',
+      'model/channel/calls.ts: Promise',
+      'model/channel/source.ts: Promise',
     ]);
   });
 

@@ -1,8 +1,8 @@
-/** The kit is at the bottom of src/scene, and the four kinds of views above it know nothing of each other. */
+/** The kit is at the bottom of src/scene, and the folders above it know nothing of each other. */
 import { expect, it } from 'vitest';
 import { type Import, isIn, sourceFiles, wrongImports } from './test-imports.ts';
 
-const AREAS = ['kit', 'map', 'close-ups', 'graph', 'figure'];
+const AREAS = ['kit', 'map', 'close-ups', 'graph', 'figure', 'health'];
 
 function whyWrong(file: string, { target = '' }: Import): string | undefined {
   if (['scene/views.ts', 'scene/pictures.ts'].includes(file) || !isIn(target, 'scene')) return undefined;

@@ -1,6 +1,6 @@
 /** What each folder below the page may import. */
 
-import { type Import, isIn, type Rule } from './test-imports.ts';
+import { type Import, isIn, type Rule, withoutEnding } from './test-imports.ts';
 
 /**
  * The folders of src/engine from the bottom up. Each may import itself and those before it. The files beside them,
@@ -25,13 +25,21 @@ const FACTS = new Set(['words/facts', 'words/beat-facts', 'words/cloud-facts', '
 
 const PAGE_PACKAGES = /^(react|react-dom|zustand|codemirror|@xyflow|@codemirror|@fontsource)/;
 
-/** They run only in the worker and in Node, where they check a lesson against the engine's own tables. */
+/** The folders of src/lessons that run in the worker and in Node. The page imports none of them. */
+export const LESSONS_IN_WORKER = ['mark', 'play', 'prove', 'review', 'grade', 'draft', 'playing', 'teaching'].map(
+  (folder) => `lessons/${folder}`,
+);
+
+/** They check a lesson against the engine's own tables. */
 const LESSON_READER = [
-  'lessons/check-action.ts',
-  'lessons/read.ts',
-  'lessons/schema/actions.ts',
-  'lessons/schema/conditions.ts',
+  'lessons/read/check-action.ts',
+  'lessons/read/read.ts',
+  'lessons/read/schema/actions.ts',
+  'lessons/read/schema/conditions.ts',
 ];
+
+/** The worker knows lessons, imports and drills only as the parts that answer its calls. */
+const SERVICES = ['lessons/playing', 'lessons/teaching', 'own-app/import/index', 'own-app/play/index'];
 
 export const whyWrong: Rule = (file, arrow) => {
   const [area = ''] = file.split('/');
@@ -54,25 +62,26 @@ const RULES: Readonly<Record<string, Rule>> = {
     isAmong(target, 'model') || (isType && FACTS.has(target ?? ''))
       ? undefined
       : 'the model imports only itself and the types of facts',
-  lessons(file, { target }) {
-    if (isAmong(target, 'engine'))
-      return LESSON_READER.includes(file) ? undefined : 'only the reader of lessons knows the engine';
-    return isAmong(target, 'lessons', 'model', 'words', 'languages/en')
+  runs: (_file, arrow) => whyWrongAboveEngine(arrow, ['runs', 'released']),
+  released: (_file, { target }) =>
+    target === undefined || isAmong(target, 'released', 'lessons', 'engine', 'model')
       ? undefined
-      : 'lessons know no worker and no page';
-  },
+      : 'the readers of old formats know no worker and no page',
+  lessons: whyWrongInLessons,
   classroom: (_file, { target, isType }) =>
     target === undefined || isType || isAmong(target, 'classroom', 'model')
       ? undefined
       : 'a classroom knows only the types of what it carries',
-  server: (_file, { target }) => (isAmong(target, 'ui', 'scene') ? 'a server does not know ui' : undefined),
-  headless: (_file, { specifier, target }) =>
-    /^(react|@xyflow)/.test(specifier) || isAmong(target, 'ui/pages', 'ui/stage/Diagram')
+  server(file, { specifier, target }) {
+    if (!isIn(file, 'server/headless')) return isAmong(target, 'ui', 'scene') ? 'a server does not know ui' : undefined;
+    return /^(react|@xyflow)/.test(specifier) || isAmong(target, 'ui/pages', 'ui/stage/Diagram')
       ? 'what draws without a browser has no React'
-      : undefined,
+      : undefined;
+  },
   figures: (_file, { target }) => (isAmong(target, 'ui') ? 'a figure is read and recorded without a page' : undefined),
   'own-app': whyWrongInOwnApp,
-  worker: whyWrongInWorker,
+  worker: (_file, arrow) =>
+    whyWrongAboveEngine(arrow, ['worker', 'runs', ...SERVICES, ...(arrow.isType ? ['lessons/format'] : [])]),
   engine: whyWrongInEngine,
 };
 
@@ -88,22 +97,31 @@ function whyWrongInOwnApp(file: string, arrow: Import): string | undefined {
     return isAmong(target, `own-app/${layer}`)
       ? undefined
       : 'the layers of own-app meet only in the model and in shared';
-  if (layer !== 'report') return whyWrongInWorker(file, arrow);
-  return isAmong(target, 'model', 'words', 'languages/en', 'export/replay')
+  if (layer !== 'report') return whyWrongAboveEngine(arrow, ['runs']);
+  return isAmong(target, 'model', 'words', 'languages/en', 'client/export/replay')
     ? undefined
     : 'a report knows only the model, words and a replay';
 }
 
-function whyWrongInWorker(_file: string, { specifier, target, isType }: Import): string | undefined {
+function whyWrongInLessons(file: string, arrow: Import): string | undefined {
+  const { target } = arrow;
+  if (isAmong(withoutEnding(file), ...LESSONS_IN_WORKER))
+    return whyWrongAboveEngine(arrow, ['lessons', 'released', 'runs']);
+  if (isAmong(target, 'engine', ...LESSONS_IN_WORKER))
+    return LESSON_READER.includes(file) ? undefined : 'only the reader of lessons knows the engine';
+  return target === undefined ||
+    isAmong(target, 'lessons', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client/stepper')
+    ? undefined
+    : 'lessons know no worker and no page';
+}
+
+/** For code that runs beside the engine, in the worker. It may import the model, the engine and those `folders`. */
+function whyWrongAboveEngine({ specifier, target, isType }: Import, folders: readonly string[]): string | undefined {
   if (target === undefined)
     return PAGE_PACKAGES.test(specifier) ? `${specifier} belongs to the page, not to the worker` : undefined;
-  if (isAmong(target, 'worker', 'model', 'lessons') || FACTS.has(target)) return undefined;
-  if (isAmong(target, 'own-app'))
-    return isType || isAmong(target, 'own-app/import/index', 'own-app/play/index')
-      ? undefined
-      : 'the worker enters own-app only by an index';
+  if (isAmong(target, 'model', ...folders) || FACTS.has(target)) return undefined;
   if (isAmong(target, 'words', 'languages')) return 'the worker sends facts; the page makes sentences of them';
-  if (!isIn(target, 'engine')) return 'the worker does not know ui';
+  if (!isIn(target, 'engine')) return `it may import only the model, the engine and ${folders.join(', ')}`;
   // Each part is a script of its own, loaded when it is needed.
   return isType || isAmong(target, 'engine/cluster', 'engine/parts', 'engine/kernel/parts')
     ? undefined

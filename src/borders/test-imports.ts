@@ -22,7 +22,7 @@ export function wrongImports(rule: Rule, file: string, source = readSource(file)
 
 /** Whether a file belongs to the page: everything that engine.test.ts has no rule for. */
 export const isOfPage = (file: string): boolean =>
-  !/^(model|words|languages|engine|worker|lessons|server|classroom|headless|figures|own-app)\//.test(file);
+  !/^(model|words|languages|engine|runs|released|worker|lessons|server|classroom|figures|own-app)\//.test(file);
 
 export interface Import {
   /** What is written between the quotes. */
@@ -79,6 +79,22 @@ export function circleIn(uses: ReadonlyMap<string, readonly string[]>): string[]
     if (circle.length > 0) return circle;
   }
   return [];
+}
+
+/** The folders of an import cycle, in order; empty when there is none. */
+export function folderCircle(
+  files: readonly (readonly [file: string, source: string])[],
+  folderOf: (path: string) => string,
+): string[] {
+  const uses = new Map<string, string[]>();
+  for (const [file, source] of files) {
+    const folder = folderOf(withoutEnding(file));
+    const others = targetsOf(file, source)
+      .map(folderOf)
+      .filter((other) => other !== folder);
+    uses.set(folder, [...(uses.get(folder) ?? []), ...others]);
+  }
+  return circleIn(uses);
 }
 
 export function isIn(target: string, area: string): boolean {

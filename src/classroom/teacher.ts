@@ -1,5 +1,5 @@
 import type { MqttClient } from 'mqtt';
-import type { RunActs } from '../worker/protocol.ts';
+import type { RunActs } from '../model/runs/run.ts';
 import { dial } from './dial.ts';
 import { roomOf, seal, unseal } from './seal.ts';
 import { Seats } from './seats.ts';

@@ -6,7 +6,7 @@
  * what they have. The size of a large message is announced first, so that a student on a slow connection waits for it.
  */
 import type { LeaderPosition } from '../model/protocol/lead.ts';
-import type { RunActs } from '../worker/protocol.ts';
+import type { RunActs } from '../model/runs/run.ts';
 
 /**
  * `stage`: the teacher's news, for all. `run`: the same with every act so far, for those who are behind. `seats`: what

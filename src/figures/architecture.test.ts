@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { AT_WORK, STOPPED, TEXT } from '../lessons/architecture.ts';
-import { COURSE } from '../lessons/course.ts';
+import { AT_WORK, STOPPED, TEXT } from '../lessons/course/architecture.ts';
+import { COURSE } from '../lessons/course/course.ts';
 import { ARCHITECTURE_PARTS, CHAPTERS } from '../model/architecture.ts';
 import { plainText } from '../model/figures/figure.ts';
 import { ARCHITECTURE } from '../model/figures/size.ts';

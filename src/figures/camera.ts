@@ -1,14 +1,15 @@
 /** Draws a figure's cluster as it is now: as the map with its cards, as the picture of an idea, or as another view. */
 
-import { answered, type WatchedCluster } from '../headless/scene.ts';
+import { isLessonMap } from '../lessons/format/lesson-map.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
-import { isLessonMap } from '../model/lessons/lesson-map.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
+import { podsOf } from '../runs/steps/counting.ts';
+import type { Watch } from '../runs/steps/watch.ts';
 import type { FigureSight } from '../scene/figure/context.ts';
 import type { Span } from '../scene/figure/film.ts';
 import { boxesNamed, outlinesOf, tintOf, without } from '../scene/figure/highlight.ts';
@@ -23,8 +24,7 @@ import { type Rewording, reworded, rewordingOf, withWords } from '../scene/kit/s
 import type { Picture } from '../scene/kit/sheet/sheet.ts';
 import { loadPicture } from '../scene/pictures.ts';
 import { loadViewMaker, type ViewMaker } from '../scene/views.ts';
-import { podsOf } from '../worker/lessons/counting.ts';
-import type { Watch } from '../worker/lessons/watch.ts';
+import { answered, type WatchedCluster } from '../server/headless/scene.ts';
 import { chosenFields } from './chosen-fields.ts';
 import { coloursOf } from './colours.ts';
 import { usualChoices } from './defaults.ts';

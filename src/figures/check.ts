@@ -1,13 +1,13 @@
 /** Runs a figure in every way that a reader can, and says by line what does not work or may be untrue. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import { lineIn } from '../lessons/read.ts';
+import { lineIn } from '../lessons/read/read.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import { isPlayable } from '../model/figures/controls.ts';
 import { type Figure, type FigureCaption, type FigureMistake, plainText } from '../model/figures/figure.ts';
 import { type FigureLayout, NARRATED_LETTERS } from '../model/figures/size.ts';
-import { LessonError } from '../model/lessons/calls.ts';
 import { podState } from '../model/pods/pod-status.ts';
+import { SetbackError } from '../model/steps/setback.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import type { Span, Spans } from '../scene/figure/film.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
@@ -232,7 +232,7 @@ function* ofEndings({ namespace }: Figure, runs: readonly Recorded[]): Generator
 
 /** What `record` has thrown, by line. Any other error is thrown again. */
 export function mistakeOf({ text }: Figure, error: unknown): FigureMistake {
-  if (!(error instanceof LessonError)) throw error;
+  if (!(error instanceof SetbackError)) throw error;
   const { why, path, what, found } = error.setback;
   const line = lineIn(text, path.replace(/^users/, /^traffic/m.test(text) ? 'traffic' : 'users'));
   const sentence = `${what.trim().replace(/\.$/, '')}.`;

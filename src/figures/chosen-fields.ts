@@ -1,8 +1,8 @@
 /** The fields that an author wants to see on a card. */
 import type { KubernetesObject } from '../model/api/object.ts';
 import type { Figure } from '../model/figures/figure.ts';
+import { valuesAt } from '../runs/steps/fields.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
-import { valuesAt } from '../worker/lessons/fields.ts';
 
 /** The values nearest to the top whose paths end like this. */
 function found(level: readonly unknown[], path: string): unknown[] {

@@ -1,6 +1,7 @@
 /** The page's end of the one worker that all its figures share. It runs one job at a time. */
+
+import { workerAddresses } from '../client/worker-addresses.ts';
 import type { FigureMistake } from '../model/figures/figure.ts';
-import { workerAddresses } from '../worker/worker-addresses.ts';
 import type { FigureEngineScope, FromFigureWorker } from './figure.worker.ts';
 import type { Job, Results } from './jobs.ts';
 

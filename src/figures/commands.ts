@@ -1,9 +1,9 @@
 /** What a figure needs to know of a command line. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import type { Step } from '../model/lessons/lesson.ts';
-import { withoutEscapes } from '../worker/lessons/typed-commands.ts';
-import { TERMINAL } from '../worker/lessons/watch.ts';
+import type { Step } from '../model/steps/steps.ts';
+import { withoutEscapes } from '../runs/steps/typed-commands.ts';
+import { TERMINAL } from '../runs/steps/watch.ts';
 import { TEXT } from './text.ts';
 
 /** The part `output` shows the first of them. */

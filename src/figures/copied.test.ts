@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { actionsOf } from '../lessons/draft/actions-of-run.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { Run, RunInput } from '../model/runs/run.ts';
+import { choicesToSave } from '../runs/saving/saved-choices.ts';
 import { TESTED_IDEAS } from '../scene/close-ups/ideas/testing/languages.ts';
 import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';
 import { figureText } from '../ui/features/pictures/figure-text.ts';
-import { choicesToSave } from '../worker/runs/saved-choices.ts';
-import { actionsOf } from '../worker/teaching/actions-of-run.ts';
 import { checkFigure, loadFigures, readFigure } from './index.ts';
 
 await loadFigures();

@@ -1,6 +1,6 @@
 /** The files that a figure names, and what a switch or a slider does to its manifests. */
 import { parseYaml } from '../engine/api/yaml.ts';
-import { lineIn } from '../lessons/read.ts';
+import { lineIn } from '../lessons/read/read.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 
 export interface NamedFile {

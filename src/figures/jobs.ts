@@ -1,7 +1,7 @@
 /** What a page asks of the worker that runs its figures. */
 
 import type { FigureMistake } from '../model/figures/figure.ts';
-import type { Files } from '../model/lessons/lesson.ts';
+import type { Files } from '../model/steps/steps.ts';
 import type { Still } from '../scene/figure/drawing.ts';
 import type { Film } from '../scene/figure/film.ts';
 import type { Tick, TickOrder } from '../scene/figure/live.ts';

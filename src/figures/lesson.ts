@@ -1,8 +1,9 @@
 /** A figure is the short form of a lesson. This is the long one. */
 
+import type { Lesson, Stop } from '../lessons/format/lesson.ts';
 import { controlActions, loneButtonOf, settingsOf } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import type { Finding, Lesson, Step, Stop } from '../model/lessons/lesson.ts';
+import type { Finding, Step } from '../model/steps/steps.ts';
 import type { UsersSpec } from '../model/views/users.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
 import { firstActions } from './controls/values.ts';

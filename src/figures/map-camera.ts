@@ -7,7 +7,7 @@ import type { Figure } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
 import type { MapLayer } from '../model/map-layers.ts';
 import { isSystemKey, keyIn, splitKey } from '../model/objects/keys.ts';
-import type { ClusterState } from '../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../model/state/cluster-state.ts';
 import { manifestOf } from '../scene/figure/add-ons.ts';
 import { cardsScene } from '../scene/figure/cards.ts';
 import type { FigureSight } from '../scene/figure/context.ts';

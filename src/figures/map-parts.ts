@@ -4,9 +4,9 @@ import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { needsMap } from '../model/figures/size.ts';
-import type { Step } from '../model/lessons/lesson.ts';
 import { MAP_LAYERS, type MapLayer, shownLayers } from '../model/map-layers.ts';
-import { type ClusterState, objectsOf } from '../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../model/state/cluster-state.ts';
+import type { Step } from '../model/steps/steps.ts';
 import { isComponent, kindNamed } from '../scene/figure/kinds.ts';
 import type { Part } from '../scene/map/parts.ts';
 

@@ -1,6 +1,6 @@
 /** The short forms of conditions and counters. Each stands for a condition of a lesson. */
-import type { Condition } from '../model/lessons/conditions.ts';
-import type { Reading } from '../model/lessons/lesson.ts';
+import type { Condition } from '../model/steps/conditions.ts';
+import type { Reading } from '../model/steps/steps.ts';
 
 const waiting = (reason: string): Condition => ({
   where: { 'status.containerStatuses.*.state.waiting.reason': reason },

@@ -1,18 +1,18 @@
 /** From the text of a figure and its files to a `Figure`, or to its mistakes by line. */
 
 import { readYaml } from '../engine/api/read-yaml.ts';
-import { type Complaint, complaintsOf } from '../lessons/check.ts';
-import { withStepsCounted } from '../lessons/old-rules/lessons.ts';
-import { lineIn, readLesson, spelledOut } from '../lessons/read.ts';
-import { CLUSTER } from '../lessons/schema/actions.ts';
-import { typeOf } from '../lessons/schema/forms.ts';
+import { type Complaint, complaintsOf } from '../lessons/read/check.ts';
+import { lineIn, readLesson, spelledOut } from '../lessons/read/read.ts';
+import { CLUSTER } from '../lessons/read/schema/actions.ts';
+import { typeOf } from '../lessons/read/schema/forms.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
 import { actionListsOf, controlActions } from '../model/figures/controls.ts';
 import { type Figure, type FigureMistake, MAX_FIGURE_BYTES, plainText } from '../model/figures/figure.ts';
 import { isWholeMap, partsIn } from '../model/figures/size.ts';
-import type { Files, Step } from '../model/lessons/lesson.ts';
+import type { Files, Step } from '../model/steps/steps.ts';
 import { messageOf } from '../model/text/mistake.ts';
 import { IDEAS } from '../model/view-addresses.ts';
+import { withStepsCounted } from '../released/lessons/old-rules/lessons.ts';
 import { PART_WORDS } from '../scene/figure/index.ts';
 import { kindNamed } from '../scene/figure/kinds.ts';
 import { asArchitecture, ofArchitecture } from './architecture.ts';

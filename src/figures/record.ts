@@ -1,8 +1,7 @@
 /** Runs a figure in a cluster of its own, with the runner of lessons, and records it as a film. */
 
 import type { SimulatedCluster } from '../engine/cluster.ts';
-import { watchCluster } from '../headless/scene.ts';
-import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';
+import type { Stop } from '../lessons/format/lesson.ts';
 import {
   type FigureControls,
   firstValueOf,
@@ -13,14 +12,16 @@ import {
 } from '../model/figures/controls.ts';
 import { controlsOf, type Figure } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
-import { LessonError } from '../model/lessons/calls.ts';
-import { filled, type Names, type Step, type Stop } from '../model/lessons/lesson.ts';
-import type { ClusterState } from '../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../model/state/cluster-state.ts';
+import { SetbackError } from '../model/steps/setback.ts';
+import { filled, type Names, type Step } from '../model/steps/steps.ts';
 import { isIdea } from '../model/view-addresses.ts';
+import { PATIENCE_MS, Performer } from '../runs/steps/performer.ts';
+import { TERMINAL } from '../runs/steps/watch.ts';
 import { type Still, stillDrawingOf } from '../scene/figure/drawing.ts';
 import type { Film, FilmFrame, Spans } from '../scene/figure/film.ts';
-import { PATIENCE_MS, Performer } from '../worker/lessons/performer.ts';
-import { TERMINAL } from '../worker/lessons/watch.ts';
+import { watchCluster } from '../server/headless/scene.ts';
+import { TrafficAudit, type TrafficFinding } from '../server/headless/traffic-audit.ts';
 import { errorAmong, sleepMsOf } from './commands.ts';
 import { figureAt } from './controls/values.ts';
 import { defaultsOf } from './defaults.ts';
@@ -149,7 +150,7 @@ function opensAtEnd(figure: Figure, { scene: { lack, isBlank } }: Shot): boolean
   return !loneButtonOf(figure) && (figure.still ?? defaultsOf(figure).still ?? usual) === 'end';
 }
 
-/** Throws a `LessonError`, with the path of the figure's key, for what the cluster refuses or what never happens. */
+/** Throws a `SetbackError`, with the path of the figure's key, for what the cluster refuses or what never happens. */
 export function record(written: Figure, options: RecordOptions = {}): Recorded {
   const { value = firstValueOf(written), moves = [], isChecked } = options;
   const { figure, host, performer, script, recorderFor, filledIn, controls } = begin(written, value);
@@ -283,7 +284,7 @@ class FigureRun {
       if (typeof step !== 'string' || mayFail || this.#isAtWork || cluster.terminal(TERMINAL).status === 0) return;
       const lines = performer.watch.printed.map(({ text, isCommand }) => (isCommand ? '' : text));
       const own = lines.slice(lines.lastIndexOf('') + 1);
-      throw new LessonError({
+      throw new SetbackError({
         why: 'refused',
         path: `${path}.status`,
         what: errorAmong(own) ?? step,

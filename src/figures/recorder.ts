@@ -1,16 +1,16 @@
 /** Looks at a cluster while a figure runs in it, and keeps each picture that differs from the last. */
 
-import type { WatchedCluster } from '../headless/scene.ts';
-import { whatIsSaid } from '../health/what-is-said.ts';
-import type { Mirror } from '../mirror/mirror.ts';
+import type { Mirror } from '../client/mirror/mirror.ts';
 import type { Figure, FigureCaption } from '../model/figures/figure.ts';
 import type { FigureLayout } from '../model/figures/size.ts';
 import { isIdea } from '../model/view-addresses.ts';
+import type { Watch } from '../runs/steps/watch.ts';
 import type { FilmFrame, Span, Spans, Touchable, Way } from '../scene/figure/film.ts';
 import type { FigureScene } from '../scene/figure/index.ts';
 import type { Plan } from '../scene/figure/plan.ts';
+import { whatIsSaid } from '../scene/health/what-is-said.ts';
+import type { WatchedCluster } from '../server/headless/scene.ts';
 import { beatText } from '../words/index.ts';
-import type { Watch } from '../worker/lessons/watch.ts';
 import { Camera } from './camera.ts';
 import { Captions } from './captions.ts';
 import { Legibility } from './legibility.ts';

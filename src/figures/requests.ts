@@ -1,6 +1,6 @@
 import type { Pod } from '../model/api/generated/types.ts';
 import { podState } from '../model/pods/pod-status.ts';
-import type { ClusterState } from '../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../model/state/cluster-state.ts';
 import { endpointsOf, mainUsers } from '../model/traffic/requests.ts';
 import type { UsersView } from '../model/views/users.ts';
 import type { FigureSight } from '../scene/figure/context.ts';

@@ -1,14 +1,15 @@
 /** Brings a cluster to the first frame of a figure. */
 
 import { createCluster, type SimulatedCluster } from '../engine/cluster.ts';
+import type { Lesson, Stop } from '../lessons/format/lesson.ts';
+import { enter } from '../lessons/play/stops.ts';
 import type { Figure } from '../model/figures/figure.ts';
-import { LessonError } from '../model/lessons/calls.ts';
-import type { Lesson, Names, Step, Stop } from '../model/lessons/lesson.ts';
 import type { RunInput } from '../model/runs/run.ts';
+import { SetbackError } from '../model/steps/setback.ts';
+import type { Names, Step } from '../model/steps/steps.ts';
 import { isIdea } from '../model/view-addresses.ts';
 import { withCost } from '../model/work.ts';
-import { type LessonHost, lessonHostOf, Performer } from '../worker/lessons/performer.ts';
-import { enter } from '../worker/lessons/stops.ts';
+import { Performer, type StepHost, stepHostOf } from '../runs/steps/performer.ts';
 import { defaultsOf, usualUsers } from './defaults.ts';
 import { isBeforeFirstFrame, stopsForUsers } from './lesson.ts';
 
@@ -22,12 +23,12 @@ const STARTING_MS = 31_000;
 const PROBING_MS = 85_000;
 
 /** A cluster that remembers what was done to it. */
-export interface FigureHost extends LessonHost {
+export interface FigureHost extends StepHost {
   readonly inputs: readonly RunInput[];
 }
 
 export function hostOf(cluster: SimulatedCluster, before: readonly RunInput[] = []): FigureHost {
-  const ground = lessonHostOf(cluster);
+  const ground = stepHostOf(cluster);
   const inputs = [...before];
   return {
     ...ground,
@@ -49,7 +50,7 @@ export function emptyCluster({ cluster }: Figure): SimulatedCluster {
   return empty.result.fork();
 }
 
-/** Plays the stops that come before the first frame. A `LessonError` has the path of the figure's key. */
+/** Plays the stops that come before the first frame. A `SetbackError` has the path of the figure's key. */
 export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: Lesson): Names {
   let names: Names = {};
   const idle = new Performer(host, {});
@@ -67,8 +68,8 @@ export function setUp(host: FigureHost, figure: Figure, { stops, files = {} }: L
     try {
       names = enter(host, { stop, files, names }).names;
     } catch (error) {
-      if (!(error instanceof LessonError)) throw error;
-      throw new LessonError({ ...error.setback, path: error.setback.path.replace(/^prepare/, stop.name) });
+      if (!(error instanceof SetbackError)) throw error;
+      throw new SetbackError({ ...error.setback, path: error.setback.path.replace(/^prepare/, stop.name) });
     }
     // An author who ends with `wait` has chosen the moment.
     if (stop.prepare === undefined || isWait(stop.prepare.at(-1))) return;

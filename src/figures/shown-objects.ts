@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../model/api/object.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { keyIn } from '../model/objects/keys.ts';
 import { referencesOf } from '../model/objects/references.ts';
-import { objectsOf } from '../model/protocol/cluster-state.ts';
+import { objectsOf } from '../model/state/cluster-state.ts';
 import { calledService } from '../model/traffic/requests.ts';
 import { objectsNamed } from '../scene/figure/kinds.ts';
 import type { Sheet } from '../scene/kit/sheet/sheet.ts';

@@ -1,9 +1,9 @@
 /** In a view of the components, a figure tells the story of what it runs: one message at a time, as the page does. */
 import { Lookahead, type SimulatedCluster } from '../engine/cluster.ts';
+import { isStepOfStop } from '../lessons/walk/visits.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
 import type { Beat } from '../model/protocol/story.ts';
-import { isStepOfStop } from '../stepping/stops.ts';
-import { PATIENCE_MS } from '../worker/lessons/performer.ts';
+import { PATIENCE_MS } from '../runs/steps/performer.ts';
 
 export interface StoryMoment {
   readonly at: number;

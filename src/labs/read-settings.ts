@@ -1,8 +1,8 @@
 /** Reads a lab's settings, with the checks and the messages of a lesson. */
-import { type Mistake, readAgainst } from '../lessons/read.ts';
-import { CLUSTER } from '../lessons/schema/actions.ts';
-import { conditions } from '../lessons/schema/conditions.ts';
-import { either, fields, list, map, type Schema, sentence, text, whole } from '../lessons/schema/forms.ts';
+import { type Mistake, readAgainst } from '../lessons/read/read.ts';
+import { CLUSTER } from '../lessons/read/schema/actions.ts';
+import { conditions } from '../lessons/read/schema/conditions.ts';
+import { either, fields, list, map, type Schema, sentence, text, whole } from '../lessons/read/schema/forms.ts';
 import type { LabSettings } from './settings.ts';
 
 const commands = (description: string): Schema => list(description, text('A command, or several lines of them.'));

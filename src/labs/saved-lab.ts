@@ -1,6 +1,6 @@
 /** What a browser keeps of a reader's lab. It is a stored format: fields may be added, and none may change its meaning. */
 import type { Run } from '../model/runs/run.ts';
-import { readRun } from '../worker/run-file.ts';
+import { readRun } from '../runs/file/run-file.ts';
 import type { Step } from './offers.ts';
 
 /** The steps of one press of a button. */

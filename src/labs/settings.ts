@@ -1,6 +1,7 @@
 /** What an author can add to a lab, in the file that the script's option `settings` names. */
-import type { Conditions } from '../model/lessons/conditions.ts';
-import type { ClusterOptions } from '../model/runs/options.ts';
+
+import type { ClusterOptions } from '../model/state/options.ts';
+import type { Conditions } from '../model/steps/conditions.ts';
 import { CURRENT_VERSION } from '../model/versions/releases.ts';
 import { type Command, commandsIn } from './commands.ts';
 import { pathWord } from './offers.ts';

@@ -1,7 +1,6 @@
 /** Types a lab's steps into the right terminal, as a reader would. The panel and `kube-orrery check --labs` share it. */
 
-import { HIDDEN_TERMINAL, isAtLaptopPrompt, LAPTOP_HOME } from '../model/laptop.ts';
-import { linesToWrite } from '../model/lessons/tasks.ts';
+import { HIDDEN_TERMINAL, isAtLaptopPrompt, LAPTOP_HOME, linesToWrite } from '../model/laptop.ts';
 import type { Act } from '../model/protocol/act.ts';
 import type { TerminalView } from '../model/protocol/terminal.ts';
 import { quoted } from '../model/text/shell-word.ts';

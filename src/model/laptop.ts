@@ -1,5 +1,7 @@
+import type { Act } from './protocol/act.ts';
 /** What the page, the worker and the engine all know of the user's computer. */
 import type { TerminalView } from './protocol/terminal.ts';
+import { sh, withInput } from './text/shell-word.ts';
 
 export const LAPTOP_HOME = '/home/user';
 
@@ -9,3 +11,17 @@ export const HIDDEN_TERMINAL = 'lesson-files';
 /** Whether a command that is typed there now runs at once, on the user's computer. */
 export const isAtLaptopPrompt = ({ isClosed, waitsFor, host, hasUnread }: TerminalView): boolean =>
   !hasUnread && (isClosed || (waitsFor === 'command' && host === undefined));
+
+/** The lines that write a file when they are typed. */
+export function linesToWrite(path: string, text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal would take these for Ctrl-C and Ctrl-D.
+  const lines = text.replace(/[\x03\x04]/g, '').trimEnd();
+  return `${withInput(sh`cat > ${path}`, lines, 'END_OF_FILE')}\n`;
+}
+
+/** Writes a file into the laptop's home directory, at a terminal that is not shown. */
+export const writeFileAct = (name: string, text: string): Act => ({
+  act: 'type',
+  terminal: HIDDEN_TERMINAL,
+  text: linesToWrite(name, text),
+});

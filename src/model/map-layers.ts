@@ -1,8 +1,8 @@
 /** What the map can show besides nodes, pods and workloads. Addresses, lessons and figures use these names. */
 
-import { showsPart } from './lessons/shown-parts.ts';
 import { componentOf } from './machines/address.ts';
 import type { Beat } from './protocol/story.ts';
+import { showsPart } from './shown-parts.ts';
 
 export const MAP_LAYERS = ['traffic', 'components', 'rules', 'capacity', 'storage'] as const;
 

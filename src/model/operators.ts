@@ -1,7 +1,7 @@
 /** People's own controllers, which are written in JavaScript and run in a pod. docs/engineers/operators.md describes them. */
 import type { ConfigMap, Pod } from './api/generated/types.ts';
 import { keyOf } from './objects/keys.ts';
-import type { ClusterState } from './protocol/cluster-state.ts';
+import type { ClusterState } from './state/cluster-state.ts';
 import type { RunningComponent } from './views/components.ts';
 import type { OperatorView } from './views/operator.ts';
 

@@ -1,6 +1,6 @@
 import type { Pod } from './api/generated/types.ts';
-import type { ClusterState } from './protocol/cluster-state.ts';
 import { LARGE } from './runs/sizes.ts';
+import type { ClusterState } from './state/cluster-state.ts';
 
 /** The addresses of the views, as `view=` takes them. A word in capitals stands for a name. */
 export const VIEW_NAMES = [

@@ -1,7 +1,7 @@
 /** Every view on the stage, in the rooms of a desktop, a phone, an embed and a slide. */
 import { expect, it } from 'vitest';
-import { answered } from '../headless/scene.ts';
 import { IDEAS, VIEW_NAMES } from '../model/view-addresses.ts';
+import { answered } from '../server/headless/scene.ts';
 import type { Focus } from './kit/focus.ts';
 import type { Size } from './kit/geometry.ts';
 import type { Scene } from './kit/scene.ts';

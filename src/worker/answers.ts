@@ -1,11 +1,13 @@
 import { FAULT_KINDS, outlineOf, outputOfRead, type SimulatedCluster } from '../engine/cluster.ts';
 import { part } from '../engine/kernel/parts.ts';
-import { digestOf } from './digest.ts';
-import type { Query, QueryAnswers, Run } from './protocol.ts';
+import type { Query, QueryAnswers } from '../model/channel/query.ts';
+import type { Run } from '../model/runs/run.ts';
+import { digestOf } from '../runs/saving/digest.ts';
+import { tryApply } from './try-apply.ts';
 
 /** What the cluster has to say; `run` is asked for only when the question is about it. */
 export function answerOf(
-  query: Exclude<Query, { ask: 'acts' | 'lesson' | 'prognoses' | 'resumePoint' }>,
+  query: Exclude<Query, { ask: 'acts' | 'call' | 'prognoses' | 'resumePoint' }>,
   cluster: SimulatedCluster,
   run: (isQuick?: boolean, sight?: object) => Run,
 ): QueryAnswers[keyof QueryAnswers] {
@@ -61,7 +63,7 @@ export function answerOf(
     case 'preview':
       return cluster.fork().apply(query.text);
     case 'tryApply':
-      return part('lessons').tryApply(cluster, query.text);
+      return tryApply(cluster, query.text);
     case 'openapi':
       return Object(cluster.fork().request({ method: 'GET', path: '/openapi/v2' }).body).definitions ?? null;
     case 'picture':

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RestRequest } from '../engine/cluster.ts';
-import { readRun } from './run-file.ts';
+import { readRun } from '../runs/file/run-file.ts';
 import { TestHost } from './test-host.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';

@@ -8,12 +8,12 @@ import {
   unanswered,
 } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
+import type { Act } from '../model/protocol/act.ts';
 import type { BridgeRequest, BridgeResponse } from '../model/protocol/bridge.ts';
+import type { History } from '../runs/history/history.ts';
 import type { Detours } from './detours.ts';
-import type { History } from './history.ts';
-import type { Player } from './player.ts';
-import type { Input } from './protocol.ts';
-import { type Clock, Ticker } from './real-time.ts';
+import type { Player } from './playback/player.ts';
+import { type Clock, Ticker } from './playback/real-time.ts';
 import { SlowReplay } from './slow-replay.ts';
 
 /** What visitors need of whoever runs the cluster. */
@@ -167,7 +167,7 @@ export class BridgeClients {
     });
   }
 
-  private act(history: History, id: number, input: Input, listen?: () => void): void {
+  private act(history: History, id: number, input: Act, listen?: () => void): void {
     if (!history.hasRoomFor(input, SHARE)) {
       this.tell(id, { is: 'answer', response: { status: FULL.code, headers: {}, body: FULL } });
       return;

@@ -1,9 +1,9 @@
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
 import { HIDDEN_TERMINAL } from '../model/laptop.ts';
 import type { DetourOrder, DetourStart } from '../model/protocol/detour.ts';
-import type { History } from './history.ts';
-import type { Player } from './player.ts';
-import type { FromWorker, ToWorker } from './protocol.ts';
-import type { ShownRun } from './shown-run.ts';
+import type { History } from '../runs/history/history.ts';
+import type { ShownRun } from './frames/shown-run.ts';
+import type { Player } from './playback/player.ts';
 
 /** What detours need of the host. */
 interface DetourHost {
@@ -94,6 +94,6 @@ export class Detours {
 
 /** Only the bridge can tell whether the request of a real program is an act. */
 function isUnscripted(message: ToWorker): boolean {
-  if (message.type === 'query') return message.query.ask === 'lesson' && message.query.call === 'runImport';
+  if (message.type === 'query') return message.query.ask === 'call' && message.query.name === 'runImport';
   return message.type === 'input' && !('terminal' in message.input && message.input.terminal === HIDDEN_TERMINAL);
 }

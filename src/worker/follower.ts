@@ -1,10 +1,11 @@
 import { type ClusterOptions, nearestTick } from '../engine/cluster.ts';
 import type { SavedChoices } from '../model/protocol/choices.ts';
 import { type LeaderPosition, SAMPLE_MS } from '../model/protocol/lead.ts';
-import type { History } from './history.ts';
-import { isBefore } from './playhead.ts';
-import type { LedRun, Playback, RunInput } from './protocol.ts';
-import type { Storyteller } from './storyteller.ts';
+import type { Playback } from '../model/protocol/playback.ts';
+import type { LedRun, RunInput } from '../model/runs/run.ts';
+import type { History } from '../runs/history/history.ts';
+import { isBefore } from '../runs/history/playhead.ts';
+import type { Storyteller } from './playback/storyteller.ts';
 
 /** What a follower needs of whoever runs the cluster. */
 interface FollowerHost {

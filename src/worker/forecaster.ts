@@ -1,6 +1,6 @@
 import type { PrognosisWork, SimulatedCluster } from '../engine/cluster.ts';
-import type { QueryAnswers } from './protocol.ts';
-import type { Clock } from './real-time.ts';
+import type { QueryAnswers } from '../model/channel/query.ts';
+import type { Clock } from './playback/real-time.ts';
 
 /** Real time of one slice, which is half of a frame. */
 const SLICE_MS = 8;

@@ -2,8 +2,9 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { WatchEvents } from '../engine/api/client/messages.ts';
 import { definitions } from '../engine/components.ts';
 import type { ComponentDefinition } from '../engine/kernel/types.ts';
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import type { Run } from '../model/runs/run.ts';
 import { Host } from './host.ts';
-import type { FromWorker, Run, ToWorker } from './protocol.ts';
 import { TestHost } from './test-host.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,25 +1,28 @@
 import { type ClusterOptions, createCluster, type Outcome } from '../engine/cluster.ts';
 import { part, stopIfPartMissed } from '../engine/kernel/parts.ts';
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import type { Query, QueryAnswers } from '../model/channel/query.ts';
+import type { CompareWith } from '../model/protocol/comparison.ts';
 import type { Start } from '../model/protocol/playback.ts';
+import type { RunRecord } from '../model/runs/run.ts';
 import { CURRENT_VERSION } from '../model/versions/releases.ts';
+import type { History } from '../runs/history/history.ts';
+import { resumePointOf } from '../runs/saving/resume-point.ts';
+import { actsOf, runOf, wholeRunOf } from '../runs/saving/run-of.ts';
 import { answerOf } from './answers.ts';
 import { BridgeClients } from './bridge-clients.ts';
+import { answerCall } from './calls.ts';
+import type { SideBySide } from './comparison/side-by-side.ts';
 import { Detours } from './detours.ts';
 import { Follower } from './follower.ts';
 import { Forecaster } from './forecaster.ts';
-import type { History } from './history.ts';
-import { serveLesson } from './lessons/serve.ts';
-import { LongTasks } from './long-tasks.ts';
+import { ShownRun } from './frames/shown-run.ts';
 import { Opening, sentenceOf } from './opening.ts';
 import { download as fromScripts, PartLoader } from './parts.ts';
-import { Player, TICK_MS } from './player.ts';
-import type { CompareWith, FromWorker, Query, QueryAnswers, RunRecord, ToWorker } from './protocol.ts';
-import type { Clock } from './real-time.ts';
-import { actsOf, runOf, wholeRunOf } from './run-of.ts';
-import { resumePointOf } from './runs/resume-point.ts';
-import { ShownRun } from './shown-run.ts';
-import type { SideBySide } from './side-by-side.ts';
-import { type Stop, Ticks } from './ticks.ts';
+import { LongTasks } from './playback/long-tasks.ts';
+import { Player, TICK_MS } from './playback/player.ts';
+import type { Clock } from './playback/real-time.ts';
+import { type Stop, Ticks } from './playback/ticks.ts';
 
 /** Any other message comes from the user, and ends the following of another page. A picture sets its pace by itself. */
 const WHILE_LED: ReadonlySet<ToWorker['type']> = new Set([
@@ -223,13 +226,13 @@ export class Host {
     if (query.ask === 'acts') return actsOf(query, `${number}/${history.branch}`, history);
     if (query.ask === 'prognoses') return this.forecaster.work(history.cluster, query.round);
     if (query.ask === 'resumePoint') return resumePointOf(history) ?? null;
-    if (query.ask !== 'lesson')
+    if (query.ask !== 'call')
       return (
         answerOf(query, history.cluster, (isQuick, sight) =>
           (isQuick ? runOf : wholeRunOf)(history, this.options, sight),
         ) ?? null
       );
-    return this.shown.wholly(() => serveLesson(query, history, this.player));
+    return this.shown.wholly(() => answerCall(query, history, this.player));
   }
 
   private input({ id, input, still, joins }: Extract<ToWorker, { type: 'input' }>): void {

@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { Mirror } from '../mirror/mirror.ts';
+import { Mirror } from '../client/mirror/mirror.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import type { KubernetesObject } from '../model/api/object.ts';
-import type { Frame } from '../model/protocol/frame.ts';
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import type { Query } from '../model/channel/query.ts';
+import type { Run } from '../model/runs/run.ts';
 import { MOST_EVENTS } from '../model/runs/sizes.ts';
+import type { Frame } from '../model/state/frame.ts';
 import { fleetView } from '../scene/map/fleet/index.ts';
 import { textOf } from '../scene/testing/flaws.ts';
-import { joinPieces, piecesOf } from './frame-pieces.ts';
+import { joinPieces, piecesOf } from './frames/frame-pieces.ts';
+import { PageObjects } from './frames/page-objects.ts';
 import { Host } from './host.ts';
-import { PageObjects } from './page-objects.ts';
-import type { FromWorker, Query, Run, ToWorker } from './protocol.ts';
 
 const LARGE = { seed: 1, controlPlanes: 0, workers: 51, zones: ['a', 'b', 'c'], addons: false };
 const create = (options: object, pods?: number): ToWorker => ({
@@ -48,7 +50,7 @@ class Page {
   }
 
   pass(ms: number): void {
-    this.ask({ ask: 'lesson', call: 'pass', with: this.mirror.now + ms });
+    this.ask({ ask: 'call', service: 'run', name: 'pass', given: this.mirror.now + ms });
   }
 
   get frame(): Frame {

@@ -1,10 +1,10 @@
 import { bootCluster, type ClusterOptions, type SimulatedCluster } from '../engine/cluster.ts';
 import type { ContainerdState } from '../engine/components/runtime/state.ts';
 import type { SavedChoices } from '../model/protocol/choices.ts';
+import type { Progress } from '../model/protocol/playback.ts';
 import { isLarge, workersOf } from '../model/runs/sizes.ts';
-import type { History } from './history.ts';
-import type { LongTask } from './long-tasks.ts';
-import type { Progress } from './protocol.ts';
+import type { History } from '../runs/history/history.ts';
+import type { LongTask } from './playback/long-tasks.ts';
 
 /** The example apps, and the share of the pods that each has. */
 const APPS = { web: 0.4, api: 0.3, search: 0.2, cache: 0.1 };

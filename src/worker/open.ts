@@ -1,6 +1,6 @@
-import { withFewerFrames } from './fewer-frames.ts';
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import { withFewerFrames } from './frames/fewer-frames.ts';
 import { Host } from './host.ts';
-import type { FromWorker, ToWorker } from './protocol.ts';
 
 /** Starts an engine in this thread, worker or page; what comes back takes the messages for it. */
 export function openEngine(say: (message: FromWorker) => void): (message: ToWorker) => void {

@@ -1,16 +1,17 @@
 import { type Crash, createCluster, type SimulatedCluster } from '../engine/cluster.ts';
 import { stopIfPartMissed } from '../engine/kernel/parts.ts';
-import type { Start } from '../model/protocol/playback.ts';
+import type { FromWorker } from '../model/channel/messages.ts';
+import type { Speed, Start } from '../model/protocol/playback.ts';
+import type { Run, RunRecord } from '../model/runs/run.ts';
 import { isLarge, speedFor, tooManyWorkers } from '../model/runs/sizes.ts';
-import { type Earlier, History } from './history.ts';
-import { type LongTasks, PROGRESS_MS } from './long-tasks.ts';
+import { type Earlier, History } from '../runs/history/history.ts';
+import { Loading } from '../runs/saving/loading.ts';
+import { resume } from '../runs/saving/resume-point.ts';
+import { type Recorder, recordOf } from './frames/recorder.ts';
 import { type ClusterOrder, Making } from './making.ts';
-import type { FromWorker, Run, RunRecord, Speed } from './protocol.ts';
-import type { Clock } from './real-time.ts';
-import { type Recorder, recordOf } from './recorder.ts';
-import { Loading } from './runs/loading.ts';
-import { resume } from './runs/resume-point.ts';
-import type { Stop } from './ticks.ts';
+import { type LongTasks, PROGRESS_MS } from './playback/long-tasks.ts';
+import type { Clock } from './playback/real-time.ts';
+import type { Stop } from './playback/ticks.ts';
 
 /** What opening a run needs of the host. */
 interface Opener {

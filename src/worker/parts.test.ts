@@ -5,11 +5,14 @@ import { forgetParts, type PartName } from '../engine/kernel/parts.ts';
 import { loadAllParts, PARTS } from '../engine/parts.ts';
 import { CONFIG_MAPS, operator } from '../engine/testing/operators.ts';
 import { Dice } from '../engine/testing/simulation/dice.ts';
-import { readLesson } from '../lessons/read.ts';
-import type { Lesson, Names } from '../model/lessons/lesson.ts';
-import { filesAt } from '../model/lessons/stop-files.ts';
+import type { Lesson } from '../lessons/format/lesson.ts';
+import { filesAt } from '../lessons/format/stop-files.ts';
+import { readLesson } from '../lessons/read/read.ts';
+import type { Query, QueryAnswers } from '../model/channel/query.ts';
+import type { Act } from '../model/protocol/act.ts';
+import type { Speed } from '../model/protocol/playback.ts';
+import type { Names } from '../model/steps/steps.ts';
 import { download } from './parts.ts';
-import type { Input, Query, QueryAnswers, Speed } from './protocol.ts';
 import { TestHost } from './test-host.ts';
 
 afterAll(loadAllParts);
@@ -79,11 +82,11 @@ class Page extends TestHost {
   }
 }
 
-const apply = (...objects: object[]): Input => ({
+const apply = (...objects: object[]): Act => ({
   act: 'apply',
   text: objects.map((one) => JSON.stringify(one)).join('\n---\n'),
 });
-const typed = (line: string): Input => ({
+const typed = (line: string): Act => ({
   act: 'type',
   terminal: line.slice(0, 12).replace(/\W/g, ''),
   text: `${line}\n`,
@@ -96,9 +99,9 @@ const object = (apiVersion: string, kind: string, name: string, rest: object = {
 });
 const pod = (name: string, container: object, spec: object = {}): object =>
   object('v1', 'Pod', name, { spec: { containers: [{ name: 'main', image: 'busybox:1.37', ...container }], ...spec } });
-const script = (name: string, text: string, image = 'busybox:1.37'): Input =>
+const script = (name: string, text: string, image = 'busybox:1.37'): Act =>
   apply(pod(name, { image, command: ['sh', '-c', text] }));
-const request = (method: string, path: string, body?: object): Input => ({
+const request = (method: string, path: string, body?: object): Act => ({
   act: 'request',
   request: { method, path, body } as never,
 });
@@ -141,7 +144,7 @@ const SCRIPT_IN_SECRET = apply(
 const SCHEMA = { type: 'object', 'x-kubernetes-validations': [{ rule: "quantity('1Gi').isInteger()" }] };
 
 /** Together they need every part. */
-const INPUTS: readonly Input[] = [
+const INPUTS: readonly Act[] = [
   SCRIPT_IN_SECRET,
   script('bench', 'sleep 4; hey -z 5s -c 2 -q 5 http://web/; sleep 600', 'nicolaka/netshoot'),
   request('GET', '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas'),
@@ -279,13 +282,13 @@ describe('parts that are loaded when they are missed', () => {
   });
 
   it.each(['basics/volumes', 'basics/ingress', 'basics/rbac'])('give the same stops in the lesson %s', async (name) => {
-    const { lesson } = readLesson(readFileSync(new URL(`../lessons/${name}.yaml`, import.meta.url), 'utf8')) as {
+    const { lesson } = readLesson(readFileSync(new URL(`../lessons/course/${name}.yaml`, import.meta.url), 'utf8')) as {
       lesson: Lesson;
     };
     const play = async (page: Page): Promise<unknown[]> => {
       const seen: unknown[] = [];
-      const call = async (asked: object): Promise<unknown> => {
-        const reply = await page.answer({ ask: 'lesson', ...asked } as Query & { ask: 'lesson' });
+      const call = async (service: 'lessons' | 'run', name: string, given: unknown): Promise<unknown> => {
+        const reply = await page.answer({ ask: 'call', service, name, given });
         expect(reply).not.toHaveProperty('setback');
         seen.push(reply);
         return Object(reply).result;
@@ -293,11 +296,11 @@ describe('parts that are loaded when they are missed', () => {
       let names: Names = {};
       for (const [i, stop] of lesson.stops.entries()) {
         const files = filesAt(lesson, i);
-        const entry = (await call({ call: 'enter', with: { stop, files, names } })) as { names: Names; at: number };
+        const entry = (await call('lessons', 'enter', { stop, files, names })) as { names: Names; at: number };
         names = entry.names;
         const stopData = { stop, files, names };
-        if (stop.tasks) await call({ call: 'solve', with: { stopData, since: entry.at, marks: [] } });
-        else await call({ call: 'pass', with: Object(await call({ call: 'begin', with: stopData })).end });
+        if (stop.tasks) await call('lessons', 'solve', { stopData, since: entry.at, marks: [] });
+        else await call('run', 'pass', Object(await call('lessons', 'begin', stopData)).end);
       }
       const marks = page.heard('frame').flatMap(({ frame }) => frame.marks);
       return [seen, marks, page.objects, await page.answer({ ask: 'run' })];

@@ -1,16 +1,16 @@
 import { addPart, type PartName, partMissedIn } from '../engine/kernel/parts.ts';
-import type { ToWorker } from './protocol.ts';
+import type { ToWorker } from '../model/channel/messages.ts';
 
 /** Fetches the script of a part. */
 export type Download = (name: PartName) => Promise<{ default: object }>;
 
 /** The build makes a script of each file in that folder (scripts/engine-parts.ts). */
 export const download: Download = (name) => {
-  if (name === 'comparison') return import('./side-by-side.ts');
+  if (name === 'comparison') return import('./comparison/side-by-side.ts');
   if (name === 'drill') return import('../own-app/play/index.ts');
-  if (name === 'lessons') return import('./lessons/index.ts');
+  if (name === 'lessons') return import('../lessons/playing.ts');
   if (name === 'import') return import('../own-app/import/index.ts');
-  return name === 'teaching' ? import('./teaching/index.ts') : import(`../engine/parts/${name}.ts`);
+  return name === 'teaching' ? import('../lessons/teaching.ts') : import(`../engine/parts/${name}.ts`);
 };
 
 /** What loading parts needs of the host. */

@@ -1,6 +1,9 @@
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import type { Query, QueryAnswers } from '../model/channel/query.ts';
+import type { Act } from '../model/protocol/act.ts';
+import type { Speed } from '../model/protocol/playback.ts';
 import type { Beat, Told } from '../model/protocol/story.ts';
 import { Host } from './host.ts';
-import type { FromWorker, Input, Query, QueryAnswers, Speed, ToWorker } from './protocol.ts';
 
 type OfFrame = Extract<FromWorker, { type: 'frame' }>;
 type OfStory = Extract<FromWorker, { type: 'story' }>;
@@ -31,7 +34,7 @@ export class TestHost {
   }
 
   /** `joins` is false for the first act of a click, which interrupts a story. */
-  input(input: Input, joins?: boolean): void {
+  input(input: Act, joins?: boolean): void {
     this.send({ type: 'input', id: this.nextInput++, input, joins });
   }
 

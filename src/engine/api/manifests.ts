@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { ManifestOutline } from '../../model/channel/query.ts';
 import type { ApplyResult } from '../../model/cluster.ts';
-import type { ManifestOutline } from '../../model/protocol/query.ts';
 import { messageOf } from '../../model/text/mistake.ts';
 import { readYaml } from './read-yaml.ts';
 import { badRequest } from './status.ts';

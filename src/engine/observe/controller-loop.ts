@@ -15,7 +15,7 @@ import type {
 import { controllerOf, isControlledBy, type KubernetesObject } from '../../model/api/object.ts';
 import { isListed } from '../../model/api/service-pods.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
-import type { Comparison, ControllerLoop } from '../../model/views/controller-loop.ts';
+import type { Comparison, ControllerLoop } from '../../model/protocol/controller-loop.ts';
 import { kinds } from '../api/kinds/index.ts';
 import { findNewSet } from '../components/controllers/deployment/revisions.ts';
 import type { InformerName } from '../components/controllers/informers.ts';

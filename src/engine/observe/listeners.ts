@@ -2,7 +2,7 @@ import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { groupedBy } from '../../model/grouped.ts';
 import { portText } from '../../model/network/listeners.ts';
 import { isSystemNamespace, keyOf } from '../../model/objects/keys.ts';
-import type { Listener } from '../../model/protocol/frame.ts';
+import type { Listener } from '../../model/state/frame.ts';
 import { containersAt } from '../components/runtime/network.ts';
 import { listenerOf, programsOf, serving } from '../components/runtime/processes.ts';
 import type { Container } from '../components/runtime/state.ts';

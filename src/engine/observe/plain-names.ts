@@ -1,11 +1,11 @@
 /** Lessons and figures may call the sender and the target of requests by their plain names. */
 import type { Ingress, Pod, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { LessonError } from '../../model/lessons/calls.ts';
 import { runsIngressNginx } from '../../model/network/routes.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { selectsLabels } from '../../model/objects/relations.ts';
 import { workloadKeyOf } from '../../model/pods/workload-key.ts';
+import { SetbackError } from '../../model/steps/setback.ts';
 import { ANY_NODE, type UsersSpec } from '../../model/views/users.ts';
 import { imageNamed } from '../components/runtime/images.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -45,7 +45,7 @@ function senderIn(cluster: Cluster, from: string, path: string): string {
   const found = [...named(pods, name, appNameOf), ...named(pods, name, ({ metadata }) => metadata.name)];
   const [first] = found;
   const refuse = (what: string): never => {
-    throw new LessonError({ why: 'refused', path, what });
+    throw new SetbackError({ why: 'refused', path, what });
   };
   if (first === undefined)
     return refuse(`the sender "${from}" does not exist. These have pods: ${namesOf(pods.map(appNameOf))}.`);
@@ -79,7 +79,7 @@ function entranceFor(cluster: Cluster, host: string): string | undefined {
   return parent && keyOf('Gateway', parent.namespace ?? route?.metadata.namespace, parent.name);
 }
 
-/** The same users as the engine takes them. Throws a `LessonError` for a name that stands for nothing. */
+/** The same users as the engine takes them. Throws a `SetbackError` for a name that stands for nothing. */
 export function usersIn(cluster: Cluster, { fromWorkload: written, ...users }: UsersSpec, path: string): UsersSpec {
   const from = users.from === undefined ? undefined : senderIn(cluster, users.from, path);
   const fromWorkload = written && workloadIn(cluster, written, from);
@@ -96,7 +96,11 @@ export function usersIn(cluster: Cluster, { fromWorkload: written, ...users }: U
   if (service === undefined && name.includes('.')) return { ...spec, to: `http://${plain}` };
   if (service === undefined) {
     const known = namesOf(services.map(({ metadata }) => metadata.name));
-    throw new LessonError({ why: 'refused', path, what: `there is no Service "${name}". The Services are: ${known}.` });
+    throw new SetbackError({
+      why: 'refused',
+      path,
+      what: `there is no Service "${name}". The Services are: ${known}.`,
+    });
   }
   const { namespace, name: own } = service.metadata;
   if (home === undefined) return { ...spec, to: `Service/${namespace}/${own}${port ? `:${port}` : ''}${rest}` };

@@ -1,5 +1,5 @@
 import { addressBits } from '../../model/api/cidr.ts';
-import type { Match, Packet, ToldRule } from '../../model/network/packet.ts';
+import type { Match, Packet, ToldRule } from '../../model/views/packet.ts';
 import { nodeTables, ruleText } from '../components/kube-proxy/iptables-save.ts';
 import { masqueradeSets } from '../components/kube-proxy/nftables-rules.ts';
 import { fixedNftChains } from '../components/kube-proxy/nftables-table.ts';

@@ -1,5 +1,5 @@
 import { cidrContains } from '../../model/api/cidr.ts';
-import type { BalancerTrouble, Obstacle, Packet } from '../../model/network/packet.ts';
+import type { BalancerTrouble, Obstacle, Packet } from '../../model/views/packet.ts';
 import { CLOUD, CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { PUBLIC_PREFIX } from '../components/cloud/operations.ts';
 import { type CloudState, healthOf, outageOf } from '../components/cloud/state.ts';

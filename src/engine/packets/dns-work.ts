@@ -1,5 +1,5 @@
 /** What a look-up costs the replica of CoreDNS that gets it. The figures are assumptions of the right order. */
-import type { Packet } from '../../model/network/packet.ts';
+import type { Packet } from '../../model/views/packet.ts';
 import type { LookUp } from '../../model/views/users.ts';
 import type { CoreDnsState } from '../components/coredns/state.ts';
 import { containersAt } from '../components/runtime/network.ts';

@@ -1,5 +1,5 @@
 import { addressBits } from '../../model/api/cidr.ts';
-import type { Match, Packet } from '../../model/network/packet.ts';
+import type { Match, Packet } from '../../model/views/packet.ts';
 import type { Match as Condition, Rule } from '../components/kube-proxy/rules.ts';
 import type { PacketFilter } from '../os/network/packet-filter.ts';
 import { type Chains, type CniPart, chainsFor, type Line, type TableName } from './chains.ts';

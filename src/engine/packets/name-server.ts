@@ -1,4 +1,4 @@
-import type { Packet } from '../../model/network/packet.ts';
+import type { Packet } from '../../model/views/packet.ts';
 import type { LookUp } from '../../model/views/users.ts';
 import { hasSynced } from '../api/client/index.ts';
 import { extended } from '../api/share.ts';

@@ -1,7 +1,7 @@
 import { cidrContains } from '../../model/api/cidr.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { type Connection, type Direction, policiesAgainst } from '../../model/network/network-policies.ts';
-import type { Packet } from '../../model/network/packet.ts';
+import type { Packet } from '../../model/views/packet.ts';
 import { networkOf } from './machine-network.ts';
 import type { Site } from './site.ts';
 

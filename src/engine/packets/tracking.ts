@@ -1,6 +1,6 @@
 /** What connections leave in the connection tables of the machines on their way. */
 
-import type { Packet, Way } from '../../model/network/packet.ts';
+import type { Packet, Way } from '../../model/views/packet.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { addEntries, isTableFull, keepEntry, type Timeout, timeoutOf } from '../os/network/conntrack.ts';
 import { type MachineNetwork, networkOf } from './machine-network.ts';

@@ -1,5 +1,5 @@
 import type { Pod } from '../../model/api/generated/types.ts';
-import type { Endpoint, Hop, Match, Obstacle, Packet, Way } from '../../model/network/packet.ts';
+import type { Endpoint, Hop, Match, Obstacle, Packet, Way } from '../../model/views/packet.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { dropsNewConnection } from '../components/runtime/connection-table.ts';
 import type { Kernel } from '../kernel/kernel.ts';

@@ -1,4 +1,4 @@
-import type { Obstacle } from '../../model/network/packet.ts';
+import type { Obstacle } from '../../model/views/packet.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { mix } from '../kernel/random.ts';
 import { LAPTOP } from '../setup/machines.ts';

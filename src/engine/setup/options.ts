@@ -1,7 +1,7 @@
 import { checkSubdomain } from '../../model/api/names.ts';
 import { parseQuantity } from '../../model/api/quantity.ts';
 import type { ClusterOptions } from '../../model/cluster.ts';
-import type { NodeAutoscalerOptions } from '../../model/runs/options.ts';
+import type { NodeAutoscalerOptions } from '../../model/state/options.ts';
 import { DEFAULT_VERSION, isVersion, RELEASES, unknownVersion } from '../../model/versions/releases.ts';
 import { CLOUD_HOST } from '../api/client/cloud-api.ts';
 import { isCIDR } from '../api/ip.ts';

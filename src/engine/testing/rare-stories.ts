@@ -2,7 +2,7 @@
 
 import metricsServer from '../../model/install-files/metrics-server.yaml?raw';
 import type { Act } from '../../model/protocol/act.ts';
-import type { Fault } from '../../model/protocol/faults.ts';
+import type { Fault } from '../../model/state/faults.ts';
 import definition from '../../ui/features/examples/custom-definition.yaml?raw';
 import gateway from '../../ui/features/examples/gateway.yaml?raw';
 import balanced from '../../ui/features/examples/load-balancer.yaml?raw';

@@ -1,5 +1,5 @@
 /** From controls that have passed the schema to those of a `Figure`, and what no schema can say of them. */
-import type { Complaint } from '../../lessons/check.ts';
+import type { Complaint } from '../../lessons/read/check.ts';
 import {
   type Controlled,
   type FigureButton,
@@ -8,8 +8,8 @@ import {
   isPlayable,
 } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import type { Step } from '../../model/lessons/lesson.ts';
 import { namespaceFlagOf } from '../../model/protocol/command-line.ts';
+import type { Step } from '../../model/steps/steps.ts';
 import { sh } from '../../model/text/shell-word.ts';
 import { without } from '../files.ts';
 import { type Fields, listed } from '../spellers.ts';

@@ -1,6 +1,5 @@
 /** Tries a figure's controls as readers might, in a number of runs that grows only with the number of controls. */
 
-import { TrafficAudit } from '../../headless/traffic-audit.ts';
 import {
   firstValueOf,
   isLive,
@@ -14,6 +13,7 @@ import {
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import type { FilmFrame } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Tick } from '../../scene/figure/live.ts';
+import { TrafficAudit } from '../../server/headless/traffic-audit.ts';
 import { sleepMsOf } from '../commands.ts';
 import { LiveRun } from '../live/run.ts';
 import type { Recorded, RecordOptions } from '../record.ts';

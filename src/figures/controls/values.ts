@@ -12,8 +12,8 @@ import {
   type Values,
 } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import type { Files, Step } from '../../model/lessons/lesson.ts';
 import { keyOf } from '../../model/objects/keys.ts';
+import type { Files, Step } from '../../model/steps/steps.ts';
 import { withDemo } from '../architecture.ts';
 import { withUsualRun } from '../defaults.ts';
 import { objectsIn, withField, without, withoutObjects, withUnitOf } from '../files.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Figure } from '../../model/figures/figure.ts';
-import type { Step } from '../../model/lessons/lesson.ts';
+import type { Step } from '../../model/steps/steps.ts';
 import type { LiveMoment, Move, Tick } from '../../scene/figure/live.ts';
 import { checkFigure, loadFigures, readFigure, record } from '../index.ts';
 import { LiveRun } from './run.ts';

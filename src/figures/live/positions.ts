@@ -3,9 +3,9 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment } from '../../model/api/generated/types.ts';
 import type { Fault } from '../../model/cluster.ts';
 import { type FigureSlider, type FigureSwitch, isSlider, type Setting } from '../../model/figures/controls.ts';
-import type { Step } from '../../model/lessons/lesson.ts';
+import type { Step } from '../../model/steps/steps.ts';
+import { isAimedAt } from '../../runs/steps/performer.ts';
 import { kindNamed } from '../../scene/figure/kinds.ts';
-import { isAimedAt } from '../../worker/lessons/performer.ts';
 import { sleepMsOf } from '../commands.ts';
 
 /** Undefined where the cluster does not tell. */

@@ -3,13 +3,13 @@
  * page, so a move always finds the cluster that the reader sees.
  */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { unlessStuck } from '../../lessons/play/stops.ts';
 import { controlActions, type FigureButton, type Setting, settingsOf } from '../../model/figures/controls.ts';
 import type { Figure } from '../../model/figures/figure.ts';
-import { filled, type Names, type Step } from '../../model/lessons/lesson.ts';
+import { filled, type Names, type Step } from '../../model/steps/steps.ts';
+import { TERMINAL } from '../../runs/steps/watch.ts';
 import { LONGEST_TRAVEL_MS } from '../../scene/figure/film.ts';
 import type { LiveMoment, Move, Sequence, Tick } from '../../scene/figure/live.ts';
-import { unlessStuck } from '../../worker/lessons/stops.ts';
-import { TERMINAL } from '../../worker/lessons/watch.ts';
 import { reasonIn, sleepMsOf } from '../commands.ts';
 import { actionsAt, withValue } from '../controls/values.ts';
 import { withFlows } from '../lesson.ts';

@@ -1,11 +1,11 @@
 /** Carries out the actions of a reader's moves side by side, so that one that waits never holds up the next. */
-import { LessonError } from '../../model/lessons/calls.ts';
-import type { Files, Step } from '../../model/lessons/lesson.ts';
+import { SetbackError } from '../../model/steps/setback.ts';
+import type { Files, Step } from '../../model/steps/steps.ts';
+import { refusalOf } from '../../runs/history/playhead.ts';
+import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
+import { withoutEscapes } from '../../runs/steps/typed-commands.ts';
+import { TERMINAL, type Watch } from '../../runs/steps/watch.ts';
 import type { Sequence } from '../../scene/figure/live.ts';
-import { type LessonHost, PATIENCE_MS, Performer } from '../../worker/lessons/performer.ts';
-import { withoutEscapes } from '../../worker/lessons/typed-commands.ts';
-import { TERMINAL, type Watch } from '../../worker/lessons/watch.ts';
-import { refusalOf } from '../../worker/playhead.ts';
 import { errorAmong, sleepMsOf, TERMINALS } from '../commands.ts';
 import { TEXT } from '../text.ts';
 
@@ -13,7 +13,7 @@ import { TEXT } from '../text.ts';
 const TYPING_MS = 50;
 
 export interface SequenceListener {
-  /** Fills in an action's variables. It throws a `LessonError` if one stands for nothing. */
+  /** Fills in an action's variables. It throws a `SetbackError` if one stands for nothing. */
   complete(step: Step): Step;
   /** Shows the sentence that stands at this place, if there is one. Says whether it has to wait longer. */
   waitsToSay(sequence: Sequence): boolean;
@@ -29,10 +29,10 @@ export class Sequences {
   readonly #unanswered: Sequence[] = [];
   #acting: Sequence | undefined;
 
-  constructor(host: LessonHost, files: Files, watch: Watch, listener: SequenceListener) {
+  constructor(host: StepHost, files: Files, watch: Watch, listener: SequenceListener) {
     this.#listener = listener;
     // A performer gives up at its first refusal, so the answers do not reach it.
-    const input: LessonHost['input'] = (act) => {
+    const input: StepHost['input'] = (act) => {
       const sequence = this.#acting as Sequence;
       this.#unanswered.push(sequence);
       host.input(act, (outcome) => {
@@ -54,7 +54,7 @@ export class Sequences {
           sequence.terminal = undefined;
         }
       } catch (error) {
-        if (!(error instanceof LessonError)) throw error;
+        if (!(error instanceof SetbackError)) throw error;
         const { why, what } = error.setback;
         this.#fail(sequence, why === 'not-found' ? TEXT.controls.nothingFor(what) : what);
       }
@@ -95,7 +95,7 @@ export class Sequences {
     const { cluster, commands } = performer.watch;
     if (typeof step === 'string') {
       const id = TERMINALS.find((one) => this.#isFree(one));
-      if (id === undefined) throw new LessonError({ why: 'refused', path: sequence.path, what: TEXT.controls.busy });
+      if (id === undefined) throw new SetbackError({ why: 'refused', path: sequence.path, what: TEXT.controls.busy });
       const { from, text } = cluster.terminal(id);
       sequence.terminal = { id, from: from + text.length, command: step };
       performer.terminal = id;

@@ -1,10 +1,10 @@
 /** What the reader of an interactive figure can do in its picture. */
 
 import { CHOSEN_PART } from '../../model/architecture.ts';
-import { powerCutsOf } from '../../model/machines/power-cuts.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { powerCutsOf } from '../../model/state/power-cuts.ts';
 import type { Touch, TouchAct } from '../../scene/figure/film.ts';
 import type { Box, Scene } from '../../scene/kit/scene.ts';
 import { remove, scale } from '../../scene/kit/sheet/acts.ts';

@@ -214,3 +214,8 @@ function formatBinary(nanos: bigint): string {
   }
   return `${mantissa}${BINARY_SUFFIXES[steps]}`;
 }
+
+export interface Requests {
+  readonly cpuMillis: number;
+  readonly memoryBytes: number;
+}

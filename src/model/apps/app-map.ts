@@ -3,11 +3,11 @@
 import { oldestFirst } from '../api/age.ts';
 import type { Service } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../import/assumed.ts';
 import { routesIn, rulesOf } from '../network/route-rules.ts';
 import { isProxy } from '../network/routes.ts';
 import { workloadsMeantBy } from '../network/selected-workloads.ts';
 import { ownersOfSelectedPods } from '../network/service-workloads.ts';
+import { isAssumed } from '../objects/assumed.ts';
 import { isSystemKey, keyIn, splitKey } from '../objects/keys.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';

@@ -12,7 +12,7 @@ import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { selectsLabels } from '../objects/relations.ts';
-import type { Listener } from '../protocol/frame.ts';
+import type { Listener } from '../state/frame.ts';
 import { type Block, blockFromOutside, blockOfLookups, blockTo, usesClusterDns } from './blocked-calls.ts';
 import { callsByHost, type InferredCall } from './calls.ts';
 import { operatedAt } from './operated.ts';

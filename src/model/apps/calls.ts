@@ -5,8 +5,8 @@
 
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../import/assumed.ts';
 import { labelsLacking } from '../network/selected-workloads.ts';
+import { isAssumed } from '../objects/assumed.ts';
 import { keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf, referencesOf } from '../objects/references.ts';

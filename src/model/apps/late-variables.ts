@@ -7,11 +7,11 @@
 import type { ConfigMap, Container } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf } from '../api/pod-template.ts';
-import type { Unconfirmed } from '../drill/evidence.ts';
-import { isAssumed } from '../import/assumed.ts';
+import { isAssumed } from '../objects/assumed.ts';
 import { keyIn } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
+import type { Unconfirmed } from './evidence.ts';
 
 /** `$$` is an escaped dollar sign, which begins no reference. */
 const REFERENCE = /\$\$|\$\(([^)]*)\)/g;

@@ -1,4 +1,4 @@
-import { valueAt } from '../dump/dumped.ts';
+import { valueAt } from '../api/unvalidated.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 
 const OTHER_POLICY = /NetworkPolicy$|^AuthorizationPolicy$|^ServerAuthorization$|^ServiceIntentions$/;

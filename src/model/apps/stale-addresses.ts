@@ -2,13 +2,13 @@
 
 import type { Service } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
-import type { Evidence, Unconfirmed } from '../drill/evidence.ts';
-import { isAssumed, PLACEHOLDER_VALUE } from '../import/assumed.ts';
 import { workloadsBehind } from '../network/service-workloads.ts';
+import { isAssumed, PLACEHOLDER_VALUE } from '../objects/assumed.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { callsAmong, HIDDEN_CALLS, hostIn, hostsNamedBy, listedIn, type NamedHost, serviceNamed } from './calls.ts';
+import type { Evidence, Unconfirmed } from './evidence.ts';
 import { entriesNaming, isTurnedOff } from './idle-addresses.ts';
 import { dataServerAt } from './known-images.ts';
 import { operatedAt } from './operated.ts';

@@ -1,9 +1,9 @@
 /** What the fields of a workload leave open about its addresses and its data. */
 import type { KubernetesObject } from '../api/object.ts';
-import type { Evidence, Unconfirmed } from '../drill/evidence.ts';
 import { keyIn } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
+import type { Evidence, Unconfirmed } from './evidence.ts';
 import { lateVariablesOf } from './late-variables.ts';
 import { strayProbePortsOf, unstatedPortsOf } from './probe-ports.ts';
 import { assumedDataPathsOf } from './workload-data.ts';

@@ -10,15 +10,14 @@ import type {
 } from '../api/generated/types.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import type { Template } from '../api/pod-template.ts';
-import type { DataLoss } from '../drill/rows.ts';
-import type { MountedVolume, Storage } from '../drill/survey.ts';
-import { isAssumed } from '../import/assumed.ts';
+import { isAssumed } from '../objects/assumed.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
 import { podTemplateOf } from '../objects/references.ts';
 import { declaredRoleOf, softwareIn } from './app-roles.ts';
 import { isDataRole, softwareOfImage } from './known-images.ts';
 import { withoutComments } from './mentions.ts';
+import type { DataLoss, MountedVolume, Storage } from './storage.ts';
 import { settingsOf } from './workload-settings.ts';
 
 type Place = Omit<Storage, 'workload'>;

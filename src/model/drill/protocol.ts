@@ -62,7 +62,3 @@ export interface DrillCalls {
     readonly changes: readonly Change[];
   }): DrillRow | null;
 }
-
-export type DrillCallOf = {
-  [Name in keyof DrillCalls]: { readonly call: Name; readonly with: Parameters<DrillCalls[Name]>[0] };
-}[keyof DrillCalls];

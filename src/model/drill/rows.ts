@@ -1,8 +1,10 @@
 /** What one played failure has cost and why, and how such costs compare. */
+
 import type { FindingFact } from '../../words/facts.ts';
+import type { DataLoss } from '../apps/storage.ts';
 import type { Act } from '../protocol/act.ts';
 import type { Run, RunInput } from '../runs/run.ts';
-import type { DrillFailure, FragilePlace, Unready } from './survey.ts';
+import type { DrillFailure, Unready } from './survey.ts';
 
 /** A failure is played until the app has recovered, or for so long. */
 export const LONGEST_SECONDS = 420;
@@ -113,16 +115,6 @@ export interface Minority {
   readonly replicas: number;
   /** Its members are known to need a majority. */
   readonly isVoting: boolean;
-}
-
-/** A pod was replaced by one that does not have its data. */
-export interface DataLoss {
-  readonly workload: string;
-  readonly place: FragilePlace;
-  readonly path?: string;
-  /** The node on which the data has stayed, and the node of the new pod. */
-  readonly from?: string;
-  readonly to?: string;
 }
 
 /** The requests of a run. */

@@ -1,10 +1,12 @@
 /** What a drill knows about an app before any failure. Workloads and Services are named by their keys. */
+
+import type { Requests } from '../api/quantity.ts';
 import type { Entrance } from '../apps/app-map.ts';
 import type { DeclaredRole } from '../apps/app-roles.ts';
 import type { Doubt } from '../apps/doubts.ts';
+import type { Unconfirmed } from '../apps/evidence.ts';
+import type { MountedVolume, Storage } from '../apps/storage.ts';
 import type { NodeSize } from '../machines/node-sizes.ts';
-import type { Requests } from '../pods/resource-requests.ts';
-import type { Unconfirmed } from './evidence.ts';
 
 export const FAILURE_KINDS = ['node', 'drain', 'rollout', 'zone', 'api-server'] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];
@@ -112,36 +114,6 @@ export interface Heap {
   readonly flag: string;
   /** What each of its pods takes beyond its request. */
   readonly extraBytes: number;
-}
-
-/** Data in these does not follow its pod. A `hostPathVolume` is a PersistentVolume with a hostPath and no node affinity. */
-export type FragilePlace = 'hostPath' | 'hostPathVolume' | 'emptyDir' | 'container';
-
-/** Where a workload keeps what it writes. */
-export interface Storage {
-  readonly workload: string;
-  /**
-   * A `localVolume` ties its pod to a node. `scratch` is an emptyDir of something that is not known to store data, and a
-   * `cache` is meant to forget. With `unclear`, the fields do not show whether a server writes to its volume.
-   * With `node`, each pod of a
-   * DaemonSet writes to a hostPath.
-   */
-  readonly place: FragilePlace | 'volume' | 'localVolume' | 'scratch' | 'cache' | 'unclear' | 'node';
-  readonly path?: string;
-  /** With `container`: where it mounts a persistent volume instead. */
-  readonly mountPath?: string;
-}
-
-/** A volume that outlives its pod, and to which a workload can write. */
-export interface MountedVolume {
-  readonly workload: string;
-  readonly mountPath: string;
-  readonly kind: 'claim' | 'hostPath' | 'nfs';
-  /** The key of the claim, which for a StatefulSet is that of its first pod, or else the path. */
-  readonly name: string;
-  readonly subPath?: string;
-  /** Where in what is mounted a well-known server keeps its data. */
-  readonly directory?: string;
 }
 
 /** A ReadWriteOnce claim or a hostPath that several pods use, and nothing keeps them on one node. */

@@ -1,9 +1,9 @@
 /** Turns objects that were saved from a cluster back into manifests. A dump with its pods or nodes is copied instead. */
 
 import type { KubernetesObject } from '../api/object.ts';
+import { isDumped } from '../api/unvalidated.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
 import { type Reference, referencesOf } from '../objects/references.ts';
-import { isDumped } from './dumped.ts';
 import { stripped } from './fields.ts';
 import { isMadeByCluster } from './objects.ts';
 

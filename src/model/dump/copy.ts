@@ -1,5 +1,5 @@
 /** The plan for the copy of a real cluster. */
-import type { ClusterOptions } from '../runs/options.ts';
+import type { ClusterOptions } from '../state/options.ts';
 
 export interface CopyPlan {
   /** The cluster that is to be made. */

@@ -6,8 +6,8 @@
 import { goYaml } from '../api/go-yaml.ts';
 import type { KubernetesObject } from '../api/object.ts';
 import { pullPolicyOf } from '../api/pull-policy.ts';
+import { type Fields, fieldsAt, isFields, listAt } from '../api/unvalidated.ts';
 import { isBuiltIn } from '../objects/references.ts';
-import { type Fields, fieldsAt, isFields, listAt } from './dumped.ts';
 
 /** A default that depends on the fields beside it. Undefined means that there is none. */
 type Derived = (siblings: Fields) => unknown;

@@ -1,7 +1,7 @@
 /** Which fields of a dumped object nobody wrote. */
 import type { KubernetesObject } from '../api/object.ts';
+import { type Fields, fieldsAt, isFields, listAt, remove, valueAt } from '../api/unvalidated.ts';
 import { isBuiltIn } from '../objects/references.ts';
-import { type Fields, fieldsAt, isFields, listAt, remove, valueAt } from './dumped.ts';
 import { chosenNodePorts, LAST_APPLIED, lastApplied } from './written.ts';
 
 interface Stripping {

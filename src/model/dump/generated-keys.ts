@@ -4,8 +4,8 @@
  */
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf } from '../api/pod-template.ts';
+import { type Fields, fieldsAt, listAt, remove } from '../api/unvalidated.ts';
 import { podTemplateOf } from '../objects/references.ts';
-import { type Fields, fieldsAt, listAt, remove } from './dumped.ts';
 
 /** The names of a workload's executables, which client-go sends as the field manager. */
 export function programsOf(object: KubernetesObject): string[] {

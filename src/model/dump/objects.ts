@@ -1,10 +1,10 @@
 /** Which objects of a dump nobody wrote. */
 
 import type { KubernetesObject } from '../api/object.ts';
+import { fieldsAt, listAt, valueAt } from '../api/unvalidated.ts';
 import { isSystemKey, isSystemNamespace, keyIn, keyOf } from '../objects/keys.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import { isBuiltIn } from '../objects/references.ts';
-import { fieldsAt, listAt, valueAt } from './dumped.ts';
 
 const RECORDS = [
   ...['Event', 'Lease', 'ControllerRevision', 'CertificateSigningRequest', 'ComponentStatus', 'IPAddress'],

@@ -1,13 +1,13 @@
 /** Turns what a user has put in a cluster back into manifests for another cluster. */
 import type { KubernetesObject } from '../api/object.ts';
 import { containersOf } from '../api/pod-template.ts';
+import { type Fields, fieldsAt, listAt, remove, valueAt } from '../api/unvalidated.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
 import { WORKLOAD_KINDS } from '../objects/kinds.ts';
 import { isBuiltIn, podTemplateOf } from '../objects/references.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { FIRST_KINDS } from './clean.ts';
 import { withoutDefaults } from './defaults.ts';
-import { type Fields, fieldsAt, listAt, remove, valueAt } from './dumped.ts';
 import { stripped } from './fields.ts';
 import { isGeneratedSecret, isWrittenBy, programsOf, removeGeneratedKeys } from './generated-keys.ts';
 import { isStandIn, ownObjectsOf } from './own-objects.ts';

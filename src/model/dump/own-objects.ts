@@ -1,10 +1,10 @@
 /** Which objects of a cluster its user has put there. */
 import type { KubernetesObject } from '../api/object.ts';
-import { isAssumed } from '../import/assumed.ts';
+import { fieldsAt } from '../api/unvalidated.ts';
+import { isAssumed } from '../objects/assumed.ts';
 import { keyIn, keyOf } from '../objects/keys.ts';
-import { type ClusterState, objectsOf } from '../protocol/cluster-state.ts';
-import { createdAt, setupPeriodOf } from '../runs/setup-period.ts';
-import { fieldsAt } from './dumped.ts';
+import { createdAt, setupPeriodOf } from '../objects/setup-period.ts';
+import { type ClusterState, objectsOf } from '../state/cluster-state.ts';
 import { isMadeByController, isNeverApplied, isOfCluster } from './objects.ts';
 import { placeholderFor } from './secrets.ts';
 import { LAST_APPLIED } from './written.ts';

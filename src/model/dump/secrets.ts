@@ -1,8 +1,8 @@
 /** The values of a real cluster's Secrets never become part of a run. */
 import type { KubernetesObject } from '../api/object.ts';
+import { type Fields, fieldsAt } from '../api/unvalidated.ts';
 import { groupedBy } from '../grouped.ts';
 import { decodeBase64 } from '../text/base64.ts';
-import { type Fields, fieldsAt } from './dumped.ts';
 import { LAST_APPLIED } from './written.ts';
 
 /** `placeholder` and `{}` in Base64. The keys of a pull secret have to hold JSON. */

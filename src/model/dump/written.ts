@@ -1,6 +1,6 @@
 /** What an object reveals about the manifest that somebody wrote for it. */
 import type { KubernetesObject } from '../api/object.ts';
-import { listAt, valueAt } from './dumped.ts';
+import { listAt, valueAt } from '../api/unvalidated.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 

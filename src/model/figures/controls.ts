@@ -1,5 +1,5 @@
 /** A figure's buttons, switches and sliders. Switches and sliders are its settings, because they have a value. */
-import type { Slider, Step } from '../lessons/lesson.ts';
+import type { Slider, Step } from '../steps/steps.ts';
 
 interface Control {
   readonly label: string;

@@ -1,9 +1,10 @@
 /** A figure after it was read: its short forms are spelled out. docs/reference/figures.md says what each field means. */
 
-import type { ClusterOptions, UsersSpec } from '../cluster.ts';
-import type { Conditions } from '../lessons/conditions.ts';
-import type { Files, Finding, Reading, Step } from '../lessons/lesson.ts';
 import type { MapLayer } from '../map-layers.ts';
+import type { ClusterOptions } from '../state/options.ts';
+import type { Conditions } from '../steps/conditions.ts';
+import type { Files, Finding, Reading, Step } from '../steps/steps.ts';
+import type { UsersSpec } from '../views/users.ts';
 import { type Controlled, type FigureControls, firstValueOf, isLive, isPlayable, type ShownPart } from './controls.ts';
 
 export const MAX_FIGURE_BYTES = 200_000;

@@ -1,9 +1,9 @@
 /** The import of a repository: its files, what the user chooses, the plan that follows, and its result. */
 
-import type { Evidence, Unconfirmed } from '../drill/evidence.ts';
+import type { Evidence, Unconfirmed } from '../apps/evidence.ts';
 import type { CopyDifference, CopyPlan } from '../dump/copy.ts';
 import type { Act } from '../protocol/act.ts';
-import type { ClusterOptions } from '../runs/options.ts';
+import type { ClusterOptions } from '../state/options.ts';
 import type { Answer } from './answers.ts';
 import type { Creator } from './creators.ts';
 

@@ -1,6 +1,7 @@
 /** Which size of node has room for some pods. The import and the drill both ask here. */
+
+import type { Requests } from '../api/quantity.ts';
 import { bytes, cpuMillis } from '../api/quantity.ts';
-import type { Requests } from '../pods/resource-requests.ts';
 
 export interface NodeSize {
   readonly cpus: number;

@@ -1,6 +1,6 @@
 /** The routes of proxies that the model does not run, such as Traefik and Istio. They still say where users come in. */
 import { groupOf, type KubernetesObject } from '../api/object.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../dump/dumped.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../api/unvalidated.ts';
 
 /** `to` is the host name of a Service, as a pod in the route's namespace would write it. */
 export interface CustomRule {

@@ -3,7 +3,7 @@ import type { Pod, Service, ServicePort } from '../api/generated/types.ts';
 import { portsOf } from '../api/service-pods.ts';
 import { keyOf } from '../objects/keys.ts';
 import type { ObjectStore } from '../objects/object-store.ts';
-import type { Listener } from '../protocol/frame.ts';
+import type { Listener } from '../state/frame.ts';
 
 /** A port on which nothing listens. `pod` is named if other pods of the Service do listen there. */
 export interface ClosedPort {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
-import { type ClusterState, objectsOf } from '../protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../state/cluster-state.ts';
 import { keyOf } from './keys.ts';
 
 /** A cluster's objects, as both the engine and the page can offer them. */

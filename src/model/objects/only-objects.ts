@@ -1,5 +1,5 @@
 import { controllerOf } from '../api/object.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { isSystemKey, keyOf, splitKey } from './keys.ts';
 
 /** It describes images to the model, and is no part of any app. */

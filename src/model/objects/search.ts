@@ -1,5 +1,5 @@
 import { matches, parseSelector } from '../api/selectors.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { isSystemKey, splitKey } from './keys.ts';
 import { compareKinds } from './kinds.ts';
 import { podTemplateOf } from './references.ts';

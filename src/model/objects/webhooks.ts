@@ -1,4 +1,4 @@
-import { type Fields, fieldsAt, listAt } from '../dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from '../api/unvalidated.ts';
 import { keyOf } from './keys.ts';
 import type { ObjectStore } from './object-store.ts';
 

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../api/object.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { keyIn } from './keys.ts';
 
 /** The state with these objects added, or in the place of those that they would change. */

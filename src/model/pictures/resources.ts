@@ -1,6 +1,6 @@
 /** What containers use, how a drain is going, and what an autoscaler has calculated. */
 import type { Scaling } from '../api/autoscalers.ts';
-import type { Requests } from '../pods/resource-requests.ts';
+import type { Requests } from '../api/quantity.ts';
 import type { SlowedBy } from '../views/users.ts';
 
 export interface NodeUse {

@@ -1,6 +1,6 @@
 import type { Pod } from '../api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../api/object.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { type PodLook, podState } from './pod-status.ts';
 
 export type PodGrouping = 'node' | 'owner';

@@ -1,11 +1,7 @@
 import type { Container, Pod } from '../api/generated/types.ts';
+import type { Requests } from '../api/quantity.ts';
 import { bytes, cpuMillis as millicores } from '../api/quantity.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
-
-export interface Requests {
-  readonly cpuMillis: number;
-  readonly memoryBytes: number;
-}
+import type { ClusterState } from '../state/cluster-state.ts';
 
 /** Limits add up in the same way as requests. */
 type Sort = 'requests' | 'limits';

@@ -8,7 +8,7 @@ import { componentOf } from '../machines/address.ts';
 import { type Refusals, refusalsIn } from '../machines/node-refusals.ts';
 import { keyOf, splitKey } from '../objects/keys.ts';
 import { type ObjectStore, storeOf } from '../objects/object-store.ts';
-import type { ClusterState } from '../protocol/cluster-state.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
 import { isLeader } from '../views/components.ts';
 import { IMAGE_FAILURES, START_FAILURES } from './pod-status.ts';
 

@@ -1,9 +1,9 @@
 import type { Status } from '../api/generated/types.ts';
 import type { KubernetesObject, ObjectRef } from '../api/object.ts';
 import type { RestRequest } from '../api/rest.ts';
+import type { ActiveFault, Fault } from '../state/faults.ts';
 import type { UsersSpec } from '../views/users.ts';
 import type { WebhookAnswer } from './bridge.ts';
-import type { ActiveFault, Fault } from './faults.ts';
 import type { TerminalSize } from './terminal.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The few messages of a step that are worth following one at a time. */
 import { componentOf, hostOf, isNodeAgent } from '../machines/address.ts';
-import type { MessageView } from './frame.ts';
+import type { MessageView } from '../state/frame.ts';
 import type { Beat } from './story.ts';
 
 type Told = Pick<Beat, 'actors' | 'messages'> & Partial<Pick<Beat, 'from' | 'to'>>;

@@ -1,6 +1,6 @@
 import type { BeatFact, Counted } from '../../words/beat-facts.ts';
 import type { Address } from '../machines/address.ts';
-import type { MessageView } from './frame.ts';
+import type { MessageView } from '../state/frame.ts';
 
 /**
  * The detail of a story: its main steps (`gist`, as saved preferences name it), each component's steps, or every

@@ -3,7 +3,7 @@ import type { FaultValues } from '../../words/facts.ts';
 import { faultInDigest } from './fault-in-digest.ts';
 
 /**
- * Digests of saved runs count these sentences in (src/worker/digest.ts): a run that was saved while something was broken
+ * Digests of saved runs count these sentences in (src/runs/saving/digest.ts): a run that was saved while something was broken
  * would be taken for another one if they changed.
  */
 it.each<[string, FaultValues]>([

@@ -2,10 +2,10 @@
 
 import type { PastRequest } from '../pictures/past.ts';
 import type { Act } from '../protocol/act.ts';
-import type { Frame } from '../protocol/frame.ts';
+import type { Frame } from '../state/frame.ts';
+import type { ClusterOptions } from '../state/options.ts';
 import { CURRENT_VERSION } from '../versions/releases.ts';
 import { ANY_NODE } from '../views/users.ts';
-import type { ClusterOptions } from './options.ts';
 
 export const VISIT_CLUSTER: ClusterOptions = { seed: 1, version: CURRENT_VERSION };
 export const SHOP_PODS = 3;

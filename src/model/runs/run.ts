@@ -1,8 +1,8 @@
 import type { Act } from '../protocol/act.ts';
 import type { SavedChoices } from '../protocol/choices.ts';
-import type { Caption, Mark, MessageView } from '../protocol/frame.ts';
+import type { Caption, Mark, MessageView } from '../state/frame.ts';
+import type { ClusterOptions } from '../state/options.ts';
 import type { SecondTally } from '../views/users.ts';
-import type { ClusterOptions } from './options.ts';
 
 /** An input and its place in the run: after so many messages, at that time. */
 export interface RunInput {

@@ -1,7 +1,7 @@
 /** How large a cluster in the page may be, and from which size it is treated as large. */
 
 import type { Speed } from '../protocol/playback.ts';
-import type { ClusterOptions } from './options.ts';
+import type { ClusterOptions } from '../state/options.ts';
 
 export const MOST_WORKERS = 1_000;
 /** Pods of the example apps in a new cluster. */

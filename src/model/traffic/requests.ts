@@ -1,7 +1,7 @@
 /** Where users' requests enter a cluster, and where they end. */
 import type { EndpointSlice, Pod } from '../api/generated/types.ts';
 import { keyOf, splitKey } from '../objects/keys.ts';
-import { type ClusterState, objectsOf } from '../protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../state/cluster-state.ts';
 import type { FollowedRequest, Stop, UsersView } from '../views/users.ts';
 import { unansweredOf } from './tallies.ts';
 

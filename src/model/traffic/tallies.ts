@@ -1,4 +1,4 @@
-import type { SecondTally, Tally } from '../cluster.ts';
+import type { SecondTally, Tally } from '../views/users.ts';
 
 /** Requests that were lost, refused, or answered with an error. */
 export const unansweredOf = ({ failed, refused, lost }: Tally): number => failed + refused + lost;

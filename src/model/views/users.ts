@@ -1,4 +1,4 @@
-import type { Match, Obstacle, Packet } from '../network/packet.ts';
+import type { Match, Obstacle, Packet } from './packet.ts';
 
 /** As the sender of requests or as their way in: whichever node is up. */
 export const ANY_NODE = '*';

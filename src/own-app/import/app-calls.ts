@@ -2,12 +2,12 @@
 
 import { encodeBase64 } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { knownOf } from '../../model/apps/app-map.ts';
 import { hostsNamedBy, MEMBER, serviceNamed } from '../../model/apps/calls.ts';
 import type { Known } from '../../model/apps/known-calls.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
 import { routesIn, rulesOf } from '../../model/network/route-rules.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';

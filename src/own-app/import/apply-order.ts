@@ -3,8 +3,8 @@
  * order that its author gave it. A folder and Kustomize only sort by name, so their objects get an order that no name affects.
  */
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import { groupedBy } from '../../model/grouped.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

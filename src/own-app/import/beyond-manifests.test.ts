@@ -4,7 +4,7 @@ import { loadAllParts } from '../../engine/parts.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import { doubtsOf } from '../../model/apps/doubts.ts';
 import type { ImportPlan, ImportResult } from '../../model/import/protocol.ts';
-import { lessonHostOf } from '../../worker/lessons/performer.ts';
+import { stepHostOf } from '../../runs/steps/performer.ts';
 import { codeToRead } from '../shared/repository-code.ts';
 import { foundIn } from './app-calls.ts';
 import { planImport } from './plan.ts';
@@ -18,7 +18,7 @@ type Files = Record<string, string>;
 function imported(files: Files, code?: Files): ImportPlan & ImportResult & { cluster: SimulatedCluster } {
   const plan = planImport(empty, { name: 'shop', files, code }, {});
   const cluster = empty.fork();
-  return { ...plan, ...runImport(lessonHostOf(cluster), plan, true), cluster };
+  return { ...plan, ...runImport(stepHostOf(cluster), plan, true), cluster };
 }
 
 const app = (name: string, apiVersion = 'apps/v1', selector = `selector: {matchLabels: {app: ${name}}}`): string => `
@@ -279,6 +279,6 @@ it('notes a remote base on a workload, without its credentials, until an import 
   const noted = (): unknown =>
     cluster.get('Deployment', 'default', 'web')?.metadata.annotations?.['kube-orrery/left-out'];
   expect(noted()).toBe('flows/controller');
-  runImport(lessonHostOf(cluster), planImport(cluster, { name: 'shop', files: { 'web.yaml': app('web') } }, {}), true);
+  runImport(stepHostOf(cluster), planImport(cluster, { name: 'shop', files: { 'web.yaml': app('web') } }, {}), true);
   expect(noted()).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 /** What is common to reading manifests, building a kustomization and rendering a chart. */
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { listAt } from '../../model/dump/dumped.ts';
+import { listAt } from '../../model/api/unvalidated.ts';
 import type { ImportChoice, Omission, Repository, Swap } from '../../model/import/protocol.ts';
 import { Variables } from './variables.ts';
 

@@ -1,8 +1,8 @@
 /** Finds out what a chart's values do, by rendering it again with some of them changed. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { ChartField, ChartValues } from '../../model/drill/survey.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { rulesOf } from '../../model/network/route-rules.ts';
 import { workDone } from '../../model/work.ts';
 import { podSpecOf, selectsPodsOf } from './needs.ts';

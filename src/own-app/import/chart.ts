@@ -2,7 +2,7 @@
 
 import { outlineOf } from '../../engine/cluster.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt } from '../../model/api/unvalidated.ts';
 import { isUnbuilt, type Omission } from '../../model/import/protocol.ts';
 import { quoted } from '../../model/text/shell-word.ts';
 import { workDone } from '../../model/work.ts';

@@ -3,10 +3,10 @@
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { serviceNamed } from '../../model/apps/calls.ts';
+import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import { entriesIn } from '../../model/apps/idle-addresses.ts';
 import { withoutComments } from '../../model/apps/mentions.ts';
 import { isUpstreamIn, staleAddress } from '../../model/apps/stale-addresses.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

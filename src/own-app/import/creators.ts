@@ -1,6 +1,6 @@
 /** What would create a Secret or a ConfigMap that an app needs and does not define. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { Creator } from '../../model/import/creators.ts';
 import { type App, makersOf, podSpecOf, validReferences } from './needs.ts';
 

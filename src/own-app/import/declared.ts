@@ -1,7 +1,7 @@
 /** What a repository itself says is to be deployed: in a script, or to Skaffold, Tilt, Helmfile, Argo CD or Flux. */
 
 import { parseYaml } from '../../engine/cluster.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { baseNameOf, DEPLOY_SCRIPT_NAME, folderOf, isWithin, resolved, YAML_NAME } from '../shared/repository-files.ts';
 import { linesOfScript, OWN_FOLDER, scriptsOfMakefile } from './script-lines.ts';

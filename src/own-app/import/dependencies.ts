@@ -1,6 +1,6 @@
 /** Completes a chart as `helm dependency build` would, but from the repository and with stand-ins. */
 import { goYaml } from '../../model/api/go-yaml.ts';
-import { type Fields, listAt } from '../../model/dump/dumped.ts';
+import { type Fields, listAt } from '../../model/api/unvalidated.ts';
 import { isInRange } from '../../model/helm/version-ranges.ts';
 import { ARCHIVE_NAME, baseNameOf, folderOf, isWithin, resolved } from '../shared/repository-files.ts';
 import { type Build, isDeclined } from './build.ts';

@@ -1,9 +1,9 @@
 /** The databases and queues that an app expects and does not deploy. */
 
+import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { dataServerAt, type Software, serverOfChart } from '../../model/apps/known-images.ts';
 import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
 import { isOperated, operatedAt } from '../../model/apps/operated.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
 import type { ImportPlan, Repository } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { resolved } from '../shared/repository-files.ts';

@@ -1,9 +1,9 @@
 /** The calls in a ConfigMap that no pod mounts, and that Spring Cloud Kubernetes reads through the API by its name. */
 
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { serviceNamed } from '../../model/apps/calls.ts';
 import { mentionsIn } from '../../model/apps/mentions.ts';
 import { type Entry, entriesOf } from '../../model/apps/setting-paths.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import type { Address } from './code-addresses.ts';

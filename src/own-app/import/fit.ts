@@ -1,7 +1,8 @@
 /** Whether an app's requests fit on the nodes, and which nodes would be large enough. */
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
-import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import type { Requests } from '../../model/api/quantity.ts';
+import { fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { Shortage } from '../../model/import/protocol.ts';
 import {
   amountOf,
@@ -12,7 +13,7 @@ import {
   suggestedSize,
   sumOf,
 } from '../../model/machines/node-sizes.ts';
-import { type Requests, requestsOf } from '../../model/pods/resource-requests.ts';
+import { requestsOf } from '../../model/pods/resource-requests.ts';
 import { type App, podSpecOf, selectsPodsOf } from './needs.ts';
 
 const MOST_REPLICAS = 500;

@@ -2,13 +2,13 @@
 
 import type { Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { roleOf } from '../../model/apps/app-roles.ts';
 import { FOUND_ADDRESS, FOUND_CALLS } from '../../model/apps/calls.ts';
 import { BY_COMPOSE, BY_ORDER } from '../../model/apps/doubts.ts';
+import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import { dataServerAt } from '../../model/apps/known-images.ts';
 import { mentionsIn } from '../../model/apps/mentions.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { annotating } from '../../model/protocol/annotating.ts';

@@ -1,5 +1,5 @@
 /** The sources that a file of the repository deploys together. Any others are combined only by the user. */
-import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt } from '../../model/api/unvalidated.ts';
 import { DEPLOY_SCRIPT_NAME, folderOf } from '../shared/repository-files.ts';
 import type { Declaration, Target } from './declared.ts';
 import { type Candidate, plain, type Survey } from './survey.ts';

@@ -4,7 +4,7 @@ import { part } from '../../engine/kernel/parts.ts';
 import type {} from '../../engine/programs/kubectl/files.ts';
 import type { Invocation } from '../../engine/programs/laptop/program.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
-import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import { isUnbuilt, type Omission } from '../../model/import/protocol.ts';
 import { WorkLimitError } from '../../model/work.ts';
 import {

@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { valueAt } from '../../model/dump/dumped.ts';
+import { valueAt } from '../../model/api/unvalidated.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { doubtfulOf, isOwnedBy, type Stuck, warningsOf } from './stuck.ts';
 

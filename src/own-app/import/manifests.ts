@@ -1,7 +1,7 @@
 /** Reads plain manifests. A mistake costs only the document that has it. */
 import { readManifests } from '../../engine/cluster.ts';
+import { isDumped, valueAt } from '../../model/api/unvalidated.ts';
 import { cleanDump } from '../../model/dump/clean.ts';
-import { isDumped, valueAt } from '../../model/dump/dumped.ts';
 import { dropSecretValues } from '../../model/dump/secrets.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { decodeFile } from '../../model/text/decode-text.ts';

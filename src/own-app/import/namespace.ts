@@ -1,7 +1,7 @@
 /** The namespace for the objects that name none. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { listAt } from '../../model/dump/dumped.ts';
+import { listAt } from '../../model/api/unvalidated.ts';
 import { isSystemNamespace, splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { foundIn } from './app-calls.ts';

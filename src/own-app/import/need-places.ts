@@ -1,6 +1,6 @@
 /** Where the manifests ask for what an import has had to assume, so that a question can point there. */
 
-import type { Evidence } from '../../model/drill/evidence.ts';
+import type { Evidence } from '../../model/apps/evidence.ts';
 import type { Need } from '../../model/import/protocol.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

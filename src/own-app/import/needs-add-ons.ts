@@ -1,7 +1,7 @@
 /** The add-ons that an app expects. Orrery's own stand in for whichever the app's real cluster has. */
 import { outlineOf } from '../../engine/cluster.ts';
 import { GATEWAY_GROUP } from '../../model/api/gateway.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
+import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { ingressNginx } from '../../model/install-files/add-ons.ts';
 import { gatewayController } from '../../model/install-files/gateway-api.ts';
 import { gatewayDefinitions } from '../../model/install-files/gateway-definitions.ts';

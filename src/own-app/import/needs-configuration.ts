@@ -1,7 +1,7 @@
 /** The Secrets and ConfigMaps that an app expects. */
 
+import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import { imageNameOf, softwareOfImage } from '../../model/apps/known-images.ts';
-import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { CREATED_BY } from '../../model/import/creators.ts';
 import { creatorOf } from './creators.ts';
 import {

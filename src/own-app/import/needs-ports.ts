@@ -3,7 +3,7 @@
 import { imageNamed } from '../../engine/cluster.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import { containersOf } from '../../model/api/pod-template.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

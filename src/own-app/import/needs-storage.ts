@@ -1,6 +1,6 @@
 /** The storage that an app expects. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { type App, type Assumption, allOf, distinct, missing } from './needs.ts';
 
 interface Claim {

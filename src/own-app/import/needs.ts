@@ -4,11 +4,11 @@ import { parseImageReference, pullError, type SimulatedCluster } from '../../eng
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
-import { PLACEHOLDER_VALUE } from '../../model/import/assumed.ts';
+import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
+import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import type { Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
+import { PLACEHOLDER_VALUE } from '../../model/objects/assumed.ts';
 import { podTemplateOf, type Reference, referencesOf } from '../../model/objects/references.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { sh } from '../../model/text/shell-word.ts';

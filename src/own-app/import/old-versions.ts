@@ -1,6 +1,6 @@
 /** Kubernetes has removed the API versions in which many published apps are written. They are converted as `kubectl convert` does. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import { type Build, type Entry, isDeclined } from './build.ts';
 
 /** By kind, the removed versions and today's. */

@@ -1,9 +1,9 @@
 /** Which workloads run a service of a Compose file, or a source file. The name of a workload never counts. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
+import { type Fields, fieldsAt } from '../../model/api/unvalidated.ts';
 import { BY_COMPOSE, BY_IMAGE } from '../../model/apps/doubts.ts';
 import { imageNameOf } from '../../model/apps/known-images.ts';
-import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import type { Repository } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';

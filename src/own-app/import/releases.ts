@@ -1,8 +1,8 @@
 /** Renders the chosen charts, each with its release, its namespace and its values files. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
 import { RELEASE_NAME } from '../../model/import/protocol.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn, keyOf } from '../../model/objects/keys.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { annotating } from '../../model/protocol/annotating.ts';

@@ -1,6 +1,6 @@
 /** Which values a chart asks for when it refuses to render, and what can stand in for them. */
 
-import { type Fields, valueAt } from '../../model/dump/dumped.ts';
+import { type Fields, valueAt } from '../../model/api/unvalidated.ts';
 import { labelOf } from './build.ts';
 import { entriesOf } from './chart-options.ts';
 

@@ -9,7 +9,7 @@ import { countOf } from '../../model/objects/workload-count.ts';
 import { podState } from '../../model/pods/pod-status.ts';
 import type { Act, Outcome } from '../../model/protocol/act.ts';
 import { annotating } from '../../model/protocol/annotating.ts';
-import { type LessonHost, PATIENCE_MS, Performer } from '../../worker/lessons/performer.ts';
+import { PATIENCE_MS, Performer, type StepHost } from '../../runs/steps/performer.ts';
 import { mistakeIn } from './answers-file.ts';
 import { differencesOf } from './cluster/compare.ts';
 import { correctionsOf } from './corrections.ts';
@@ -29,7 +29,7 @@ const LOOK_EVERY_MS = 5_000;
 /** Each container that is assumed to be healthy may let the next one start, and fail. */
 const MOST_ROUNDS = 6;
 
-export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): ImportResult {
+export function runImport(host: StepHost, plan: ImportPlan, isBrief = false): ImportResult {
   const performer = new Performer(host, {});
   const deployed = deploy(host, performer, plan, isBrief);
   const { edits, ...corrections } = correctionsOf(host.cluster, plan.answers);
@@ -41,7 +41,7 @@ export function runImport(host: LessonHost, plan: ImportPlan, isBrief = false): 
 }
 
 function deploy(
-  host: LessonHost,
+  host: StepHost,
   performer: Performer,
   plan: ImportPlan,
   isBrief: boolean,
@@ -126,7 +126,7 @@ const isDeletedOnFailure = ({ metadata }: KubernetesObject): boolean =>
   /hook-failed/.test(metadata.annotations?.['helm.sh/hook-delete-policy'] ?? '');
 
 function perform(
-  host: LessonHost,
+  host: StepHost,
   performer: Performer,
   act: Act,
   look?: () => void,

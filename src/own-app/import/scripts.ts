@@ -2,7 +2,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import { fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import type { Act } from '../../model/protocol/act.ts';
 import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 import { type App, type Assumption, distinct, podSpecOf } from './needs.ts';

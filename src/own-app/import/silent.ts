@@ -5,7 +5,7 @@ import type { Container, Pod, Service } from '../../model/api/generated/types.ts
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { targetsOf } from '../../model/network/listeners.ts';
 import { keyIn } from '../../model/objects/keys.ts';
-import type { Listener } from '../../model/protocol/frame.ts';
+import type { Listener } from '../../model/state/frame.ts';
 import { doubtfulOf, hasAssumptions, isOwnedBy, type Stuck, startsWithScript } from './stuck.ts';
 
 /** Without a probe, their pods are ready. A server on another port or on 127.0.0.1 is a real mistake, and stays one. */

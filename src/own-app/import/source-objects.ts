@@ -2,8 +2,8 @@
 
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { groupedBy } from '../../model/grouped.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
 import type { Omission } from '../../model/import/protocol.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { folderOf, KUSTOMIZATION_NAME, YAML_NAME } from '../shared/repository-files.ts';

@@ -1,8 +1,8 @@
 /** What stands in for a chart's dependency that is not in the repository. Nothing is downloaded for an import. */
 
 import { goYaml } from '../../model/api/go-yaml.ts';
+import { type Fields, fieldsAt } from '../../model/api/unvalidated.ts';
 import { serverOfChart } from '../../model/apps/known-images.ts';
-import { type Fields, fieldsAt } from '../../model/dump/dumped.ts';
 import { BASIC_HELPERS, commonHelper, fullName, serverHelper } from './stand-in-helpers.ts';
 import { isLibrary, libraryHelper, libraryTemplates } from './stand-in-library.ts';
 

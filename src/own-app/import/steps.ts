@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { goYaml } from '../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { valueAt } from '../../model/dump/dumped.ts';
+import { valueAt } from '../../model/api/unvalidated.ts';
 import type { ImportStep, SourceLine } from '../../model/import/protocol.ts';
 import { namespace as namespaceObject } from '../../model/install-files/builders.ts';
 import { keyOf } from '../../model/objects/keys.ts';

@@ -3,7 +3,7 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Container, ContainerStatus, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf, type KubernetesObject } from '../../model/api/object.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
+import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import type { Trouble } from '../../model/import/protocol.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podState } from '../../model/pods/pod-status.ts';

@@ -1,6 +1,6 @@
 /** The limits that unpacked subcharts, at any depth, put on the replicas of their workloads. */
 
-import { listAt } from '../../model/dump/dumped.ts';
+import { listAt } from '../../model/api/unvalidated.ts';
 import { type ReplicaLimit, replicaLimitsOf } from '../shared/replica-limits.ts';
 import { folderOf, resolved } from '../shared/repository-files.ts';
 import { fieldsOf } from './survey.ts';

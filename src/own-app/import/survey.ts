@@ -1,6 +1,6 @@
 /** Finds the charts, kustomizations and folders of manifests in a repository. */
 import { parseYaml } from '../../engine/cluster.ts';
-import { type Fields, fieldsAt, listAt } from '../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import type { Repository, Source } from '../../model/import/protocol.ts';
 import {
   ARCHIVE_NAME,

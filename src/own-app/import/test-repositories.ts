@@ -1,7 +1,7 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { ImportChoice, ImportPlan, ImportResult } from '../../model/import/protocol.ts';
-import { lessonHostOf } from '../../worker/lessons/performer.ts';
+import { stepHostOf } from '../../runs/steps/performer.ts';
 import { planImport } from './plan.ts';
 import { runImport } from './run.ts';
 
@@ -19,7 +19,7 @@ export function imported(
   cluster: SimulatedCluster = empty.fork(),
 ): ImportPlan & ImportResult & { cluster: SimulatedCluster } {
   const plan = planImport(cluster, { name: 'shop', files }, choice);
-  return { ...plan, ...runImport(lessonHostOf(cluster), plan), cluster };
+  return { ...plan, ...runImport(stepHostOf(cluster), plan), cluster };
 }
 
 export const object = (apiVersion: string, kind: string, name: string, rest = ''): string =>

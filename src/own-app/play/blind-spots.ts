@@ -3,14 +3,14 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Service } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import { ownWorkloadsIn } from '../../model/apps/app-accounts.ts';
+import { fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { type AppMap, appMapOf } from '../../model/apps/app-map.ts';
+import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import { isMissingStore, unsetServersOf } from '../../model/apps/missing-servers.ts';
 import { keepsData } from '../../model/apps/outside-calls.ts';
 import { portsAt, staleAddressesOf } from '../../model/apps/stale-addresses.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
+import { ownWorkloadsIn } from '../../model/drill/app-accounts.ts';
 import type { AbsentServer, Survey } from '../../model/drill/survey.ts';
-import { fieldsAt, listAt, valueAt } from '../../model/dump/dumped.ts';
 import { keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { exclusiveClaimsOf } from './shared-volumes.ts';

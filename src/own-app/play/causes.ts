@@ -7,14 +7,8 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Deployment, Pod, Service } from '../../model/api/generated/types.ts';
 import { controllerOf, isBeingDeleted } from '../../model/api/object.ts';
 import { portsOf } from '../../model/api/service-pods.ts';
-import {
-  type Cause,
-  type DataLoss,
-  type Downtime,
-  type Holdup,
-  LONGEST_SECONDS,
-  type Minority,
-} from '../../model/drill/rows.ts';
+import type { DataLoss } from '../../model/apps/storage.ts';
+import { type Cause, type Downtime, type Holdup, LONGEST_SECONDS, type Minority } from '../../model/drill/rows.ts';
 import type { DrillFailure, Standing, Survey } from '../../model/drill/survey.ts';
 import { labelsLacking, labelsLeftToApp } from '../../model/network/selected-workloads.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';

@@ -2,7 +2,7 @@
 import { gunzipSync, strFromU8 } from 'fflate/browser';
 import type { Release } from '../../engine/programs/helm/release.ts';
 import type { Secret } from '../../model/api/generated/types.ts';
-import { listAt, valueAt } from '../../model/dump/dumped.ts';
+import { listAt, valueAt } from '../../model/api/unvalidated.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';
 import { base64Bytes, decodeBase64 } from '../../model/text/base64.ts';

@@ -2,8 +2,8 @@ import { continueFrom, perform, type SimulatedCluster } from '../../engine/clust
 import { isBeingDeleted } from '../../model/api/object.ts';
 import { LONGEST_SECONDS } from '../../model/drill/rows.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import type { History } from '../../worker/history.ts';
-import { Playhead, type RecordedInput } from '../../worker/playhead.ts';
+import type { History } from '../../runs/history/history.ts';
+import { Playhead, type RecordedInput } from '../../runs/history/playhead.ts';
 import { podsByWorkload, shortfallsAmong } from './workloads.ts';
 
 /** A cluster that takes acts and moves in time. */

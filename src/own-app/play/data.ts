@@ -3,9 +3,9 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { PersistentVolumeClaim } from '../../model/api/generated/types.ts';
 import { isBeingDeleted } from '../../model/api/object.ts';
+import type { DataLoss, Storage } from '../../model/apps/storage.ts';
 import { dataPlaceOf, isFragile } from '../../model/apps/workload-data.ts';
-import type { DataLoss } from '../../model/drill/rows.ts';
-import type { Storage, Survey } from '../../model/drill/survey.ts';
+import type { Survey } from '../../model/drill/survey.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { appOf, type PodsByWorkload } from './workloads.ts';
 

@@ -2,6 +2,7 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
+import type { Requests } from '../../model/api/quantity.ts';
 import { cpuMillis } from '../../model/api/quantity.ts';
 import { selects } from '../../model/api/selectors.ts';
 import { type Fit, SMALL_NODES } from '../../model/drill/survey.ts';
@@ -18,7 +19,7 @@ import {
   surelyFit,
 } from '../../model/machines/node-sizes.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
-import { type Requests, requestsOf } from '../../model/pods/resource-requests.ts';
+import { requestsOf } from '../../model/pods/resource-requests.ts';
 import { heapsIn } from './heaps.ts';
 import { autoscalerOf } from './intent.ts';
 import { MOST_REPLICAS, operatedRequestsIn } from './operated.ts';

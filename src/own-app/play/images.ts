@@ -1,8 +1,8 @@
 /** The images of which the model knows nothing, and what a drill assumes about them. */
 import { imageNamed, parseYaml, type SimulatedCluster } from '../../engine/cluster.ts';
 import type { ConfigMap } from '../../model/api/generated/types.ts';
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import type { Survey } from '../../model/drill/survey.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { descriptionOf, IMAGES, keyOfImage } from '../shared/image-descriptions.ts';
 import type { Actor } from './copy.ts';

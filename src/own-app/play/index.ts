@@ -1,8 +1,8 @@
 /** The engine's side of a drill. The page loads it on first use, as a part. */
 
 import { actOf } from '../../model/drill/changes.ts';
-import type { DrillCallOf, DrillCalls } from '../../model/drill/protocol.ts';
-import type { History } from '../../worker/history.ts';
+import type { DrillCalls } from '../../model/drill/protocol.ts';
+import type { LiveRun } from '../../runs/history/live-run.ts';
 import { actorOf, Copy, settle } from './copy.ts';
 import { exposureOf } from './exposure.ts';
 import { play } from './play.ts';
@@ -10,7 +10,7 @@ import { changesFor } from './remedies.ts';
 import { surveyOf } from './survey.ts';
 import { shortfallsAmong } from './workloads.ts';
 
-const callsOf = (history: History): DrillCalls => ({
+export default ({ history }: LiveRun): DrillCalls => ({
   survey: (settings) => surveyOf(actorOf(history), settings),
   exposure: () => exposureOf(history.cluster),
   play: ({ survey, failure }) => play(new Copy(history.cluster), survey, failure),
@@ -23,5 +23,3 @@ const callsOf = (history: History): DrillCalls => ({
     return copy.isRefused || shortfallsAmong(copy.cluster, healthy).length > 0 ? null : play(copy, survey, failure);
   },
 });
-
-export default (asked: DrillCallOf, history: History): unknown => callsOf(history)[asked.call](asked.with as never);

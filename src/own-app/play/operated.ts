@@ -2,12 +2,12 @@
 
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
+import type { Requests } from '../../model/api/quantity.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
+import { fieldsAt } from '../../model/api/unvalidated.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { isOperated } from '../../model/apps/operated.ts';
-import { fieldsAt } from '../../model/dump/dumped.ts';
 import { keyIn } from '../../model/objects/keys.ts';
-import type { Requests } from '../../model/pods/resource-requests.ts';
 import { customObjects } from './blind-spots.ts';
 
 const OF_PODS =

@@ -6,7 +6,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { databaseIn, dataPlaceOf } from '../../model/apps/workload-data.ts';
 import type { SharedVolume } from '../../model/drill/survey.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { objectAt, replicasOf } from './workloads.ts';

@@ -6,7 +6,7 @@ import { declaredRoleOf, unknownRoleOf } from '../../model/apps/app-roles.ts';
 import { softwareOfImage } from '../../model/apps/known-images.ts';
 import { databaseIn } from '../../model/apps/workload-data.ts';
 import type { Standing, Survey } from '../../model/drill/survey.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { chartValuesOf } from '../shared/chart-values.ts';

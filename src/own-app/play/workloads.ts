@@ -5,8 +5,8 @@ import type { DaemonSet, Deployment, Node, Pod, Service } from '../../model/api/
 import { controllerOf, isBeingDeleted, type KubernetesObject } from '../../model/api/object.ts';
 import { appMapOf } from '../../model/apps/app-map.ts';
 import type { Unready } from '../../model/drill/survey.ts';
-import { isAssumed } from '../../model/import/assumed.ts';
 import { isMeantToRun, ownersOfSelectedPods, workloadsBehind } from '../../model/network/service-workloads.ts';
+import { isAssumed } from '../../model/objects/assumed.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { podTemplateOf } from '../../model/objects/references.ts';
 import { podState } from '../../model/pods/pod-status.ts';

@@ -1,9 +1,9 @@
 /** What a report says about the size of the nodes. */
 
+import type { Requests } from '../../model/api/quantity.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { crowdedOut, SMALL_NODES, type Survey } from '../../model/drill/survey.ts';
 import type { NodeSize } from '../../model/machines/node-sizes.ts';
-import type { Requests } from '../../model/pods/resource-requests.ts';
 import { chartAdviceOf } from './chart-advice.ts';
 import type { Namer } from './names.ts';
 import { type Answer, answerFrom, code, keysOf, listOf, TEXT, when } from './words.ts';

@@ -1,6 +1,6 @@
 /** The lines below a question, each of which says what was found and where. */
 
-import type { Evidence, Place } from '../../model/drill/evidence.ts';
+import type { Evidence, Place } from '../../model/apps/evidence.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import { splitKey } from '../../model/objects/keys.ts';
 import { groupsOf } from './groups.ts';

@@ -1,7 +1,7 @@
 /** What was neither played, nor read from a field, nor given by the user. A result that depends on it is never a pass. */
 
 import { withoutMark } from '../../model/apps/doubts.ts';
-import type { Unconfirmed } from '../../model/drill/evidence.ts';
+import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import { type DrillRow, lostIn } from '../../model/drill/rows.ts';
 import type { DrillCall, FailureKind, Survey } from '../../model/drill/survey.ts';

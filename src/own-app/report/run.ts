@@ -1,9 +1,9 @@
 /** Runs a drill in an engine of its own, one failure at a time. */
 
-import type { Replay } from '../../export/replay.ts';
+import type { Replay } from '../../client/export/replay.ts';
 import { workloadsIn } from '../../model/apps/app-map.ts';
 import type { Change } from '../../model/drill/changes.ts';
-import type { DrillCallOf, DrillCalls, DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
+import type { DrillReport, DrillSettings, Remedy } from '../../model/drill/protocol.ts';
 import { costliestFirst, type DrillRow, downtimeOf, isHarmful, lostIn } from '../../model/drill/rows.ts';
 import { type DrillFailure, FAILURE_KINDS, type FailureKind, type Survey } from '../../model/drill/survey.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
@@ -38,24 +38,24 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
   const { kinds = FAILURE_KINDS, rollouts, isEnough, skipsRemedies, ...settings } = order;
   const store = storeOf(replay.state);
   refuseTooManyPods(podExcessOf(store, workloadsIn(store)));
-  const whole = await call(replay, 'survey', settings);
+  const whole = await replay.call('drill', 'survey', settings);
   const isWanted = ({ kind, target }: DrillFailure): boolean =>
     kinds.includes(kind) && (kind !== 'rollout' || (rollouts?.includes(target) ?? true));
   const survey: Survey = { ...whole, kinds, failures: whole.failures.filter(isWanted) };
-  const exposure = await call(replay, 'exposure', null);
+  const exposure = await replay.call('drill', 'exposure', null);
   let rows: DrillRow[] = [];
   const remedies: Remedy[] = [];
   const known = (): DrillReport => ({ survey, exposure, rows: costliestFirst(rows), remedies: merged(remedies) });
   const played = new Map<DrillFailure, DrillRow>();
   for (const failure of tellingFirst(survey)) {
     yield { ...known(), next: { failure, isRetry: false, done: rows.length, all: survey.failures.length } };
-    played.set(failure, await call(replay, 'play', { survey, failure }));
+    played.set(failure, await replay.call('drill', 'play', { survey, failure }));
     rows = survey.failures.flatMap((one) => played.get(one) ?? []);
     if (isEnough?.(known())) break;
   }
   const trials: Pick<Remedy, 'before' | 'changes'>[] = [];
   for (const before of skipsRemedies ? [] : groupsOf(rows)) {
-    const changes = await call(replay, 'propose', { survey, rows: before });
+    const changes = await replay.call('drill', 'propose', { survey, rows: before });
     if (changes.length > 0) trials.push({ before, changes });
   }
   const retried = trials.flatMap(({ before }) => before.map(({ failure }) => failure));
@@ -63,7 +63,7 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
     let after: DrillRow[] | undefined = [];
     for (const { failure } of before) {
       yield { ...known(), next: { failure, isRetry: true, done: retried.indexOf(failure), all: retried.length } };
-      const row = await call(replay, 'retry', { survey, failure, changes });
+      const row = await replay.call('drill', 'retry', { survey, failure, changes });
       after = row ? [...after, row] : undefined;
       if (after === undefined) break;
     }
@@ -73,15 +73,6 @@ export async function* drill(replay: Replay, order: DrillOrder): AsyncGenerator<
     remedies.push({ kind, changes, before, after, helps });
   }
   return known();
-}
-
-async function call<Name extends keyof DrillCalls>(
-  replay: Replay,
-  name: Name,
-  given: Parameters<DrillCalls[Name]>[0],
-): Promise<ReturnType<DrillCalls[Name]>> {
-  const answer = await replay.call('drill', { call: name, with: given } as DrillCallOf);
-  return answer as ReturnType<DrillCalls[Name]>;
 }
 
 /**

@@ -1,7 +1,8 @@
 /** What a report says about data. It is read from the mounts, because the model does not run the code that writes. */
 
+import type { Storage } from '../../model/apps/storage.ts';
 import { isFragile } from '../../model/apps/workload-data.ts';
-import type { SharedVolume, Storage, Survey } from '../../model/drill/survey.ts';
+import type { SharedVolume, Survey } from '../../model/drill/survey.ts';
 import { groupsOf } from './groups.ts';
 import type { Namer } from './names.ts';
 import type { Answer } from './words.ts';

@@ -1,6 +1,6 @@
 /** The ConfigMap in which an import and a drill describe the images that the model does not know. */
 
-import type { Fields } from '../../model/dump/dumped.ts';
+import type { Fields } from '../../model/api/unvalidated.ts';
 
 export const IMAGES = 'orrery-images';
 

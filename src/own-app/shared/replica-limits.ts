@@ -1,5 +1,5 @@
 /** Reads from a chart's templates and schema which of its workloads may have only one replica. */
-import { valueAt } from '../../model/dump/dumped.ts';
+import { valueAt } from '../../model/api/unvalidated.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 
 /** A release's Secret has no subcharts, so an import notes their limits in this annotation. */

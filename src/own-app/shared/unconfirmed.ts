@@ -1,6 +1,6 @@
 /** What an import has assumed, as far as a workload would not start or serve if it were false. */
 
-import type { Evidence, Unconfirmed } from '../../model/drill/evidence.ts';
+import type { Evidence, Unconfirmed } from '../../model/apps/evidence.ts';
 import type { Survey } from '../../model/drill/survey.ts';
 import type { Answer } from '../../model/import/answers.ts';
 import type { ImportPlan, ImportResult, Need, Trouble } from '../../model/import/protocol.ts';

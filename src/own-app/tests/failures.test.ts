@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { inReplay } from '../../headless/pictures.ts';
 import { IN_CLOUD } from '../../model/drill/protocol.ts';
 import { type DrillRow, LEAD_SECONDS, lostIn, runOfRow } from '../../model/drill/rows.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
+import { inReplay } from '../../server/headless/pictures.ts';
 import { assumptionsOf } from '../report/assumptions.ts';
 import { largerSize } from '../report/capacity.ts';
 import { type Finding, findingsOf } from '../report/findings.ts';

@@ -1,8 +1,8 @@
-import { inReplay } from '../../headless/pictures.ts';
 import type { DrillReport } from '../../model/drill/protocol.ts';
 import type { DrillRow } from '../../model/drill/rows.ts';
-import type { ClusterOptions } from '../../model/runs/options.ts';
 import type { Run } from '../../model/runs/run.ts';
+import type { ClusterOptions } from '../../model/state/options.ts';
+import { inReplay } from '../../server/headless/pictures.ts';
 import type { RowWords } from '../report/costs.ts';
 import { wordsOfRow } from '../report/costs.ts';
 import { asMarkdown } from '../report/formats.ts';

@@ -1,5 +1,5 @@
 /** A strip beside a lesson's picture: the page that the users get, and whether they are served. */
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { point, rect } from '../kit/geometry.ts';
 import type { Answers } from '../kit/questions.ts';
 import type { Scene } from '../kit/scene.ts';

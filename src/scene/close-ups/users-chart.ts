@@ -1,5 +1,5 @@
 /** The last minute of one group of users, for a panel. */
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { rect } from '../kit/geometry.ts';
 import type { Answers } from '../kit/questions.ts';
 import type { Scene } from '../kit/scene.ts';

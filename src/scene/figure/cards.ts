@@ -1,7 +1,7 @@
 /** The parts of a figure that have no place on the map. Cards stand in two columns, or in one on a phone, above the strips. */
 
 import { isStrip, PADDING, stripHeight, WIDE_FROM } from '../../model/figures/size.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import type { Focus } from '../kit/focus.ts';
 import { type Rect, rect } from '../kit/geometry.ts';
 import { groupBy } from '../kit/group-by.ts';

@@ -1,6 +1,6 @@
 /** What the cards of a figure are drawn from, and what each of them returns. */
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { PrintedLine } from '../../model/lessons/calls.ts';
+import type { PrintedLine } from '../../model/steps/printed-lines.ts';
 import type { Rect } from '../kit/geometry.ts';
 import type { Sheet } from '../kit/sheet/sheet.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the parts that an author names, and outlines or hides them. */
-import { isPartNamed } from '../../model/lessons/lesson.ts';
+import { isPartNamed } from '../../model/shown-parts.ts';
 import { BAD, BRAND, INK, mix } from '../kit/colours.ts';
 import { bottom, centre, inset, overlaps, type Rect, rect, right } from '../kit/geometry.ts';
 import type { Box, Colour, Mark, TextMark } from '../kit/scene.ts';

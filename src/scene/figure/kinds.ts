@@ -2,7 +2,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isSystemKey, splitKey } from '../../model/objects/keys.ts';
 import { kindsWhere } from '../../model/objects/kinds.ts';
-import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { byAge } from '../kit/apps.ts';
 
 /** The short names of `kubectl api-resources`. */

@@ -1,6 +1,7 @@
 /** What the page and the worker exchange while a reader plays with a figure. */
-import type { Names, Step } from '../../model/lessons/lesson.ts';
+
 import type { Run, RunInput } from '../../model/runs/run.ts';
+import type { Names, Step } from '../../model/steps/steps.ts';
 import type { FilmFrame, FilmRequest, TouchAct } from './film.ts';
 
 /** Something that the reader does. Buttons and settings are known by their places in the figure's lists. */

@@ -1,5 +1,5 @@
 /** The picture of an idea in a figure: as beside a lesson, in larger type, and only as high as it needs to be. */
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { BAD, SOFT } from '../kit/colours.ts';
 import type { Focus } from '../kit/focus.ts';
 import { bottom, type Point, point } from '../kit/geometry.ts';

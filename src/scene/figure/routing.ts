@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { isHttpRoute } from '../../model/network/gateways.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import { referencesOf } from '../../model/objects/references.ts';
-import { objectsOf } from '../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../model/state/cluster-state.ts';
 import { endpointsOf, entryOf } from '../../model/traffic/requests.ts';
 import type { UsersView } from '../../model/views/users.ts';
 import { workersOf } from '../kit/sheet/nodes.ts';

@@ -1,6 +1,6 @@
 /** The parts of a figure that are lines of text: what commands print, a pod's log, and events. */
 import type { Event, Pod } from '../../model/api/generated/types.ts';
-import { objectsOf } from '../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../model/state/cluster-state.ts';
 import { BAD, FAINT, INK, OUTLINE, SOFT, SUNKEN } from '../kit/colours.ts';
 import { inset, type Rect } from '../kit/geometry.ts';
 import type { Colour } from '../kit/scene.ts';

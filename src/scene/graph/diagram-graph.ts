@@ -9,7 +9,7 @@ import { LEFT_OUT } from '../../model/import/left-out.ts';
 import { isCustomRoute } from '../../model/network/route-rules.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../model/objects/keys.ts';
 import { storeOf } from '../../model/objects/object-store.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { customResourcesIn, EXTRA, isMonitoring } from '../kit/custom-resources.ts';
 import { connected } from './layout/connected.ts';
 import { mermaidOf } from './mermaid.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import { README_WIDTH } from '../../model/runs/sizes.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { inset, type Rect } from '../kit/geometry.ts';
 import type { Scene } from '../kit/scene.ts';
 import { callingApps, objectsAlone, serverWithWorkers } from '../testing/calling-apps.ts';

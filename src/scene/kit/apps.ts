@@ -14,7 +14,7 @@ import { isSystemKey, keyIn, keyOf } from '../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../model/objects/kinds.ts';
 import { countOf, podsBy, sampleOf } from '../../model/pods/pod-groups.ts';
 import { podState } from '../../model/pods/pod-status.ts';
-import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 import { glyphFor } from './app-glyphs.ts';
 import { APP_COLOURS, SYSTEM_COLOUR } from './colours.ts';

@@ -2,7 +2,7 @@
  * A bead is one real request. A request is over within milliseconds, so its bead follows it along the same lane in about
  * a second of the cluster's time, and stands still when that does.
  */
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import type { Flight } from '../../model/views/users.ts';
 import { bottom, type Path, type Point, pathOf, pointAt, type Rect, right } from './geometry.ts';

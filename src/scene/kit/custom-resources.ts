@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { isBuiltIn } from '../../model/objects/references.ts';
 import { operatorsIn } from '../../model/operators.ts';
-import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 
 /** Custom resources of these kinds adjust how an app is served or watched, and are no part of its structure. */
 export const EXTRA =

@@ -1,6 +1,6 @@
 /** What the controller manager says about nodes that are not ready: how fast it taints them, and when it evicts their pods. */
 import type { Node } from '../../model/api/generated/types.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { viewOf } from '../../model/views/components.ts';
 import type { ControllerDetails } from '../../model/views/controller-manager.ts';
 import { foremost, replicasOf } from './status.ts';

@@ -1,14 +1,14 @@
 /** What the reader is looking at, apart from the cluster's state. */
 
 import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Query } from '../../model/channel/query.ts';
 import { componentOf, hostOf, programAt } from '../../model/machines/address.ts';
 import type { LeftBySlides } from '../../model/protocol/detour.ts';
 import type { Repair } from '../../model/protocol/diagnosis.ts';
-import type { MessageView } from '../../model/protocol/frame.ts';
 import { isCommand } from '../../model/protocol/main-messages.ts';
-import type { Query } from '../../model/protocol/query.ts';
-import type { Selection } from '../../model/protocol/selection.ts';
 import type { Beat } from '../../model/protocol/story.ts';
+import type { MessageView } from '../../model/state/frame.ts';
+import type { Selection } from '../../model/state/selection.ts';
 import type { Rect } from './geometry.ts';
 
 export interface Focus {

@@ -1,5 +1,5 @@
 import type { Lease } from '../../model/api/generated/types.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { virtualTime } from './api-time.ts';
 
 /** A kubelet renews its Lease every ten seconds. */

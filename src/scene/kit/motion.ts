@@ -2,8 +2,8 @@
 
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
 import { componentOf } from '../../model/machines/address.ts';
-import { isCut } from '../../model/machines/links.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { isCut } from '../../model/state/links.ts';
 import type { Bead } from './beads.ts';
 import { BAD, BRAND, mix, ON_APP, SURFACE } from './colours.ts';
 import { centre, type Path, type Point, pathOf, pointAt } from './geometry.ts';

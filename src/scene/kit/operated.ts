@@ -2,8 +2,8 @@
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
+import { fieldsAt, listAt } from '../../model/api/unvalidated.ts';
 import { type AppRole, SOFTWARE, serverOfChart } from '../../model/apps/known-images.ts';
-import { fieldsAt, listAt } from '../../model/dump/dumped.ts';
 import { releaseOf } from '../../model/helm/helm-release.ts';
 import { keyOf } from '../../model/objects/keys.ts';
 import type { ObjectStore } from '../../model/objects/object-store.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { answered } from '../../headless/scene.ts';
 import template from '../../model/operator.yaml?raw';
+import { answered } from '../../server/headless/scene.ts';
 import website from '../../ui/features/examples/operator-object.yaml?raw';
 import { controlPlaneView } from '../close-ups/control-plane/index.ts';
 import { appsView } from '../graph/live/index.ts';

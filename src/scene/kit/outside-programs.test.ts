@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../engine/index.ts';
-import { sceneOf, watchCluster } from '../../headless/scene.ts';
+import { sceneOf, watchCluster } from '../../server/headless/scene.ts';
 import { pictureFlaws } from '../close-ups/ideas/testing/flaws.ts';
 import { flawsOf } from '../testing/flaws.ts';
 

@@ -4,7 +4,7 @@
  * Data that a component keeps only for a view is in a field named `forDisplay`. It is rewound with the rest of the
  * state, but never affects behaviour, and is left out of a run's digest.
  */
-import type { Query, QueryAnswers } from '../../model/protocol/query.ts';
+import type { Query, QueryAnswers } from '../../model/channel/query.ts';
 import type { Focus } from './focus.ts';
 
 /** The engine's answers, by `queryId`. */

@@ -1,12 +1,12 @@
 /** What a view returns: boxes, the marks inside them, and wires, as plain data. See "Views" in ARCHITECTURE.md. */
 
+import type { Query } from '../../model/channel/query.ts';
 import type { PodLook } from '../../model/pods/pod-status.ts';
 import type { Act } from '../../model/protocol/act.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
 import type { Speed } from '../../model/protocol/playback.ts';
-import type { Query } from '../../model/protocol/query.ts';
-import type { Link, Selection } from '../../model/protocol/selection.ts';
-import type { ClusterOptions } from '../../model/runs/options.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import type { ClusterOptions } from '../../model/state/options.ts';
+import type { Link, Selection } from '../../model/state/selection.ts';
 import type { IconName } from './drawing/icons.ts';
 import type { Crop, Focus } from './focus.ts';
 import type { Point, Rect, Size } from './geometry.ts';

@@ -4,7 +4,7 @@ import type { Node, Pod } from '../../model/api/generated/types.ts';
 import { componentOf } from '../../model/machines/address.ts';
 import { DELETION_CANDIDATE, TO_BE_DELETED } from '../../model/machines/autoscaler-taints.ts';
 import { podState } from '../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { type ComponentView, isLeader, viewOf } from '../../model/views/components.ts';
 import { isOutOfTouch, readyOf } from './apps.ts';
 import { BAD, FAINT, WARN } from './colours.ts';

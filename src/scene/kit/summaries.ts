@@ -18,7 +18,7 @@ import type { KubernetesObject } from '../../model/api/object.ts';
 import { endOf, usesOf } from '../../model/api/workload-status.ts';
 import { countOf, podsOwnedBy } from '../../model/pods/pod-groups.ts';
 import { podState } from '../../model/pods/pod-status.ts';
-import { type ClusterState, objectsOf } from '../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../model/state/cluster-state.ts';
 import { TEXT } from './text.ts';
 
 export interface Summary {

@@ -4,7 +4,7 @@ import { sceneShapes } from './drawing/scene-shapes.ts';
 import type { Shape } from './drawing/shapes.ts';
 import type { Colour, Scene } from './scene.ts';
 
-/** What the colours and fonts of a scene stand for: see src/export/palette.ts. */
+/** What the colours and fonts of a scene stand for: see src/client/export/palette.ts. */
 export interface Palette {
   /** `#rrggbb`, or `#rrggbbaa`. An SVG that is part of a page may keep the page's `var(--…)` instead. */
   colour(colour: Colour): string;

@@ -2,8 +2,8 @@
 
 import type { ActiveFault, MessageView } from '../../model/cluster.ts';
 import { componentOf, hostOf, isNodeAgent } from '../../model/machines/address.ts';
-import { isBetween, LINK_FAULTS } from '../../model/machines/links.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { isBetween, LINK_FAULTS } from '../../model/state/links.ts';
 import { brokenText } from '../../words/first-words.ts';
 import { BAD, BRAND, INVERSE, SURFACE } from './colours.ts';
 import { ground } from './drawing/boxes.ts';

@@ -2,9 +2,9 @@
 
 import english from '../../languages/en/architecture.json' with { type: 'json' };
 import { CHOSEN_PART, isArchitecturePart } from '../../model/architecture.ts';
-import { shownAs } from '../../model/lessons/shown-parts.ts';
 import { componentOf } from '../../model/machines/address.ts';
 import { isSystemKey } from '../../model/objects/keys.ts';
+import { shownAs } from '../../model/shown-parts.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Box, View } from '../kit/scene.ts';

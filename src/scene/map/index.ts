@@ -1,7 +1,7 @@
 /** The map as a view: it chooses a type size for its room, and the parts that its layers have. */
 
 import { shownLayers } from '../../model/map-layers.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import type { Focus } from '../kit/focus.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { Scene, View } from '../kit/scene.ts';

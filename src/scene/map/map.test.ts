@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { svgOf } from '../../client/export/svg.ts';
 import { type ClusterOptions, createCluster } from '../../engine/index.ts';
-import { svgOf } from '../../export/svg.ts';
-import { answered } from '../../headless/scene.ts';
-import { isPartNamed } from '../../model/lessons/lesson.ts';
 import { zoneNames } from '../../model/runs/sizes.ts';
+import { isPartNamed } from '../../model/shown-parts.ts';
+import { answered } from '../../server/headless/scene.ts';
 import '../../words/index.ts';
 import { wordCount } from '../close-ups/ideas/testing/flaws.ts';
 import { BAD, BRAND, CANVAS, SOFT } from '../kit/colours.ts';

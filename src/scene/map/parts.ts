@@ -1,7 +1,7 @@
 /** What the map shows besides nodes and pods. Layers, a lesson's `show` and the first visit all come down to these. */
 
-import { showsPart } from '../../model/lessons/shown-parts.ts';
 import type { MapLayer } from '../../model/map-layers.ts';
+import { showsPart } from '../../model/shown-parts.ts';
 
 export const AGENTS = ['kube-proxy', 'kubelet', 'containerd', 'cni'] as const;
 

@@ -1,6 +1,6 @@
 /** Where on the map a close-up belongs. */
 
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { type IdeaName, parseViewAddress } from '../../model/view-addresses.ts';
 import { Apps } from '../kit/apps.ts';
 import type { Rect } from '../kit/geometry.ts';

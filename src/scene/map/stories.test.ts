@@ -4,7 +4,7 @@ import { perform } from '../../engine/inputs/acts/acts.ts';
 import { bySuite, SEED } from '../../engine/testing/effort.ts';
 import { begin, lookAhead, STORIES, type StoryToTell, wordsOf } from '../../engine/testing/stories.ts';
 import { disagreements } from '../../engine/testing/story-agreement.ts';
-import { answered, watchCluster } from '../../headless/scene.ts';
+import { answered, watchCluster } from '../../server/headless/scene.ts';
 import { scale } from '../kit/sheet/acts.ts';
 import {
   type AppPlan,

@@ -2,10 +2,10 @@
 
 import type { Pod } from '../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
-import type { Target, WantedPods } from '../../model/lessons/target.ts';
 import { keyIn, splitKey } from '../../model/objects/keys.ts';
 import { withPreview } from '../../model/objects/with-preview.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
+import type { Target, WantedPods } from '../../model/pictures/target.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
 import { Apps } from '../kit/apps.ts';
 import { BRAND, mix } from '../kit/colours.ts';
 import { bottom, centre, point, rect } from '../kit/geometry.ts';

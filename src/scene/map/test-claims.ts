@@ -2,7 +2,7 @@
 import type { EndpointSlice, Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf, splitKey } from '../../model/objects/keys.ts';
-import { objectsOf } from '../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../model/state/cluster-state.ts';
 import { pictureFlaws } from '../close-ups/ideas/testing/flaws.ts';
 import { BAD } from '../kit/colours.ts';
 import {

@@ -1,6 +1,7 @@
 /** Apps that call each other, for layouts that need no running cluster. */
+
+import { Mirror } from '../../client/mirror/mirror.ts';
 import { createCluster } from '../../engine/index.ts';
-import { Mirror } from '../../mirror/mirror.ts';
 import type { KubernetesObject } from '../../model/api/object.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 

@@ -1,9 +1,9 @@
 /** Clusters for the tests of views: made to order, or at random. */
 import fc from 'fast-check';
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import { type ClusterOptions, createCluster, type SimulatedCluster } from '../../engine/index.ts';
-import { watchCluster } from '../../headless/scene.ts';
-import type { Mirror } from '../../mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
+import { watchCluster } from '../../server/headless/scene.ts';
 import type { Focus } from '../kit/focus.ts';
 
 export interface Watched {

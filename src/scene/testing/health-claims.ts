@@ -1,8 +1,7 @@
 /** What the health of the apps, the sentence at rest, the captions and the counters say, beside what the map draws at the same moment. */
+
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Claim } from '../../engine/testing/story-agreement.ts';
-import { calmOf, troubleOf } from '../../health/at-rest.ts';
-import { causeOf } from '../../health/finding-text.ts';
-import type { Mirror } from '../../mirror/mirror.ts';
 import type { Pod } from '../../model/api/generated/types.ts';
 import { controllerOf } from '../../model/api/object.ts';
 import { isSystemKey, keyOf } from '../../model/objects/keys.ts';
@@ -10,6 +9,8 @@ import { hasCondition } from '../../model/pods/pod-status.ts';
 import type { Diagnosis, Finding, Symptom } from '../../model/protocol/diagnosis.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';
 import { unansweredOf } from '../../model/traffic/tallies.ts';
+import { calmOf, troubleOf } from '../health/at-rest.ts';
+import { causeOf } from '../health/finding-text.ts';
 import type { Scene } from '../kit/scene.ts';
 import type { Watched } from './clusters.ts';
 import { textOf } from './flaws.ts';

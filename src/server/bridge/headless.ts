@@ -3,7 +3,7 @@ import { EPOCH_SECONDS, setEpoch } from '../../engine/api/time.ts';
 import { createCluster, isLastPiece, type Piece, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import type { BridgeRequest } from '../../model/protocol/bridge.ts';
-import { type Clock, Ticker } from '../../worker/real-time.ts';
+import { type Clock, Ticker } from '../../worker/playback/real-time.ts';
 import type { Switchboard } from './switchboard.ts';
 
 export { openApi } from './api.ts';

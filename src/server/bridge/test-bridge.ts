@@ -1,6 +1,6 @@
 import { createCluster, perform } from '../../engine/index.ts';
+import type { Act } from '../../model/protocol/act.ts';
 import { Host } from '../../worker/host.ts';
-import type { Input } from '../../worker/protocol.ts';
 import type { Api } from './api.ts';
 import { runHeadless } from './headless.ts';
 
@@ -8,7 +8,7 @@ const OPTIONS = { seed: 1, workers: 1 };
 const SPEED = 20;
 
 export interface Plugged {
-  act(input: Input): void;
+  act(input: Act): void;
   stop(): void;
 }
 

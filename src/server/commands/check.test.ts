@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readArguments, usageOf } from '../../../bin/arguments.mjs';
-import { EXAMPLE } from '../../lessons/test-example.ts';
+import { EXAMPLE } from '../../lessons/homework/test-example.ts';
 import { textAt } from './files.ts';
 import { findingsOf } from './lesson-findings.ts';
 

@@ -1,10 +1,11 @@
 /** `kube-orrery check`, and `npm run lessons`. */
-import { loadAllViews } from '../../headless/scene.ts';
-import type { Trial } from '../../model/lessons/calls.ts';
-import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
-import type { Listener } from '../../worker/lessons/proof.ts';
+
+import type { Trial } from '../../lessons/format/calls.ts';
+import { CHECKED_SEEDS, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
+import type { Listener } from '../../lessons/prove/proof.ts';
 import { loadFigures } from '../figures/build.ts';
 import { figuresIn, findingsInFigure, lessonsIn, sourceOf } from '../figures/findings.ts';
+import { loadAllViews } from '../headless/scene.ts';
 import { checkLabs } from '../labs/check-labs.ts';
 import { EXAMPLES } from './examples.ts';
 import { contentAt, type Finding, reportOf, textAt } from './files.ts';

@@ -1,17 +1,14 @@
 /** `kube-orrery drill`. */
 
+import type { Replay } from '../../client/export/replay.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
-import type { Replay } from '../../export/replay.ts';
-import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf, type WantedImport } from '../../headless/import.ts';
-import { PictureError } from '../../headless/picture-error.ts';
-import { inReplay } from '../../headless/pictures.ts';
 import { type DrillReport, IN_CLOUD, USUAL_RATE } from '../../model/drill/protocol.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../model/drill/survey.ts';
 import { answersTo, lastAnswerTo } from '../../model/import/answers.ts';
 import type { ImportPlan, Trouble } from '../../model/import/protocol.ts';
 import { splitKey } from '../../model/objects/keys.ts';
-import type { ClusterOptions } from '../../model/runs/options.ts';
 import { zoneNames } from '../../model/runs/sizes.ts';
+import type { ClusterOptions } from '../../model/state/options.ts';
 import { WorkLimitError } from '../../model/work.ts';
 import { compare, type Replayer } from '../../own-app/report/baseline/compare.ts';
 import { conditionsApart } from '../../own-app/report/baseline/gaps.ts';
@@ -27,6 +24,9 @@ import { checkOf } from '../../own-app/report/thresholds.ts';
 import { plain } from '../../own-app/report/words.ts';
 import { answeredSettings } from '../../own-app/shared/answered-settings.ts';
 import { assumedBy, staleAnswers, stillUnconfirmed } from '../../own-app/shared/unconfirmed.ts';
+import { gapsIn, headlinesOf, importInto, leftOutOf, notesOf, type WantedImport } from '../headless/import.ts';
+import { PictureError } from '../headless/picture-error.ts';
+import { inReplay } from '../headless/pictures.ts';
 import { jsonAt, reportOf } from './files.ts';
 import { type LimitArguments, Progress, whyTooLarge } from './progress.ts';
 import { type ImportArguments, importOf } from './repository.ts';

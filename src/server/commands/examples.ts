@@ -1,4 +1,4 @@
-import type { Files } from '../../model/lessons/lesson.ts';
+import type { Files } from '../../model/steps/steps.ts';
 
 const BY_PATH = import.meta.glob<string>(
   ['../../ui/features/examples/*.yaml', '../../model/install-files/metrics-server.yaml'],

@@ -3,7 +3,10 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { loadAllParts } from '../../engine/parts.ts';
-import { feedbackFilesOf } from '../../lessons/feedback.ts';
+import { itemsOf } from '../../lessons/format/homework.ts';
+import { type Lesson, MAX_LESSON_BYTES } from '../../lessons/format/lesson.ts';
+import { gradeOf } from '../../lessons/grade/grade.ts';
+import { feedbackFilesOf } from '../../lessons/homework/feedback.ts';
 import {
   csvOf,
   isUnread,
@@ -14,17 +17,14 @@ import {
   totalOf,
   withFailure,
   withGrade,
-} from '../../lessons/gradebook.ts';
-import { MAX_HAND_IN_BYTES } from '../../lessons/hand-in.ts';
-import { TEXT } from '../../lessons/homework-text.ts';
-import { loadReleasedTexts } from '../../lessons/load-released.ts';
-import { withFormerStarts } from '../../lessons/old-rules/starts.ts';
-import { readLesson } from '../../lessons/read.ts';
-import { versionOfHandIns } from '../../lessons/released-homework.ts';
-import { itemsOf } from '../../model/lessons/homework.ts';
-import { type Lesson, MAX_LESSON_BYTES } from '../../model/lessons/lesson.ts';
+} from '../../lessons/homework/gradebook.ts';
+import { MAX_HAND_IN_BYTES } from '../../lessons/homework/hand-in.ts';
+import { TEXT } from '../../lessons/homework/homework-text.ts';
+import { readLesson } from '../../lessons/read/read.ts';
 import type { Allowance } from '../../model/work.ts';
-import { gradeOf } from '../../worker/teaching/grade.ts';
+import { loadReleasedTexts } from '../../released/lessons/load-released.ts';
+import { withFormerStarts } from '../../released/lessons/old-rules/starts.ts';
+import { versionOfHandIns } from '../../released/lessons/released-homework.ts';
 import { EXAMPLES } from './examples.ts';
 import { contentAt, reportOf, textAt } from './files.ts';
 import { nameOfOriginal, ownLessonNamed } from './own-lessons.ts';

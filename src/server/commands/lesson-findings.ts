@@ -1,13 +1,8 @@
 import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
-import { PictureCheck } from '../../headless/lesson-pictures.ts';
-import { type Views, watchCluster } from '../../headless/scene.ts';
-import { TrafficAudit, type TrafficFinding } from '../../headless/traffic-audit.ts';
-import { textOfDoubt } from '../../lessons/homework-text.ts';
-import { lineIn, readGivenLesson, readLesson } from '../../lessons/read.ts';
-import type { Doubt } from '../../model/lessons/calls.ts';
-import type { Files, Lesson } from '../../model/lessons/lesson.ts';
-import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
+import type { Doubt } from '../../lessons/format/calls.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { textOfDoubt } from '../../lessons/homework/homework-text.ts';
 import {
   clusterFor,
   type Flaw,
@@ -15,8 +10,14 @@ import {
   type Listener,
   listening,
   type Observer,
-} from '../../worker/lessons/proof.ts';
-import { reviewOf } from '../../worker/teaching/review.ts';
+} from '../../lessons/prove/proof.ts';
+import { lineIn, readGivenLesson, readLesson } from '../../lessons/read/read.ts';
+import { reviewOf } from '../../lessons/review/review.ts';
+import type { Files } from '../../model/steps/steps.ts';
+import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit, withoutCost } from '../../model/work.ts';
+import { PictureCheck } from '../headless/lesson-pictures.ts';
+import { type Views, watchCluster } from '../headless/scene.ts';
+import { TrafficAudit, type TrafficFinding } from '../headless/traffic-audit.ts';
 import type { Finding } from './files.ts';
 import { whyTooLarge } from './progress.ts';
 

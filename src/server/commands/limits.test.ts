@@ -1,10 +1,10 @@
 /** The limits are lowered here, so that the jobs pass them quickly. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../lessons/test-example.ts';
+import { Student } from '../../lessons/grade/test-student.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../lessons/homework/test-example.ts';
+import { flawsOf } from '../../lessons/prove/proof.ts';
 import { workDone } from '../../model/work.ts';
-import { flawsOf } from '../../worker/lessons/proof.ts';
-import { Student } from '../../worker/teaching/test-student.ts';
 import { run as check } from './check.ts';
 import { run as grade } from './grade.ts';
 import { run as render } from './render.ts';

@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { releasedTextsOf } from '../../../scripts/released-lessons.ts';
-import { rowsOf, totalOf, withGrade } from '../../lessons/gradebook.ts';
-import { TEXT } from '../../lessons/homework-text.ts';
-import { versionOfHandIns } from '../../lessons/released-homework.ts';
-import { EXAMPLE, lessonOf } from '../../lessons/test-example.ts';
-import { gradeOf } from '../../worker/teaching/grade.ts';
+import { gradeOf } from '../../lessons/grade/grade.ts';
+import { rowsOf, totalOf, withGrade } from '../../lessons/homework/gradebook.ts';
+import { TEXT } from '../../lessons/homework/homework-text.ts';
+import { EXAMPLE, lessonOf } from '../../lessons/homework/test-example.ts';
+import { versionOfHandIns } from '../../released/lessons/released-homework.ts';
 import { run as check } from './check.ts';
 import { run as grade } from './grade.ts';
 import { folderWith, printedBy } from './test-command.ts';
 
-const FOLDER = 'src/worker/testdata/released-lessons/';
+const FOLDER = 'src/released/testdata/lessons/';
 const OLDER = `${FOLDER}dbdfc09f-first-pod.hand-in.json`;
 const NEWER = `${FOLDER}17140cd0-first-pod.hand-in.json`;
-const FIRST_POD = 'src/lessons/basics/first-pod.yaml';
+const FIRST_POD = 'src/lessons/course/basics/first-pod.yaml';
 
 it.each(['first-pod', FIRST_POD])('grade %s marks a hand-in against the text that it was set from', async (lesson) => {
   const { code, out, err } = await printedBy(() => grade({ files: [lesson, OLDER] }));

@@ -1,11 +1,15 @@
 /** Orrery's own lessons, for the commands. */
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { readLesson } from '../../lessons/read.ts';
-import type { Lesson } from '../../model/lessons/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { readLesson } from '../../lessons/read/read.ts';
 import { EXAMPLES } from './examples.ts';
 
-const BY_PATH = import.meta.glob<string>('../../lessons/**/*.yaml', { query: '?raw', import: 'default', eager: true });
+const BY_PATH = import.meta.glob<string>('../../lessons/course/**/*.yaml', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 const TEXTS = new Map(Object.entries(BY_PATH).map(([path, text]) => [basename(path, '.yaml'), text]));
 
 export function ownLessonNamed(id: string): Lesson | undefined {

@@ -1,9 +1,9 @@
 /** What the commands make of the files that c8ab79a5 saved. The README beside them says what must hold. */
 import { expect, it } from 'vitest';
-import { homeworkOf, signatureOf } from '../../lessons/homework.ts';
-import { readHomework } from '../../lessons/read-homework.ts';
-import { lessonOf } from '../../lessons/test-example.ts';
-import { fromPayload } from '../../worker/payload.ts';
+import { homeworkOf, signatureOf } from '../../lessons/homework/homework.ts';
+import { lessonOf } from '../../lessons/homework/test-example.ts';
+import { readHomework } from '../../lessons/read/read-homework.ts';
+import { fromPayload } from '../../runs/file/payload.ts';
 import { fieldsLost, SAMPLES, sample } from '../test-released.ts';
 import { run as check } from './check.ts';
 import { run as drill } from './drill.ts';

@@ -6,7 +6,7 @@ import { checkFigure, type Films, type Fit, filmsOf, stillOf } from '../../figur
 import { isPlayable } from '../../model/figures/controls.ts';
 import type { Figure, FigureMistake } from '../../model/figures/figure.ts';
 import { forSlide } from '../../model/figures/size.ts';
-import type { Files } from '../../model/lessons/lesson.ts';
+import type { Files } from '../../model/steps/steps.ts';
 import { type Allowance, USUAL_LIMIT, WorkLimitError, withinLimit } from '../../model/work.ts';
 import { reportOf } from '../commands/files.ts';
 import { Progress, whyTooLarge } from '../commands/progress.ts';

@@ -2,7 +2,7 @@
 import { type Fit, filesOf, filmsOf, loadFigures, readFigure, type Still, stillOf } from '../../figures/index.ts';
 import english from '../../languages/en/gallery.json' with { type: 'json' };
 import { heightRule, sizesOf } from '../../model/figures/size.ts';
-import type { Files } from '../../model/lessons/lesson.ts';
+import type { Files } from '../../model/steps/steps.ts';
 import { catalogue } from '../../words/catalogue.ts';
 import { blocksInMarkdown } from './blocks.ts';
 import { type Cache, cached } from './cache.ts';

@@ -12,8 +12,8 @@ import {
   valuesOf,
 } from '../../model/figures/controls.ts';
 import { packed, recordingKey, recordingsName } from '../../model/figures/recordings.ts';
-import { LessonError } from '../../model/lessons/calls.ts';
-import type { Files } from '../../model/lessons/lesson.ts';
+import { SetbackError } from '../../model/steps/setback.ts';
+import type { Files } from '../../model/steps/steps.ts';
 
 const LAYOUTS = ['wide', 'narrow'] as const;
 /** Each combination of positions costs the build two runs. A setting that would exceed this stays at its first. */
@@ -52,7 +52,7 @@ export function recordFigure(filmIn: Films, controls: FigureControls): RecordedF
         return [[recordingKey(value, moves), filmIn(layout, value, moves)]];
       } catch (error) {
         // The check tries only a slider's ends. The reader's engine reports what goes wrong between them.
-        if (error instanceof LessonError) return [];
+        if (error instanceof SetbackError) return [];
         throw error;
       }
     });

@@ -4,7 +4,7 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { filesOf } from '../../figures/files.ts';
 import { type ReadFigure, readFigure } from '../../figures/read.ts';
 import { type FigureMistake, MAX_FIGURE_FILE_BYTES } from '../../model/figures/figure.ts';
-import type { Files } from '../../model/lessons/lesson.ts';
+import type { Files } from '../../model/steps/steps.ts';
 import { type Finding, textAt } from '../commands/files.ts';
 
 export interface SearchFolders {

@@ -17,7 +17,7 @@ import {
   NO_SETTINGS,
   setUpFor,
 } from '../../labs/settings.ts';
-import { lineIn } from '../../lessons/read.ts';
+import { lineIn } from '../../lessons/read/read.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
 import { bytesAt, type Finding, reportOf, textAt } from '../commands/files.ts';
 import { blocksInHtml } from './html-blocks.ts';

@@ -6,11 +6,11 @@ import { type LabSettings, MAX_LAB_FILE_BYTES, optionsOf } from '../../labs/sett
 import { type Desk, Typist } from '../../labs/typist.ts';
 import { indexFilterFor } from '../../model/helm/chart-index.ts';
 import { HIDDEN_TERMINAL } from '../../model/laptop.ts';
-import type { Conditions } from '../../model/lessons/conditions.ts';
+import type { Conditions } from '../../model/steps/conditions.ts';
 import { fromUtf8 } from '../../model/text/utf8.ts';
-import { lessonHostOf, Performer } from '../../worker/lessons/performer.ts';
-import { withoutEscapes } from '../../worker/lessons/typed-commands.ts';
-import { Watch } from '../../worker/lessons/watch.ts';
+import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { withoutEscapes } from '../../runs/steps/typed-commands.ts';
+import { Watch } from '../../runs/steps/watch.ts';
 
 const PAUSE_MS = 100;
 /** A reader reads on for a while, and looks until the cluster is calm. */
@@ -128,7 +128,7 @@ export class LabReader {
   }
 
   waitFor(conditions: Conditions): boolean {
-    return new Performer(lessonHostOf(this.#cluster), {}, this.#watch).pass(TASK_PATIENCE_MS, () =>
+    return new Performer(stepHostOf(this.#cluster), {}, this.#watch).pass(TASK_PATIENCE_MS, () =>
       this.holds(conditions),
     );
   }

@@ -1,4 +1,5 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
+import type { Speed } from '../../model/protocol/playback.ts';
 import {
   MOST_PODS,
   MOST_PODS_PER_NODE,
@@ -10,7 +11,6 @@ import {
 import { CURRENT_VERSION, type KubernetesVersion } from '../../model/versions/releases.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';
 import type { LanguageCode } from '../../words/languages.ts';
-import type { Speed } from '../../worker/protocol.ts';
 import {
   type Grammar,
   KUBERNETES_VERSION,

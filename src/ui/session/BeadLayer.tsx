@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import { prefersReducedMotion } from '../../client/client.ts';
 import { pathOf } from '../../scene/kit/geometry.ts';
 import type { PipeBead } from '../../scene/kit/scene.ts';
 import { beadMs, MOST_BEADS } from '../../scene/kit/travel.ts';
-import { prefersReducedMotion } from '../../worker/client.ts';
 import styles from './BeadLayer.module.css';
 import { useSession } from './context.ts';
 

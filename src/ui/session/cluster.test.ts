@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Frame, MessageView } from '../../model/cluster.ts';
-import type { FramePosition } from '../../worker/protocol.ts';
+import type { FramePosition } from '../../model/protocol/playback.ts';
 import { EMPTY_FRAME, requestNumbered } from '../testing/fixture.ts';
 import { createTestSession } from '../testing/session.ts';
 import { select, selectMessage } from './view.ts';

@@ -1,6 +1,7 @@
 import type { ClusterOptions } from '../../model/cluster.ts';
-import type { Outcome as InputResult } from '../../model/protocol/act.ts';
-import type { Input, Run, Start } from '../../worker/protocol.ts';
+import type { Act, Outcome as InputResult } from '../../model/protocol/act.ts';
+import type { Start } from '../../model/protocol/playback.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { markOwnFrom } from './authorship.ts';
 import type { Session } from './session.ts';
 
@@ -16,7 +17,7 @@ export function createCluster(session: Session, options: ClusterOptions, start: 
 }
 
 /** Sends an act to the cluster; when it is refused, a notice says why. */
-export async function attempt({ source, view }: Session, input: Input): Promise<void> {
+export async function attempt({ source, view }: Session, input: Act): Promise<void> {
   view.setState({ refusal: null });
   const { error } = await source.input(input);
   if (error !== undefined) view.setState({ refusal: { act: input.act, message: error.message } });
@@ -26,7 +27,7 @@ export async function attempt({ source, view }: Session, input: Input): Promise<
  * Sends acts as one thing to undo, and gives the reason why the first of them was refused, if any was. They go at once,
  * because a story holds each answer back until the reader has come to its step.
  */
-export async function attemptAll({ source }: Session, acts: readonly Input[]): Promise<string | undefined> {
+export async function attemptAll({ source }: Session, acts: readonly Act[]): Promise<string | undefined> {
   const outcomes = await Promise.all(acts.map((act, i) => source.input(act, i > 0)));
   return outcomes
     .map(({ error, results = [] }) => error?.message ?? results.find(({ verb }) => verb === 'failed')?.status?.message)

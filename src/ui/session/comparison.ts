@@ -1,4 +1,4 @@
-import type { CompareWith, Difference } from '../../worker/protocol.ts';
+import type { CompareWith, Difference } from '../../model/protocol/comparison.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { createSession } from './create-session.ts';
 import { perSession } from './per-session.ts';

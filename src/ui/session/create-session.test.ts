@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { createWorkerSource } from '../../worker/client.ts';
-import type { LineListeners } from '../../worker/engine-connection.ts';
+import { createWorkerSource } from '../../client/client.ts';
+import type { LineListeners } from '../../client/engine-connection.ts';
+import type { ToWorker } from '../../model/channel/messages.ts';
 import { openEngine } from '../../worker/open.ts';
-import type { ToWorker } from '../../worker/protocol.ts';
 import { EMPTY_FRAME } from '../testing/fixture.ts';
 import { createTestSession } from '../testing/session.ts';
 import { attempt, createCluster } from './cluster.ts';
@@ -14,7 +14,7 @@ import type { Session } from './session.ts';
 import { selectObject } from './view.ts';
 
 // Each source gets a real engine, in this thread.
-vi.mock('../../worker/engine-connection.ts', () => ({
+vi.mock('../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => post({ type: 'pause' }) };

@@ -1,5 +1,5 @@
-import { Mirror } from '../../mirror/mirror.ts';
-import type { ClusterSource } from '../../model/protocol/source.ts';
+import { Mirror } from '../../client/mirror/mirror.ts';
+import type { ClusterSource } from '../../model/channel/source.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import type { Cameras } from './camera.ts';
 import { reportInspected } from './inside.ts';

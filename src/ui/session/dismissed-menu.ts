@@ -1,5 +1,5 @@
 /** The menu beside a selection makes way for what follows, until its thing is selected again. */
-import type { Selection } from '../../model/protocol/selection.ts';
+import type { Selection } from '../../model/state/selection.ts';
 import { createImmerStore } from '../kit/immer-store.ts';
 import { perSession } from './per-session.ts';
 import type { Session } from './session.ts';

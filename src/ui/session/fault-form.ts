@@ -1,8 +1,8 @@
 import type { Fault, FaultKind } from '../../model/cluster.ts';
 import { componentOf } from '../../model/machines/address.ts';
-import { LINK_FAULTS } from '../../model/machines/links.ts';
 import { splitKey } from '../../model/objects/keys.ts';
-import type { Link, Selection } from '../../model/protocol/selection.ts';
+import { LINK_FAULTS } from '../../model/state/links.ts';
+import type { Link, Selection } from '../../model/state/selection.ts';
 import { type BreakForm, NOTHING } from './break-form.ts';
 import { CLOUD } from './cloud.ts';
 

@@ -1,5 +1,5 @@
 import { componentOf, hostOf } from '../../model/machines/address.ts';
-import { LAPTOP } from '../../model/machines/links.ts';
+import { LAPTOP } from '../../model/state/links.ts';
 import { componentName } from '../../scene/kit/components.ts';
 import { TEXT } from '../kit/active-fault-text.ts';
 

@@ -1,8 +1,8 @@
 /** The way into a node, a pod or the control plane, and out again. */
 import { componentOf, hostOf, isNodeAgent } from '../../model/machines/address.ts';
 import { splitKey } from '../../model/objects/keys.ts';
-import type { Selection } from '../../model/protocol/selection.ts';
 import { LARGE } from '../../model/runs/sizes.ts';
+import type { Selection } from '../../model/state/selection.ts';
 import { isIdea, isInside, isMap, isViewAddress, nodeOfView } from '../../model/view-addresses.ts';
 import type { Session } from './session.ts';
 import { openView, select } from './view.ts';

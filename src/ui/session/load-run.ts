@@ -1,4 +1,4 @@
-import type { Run } from '../../worker/protocol.ts';
+import type { Run } from '../../model/runs/run.ts';
 import { markForeign } from './authorship.ts';
 import type { Session } from './session.ts';
 import { when } from './when.ts';

@@ -1,5 +1,5 @@
-import type { LoadedEvent } from '../../model/protocol/source.ts';
-import type { HistoryView } from '../../worker/protocol.ts';
+import type { LoadedEvent } from '../../model/channel/source.ts';
+import type { HistoryView } from '../../model/protocol/playback.ts';
 
 export interface Past {
   readonly view: HistoryView | undefined;

@@ -1,5 +1,6 @@
+import type { Playback, Progress } from '../../model/protocol/playback.ts';
+import type { Run } from '../../model/runs/run.ts';
 import type { Fact } from '../../words/facts.ts';
-import type { Playback, Progress, Run } from '../../worker/protocol.ts';
 
 export interface PlaybackState extends Playback {
   /** Wall time at which the newest frame arrived, and its virtual time: what `virtualNow` extrapolates from. */

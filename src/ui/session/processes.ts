@@ -1,5 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import type { Mirror } from '../../mirror/mirror.ts';
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { ComponentView } from '../../model/cluster.ts';
 import { componentOf } from '../../model/machines/address.ts';
 import { useSession } from './context.ts';

@@ -1,4 +1,4 @@
-import type { ClusterSource, SourceEvent } from '../../model/protocol/source.ts';
+import type { ClusterSource, SourceEvent } from '../../model/channel/source.ts';
 
 export interface ReadOnlySource extends ClusterSource {
   /** Reports an event to the subscribers. */

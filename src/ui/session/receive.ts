@@ -1,5 +1,5 @@
+import type { FrameEvent, SourceEvent } from '../../model/channel/source.ts';
 import type { MessageView } from '../../model/cluster.ts';
-import type { FrameEvent, SourceEvent } from '../../model/protocol/source.ts';
 import { waitForRetry } from '../kit/failures/missing-scripts.ts';
 import { KEPT_SKIPS } from './playback.ts';
 import type { Session } from './session.ts';

@@ -1,7 +1,7 @@
-import type { StoryEvent } from '../../model/protocol/source.ts';
+import { prefersReducedMotion } from '../../client/client.ts';
+import type { StoryEvent } from '../../model/channel/source.ts';
 import type { Beat, Telling, Told } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/first-words.ts';
-import { prefersReducedMotion } from '../../worker/client.ts';
 import { perSession } from './per-session.ts';
 import { type Pace, preferences } from './preferences.ts';
 import { seek } from './seek.ts';

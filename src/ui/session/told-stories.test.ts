@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StoryEvent } from '../../model/protocol/source.ts';
+import type { StoryEvent } from '../../model/channel/source.ts';
 import type { Beat } from '../../model/protocol/story.ts';
 import { beatText } from '../../words/index.ts';
 import { ToldStories } from './told-stories.ts';

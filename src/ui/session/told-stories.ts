@@ -1,6 +1,6 @@
-import type { StoryEvent } from '../../model/protocol/source.ts';
+import type { StoryEvent } from '../../model/channel/source.ts';
+import type { BranchView } from '../../model/protocol/playback.ts';
 import { beatsUntil, type Story } from '../../model/protocol/story.ts';
-import type { BranchView } from '../../worker/protocol.ts';
 
 /** A story, and the virtual time at which it begins. */
 export interface KnownStory extends Story {

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Query, QueryAnswers } from '../../worker/protocol.ts';
+import type { Query, QueryAnswers } from '../../model/channel/query.ts';
 import { useSession } from './context.ts';
 import { useMirror } from './selectors.ts';
 

@@ -1,6 +1,6 @@
 /** Puts a scene's queries to the engine: see src/scene/kit/questions.ts. */
 import { useEffect, useRef } from 'react';
-import type { Query } from '../../model/protocol/query.ts';
+import type { Query } from '../../model/channel/query.ts';
 import { type Answers, queryId } from '../../scene/kit/questions.ts';
 import { useSession } from './context.ts';
 

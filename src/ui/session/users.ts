@@ -1,4 +1,4 @@
-import type { Mirror } from '../../mirror/mirror.ts';
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Service } from '../../model/api/generated/types.ts';
 import type { UsersSpec, UsersView } from '../../model/cluster.ts';
 import { mainUsers } from '../../model/traffic/requests.ts';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../mirror/mirror.ts';
+import type { Mirror } from '../../client/mirror/mirror.ts';
 import type { Node, Pod } from '../../model/api/generated/types.ts';
 
 /** The tags of the API servers' images. A hosted control plane has no pods, so the version of a node stands for it. */

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../model/api/object.ts';
 import type { ObjectRef } from '../../model/cluster.ts';
-import type { ClusterState } from '../../model/protocol/cluster-state.ts';
-import type { Link, Selection } from '../../model/protocol/selection.ts';
+import type { Act } from '../../model/protocol/act.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import type { Link, Selection } from '../../model/state/selection.ts';
 import type { Guidance } from '../../scene/kit/focus.ts';
 import type { View as SceneView } from '../../scene/kit/scene.ts';
-import type { Input } from '../../worker/protocol.ts';
 
 export type DockTab = 'terminal' | 'yaml' | 'events' | 'messages' | 'rules' | 'trace';
 
@@ -87,7 +87,7 @@ export interface View {
   /** Fits each view to a page that has little room. */
   readonly adapt?: (view: SceneView, address: string) => SceneView;
   /** The last act, when it was not done, and what was said to it. */
-  readonly refusal: { readonly act: Input['act']; readonly message: string } | null;
+  readonly refusal: { readonly act: Act['act']; readonly message: string } | null;
   /** What the trace is of: an object or a message. */
   readonly traced: ObjectRef | number | null;
   /** Leaves out the objects that a lesson's step is not about. */

@@ -1,5 +1,5 @@
 import { splitKey } from '../../model/objects/keys.ts';
-import type { Link, Selection } from '../../model/protocol/selection.ts';
+import type { Link, Selection } from '../../model/state/selection.ts';
 import { isInside, isMap } from '../../model/view-addresses.ts';
 import { PHONE } from '../kit/use-media.ts';
 import { preferences } from './preferences.ts';

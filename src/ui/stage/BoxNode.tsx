@@ -1,11 +1,11 @@
 import { type NodeProps, useStoreApi } from '@xyflow/react';
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { prefersReducedMotion } from '../../client/client.ts';
 import { markShapes } from '../../scene/kit/drawing/shapes.ts';
 import { type Point, pathOf } from '../../scene/kit/geometry.ts';
 import type { Box } from '../../scene/kit/scene.ts';
 import { travelMs } from '../../scene/kit/travel.ts';
-import { prefersReducedMotion } from '../../worker/client.ts';
 import { Shapes } from '../kit/Shapes.tsx';
 import { useSession } from '../session/context.ts';
 import { pointingStore } from '../session/pointing.ts';

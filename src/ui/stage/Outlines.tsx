@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isPartNamed } from '../../model/lessons/lesson.ts';
+import { isPartNamed } from '../../model/shown-parts.ts';
 import { inset } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
 import styles from './TrailLayer.module.css';

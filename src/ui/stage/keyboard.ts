@@ -1,6 +1,6 @@
 /** The diagram is one stop for Tab, and the arrow keys move between its boxes. */
 import { componentOf } from '../../model/machines/address.ts';
-import type { Selection } from '../../model/protocol/selection.ts';
+import type { Selection } from '../../model/state/selection.ts';
 import { centre, type Rect } from '../../scene/kit/geometry.ts';
 import type { Box } from '../../scene/kit/scene.ts';
 import { createImmerStore } from '../kit/immer-store.ts';

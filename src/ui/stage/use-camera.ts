@@ -2,9 +2,9 @@
 import { useReactFlow, useStoreApi, type Viewport } from '@xyflow/react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { prefersReducedMotion } from '../../client/client.ts';
 import { bottom, clamp, type Rect, right } from '../../scene/kit/geometry.ts';
 import type { Scene } from '../../scene/kit/scene.ts';
-import { prefersReducedMotion } from '../../worker/client.ts';
 import { useSession } from '../session/context.ts';
 import { zoomOf } from './zoom.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterSource } from '../../model/protocol/source.ts';
+import type { ClusterSource } from '../../model/channel/source.ts';
 import { createReadOnlySource } from '../session/read-only-source.ts';
 import { fixtureFrame, fixtureMessages } from './fixture.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterSource } from '../../model/protocol/source.ts';
+import type { ClusterSource } from '../../model/channel/source.ts';
 import { createSession } from '../session/create-session.ts';
 import { createReadOnlySource, type ReadOnlySource } from '../session/read-only-source.ts';
 import type { Session } from '../session/session.ts';

@@ -1,6 +1,6 @@
 /**
  * At 1.6 Mbit/s, three seconds bring about 500 kB, and the engine alone is larger. So the build records the full page's
- * first frame here, and the first visit's opening in src/headless/record-visit.ts. The engine then gets the same acts
+ * first frame here, and the first visit's opening in src/server/headless/record-visit.ts. The engine then gets the same acts
  * at the same virtual times, and is shown when it has reached the moment that the recording shows.
  *
  * The engine is hundreds of small modules, and the default cluster needs most of them, so no split brings it near
@@ -8,8 +8,8 @@
  * Brotli saves a sixth, but only on hosts that offer it, and browsers ask for it only over HTTPS.
  */
 import { loadAllParts } from '../../engine/parts.ts';
+import type { FrameMessage, FromWorker } from '../../model/channel/messages.ts';
 import { Host } from '../host.ts';
-import type { FrameMessage, FromWorker } from '../protocol.ts';
 import { RECORDED } from './recording.ts';
 
 /** Half of a new cluster's objects, and none of them is drawn. */

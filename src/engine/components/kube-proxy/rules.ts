@@ -1,4 +1,4 @@
-import type { Packet } from '../../../model/network/packet.ts';
+import type { Packet } from '../../../model/views/packet.ts';
 import type { RuleFact } from '../../../words/facts.ts';
 import { isExternallyAccessible, type PortFragment } from '../../os/network/fragments.ts';
 import type { RuleConfig } from '../../os/network/packet-filter.ts';

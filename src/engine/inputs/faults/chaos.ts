@@ -1,5 +1,5 @@
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
-import { zonesOf } from '../../../model/machines/zones.ts';
+import { zonesOf } from '../../../model/state/zones.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

@@ -1,5 +1,5 @@
 import type { Fault } from '../../../model/cluster.ts';
-import { hitByOutage, zonesOf } from '../../../model/machines/zones.ts';
+import { hitByOutage, zonesOf } from '../../../model/state/zones.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import type { ContainerdState } from '../../components/runtime/state.ts';
 import type { Side } from '../../kernel/disturbances.ts';

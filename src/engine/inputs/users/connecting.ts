@@ -1,5 +1,5 @@
 /** From a request's first packet, through its name server, to the process that accepts it. */
-import type { Packet, Way } from '../../../model/network/packet.ts';
+import type { Packet, Way } from '../../../model/views/packet.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';
 import { NODE_NAME_SERVER } from '../../os/network/outside-names.ts';
 import { USUAL_RESOLVER } from '../../os/network/resolver.ts';

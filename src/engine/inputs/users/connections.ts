@@ -1,4 +1,4 @@
-import type { Hop, Way } from '../../../model/network/packet.ts';
+import type { Hop, Way } from '../../../model/views/packet.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { serviceFragments } from '../../os/network/fragments.ts';
 import { networkOf } from '../../packets/machine-network.ts';

@@ -1,4 +1,4 @@
-import type { Endpoint } from '../../../model/network/packet.ts';
+import type { Endpoint } from '../../../model/views/packet.ts';
 import type { RequestEnd } from '../../../model/views/users.ts';
 import { countTime } from './latency.ts';
 import { isRetried } from './retries.ts';

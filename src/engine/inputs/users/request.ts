@@ -1,4 +1,4 @@
-import type { Hop, Packet } from '../../../model/network/packet.ts';
+import type { Hop, Packet } from '../../../model/views/packet.ts';
 import type { ApiResponse } from '../../api/client/messages.ts';
 import type { Message } from '../../kernel/types.ts';
 import { CONNECT_ONLY, NO_ANSWER } from '../../os/shell/network.ts';

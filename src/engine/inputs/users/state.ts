@@ -1,7 +1,6 @@
 import type { Service } from '../../../model/api/generated/types.ts';
-import type { Endpoint, Packet, Way } from '../../../model/network/packet.ts';
-
 import type { LoadPoint } from '../../../model/pictures/load.ts';
+import type { Endpoint, Packet, Way } from '../../../model/views/packet.ts';
 import type { CallTally, Failure, LookUp, RequestEnd, SlowedBy, Tally, UsersSpec } from '../../../model/views/users.ts';
 import { defineTable, type Table } from '../../kernel/table.ts';
 import type { BenchmarkReport } from '../../os/shell/benchmark.ts';

@@ -1,4 +1,4 @@
-import type { Packet } from '../../../model/network/packet.ts';
+import type { Packet } from '../../../model/views/packet.ts';
 import type { Stop } from '../../../model/views/users.ts';
 import type { Request } from './state.ts';
 

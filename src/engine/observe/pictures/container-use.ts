@@ -1,7 +1,7 @@
+import type { Requests } from '../../../model/api/quantity.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import type { QuestionOf } from '../../../model/pictures/queries.ts';
 import type { ContainerLoad, NodeUse, UseStep } from '../../../model/pictures/resources.ts';
-import type { Requests } from '../../../model/pods/resource-requests.ts';
 import { DEFAULT_SETTINGS } from '../../components/kubelet/settings.ts';
 import { usedMemoryBytes } from '../../components/runtime/memory.ts';
 import { chargedBytes, cpuOf } from '../../components/runtime/processes.ts';

@@ -16,7 +16,7 @@ import { isIdle } from '../../../model/network/service-workloads.ts';
 import { traitsOf, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { type PodSurroundings, podSurroundings } from '../../../model/pods/why-pod-waits.ts';
-import type { Fault } from '../../../model/protocol/faults.ts';
+import type { Fault } from '../../../model/state/faults.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import type { Quorum } from '../../../words/beat-facts.ts';
 import { CLOUD_HOST } from '../../api/client/cloud-api.ts';

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { MachineRole } from '../../../model/cluster.ts';
-import type { CopiedNode } from '../../../model/runs/options.ts';
+import type { CopiedNode } from '../../../model/state/options.ts';
 import type { Address } from '../../kernel/types.ts';
 
 /** A computer of the cluster, as its boot parameters and /etc describe it. Shared with containerd and the kubelet. */

@@ -1,4 +1,4 @@
-import type { Packet } from '../../../model/network/packet.ts';
+import type { Packet } from '../../../model/views/packet.ts';
 import type { TableName } from '../chains.ts';
 import { type FilterHost, type Hook, Passage, type Verdict } from '../filter.ts';
 import type { MachineNetwork } from '../machine-network.ts';

@@ -1,5 +1,5 @@
 import { parseYaml } from '../../../engine/cluster.ts';
-import { type Fields, isFields } from '../../../model/dump/dumped.ts';
+import { type Fields, isFields } from '../../../model/api/unvalidated.ts';
 
 /** Without the words that YAML reads as a boolean or as null. */
 const KEY = /^(?!(?:y|n|yes|no|on|off|true|false|null):)([a-z][\w./-]*):(?: |$)/i;

@@ -4,7 +4,7 @@ import { wasDown } from '../../../model/dump/cluster-copy.ts';
 import { groupedBy } from '../../../model/grouped.ts';
 import { GIB, sumOf } from '../../../model/machines/node-sizes.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
-import type { MachineSpec } from '../../../model/runs/options.ts';
+import type { MachineSpec } from '../../../model/state/options.ts';
 import type { Dump } from './dump.ts';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';

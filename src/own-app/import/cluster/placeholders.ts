@@ -1,7 +1,7 @@
 /** What the pods of a dump need in order to start, and the dump does not have. */
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { fieldsAt } from '../../../model/dump/dumped.ts';
+import { fieldsAt } from '../../../model/api/unvalidated.ts';
 import { placeholderFor } from '../../../model/dump/secrets.ts';
 import { podTemplateOf, referencesOf } from '../../../model/objects/references.ts';
 import { keysNamedIn } from '../needs.ts';

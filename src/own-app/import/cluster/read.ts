@@ -1,7 +1,7 @@
 /** Reads the lists that kubectl prints, which can be far larger than a manifest. */
 import { readYaml } from '../../../engine/cluster.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { type Fields, fieldsAt, isFields } from '../../../model/dump/dumped.ts';
+import { type Fields, fieldsAt, isFields } from '../../../model/api/unvalidated.ts';
 import type { Omission } from '../../../model/import/protocol.ts';
 import { decodeFile } from '../../../model/text/decode-text.ts';
 import { CUT_OFF, readJson } from '../../../model/text/read-json.ts';

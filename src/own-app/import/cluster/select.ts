@@ -1,8 +1,8 @@
 /** Which of a dump's objects and fields go into the copy. Nothing has validated them yet. */
 import { part } from '../../../engine/kernel/parts.ts';
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
+import { type Fields, fieldsAt, listAt, remove, valueAt } from '../../../model/api/unvalidated.ts';
 import { COPIED_AT_MS } from '../../../model/dump/cluster-copy.ts';
-import { type Fields, fieldsAt, listAt, remove, valueAt } from '../../../model/dump/dumped.ts';
 import { dropSecretValues } from '../../../model/dump/secrets.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { isBuiltIn } from '../../../model/objects/references.ts';

@@ -1,6 +1,7 @@
 /** The part of a report in JSON with which a later drill is compared. Fields that some releases lack are optional. */
 
-import type { DrillCall, DrillEntrance, DrillFailure, MountedVolume, Storage } from '../../../model/drill/survey.ts';
+import type { MountedVolume, Storage } from '../../../model/apps/storage.ts';
+import type { DrillCall, DrillEntrance, DrillFailure } from '../../../model/drill/survey.ts';
 import type { NodeSize } from '../../../model/machines/node-sizes.ts';
 import type { Setup } from '../outline.ts';
 

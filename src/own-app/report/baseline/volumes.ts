@@ -1,7 +1,8 @@
 /** A drill deploys into an empty cluster, so no run shows that a change leaves the data of a real one behind. */
 
+import type { MountedVolume } from '../../../model/apps/storage.ts';
 import { isDurable } from '../../../model/apps/workload-data.ts';
-import type { MountedVolume, Survey } from '../../../model/drill/survey.ts';
+import type { Survey } from '../../../model/drill/survey.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Namer } from '../names.ts';
 import { code } from '../words.ts';

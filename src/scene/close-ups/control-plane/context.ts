@@ -2,7 +2,7 @@
 
 import type { MessageView } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import type { RequestPath } from '../../../model/views/request-path.ts';
 import { type Focus, Roles, type Step } from '../../kit/focus.ts';
 import { Questions } from '../../kit/questions.ts';

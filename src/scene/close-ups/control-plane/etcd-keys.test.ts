@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { storageKeyOf } from '../../../engine/api/kinds/index.ts';
 import { createCluster } from '../../../engine/index.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { manifestsOf, watch } from '../../testing/clusters.ts';
 import { etcdKeyOf } from './etcd-keys.ts';
 

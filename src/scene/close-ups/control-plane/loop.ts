@@ -1,6 +1,6 @@
 /** One controller as a ring of four steps, which begins and ends at the API server: cache, queue, compare, write. */
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { ControllerLoop } from '../../../model/views/controller-loop.ts';
+import type { ControllerLoop } from '../../../model/protocol/controller-loop.ts';
 import type { ControllerView } from '../../../model/views/controller-manager.ts';
 import { aboutController } from '../../kit/about-controller.ts';
 import { BAD, BRAND, FAINT, INK, SOFT, WARN, WIRE } from '../../kit/colours.ts';

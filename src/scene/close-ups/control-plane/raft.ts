@@ -1,5 +1,5 @@
 /** The members of etcd: whether they have a majority, and their logs with the same index in the same column. */
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import type { EtcdLogEntry, EtcdView } from '../../../model/views/etcd.ts';
 import { BAD, BAD_SURFACE, BRAND, FAINT, GOOD, INK, OUTLINE, SOFT, SURFACE, WARN } from '../../kit/colours.ts';

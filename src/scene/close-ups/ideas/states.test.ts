@@ -5,8 +5,8 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
+import { paletteOf } from '../../../client/export/palette.ts';
 import { bySuite } from '../../../engine/testing/effort.ts';
-import { paletteOf } from '../../../export/palette.ts';
 import { withCaption } from '../../kit/caption.ts';
 import type { Size } from '../../kit/geometry.ts';
 import { sceneToSvg } from '../../kit/svg.ts';

@@ -4,7 +4,7 @@ import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis } from '../../../model/api/quantity.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { requestedOn } from '../../../model/pods/resource-requests.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { byAge } from '../../kit/apps.ts';
 import { podCells, podRow, SHAPE_GAP } from '../../kit/cards/pods.ts';

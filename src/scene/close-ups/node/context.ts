@@ -1,7 +1,7 @@
 /** What every part of the views of a node and of a pod needs to know. */
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { NodeDetails, PodDetails } from '../../../model/protocol/node-details.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { type Context, contextOf } from '../../kit/cards/context.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Questions } from '../../kit/questions.ts';

@@ -1,10 +1,10 @@
 /** The packet filter as a tree: from the chain that all Services share to the Service that is open. */
 import type { Service } from '../../../model/api/generated/types.ts';
-import type { Match } from '../../../model/network/packet.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import type { PortTree } from '../../../model/protocol/node-details.ts';
 import { decidingStop, endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
+import type { Match } from '../../../model/views/packet.ts';
 import { BRAND, INK, OUTLINE, SOFT, WIRE } from '../../kit/colours.ts';
 import { button, CARD } from '../../kit/drawing/boxes.ts';
 import { textWidth } from '../../kit/drawing/measure.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
-import { answered } from '../../../headless/scene.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { answered } from '../../../server/headless/scene.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { Size } from '../../kit/geometry.ts';
 import type { Scene, View } from '../../kit/scene.ts';

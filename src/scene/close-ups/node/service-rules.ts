@@ -1,8 +1,8 @@
 /** The open Service in the packet filter: its chain, and a rule for each endpoint with its chance and its share. */
 
-import type { Match } from '../../../model/network/packet.ts';
 import type { EndpointRule, Picker, PortTree } from '../../../model/protocol/node-details.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
+import type { Match } from '../../../model/views/packet.ts';
 import { ACTING_SURFACE, BRAND, FAINT, INK, LINE, SOFT, SURFACE, WARN, WIRE } from '../../kit/colours.ts';
 import { ground } from '../../kit/drawing/boxes.ts';
 import { centred, code, group, type Item, icon, optional, row, SMALL, text, title } from '../../kit/drawing/row.ts';

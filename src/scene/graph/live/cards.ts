@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../../model/api/object.ts';
 import { namespaceWith } from '../../../model/apps/broken-calls.ts';
 import { isGateway, isHttpRoute } from '../../../model/network/gateways.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { BAD, SOFT } from '../../kit/colours.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';
 import { troubleOf } from '../../kit/trouble.ts';

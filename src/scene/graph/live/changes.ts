@@ -5,7 +5,7 @@ import { controllerOf, isBeingDeleted } from '../../../model/api/object.ts';
 import type { Caption } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { BRAND, INVERSE } from '../../kit/colours.ts';
 import { controllerOfKind, controllerTitle } from '../../kit/controllers.ts';
 import { either } from '../../kit/drawing/row.ts';

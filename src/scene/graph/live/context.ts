@@ -5,7 +5,6 @@ import { type ApiServerCall, apiServerCallsTo } from '../../../model/apps/api-cl
 import { type AppMap, appMapOf, type Entrance } from '../../../model/apps/app-map.ts';
 import { operatedAt } from '../../../model/apps/operated.ts';
 import { usersPortOf } from '../../../model/apps/users-port.ts';
-import { isNamed } from '../../../model/lessons/lesson.ts';
 import { CUSTOM_ROUTE_KINDS } from '../../../model/network/custom-routes.ts';
 import { isGateway } from '../../../model/network/gateways.ts';
 import { rulesOf } from '../../../model/network/route-rules.ts';
@@ -14,7 +13,8 @@ import { workloadsBehind } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { type ObjectStore, storeOf } from '../../../model/objects/object-store.ts';
 import { withPreview } from '../../../model/objects/with-preview.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { isNamed } from '../../../model/shown-parts.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { type Context, contextOf } from '../../kit/cards/context.ts';

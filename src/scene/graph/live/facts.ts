@@ -1,7 +1,7 @@
 /** What a card says about a workload's image, requests, strategy and data. */
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { dataPlaceOf, isFragile } from '../../../model/apps/workload-data.ts';
-import { isAssumed } from '../../../model/import/assumed.ts';
+import { isAssumed } from '../../../model/objects/assumed.ts';
 import { podTemplateOf } from '../../../model/objects/references.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { App } from '../../kit/apps.ts';

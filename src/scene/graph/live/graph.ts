@@ -6,7 +6,7 @@ import { ADDED_CALLS } from '../../../model/apps/calls.ts';
 import { operatedAt, operatedIn } from '../../../model/apps/operated.ts';
 import { rulesOf } from '../../../model/network/route-rules.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { isUnattended } from '../../kit/custom-resources.ts';
 import { prefixOf, shortNamesOf } from '../../kit/prefix.ts';
 import { addArrows, uncalledIn } from '../reading/arrows.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { svgOf } from '../../../client/export/svg.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
-import { svgOf } from '../../../export/svg.ts';
-import type { Mirror } from '../../../mirror/mirror.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { callingApps, objectsAlone } from '../../testing/calling-apps.ts';
 import { anyCluster, anyFocus, anySize, clusterOf, watch } from '../../testing/clusters.ts';

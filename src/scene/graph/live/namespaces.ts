@@ -10,7 +10,7 @@ import { runsIngressNginx } from '../../../model/network/routes.ts';
 import { isSystemNamespace, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import type { App } from '../../kit/apps.ts';
 import { customResourcesIn, EXTRA, isMonitoring, isUnattended } from '../../kit/custom-resources.ts';
 import { type AppsContext, isWanted } from './context.ts';

@@ -8,7 +8,7 @@ import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/references.ts';
 import { relations } from '../../../model/objects/relations.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import type { App } from '../../kit/apps.ts';
 import { summaryOf } from '../../kit/summaries.ts';
 import type { AppsContext } from './context.ts';

@@ -5,7 +5,7 @@ import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import { referencesOf } from '../../../model/objects/references.ts';
 import { podsOwnedBy } from '../../../model/pods/pod-groups.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { type App, byAge, oldestFirst, templateOf } from '../../kit/apps.ts';
 import { podBox, statusOf } from '../../kit/cards/pods.ts';
 import { BAD, BRAND, FAINT, INK, mix, SOFT } from '../../kit/colours.ts';

@@ -1,5 +1,5 @@
 /** Draws the objects of a manifest that has not been applied among those of the cluster. */
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { BRAND, mix } from '../../kit/colours.ts';
 import { either } from '../../kit/drawing/row.ts';
 import type { Box, Paint } from '../../kit/scene.ts';

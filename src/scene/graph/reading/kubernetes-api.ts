@@ -1,6 +1,7 @@
 /** The card of the Kubernetes API, which names what the app's controllers work on. */
+
+import { fieldsAt } from '../../../model/api/unvalidated.ts';
 import { apiClientsAmong } from '../../../model/apps/api-clients.ts';
-import { fieldsAt } from '../../../model/dump/dumped.ts';
 import { routesIn } from '../../../model/network/route-rules.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { WORDS } from '../text.ts';

@@ -1,7 +1,7 @@
 /** The name of the app, above its diagram. */
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { releaseOf } from '../../../model/helm/helm-release.ts';
-import { isAssumed } from '../../../model/import/assumed.ts';
+import { isAssumed } from '../../../model/objects/assumed.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { countOf } from '../../../model/objects/workload-count.ts';
 import { sharedPrefixOf } from '../../kit/prefix.ts';

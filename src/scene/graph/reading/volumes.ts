@@ -2,7 +2,7 @@ import type * as Api from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { bytes } from '../../../model/api/quantity.ts';
 import { belongsToNode, dataPlaceOf } from '../../../model/apps/workload-data.ts';
-import { isAssumed } from '../../../model/import/assumed.ts';
+import { isAssumed } from '../../../model/objects/assumed.ts';
 import type { ObjectStore } from '../../../model/objects/object-store.ts';
 import { volumesIn } from '../../../model/objects/references.ts';
 import type { Row } from './parts.ts';

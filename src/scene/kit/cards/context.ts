@@ -2,11 +2,11 @@
 
 import type { Service } from '../../../model/api/generated/types.ts';
 import type { UsersView } from '../../../model/cluster.ts';
-import { showsPart } from '../../../model/lessons/shown-parts.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { showsPart } from '../../../model/shown-parts.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { type App, Apps, byAge, selects } from '../apps.ts';
 import { type Focus, Roles } from '../focus.ts';

@@ -3,8 +3,8 @@
 import type { ObjectRef } from '../../../model/api/object.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import { commandLineOf, patchLine } from '../../../model/protocol/command-line.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { withInput } from '../../../model/text/shell-word.ts';
 import type { Attempt, PictureAction } from '../scene.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { type Rect, rect } from '../geometry.ts';
 import { cropOf } from './crop.ts';
 import { Sheet } from './sheet.ts';

@@ -1,5 +1,5 @@
 import { keyOf } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { CANVAS, ON_APP, SOFT } from '../colours.ts';
 import type { Crop, Focus } from '../focus.ts';
 import { clamp, type Point, pathOf, point, pointAt, type Rect, rect, type Size } from '../geometry.ts';

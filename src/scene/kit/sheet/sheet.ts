@@ -1,7 +1,7 @@
-import { isNamed } from '../../../model/lessons/lesson.ts';
 import type { AnswerOf, PictureQueryName, QuestionOf } from '../../../model/pictures/queries.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { Speed } from '../../../model/protocol/playback.ts';
+import { isNamed } from '../../../model/shown-parts.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Apps } from '../apps.ts';
 import type { Focus } from '../focus.ts';
 import type { Point, Rect, Size } from '../geometry.ts';

@@ -6,7 +6,7 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PodLife } from '../../../model/pictures/past.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { type App, byAge, selects } from '../apps.ts';
 import type { Sheet } from './sheet.ts';

@@ -5,7 +5,7 @@ import { shortHost } from '../../../model/machines/short-host.ts';
 import { keyIn, keyOf, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { endpointsOf, rateOf } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';

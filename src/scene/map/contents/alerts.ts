@@ -1,7 +1,7 @@
 /** What is broken, and would not be seen otherwise. */
 
 import { componentOf } from '../../../model/machines/address.ts';
-import type { ActiveFault } from '../../../model/protocol/faults.ts';
+import type { ActiveFault } from '../../../model/state/faults.ts';
 import { brokenText } from '../../../words/first-words.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';

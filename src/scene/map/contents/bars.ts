@@ -2,7 +2,7 @@
 
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { countEndpoints, type Endpoint, endpointsOf } from '../../../model/traffic/requests.ts';
 import { type Apps, templateOf } from '../../kit/apps.ts';
 import { SHARED, TEXT } from '../text.ts';

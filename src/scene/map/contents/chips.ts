@@ -6,7 +6,7 @@ import { isSystemKey, keyIn, keyOf, splitKey } from '../../../model/objects/keys
 import { SHORT_KINDS, WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { isBuiltIn, type Reference, referencesOf } from '../../../model/objects/references.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import { type App, byAge, templateOf } from '../../kit/apps.ts';
 import type { Colour } from '../../kit/scene.ts';

@@ -1,4 +1,4 @@
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { workersOf, zoneOf } from '../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';

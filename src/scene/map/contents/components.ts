@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { isLeader, viewOf } from '../../../model/views/components.ts';
 import { COMPONENTS as TRAITS } from '../../kit/components.ts';
 import { foremost, replicasOf } from '../../kit/status.ts';

@@ -5,7 +5,7 @@ import { routesIn, rulesOf } from '../../../model/network/route-rules.ts';
 import { type RouteFlaw, routeFlaws } from '../../../model/network/routes.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { groupBy } from '../../kit/group-by.ts';
 import { replicasOf } from '../../kit/status.ts';

@@ -2,7 +2,7 @@ import type { Pod } from '../../../model/api/generated/types.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { causeOfFailure } from '../../../model/traffic/failure-cause.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';

@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import { hostOf } from '../../../model/machines/address.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import type { PastRequest } from '../../../model/pictures/past.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { UsersView } from '../../../model/views/users.ts';
 import { BAD, FAINT, WARN } from '../../kit/colours.ts';

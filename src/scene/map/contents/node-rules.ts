@@ -1,9 +1,9 @@
 /** Where each node's own rules send the connections to a Service, and whether the API server would agree. */
 
 import type { EndpointSlice, Pod, Service, ServicePort } from '../../../model/api/generated/types.ts';
-import { isCut } from '../../../model/machines/links.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
+import { isCut } from '../../../model/state/links.ts';
 import { type Endpoint, endpointsOf } from '../../../model/traffic/requests.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import type { UsersView } from '../../../model/views/users.ts';

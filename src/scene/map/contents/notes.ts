@@ -5,7 +5,7 @@ import { controllerOf } from '../../../model/api/object.ts';
 import { shortHost } from '../../../model/machines/short-host.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { BAD, SOFT, WARN } from '../../kit/colours.ts';
 import type { Colour } from '../../kit/scene.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';

@@ -3,7 +3,7 @@
 import type { Lease, Service } from '../../../model/api/generated/types.ts';
 import { isReadersProgram, programAt } from '../../../model/machines/address.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { type ComponentView, viewOf } from '../../../model/views/components.ts';
 import { virtualTime } from '../../kit/api-time.ts';
 import type { IconName } from '../../kit/drawing/icons.ts';

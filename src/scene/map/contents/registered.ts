@@ -1,7 +1,7 @@
 /** What the API server has of each node. A fleet has a thousand, so a Node is read again only when it has changed. */
 
 import type { Node } from '../../../model/api/generated/types.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { readyOf } from '../../kit/apps.ts';
 
 export interface RegisteredNode {

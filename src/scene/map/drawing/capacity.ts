@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { podsBy } from '../../../model/pods/pod-groups.ts';
 import { requestsOf } from '../../../model/pods/resource-requests.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { OUTLINE, SOFT, SURFACE, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { point, type Rect, rect } from '../../kit/geometry.ts';
 import { groupBy } from '../../kit/group-by.ts';

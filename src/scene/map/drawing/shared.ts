@@ -1,6 +1,6 @@
 /** What all parts of the map's drawing use. */
 
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { BAD, BRAND, SOFT, SURFACE } from '../../kit/colours.ts';
 import { centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import { box, type Drawing } from '../../kit/sheet/marks.ts';

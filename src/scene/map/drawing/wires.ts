@@ -1,7 +1,7 @@
 /** The blue lines. Every component has one to the API server, and the kubelet one to its runtime. */
 
 import { programAt } from '../../../model/machines/address.ts';
-import { isBetween, linkBetween } from '../../../model/machines/links.ts';
+import { isBetween, linkBetween } from '../../../model/state/links.ts';
 import { BAD, BRAND, IDLE_WIRE, WARN } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, right } from '../../kit/geometry.ts';
 import type { Wire } from '../../kit/scene.ts';

@@ -1,6 +1,6 @@
 /** How many of the user's pods were ready, starting and pending. Each has a scale of its own: 20 beside 20,000 would not be seen. */
 
-import type { PodCount } from '../../../model/protocol/cluster-state.ts';
+import type { PodCount } from '../../../model/state/cluster-state.ts';
 import { BAD, GOOD, mix, LINE as RULE, SOFT, TRACK } from '../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect, right } from '../../kit/geometry.ts';
 import { type Drawing, line } from '../../kit/sheet/marks.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, createCluster } from '../../../engine/index.ts';
-import { sceneOf } from '../../../headless/scene.ts';
+import { sceneOf } from '../../../server/headless/scene.ts';
 import { pictureFlaws } from '../../close-ups/ideas/testing/flaws.ts';
 import { overlaps, rect } from '../../kit/geometry.ts';
 import type { Scene, Tiles } from '../../kit/scene.ts';

@@ -1,7 +1,7 @@
 /** The Fleet view is the map with all of its nodes folded by zone, each as a tile. */
 
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Evictions } from '../../kit/evictions.ts';
 import type { Focus } from '../../kit/focus.ts';
 import type { View } from '../../kit/scene.ts';

@@ -5,7 +5,7 @@ import { isAddOn } from '../../../model/apps/add-ons.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { isGateway } from '../../../model/network/gateways.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import type { Sheet } from '../../kit/sheet/sheet.ts';
 import type { Wanted } from '../contents/index.ts';

@@ -2,7 +2,7 @@
 
 import type { Pod } from '../../../model/api/generated/types.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { viewOf } from '../../../model/views/components.ts';
 import { BAD, BRAND, INK, SYSTEM_COLOUR } from '../../kit/colours.ts';
 import { centre, type Point, point, rect } from '../../kit/geometry.ts';

@@ -1,4 +1,4 @@
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import type { Session } from '../../session/session.ts';
 
 /** One action of the user: what buttons, shortcuts, menus and the search box all read. */

@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { ComponentView, MachineView } from '../../../model/cluster.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
-import type { Input, Speed } from '../../../worker/protocol.ts';
+import type { Act } from '../../../model/protocol/act.ts';
+import type { Speed } from '../../../model/protocol/playback.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { EMPTY_FRAME } from '../../testing/fixture.ts';
@@ -12,7 +13,7 @@ import { ACTIONS, runAction } from './actions.ts';
 import { switchPower } from './power.ts';
 import { nameOf, watchTyping } from './shortcuts.ts';
 
-const inputs: Input[] = [];
+const inputs: Act[] = [];
 const speeds: Speed[] = [];
 let session: Session;
 let outcome: InputResult = {};

@@ -1,4 +1,4 @@
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import { chooseFiles } from '../../kit/files.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';

@@ -1,4 +1,4 @@
-import { powerCutsOf } from '../../../model/machines/power-cuts.ts';
+import { powerCutsOf } from '../../../model/state/power-cuts.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { connected } from './action.ts';

@@ -1,4 +1,4 @@
-import type { BridgeRequest, BridgeResponse, ToPage } from '../../../worker/protocol.ts';
+import type { BridgeRequest, BridgeResponse, ToPage } from '../../../model/protocol/bridge.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';

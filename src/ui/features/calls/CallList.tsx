@@ -6,7 +6,7 @@ import { annotationsFor, type Caller, callersIn, usersIn } from '../../../model/
 import { POD_CALLS } from '../../../model/apps/pod-calls.ts';
 import { type ObjectStore, storeOf } from '../../../model/objects/object-store.ts';
 import type { Annotations } from '../../../model/protocol/annotating.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { doubtAbout } from '../../../scene/graph/reading/ways-in.ts';
 import { Copyable } from '../../kit/Copyable.tsx';
 import parts from '../../kit/Form.module.css';

@@ -1,6 +1,6 @@
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
-import { FONT_FACES } from '../../../export/fonts.ts';
-import { pngOf, svgOf } from '../../../export/index.ts';
+import { FONT_FACES } from '../../../client/export/fonts.ts';
+import { pngOf, svgOf } from '../../../client/export/index.ts';
 import type { CallEdits } from '../../../model/apps/edit-calls.ts';
 import type { Annotations } from '../../../model/protocol/annotating.ts';
 import { README_WIDTH } from '../../../model/runs/sizes.ts';

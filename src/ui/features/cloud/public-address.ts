@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { sh } from '../../../model/text/shell-word.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { CommonMistake } from '../../../model/lessons/tasks.ts';
+import type { CommonMistake } from '../../../model/text/common-mistakes.ts';
 import { Prose } from '../lesson/Prose.tsx';
 import styles from './Coach.module.css';
 import { TEXT } from './text.ts';

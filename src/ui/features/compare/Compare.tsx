@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Fault } from '../../../model/cluster.ts';
+import type { Difference } from '../../../model/protocol/comparison.ts';
 import { FIRST_VIEW, isMap } from '../../../model/view-addresses.ts';
 import { say } from '../../../words/index.ts';
-import type { Difference } from '../../../worker/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { type Tab, Tabs } from '../../kit/Tabs.tsx';
 import { PHONE, useMedia } from '../../kit/use-media.ts';

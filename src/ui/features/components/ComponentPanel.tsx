@@ -1,7 +1,7 @@
 import { createElement } from 'react';
 import type { ComponentName, ComponentView, RunningComponent } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { COMPONENTS, componentName } from '../../../scene/kit/components.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';

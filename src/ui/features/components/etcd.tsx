@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { RunningComponent } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
 import { viewOf } from '../../../model/views/components.ts';

@@ -3,7 +3,7 @@
 import { keyOf } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import type { TEXT } from '../../kit/free-play-text.ts';
 import { database, documents, password, service, workload } from './manifests.ts';
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { IN_CLOUD } from '../../../model/drill/protocol.ts';
 import { SMALL_NODES, type Survey } from '../../../model/drill/survey.ts';
 import type { NodeSize } from '../../../model/machines/node-sizes.ts';
-import type { ClusterOptions } from '../../../model/runs/options.ts';
+import type { ClusterOptions } from '../../../model/state/options.ts';
 import { isOnSmallNodes, largerSize, sizeOf } from '../../../own-app/report/capacity.ts';
 import { hasLocalVolumes } from '../../../own-app/report/storage.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -1,17 +1,17 @@
 /** The drill of a page. It runs in a second engine, and goes on while one of its rows is being watched. */
 import { createStore } from 'zustand';
-import { Replay } from '../../../export/replay.ts';
+import { openLine } from '../../../client/client.ts';
+import { Replay } from '../../../client/export/replay.ts';
 import { workloadsIn } from '../../../model/apps/app-map.ts';
 import { IN_CLOUD } from '../../../model/drill/protocol.ts';
 import { type DrillRow, runOfRow } from '../../../model/drill/rows.ts';
 import { answersTo, lastAnswerTo } from '../../../model/import/answers.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
-import type { ClusterOptions } from '../../../model/runs/options.ts';
 import type { Run } from '../../../model/runs/run.ts';
+import type { ClusterOptions } from '../../../model/state/options.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
 import { staleAnswers, stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
-import { openLine } from '../../../worker/client.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';
 import { say } from '../../session/said.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isDumped } from '../../../model/dump/dumped.ts';
+import { isDumped } from '../../../model/api/unvalidated.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './DumpPane.module.css';

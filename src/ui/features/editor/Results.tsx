@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { ApplyResult } from '../../../model/cluster.ts';
-import { mistakeOf } from '../../../model/lessons/tasks.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
+import { mistakeOf } from '../../../model/text/common-mistakes.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Input } from '../../../worker/protocol.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import type { InputResult } from '../../session/cluster.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { applyText, editorStore, remarksOf } from './editor-store.ts';
@@ -31,7 +31,7 @@ it('puts each refusal and each warning at the line of its object', () => {
 it('applies what is asked for meanwhile as soon as the first is answered, the newest text only', async () => {
   const answers: ((result: InputResult) => void)[] = [];
   const asked: string[] = [];
-  const input = (given: Input): Promise<InputResult> => {
+  const input = (given: Act): Promise<InputResult> => {
     asked.push(given.act === 'apply' ? given.text : given.act);
     return new Promise((resolve) => answers.push(resolve));
   };

@@ -1,5 +1,5 @@
 /** Which fields and values can stand at a place in a manifest, according to the cluster's OpenAPI schemas. */
-import { indentOf, keysAtEnd } from '../../../lessons/yaml-keys.ts';
+import { indentOf, keysAtEnd } from '../../../model/text/yaml-keys.ts';
 
 export interface FieldSchema {
   readonly $ref?: string;

@@ -11,7 +11,7 @@ const CHECK_AFTER_MS = 700;
 export async function completeLesson(context: CompletionContext): Promise<CompletionResult | null> {
   const word = context.matchBefore(/\w[\w-]*/);
   if (!isLessonText(context.state.sliceDoc(0, 4_000)) || (word === null && !context.explicit)) return null;
-  const { offersAfter } = await import('../../../lessons/completion.ts');
+  const { offersAfter } = await import('../../../lessons/read/completion.ts');
   return {
     from: word?.from ?? context.pos,
     options: offersAfter(context.state.sliceDoc(0, context.pos)),

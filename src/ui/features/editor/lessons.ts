@@ -1,8 +1,8 @@
 /** What the full page does with lessons; loaded with the first of them. */
 
-import { isWorkedOn } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import { toPayload } from '../../../worker/payload.ts';
+import { isWorkedOn } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { toPayload } from '../../../runs/file/payload.ts';
 import { chooseFile, copyText, saveFile } from '../../kit/files.ts';
 import { isLocalAddress } from '../../kit/local-address.ts';
 import { startOptions } from '../../kit/start.ts';

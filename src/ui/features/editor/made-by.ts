@@ -1,8 +1,8 @@
 /** Which lines of a manifest have made which objects. */
 import { controllerOf, type KubernetesObject } from '../../../model/api/object.ts';
+import type { ManifestOutline } from '../../../model/channel/query.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
-import type { ManifestOutline } from '../../../model/protocol/query.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 
 type Objects = Pick<ClusterState, 'object' | 'ownedBy'>;
 

@@ -10,7 +10,7 @@ import {
 import { ensureSyntaxTree } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { type Command, type EditorView, showPanel } from '@codemirror/view';
-import { indentOf } from '../../../lessons/yaml-keys.ts';
+import { indentOf } from '../../../model/text/yaml-keys.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { apiServerVersions } from '../../session/versions.ts';

@@ -1,5 +1,5 @@
 /** The objects in the editor's text. The engine reads them, exactly as it would for an apply. */
-import type { ManifestOutline } from '../../../model/protocol/query.ts';
+import type { ManifestOutline } from '../../../model/channel/query.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';

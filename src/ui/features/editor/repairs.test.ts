@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/lesson-files.ts';
 import { createCluster } from '../../../engine/cluster.ts';
 import { loadAllParts } from '../../../engine/parts.ts';
-import { COURSE } from '../../../lessons/course.ts';
-import type { Step } from '../../../model/lessons/lesson.ts';
+import { COURSE } from '../../../lessons/course/course.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import type { Definitions } from './fields.ts';
 import { withPasted } from './placing.ts';
 import { repairOf } from './repairs.ts';
@@ -60,7 +60,7 @@ it('indents a pasted fragment, and does not repeat the lines that show its place
   expect(withPasted(definitions, POD, POD.length, POD)).toBeUndefined();
 });
 
-const lessons = COURSE.basics.map((name) => lessonAt(`src/lessons/basics/${name}.yaml`));
+const lessons = COURSE.basics.map((name) => lessonAt(`src/lessons/course/basics/${name}.yaml`));
 const writtenBy = (steps: readonly Step[] = []): [string, string][] =>
   steps.flatMap((step) => (typeof step === 'object' && 'write' in step ? Object.entries(step.write) : []));
 

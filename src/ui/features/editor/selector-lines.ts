@@ -1,4 +1,4 @@
-import { indentOf, keysAtEnd } from '../../../lessons/yaml-keys.ts';
+import { indentOf, keysAtEnd } from '../../../model/text/yaml-keys.ts';
 
 /** A line of a manifest that selects pods by labels: a whole selector, or one of its labels. */
 export interface SelectorLine {

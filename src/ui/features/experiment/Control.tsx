@@ -1,11 +1,13 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import type { Trial } from '../../../model/lessons/calls.ts';
-import { type Control as Described, type Slider, startOf } from '../../../model/lessons/lesson.ts';
+import type { Trial } from '../../../lessons/format/calls.ts';
+import { type Control as Described, startOf } from '../../../lessons/format/lesson.ts';
+import type { Slider } from '../../../model/steps/steps.ts';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { Printed } from '../lesson/Printed.tsx';
 import { report } from '../lesson/runner.ts';
-import { call, evidenceOf, lessonStore, stopDataNow, stopOf } from '../lesson/store.ts';
+import { evidenceOf, lessonStore, stopDataNow, stopOf } from '../lesson/store.ts';
 import { TEXT } from '../lesson/text.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './Control.module.css';
@@ -64,7 +66,8 @@ function useTrial(value: number): { readonly value: number; readonly trial: Tria
   useEffect(() => {
     if (isAsking.current || tried?.value === value) return;
     isAsking.current = true;
-    const asked = known.current.get(value) ?? call(session, 'attempt', { stopData: stopDataNow(session), value });
+    const asked =
+      known.current.get(value) ?? call(session, 'lessons', 'attempt', { stopData: stopDataNow(session), value });
     known.current.set(value, asked);
     asked
       .finally(() => {

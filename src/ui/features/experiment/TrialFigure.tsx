@@ -1,7 +1,8 @@
 import { type ReactNode, useRef } from 'react';
-import type { Trial } from '../../../model/lessons/calls.ts';
-import { type Control, isNamed } from '../../../model/lessons/lesson.ts';
-import { type DrawnFigure, trialScene } from '../../../scene/close-ups/trial/index.ts';
+import { type DrawnFigure, trialScene } from '../../../lessons/charts/trial/index.ts';
+import type { Trial } from '../../../lessons/format/calls.ts';
+import type { Control } from '../../../lessons/format/lesson.ts';
+import { isNamed } from '../../../model/shown-parts.ts';
 import { markShapes } from '../../../scene/kit/drawing/shapes.ts';
 import { inset, rect } from '../../../scene/kit/geometry.ts';
 import { Shapes } from '../../kit/Shapes.tsx';

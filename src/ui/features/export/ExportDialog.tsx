@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { FONT_FACES } from '../../../export/fonts.ts';
-import { type MovieFormat, pngOf, svgOf } from '../../../export/index.ts';
+import { FONT_FACES } from '../../../client/export/fonts.ts';
+import { type MovieFormat, pngOf, svgOf } from '../../../client/export/index.ts';
 import type { Size } from '../../../scene/kit/geometry.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';

@@ -1,8 +1,8 @@
 /** What can be made of the lesson that is open. */
 
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { toPayload } from '../../../runs/file/payload.ts';
 import { SINGLE_FILE, withAdditions, withLesson } from '../../../single-file/contents.ts';
-import { toPayload } from '../../../worker/payload.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { askedVersion } from '../lesson/asked-version.ts';

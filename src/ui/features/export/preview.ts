@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { THEMES, type Theme } from '../../../export/palette.ts';
+import { THEMES, type Theme } from '../../../client/export/palette.ts';
 import { preferences } from '../../session/preferences.ts';
 
 export function shownTheme(): Theme {

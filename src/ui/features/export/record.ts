@@ -1,9 +1,10 @@
 /** Records a story as a movie. It replays the run in a second engine, so the reader's cluster does not move. */
-import { FRAME_MS, type MovieOptions, movieOf } from '../../../export/movie.ts';
-import { Replay } from '../../../export/replay.ts';
-import { beginningsOf, lessonSteps, type Step, storySteps } from '../../../export/steps.ts';
-import { storyFrames } from '../../../export/story-frames.ts';
-import { openLine } from '../../../worker/client.ts';
+
+import { openLine } from '../../../client/client.ts';
+import { FRAME_MS, type MovieOptions, movieOf } from '../../../client/export/movie.ts';
+import { Replay } from '../../../client/export/replay.ts';
+import { beginningsOf, lessonSteps, type Step, storySteps } from '../../../client/export/steps.ts';
+import { storyFrames } from '../../../client/export/story-frames.ts';
 import { preferences } from '../../session/preferences.ts';
 import type { Session } from '../../session/session.ts';
 import { readingMs } from '../../session/story.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { fileNameOf } from '../../../export/index.ts';
+import { fileNameOf } from '../../../client/export/index.ts';
 import { saveFile } from '../../kit/files.ts';
 import { TEXT } from './text.ts';
 

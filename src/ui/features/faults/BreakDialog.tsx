@@ -1,6 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { FaultKind } from '../../../model/cluster.ts';
-import type { Link, Selection } from '../../../model/protocol/selection.ts';
+import type { Link, Selection } from '../../../model/state/selection.ts';
 import { faultWords } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { FaultKind } from '../../../model/cluster.ts';
 import { componentOf } from '../../../model/machines/address.ts';
-import { zonesOf } from '../../../model/machines/zones.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
+import { zonesOf } from '../../../model/state/zones.ts';
 import { Button } from '../../kit/Button.tsx';
 import parts from '../../kit/Form.module.css';
 import { TEXT } from '../../kit/fault-text.ts';

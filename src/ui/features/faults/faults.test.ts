@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createCluster, FAULT_KINDS, FaultError, restore } from '../../../engine/index.ts';
 import type { ActiveFault, Fault } from '../../../model/cluster.ts';
-import { isBetween, isCut, linkBetween } from '../../../model/machines/links.ts';
+import { isBetween, isCut, linkBetween } from '../../../model/state/links.ts';
 import { timeLeft } from '../../kit/time-left.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { faultOf, formFor, kindsFor, kindsIn } from '../../session/fault-form.ts';

@@ -10,19 +10,20 @@ import { Observer } from '../../../engine/testing/claims/observer.ts';
 import { bySuite, SEED } from '../../../engine/testing/effort.ts';
 import { Dice } from '../../../engine/testing/known-causes/random-app.ts';
 import { CHECKS } from '../../../engine/testing/story-agreement.ts';
-import type { Said } from '../../../health/what-is-said.ts';
 import { isSystemKey } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import { USERS } from '../../../model/protocol/diagnosis.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
+import type { Said } from '../../../scene/health/what-is-said.ts';
 import '../../../words/index.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
-import { digestOf } from '../../../worker/digest.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
-import { withFewerFrames } from '../../../worker/fewer-frames.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
+import type { Run } from '../../../model/runs/run.ts';
+import { digestOf } from '../../../runs/saving/digest.ts';
+import { withFewerFrames } from '../../../worker/frames/fewer-frames.ts';
 import { Host } from '../../../worker/host.ts';
-import type { Run, ToWorker } from '../../../worker/protocol.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { createSession } from '../../session/create-session.ts';
 import { followDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
@@ -38,7 +39,7 @@ import { addThing } from './add.ts';
 
 const hosts = vi.hoisted((): unknown[] => []);
 
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const clock = { now: () => performance.now(), after: (ms: number, call: () => void) => void setTimeout(call, ms) };
     const host = new Host(

@@ -3,11 +3,11 @@ import { ANY_NODE, WITH_CALLS } from '../../../model/views/users.ts';
 import { apply, service, workload } from '../../../scene/kit/sheet/examples.ts';
 import { readyAfter } from '../../../scene/kit/sheet/workloads.ts';
 import type { StartOptions } from '../../kit/start.ts';
+import { call } from '../../session/calls.ts';
 import { attempt } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { tellSince } from '../../session/story.ts';
 import { setChoice } from '../../session/view.ts';
-import { call } from '../lesson/store.ts';
 import { untilRunning } from '../runs/reload.ts';
 
 /** It can be updated without a gap, and needs so little CPU that only a small request lets a crowd exceed it. */
@@ -32,7 +32,7 @@ export async function openShop(session: Session, { speed, playing }: StartOption
   source.play();
   for (const [act, thenMs] of SHOP_SETUP) {
     await attempt(session, act);
-    await call(session, 'pass', mirror.now + thenMs);
+    await call(session, 'run', 'pass', mirror.now + thenMs);
   }
   tellSince(session, mirror.now);
   source.speed(speed);

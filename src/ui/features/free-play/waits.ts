@@ -7,9 +7,9 @@ import { Evictions } from '../../../scene/kit/evictions.ts';
 import { OVERDUE_SECONDS, secondsSinceHeartbeat } from '../../../scene/kit/heartbeats.ts';
 import { nodeStatus } from '../../../scene/kit/status.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
+import { call } from '../../session/calls.ts';
 import { diagnosisStore } from '../../session/diagnosis/store.ts';
 import type { Session } from '../../session/session.ts';
-import { call } from '../lesson/store.ts';
 import type { Choice } from '../selection/choice.ts';
 
 /** The default of --node-monitor-grace-period, and of the interval at which the controller looks. */
@@ -22,7 +22,7 @@ export function longWait(session: Session): Choice | undefined {
   const skipping = (label: string, to: number): Choice => ({
     id: 'wait',
     label,
-    run: () => void call(session, 'pass', to),
+    run: () => void call(session, 'run', 'pass', to),
   });
   const evictions = new Evictions(mirror);
   for (const name of mirror.machineNames()) {

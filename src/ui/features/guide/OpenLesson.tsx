@@ -1,5 +1,5 @@
 import { lazy, useState } from 'react';
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';

@@ -1,5 +1,5 @@
-import type { Stop } from '../../../model/lessons/lesson.ts';
-import type { TaskMark } from '../../../model/lessons/tasks.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
+import type { TaskMark } from '../../../lessons/format/tasks.ts';
 import { areAllDone } from '../lesson/task-steps.ts';
 
 /** Whether a tick would claim too much for a stop that has been passed. Only a teacher can judge a written answer. */

@@ -1,9 +1,9 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { fileNameOf } from '../../../lessons/file-name.ts';
-import { plainName } from '../../../lessons/hand-in.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import type { HandIn } from '../../../model/lessons/homework.ts';
+import type { HandIn } from '../../../lessons/format/homework.ts';
+import { fileNameOf } from '../../../lessons/homework/file-name.ts';
+import { plainName } from '../../../lessons/homework/hand-in.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Field } from '../../kit/Field.tsx';

@@ -1,13 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
-import { homeworkOf } from '../../../lessons/homework.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { missingLinesOf, type Secret } from '../../../lessons/missing-lines.ts';
-import type { Check } from '../../../model/lessons/calls.ts';
-import { isWithheld } from '../../../model/lessons/homework.ts';
-import type { Task } from '../../../model/lessons/lesson.ts';
+import type { Check } from '../../../lessons/format/calls.ts';
+import { isWithheld } from '../../../lessons/format/homework.ts';
+import type { Task } from '../../../lessons/format/lesson.ts';
+import { homeworkOf } from '../../../lessons/homework/homework.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
+import { missingLinesOf, type Secret } from '../../../lessons/homework/missing-lines.ts';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from '../homework/text.ts';
-import { call, lessonStore } from '../lesson/store.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { taskQuestionOf } from '../lesson/task-steps.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import styles from './hand-in.module.css';
@@ -49,7 +50,8 @@ function Unmet({ task, index, secret }: OpenTask & { readonly secret?: Secret })
       if (isOver) return;
       const state = lessonStore(session).getState();
       // The marking of the same tasks reports any failure.
-      if (!state.isBusy) await call(session, 'checks', { ...taskQuestionOf(state), index }).then(setChecks, () => {});
+      if (!state.isBusy)
+        await call(session, 'teaching', 'checks', { ...taskQuestionOf(state), index }).then(setChecks, () => {});
       setTimeout(look, LOOK_EVERY_MS);
     };
     void look();

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { MOST_WRITTEN } from '../../../model/lessons/homework.ts';
+import { MOST_WRITTEN } from '../../../lessons/format/homework.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import form from '../../kit/Form.module.css';
 import { useSession } from '../../session/context.ts';
 import { useLesson } from '../lesson/use-lesson.ts';

@@ -1,5 +1,5 @@
-import { readHandIn } from '../../../lessons/hand-in.ts';
-import type { HandIn, LessonSignature } from '../../../model/lessons/homework.ts';
+import type { HandIn, LessonSignature } from '../../../lessons/format/homework.ts';
+import { readHandIn } from '../../../lessons/homework/hand-in.ts';
 import { store, stored } from '../../kit/stored.ts';
 
 export interface Standing {

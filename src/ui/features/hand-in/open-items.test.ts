@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { homeworkOf } from '../../../lessons/homework.ts';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import type { HandIn } from '../../../model/lessons/homework.ts';
+import type { HandIn } from '../../../lessons/format/homework.ts';
+import { homeworkOf } from '../../../lessons/homework/homework.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { openItemsOf } from './open-items.ts';
 
 const { lesson } = homeworkOf(lessonOf(COMPLETE_EXAMPLE));

@@ -1,5 +1,5 @@
-import { choiceAt, type HandIn, type Item, isWithheld, itemsOf, writtenAt } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { choiceAt, type HandIn, type Item, isWithheld, itemsOf, writtenAt } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 
 export interface OpenItem extends Item {
   readonly why: 'unanswered' | 'skipped' | 'undone' | 'unchecked';

@@ -2,8 +2,8 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { Scorm12API } from 'scorm-again';
 import { afterEach, expect, it, vi } from 'vitest';
-import { signatureOf } from '../../../lessons/homework.ts';
-import { lessonOf } from '../../../lessons/test-example.ts';
+import { signatureOf } from '../../../lessons/homework/homework.ts';
+import { lessonOf } from '../../../lessons/homework/test-example.ts';
 import { keptBy, sample, storageWith } from '../../../server/test-released.ts';
 import { ADDITIONS_ID } from '../../../single-file/contents.ts';
 import { readPreferences } from '../../session/preferences.ts';

@@ -1,10 +1,10 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { Scorm12API } from 'scorm-again';
 import { expect, it } from 'vitest';
-import { signatureOf } from '../../../lessons/homework.ts';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import type { HandIn, StopWork } from '../../../model/lessons/homework.ts';
-import { hashOf } from '../../../model/lessons/variation.ts';
+import type { HandIn, StopWork } from '../../../lessons/format/homework.ts';
+import { hashOf } from '../../../lessons/format/variation.ts';
+import { signatureOf } from '../../../lessons/homework/homework.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { ADDITIONS_ID } from '../../../single-file/contents.ts';
 import { scormPackageOf } from '../homework/scorm-package.ts';
 import { findApi, LmsKeeper } from './scorm.ts';

@@ -1,6 +1,6 @@
 /** Keeps a student's work in a learning platform, and reports its score, by SCORM 1.2's run-time API. */
-import type { HandIn, LessonSignature, StopWork } from '../../../model/lessons/homework.ts';
-import { fromPayload, toPayload } from '../../../worker/payload.ts';
+import type { HandIn, LessonSignature, StopWork } from '../../../lessons/format/homework.ts';
+import { fromPayload, toPayload } from '../../../runs/file/payload.ts';
 import { browserKeeper, type Keeper, type Standing, workIn } from './keeper.ts';
 
 export interface ScormApi {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { missingLinesOf } from '../../../lessons/missing-lines.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { missingLinesOf } from '../../../lessons/homework/missing-lines.ts';
 import { NO_LESSON } from '../lesson/store.ts';
 import { toldIn } from './told.ts';
 

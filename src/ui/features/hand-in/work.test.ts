@@ -1,18 +1,18 @@
 import { Scorm12API } from 'scorm-again';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { homeworkOf } from '../../../lessons/homework.ts';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
+import { homeworkOf } from '../../../lessons/homework/homework.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
+import { toPayload } from '../../../runs/file/payload.ts';
 import { openEngine } from '../../../worker/open.ts';
-import { toPayload } from '../../../worker/payload.ts';
-import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import { lessonStore } from '../lesson/store.ts';
 import { marksOf } from '../lesson/task-steps.ts';
 import { openHomework, standingOf, startAnew, workStore } from './work.ts';
 
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => {} };

@@ -1,10 +1,11 @@
 /** A student's homework on the page: it is opened, kept after every change, and handed in. */
-import { totalOf } from '../../../lessons/gradebook.ts';
-import { beforeGoingTo, handInOf, withLaterStops } from '../../../lessons/hand-in.ts';
-import { readHomework } from '../../../lessons/read-homework.ts';
-import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../model/lessons/homework.ts';
-import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
-import { fromPayload } from '../../../worker/payload.ts';
+
+import { type HandIn, type Homework, isWorkedOn, itemsOf } from '../../../lessons/format/homework.ts';
+import { isPrediction } from '../../../lessons/format/stop-kinds.ts';
+import { totalOf } from '../../../lessons/homework/gradebook.ts';
+import { beforeGoingTo, handInOf, withLaterStops } from '../../../lessons/homework/hand-in.ts';
+import { readHomework } from '../../../lessons/read/read-homework.ts';
+import { fromPayload } from '../../../runs/file/payload.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { markForeign } from '../../session/authorship.ts';

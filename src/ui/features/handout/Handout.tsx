@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { SEED } from '../../kit/address.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';

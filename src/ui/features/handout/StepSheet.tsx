@@ -1,7 +1,8 @@
 import { createElement, memo, type ReactNode } from 'react';
-import type { PrintedLine } from '../../../model/lessons/calls.ts';
-import type { Control, Step } from '../../../model/lessons/lesson.ts';
-import { hasPicture } from '../../../model/lessons/stop-kinds.ts';
+import type { Control } from '../../../lessons/format/lesson.ts';
+import { hasPicture } from '../../../lessons/format/stop-kinds.ts';
+import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { sceneShapes } from '../../../scene/kit/drawing/scene-shapes.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';

@@ -1,12 +1,14 @@
 /** Plays a lesson without showing it, and keeps two pictures of each stop: before it begins, and when it is reached. */
-import { Replay } from '../../../export/replay.ts';
-import { lessonSteps } from '../../../export/steps.ts';
-import type { PrintedLine } from '../../../model/lessons/calls.ts';
-import type { Files, Lesson, Stop } from '../../../model/lessons/lesson.ts';
+
+import { openLine } from '../../../client/client.ts';
+import { Replay } from '../../../client/export/replay.ts';
+import { lessonSteps } from '../../../client/export/steps.ts';
+import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
+import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
+import type { Files } from '../../../model/steps/steps.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
 import type { Focus } from '../../../scene/kit/focus.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
-import { openLine } from '../../../worker/client.ts';
 
 export interface HandoutPage {
   readonly stop: Stop;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { briefOf, causeOf, detailsOf, linkOf } from '../../../health/finding-text.ts';
-import { sentence, TEXT } from '../../../health/text.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
+import { briefOf, causeOf, detailsOf, linkOf } from '../../../scene/health/finding-text.ts';
+import { sentence, TEXT } from '../../../scene/health/text.ts';
 import { say } from '../../../words/index.ts';
 import { useSession } from '../../session/context.ts';
 import { showCause } from '../../session/diagnosis/show-cause.ts';

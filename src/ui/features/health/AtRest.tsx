@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { wordsOfVerdict } from '../../../health/at-rest.ts';
+import { wordsOfVerdict } from '../../../scene/health/at-rest.ts';
 import { useProspect } from '../../session/diagnosis/use-prospect.ts';
 import type { AtRestProps } from '../../stage/Diagram.tsx';
 

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
-import { newsOf, stillTrue } from '../../../health/summary.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
+import { newsOf, stillTrue } from '../../../scene/health/summary.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useSession } from '../../session/context.ts';
 import { useHealth, useMirror } from '../../session/selectors.ts';

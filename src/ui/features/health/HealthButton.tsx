@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { TEXT } from '../../../health/text.ts';
+import { TEXT } from '../../../scene/health/text.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';
 import { useView } from '../../session/selectors.ts';

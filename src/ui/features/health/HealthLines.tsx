@@ -1,5 +1,5 @@
-import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
+import { TEXT } from '../../../scene/health/text.ts';
 import { durationText } from '../../../words/duration.ts';
 import { healthTitle, say } from '../../../words/index.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';

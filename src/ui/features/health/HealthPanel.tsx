@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { TEXT } from '../../../health/text.ts';
+import { TEXT } from '../../../scene/health/text.ts';
 import { useGivesFocusBack } from '../../kit/use-gives-focus-back.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { briefOf } from '../../../health/finding-text.ts';
-import { summaryOf } from '../../../health/summary.ts';
-import { TEXT } from '../../../health/text.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
 import type { Finding, Harm } from '../../../model/protocol/diagnosis.ts';
+import { briefOf } from '../../../scene/health/finding-text.ts';
+import { summaryOf } from '../../../scene/health/summary.ts';
+import { TEXT } from '../../../scene/health/text.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFaults, useHealth, useMirror } from '../../session/selectors.ts';

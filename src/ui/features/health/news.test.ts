@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newsOf, stillTrue } from '../../../health/summary.ts';
 import type { HealthLine } from '../../../model/cluster.ts';
+import { newsOf, stillTrue } from '../../../scene/health/summary.ts';
 
 const nodes = (reporting: number): HealthLine[] => [
   { id: 'nodes', state: reporting === 4 ? 'works' : 'degraded', fact: { say: 'nodes-report', reporting, nodes: 4 } },

@@ -1,12 +1,12 @@
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { feedbackFilesOf } from '../../../lessons/feedback.ts';
-import { fileNameOf } from '../../../lessons/file-name.ts';
-import { csvOf, isUnread, possibleOf, type Row, totalOf } from '../../../lessons/gradebook.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import { itemsOf } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { feedbackFilesOf } from '../../../lessons/homework/feedback.ts';
+import { fileNameOf } from '../../../lessons/homework/file-name.ts';
+import { csvOf, isUnread, possibleOf, type Row, totalOf } from '../../../lessons/homework/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';

@@ -1,5 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { causesOf, lineOf, reasonBeyond } from '../../../lessons/check-lines.ts';
+import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { causesOf, lineOf, reasonBeyond } from '../../../lessons/homework/check-lines.ts';
 import {
   answerOf,
   automaticOf,
@@ -8,10 +10,8 @@ import {
   type Row,
   stopAsSeen,
   typedAt,
-} from '../../../lessons/gradebook.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+} from '../../../lessons/homework/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import form from '../../kit/Form.module.css';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';

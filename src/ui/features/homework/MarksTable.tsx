@@ -1,4 +1,6 @@
 import { type ReactNode, useState } from 'react';
+import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import {
   answerOf,
   isChanged,
@@ -7,10 +9,9 @@ import {
   possibleOf,
   type Row,
   totalOf,
-} from '../../../lessons/gradebook.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
-import { filled, type Lesson } from '../../../model/lessons/lesson.ts';
+} from '../../../lessons/homework/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
+import { filled } from '../../../model/steps/steps.ts';
 import { useSession } from '../../session/context.ts';
 import { MarkEditor } from './MarkEditor.tsx';
 import { openRow } from './marking.ts';

@@ -1,9 +1,9 @@
 /** Says whose work the page shows, and what it did not earn. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isUnread, possibleOf, totalOf } from '../../../lessons/gradebook.ts';
-import { TEXT as HOMEWORK } from '../../../lessons/homework-text.ts';
-import { itemsOf } from '../../../model/lessons/homework.ts';
+import { itemsOf } from '../../../lessons/format/homework.ts';
+import { isUnread, possibleOf, totalOf } from '../../../lessons/homework/gradebook.ts';
+import { TEXT as HOMEWORK } from '../../../lessons/homework/homework-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';

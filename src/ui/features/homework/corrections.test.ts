@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { HandIn } from '../../../model/lessons/homework.ts';
+import type { HandIn } from '../../../lessons/format/homework.ts';
 import { unsavedWork } from '../../kit/unsaved.ts';
 import { TestStorage } from '../../testing/storage.ts';
 import { correctionsOf, keepCorrections } from './corrections.ts';

@@ -1,7 +1,8 @@
 /** Keeps the teacher's own marks and comments in the browser, so that they come back with the same hand-in. */
-import type { Corrections } from '../../../lessons/gradebook.ts';
-import type { HandIn } from '../../../model/lessons/homework.ts';
-import { hashOf } from '../../../model/lessons/variation.ts';
+
+import type { HandIn } from '../../../lessons/format/homework.ts';
+import { hashOf } from '../../../lessons/format/variation.ts';
+import type { Corrections } from '../../../lessons/homework/gradebook.ts';
 import { store, stored } from '../../kit/stored.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 

@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import type { HandIn } from '../../../model/lessons/homework.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { HandIn } from '../../../lessons/format/homework.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { createSession } from '../../session/create-session.ts';
 import { openLesson } from '../lesson/runner.ts';
 import { markingStore, openRow } from './marking.ts';
 
-vi.mock('../../../worker/engine-connection.ts', () => ({ openLine: () => ({ post() {}, close() {} }) }));
+vi.mock('../../../client/engine-connection.ts', () => ({ openLine: () => ({ post() {}, close() {} }) }));
 vi.mock('../lesson/runner.ts', () => ({ openLesson: vi.fn() }));
 vi.mock('../lesson/background.ts', () => ({
   openBackgroundEngine: () => ({ call: async () => ({ visits: [] }), close() {} }),

@@ -1,4 +1,8 @@
 /** Marks the files that a teacher has dropped, in engines of their own. */
+
+import type { Grade } from '../../../lessons/format/calls.ts';
+import type { Item } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import {
   type Corrections,
   type HandedFile,
@@ -7,12 +11,10 @@ import {
   withCorrections,
   withFailure,
   withGrade,
-} from '../../../lessons/gradebook.ts';
-import { MAX_HAND_IN_BYTES } from '../../../lessons/hand-in.ts';
-import { versionOfHandIns } from '../../../lessons/released-homework.ts';
-import { type Grade, LessonError } from '../../../model/lessons/calls.ts';
-import type { Item } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+} from '../../../lessons/homework/gradebook.ts';
+import { MAX_HAND_IN_BYTES } from '../../../lessons/homework/hand-in.ts';
+import { SetbackError } from '../../../model/steps/setback.ts';
+import { versionOfHandIns } from '../../../released/lessons/released-homework.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { readTextFile } from '../../kit/read-file.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -156,9 +158,11 @@ function markFiles(session: Session, of: MarkedLesson, files: readonly HandedFil
 
 async function markOne(engine: BackgroundEngine, lesson: Lesson, row: Row): Promise<Marking['rows'][number]> {
   try {
-    return row.work === undefined ? row : marked(row, lesson, await engine.call('grade', { lesson, work: row.work }));
+    return row.work === undefined
+      ? row
+      : marked(row, lesson, await engine.call('teaching', 'grade', { lesson, work: row.work }));
   } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
+    if (!(error instanceof SetbackError)) throw error;
     return { ...withFailure(row, error.setback.what), hasFailed: true };
   }
 }

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loadAllParts } from '../../../engine/parts.ts';
-import { csvOf, rowsOf, withCorrections, withGrade } from '../../../lessons/gradebook.ts';
-import { lessonOf } from '../../../lessons/test-example.ts';
+import { gradeOf } from '../../../lessons/grade/grade.ts';
+import { csvOf, rowsOf, withCorrections, withGrade } from '../../../lessons/homework/gradebook.ts';
+import { lessonOf } from '../../../lessons/homework/test-example.ts';
 import { sample, storageWith } from '../../../server/test-released.ts';
-import { gradeOf } from '../../../worker/teaching/grade.ts';
 import { correctionsOf } from './corrections.ts';
 
 it('the marks that a teacher changed in 17140cd0 come back with the hand-in, and give the same CSV', () => {

@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
-import { homeworkOf } from '../../../lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { homeworkOf } from '../../../lessons/homework/homework.ts';
 import { withAdditions } from '../../../single-file/contents.ts';
 
 const escaped = (text: string): string =>

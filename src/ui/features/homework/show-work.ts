@@ -1,6 +1,6 @@
-import { underRules } from '../../../lessons/old-rules/hand-ins.ts';
-import type { HandIn } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { HandIn } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { underRules } from '../../../released/lessons/old-rules/hand-ins.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
 import { openBackgroundEngine } from '../lesson/background.ts';
@@ -22,7 +22,7 @@ export async function showWork(
   const engine = openBackgroundEngine();
   const shown = { ...work, stops: work.stops.slice(0, upTo + 1) };
   const { run, visits, rules } = await engine
-    .call('grade', { lesson, work: shown, withRun: true })
+    .call('teaching', 'grade', { lesson, work: shown, withRun: true })
     .finally(engine.close);
   if (!isStillWanted()) return;
   // Work that goes on is ticked off by the rules under which it was begun.

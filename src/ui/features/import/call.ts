@@ -1,5 +1,4 @@
 import type { ImportCalls } from '../../../model/import/protocol.ts';
-import type { Query } from '../../../model/protocol/query.ts';
 import type { Session } from '../../session/session.ts';
 import { TEXT } from './text.ts';
 
@@ -9,7 +8,7 @@ export async function callImport<Name extends keyof ImportCalls>(
   call: Name,
   given: Parameters<ImportCalls[Name]>[0],
 ): Promise<ReturnType<ImportCalls[Name]>> {
-  const reply = await source.query({ ask: 'lesson', call, with: given } as Extract<Query, { ask: 'lesson' }>);
+  const reply = await source.query({ ask: 'call', service: 'import', name: call, given });
   if (reply === null) throw new Error(TEXT.noCluster);
   if ('setback' in reply) throw new Error(reply.setback.what);
   return reply.result as ReturnType<ImportCalls[Name]>;

@@ -1,6 +1,6 @@
 /** Decides whether an import erases the present cluster. */
 import { enlarged, type ImportPlan, type Repository } from '../../../model/import/protocol.ts';
-import type { ClusterOptions } from '../../../model/runs/options.ts';
+import type { ClusterOptions } from '../../../model/state/options.ts';
 import type { PresentCluster } from './present-cluster.ts';
 
 /** What the user has ticked. Whatever is absent gets a default. */

@@ -46,5 +46,5 @@ export const isOnlyDemo = ([first, ...later]: readonly Act[]): boolean =>
 export async function replaceCluster(session: Session, options: ClusterOptions): Promise<void> {
   createCluster(session, options, { playing: true, speed: speedFor(options, session.playback.getState().speed) });
   // The engine answers in order, so the new cluster is there when this returns.
-  await session.source.query({ ask: 'lesson', call: 'pass', with: 1 });
+  await session.source.query({ ask: 'call', service: 'run', name: 'pass', given: 1 });
 }

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { useView } from '../../session/selectors.ts';
 import { selectionId } from '../../session/view.ts';

@@ -1,7 +1,7 @@
+import type { MessageDetail } from '../../../model/channel/query.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';
-import type { MessageDetail } from '../../../worker/protocol.ts';
 import { Badge } from '../../kit/Badge.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { useSession } from '../../session/context.ts';

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
-import { explanationOf } from '../../../health/finding-text.ts';
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { bytes, cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { becauseOf } from '../../../model/machines/node-refusals.ts';
@@ -8,6 +7,7 @@ import { keyIn } from '../../../model/objects/keys.ts';
 import { hasCondition } from '../../../model/pods/pod-status.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';
 import type { NodeDecision, SchedulingDecision } from '../../../model/views/scheduler.ts';
+import { explanationOf } from '../../../scene/health/finding-text.ts';
 import { bytesText } from '../../kit/quantity.ts';
 import { useSession } from '../../session/context.ts';
 import { useFindingsOfPod } from '../../session/diagnosis/use-findings-of-pod.ts';

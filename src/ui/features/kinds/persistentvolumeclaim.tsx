@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../model/api/generated/types.ts';
 import { podSurroundingsIn, whyUnbound } from '../../../model/pods/why-pod-waits.ts';
 import { useSession } from '../../session/context.ts';

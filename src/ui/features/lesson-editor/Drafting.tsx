@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { DraftProgress } from '../../../model/lessons/calls.ts';
+import type { DraftProgress } from '../../../lessons/format/calls.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
@@ -26,13 +26,14 @@ export function Drafting() {
       new Promise<boolean>((resolve) => setChoose(() => resolve)).finally(() => setChoose(undefined));
     const make = async (): Promise<void> => {
       const run = await session.source.query({ ask: 'run' });
-      let made = await engine.call('draft', run);
-      for (; 'tried' in made && !made.early; made = await engine.call('draft', null)) setProgress(made);
+      let made = await engine.call('teaching', 'draft', run);
+      for (; 'tried' in made && !made.early; made = await engine.call('teaching', 'draft', null)) setProgress(made);
       const isHurried = ('tried' in made ? made.early : made)?.stops.some(
         (stop) => stop.endsAfterSeconds !== undefined,
       );
-      if (isHurried && (await asked())) made = await engine.call('draft', { ...run, letsStepsFinish: true });
-      for (; 'tried' in made; made = await engine.call('draft', null)) setProgress(made);
+      if (isHurried && (await asked()))
+        made = await engine.call('teaching', 'draft', { ...run, letsStepsFinish: true });
+      for (; 'tried' in made; made = await engine.call('teaching', 'draft', null)) setProgress(made);
       if (!isCancelled) openLessonEditor(session, textOfDraft(made));
     };
     make().catch((error: Error) => isCancelled || setProblem(LESSON.made.failed(error.message)));

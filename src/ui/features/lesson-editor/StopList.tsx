@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Lesson, Stop } from '../../../model/lessons/lesson.ts';
+import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { MenuButton } from '../../kit/Menu.tsx';
 import { FORMS, type FormKind } from './forms.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Stop } from '../../../model/lessons/lesson.ts';
-import { hasPicture } from '../../../model/lessons/stop-kinds.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
+import { hasPicture } from '../../../lessons/format/stop-kinds.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { SceneImage } from '../handout/StepSheet.tsx';
 import type { HandoutPage } from '../handout/sheets.ts';

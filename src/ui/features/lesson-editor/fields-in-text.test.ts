@@ -12,7 +12,7 @@ it('a change of one field leaves the rest of the stop as it was written', () => 
 });
 
 it.each(['architecture', 'architecture-lab'])('every field of %s can be replaced and removed', (name) => {
-  const text = readFileSync(`src/lessons/lectures/${name}.yaml`, 'utf8');
+  const text = readFileSync(`src/lessons/course/lectures/${name}.yaml`, 'utf8');
   for (const { from, to } of stopsIn(text)) {
     const stop = text.slice(from, to);
     const fields = fieldsIn(stop) ?? {};

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { numberedHeadingAt } from '../../../lessons/homework-text.ts';
+import { numberedHeadingAt } from '../../../lessons/homework/homework-text.ts';
 import { type Fields, fieldsIn } from './fields-in-text.ts';
 import { type FilledForm, filledFormOf, refilled } from './filled-form.ts';
 import { FORMS, type FormKind, type Values } from './forms.ts';

@@ -1,7 +1,9 @@
 /** The stops that a teacher adds by filling in a few fields. Each task sets up what it needs. */
-import { LECTURE_PARTS, TASK_PICTURE } from '../../../lessons/homework.ts';
-import type { Condition } from '../../../model/lessons/conditions.ts';
-import type { Step, Stop, Task } from '../../../model/lessons/lesson.ts';
+
+import type { Stop, Task } from '../../../lessons/format/lesson.ts';
+import { LECTURE_PARTS, TASK_PICTURE } from '../../../lessons/homework/homework.ts';
+import type { Condition } from '../../../model/steps/conditions.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { TEXT } from './text.ts';
 
 const { sample, form } = TEXT;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/lesson-files.ts';
-import { lessonOf } from '../../../lessons/test-example.ts';
-import { flawsOf } from '../../../worker/lessons/proof.ts';
-import { gradeOf } from '../../../worker/teaching/grade.ts';
-import { reviewOf } from '../../../worker/teaching/review.ts';
-import { Student } from '../../../worker/teaching/test-student.ts';
+import { gradeOf } from '../../../lessons/grade/grade.ts';
+import { Student } from '../../../lessons/grade/test-student.ts';
+import { lessonOf } from '../../../lessons/homework/test-example.ts';
+import { flawsOf } from '../../../lessons/prove/proof.ts';
+import { reviewOf } from '../../../lessons/review/review.ts';
 import { yamlOf } from '../lesson/of-run.ts';
 import { tightened, withUntil } from '../lesson/tightened.ts';
 import { FORMS, problemOf } from './forms.ts';
@@ -38,7 +38,7 @@ it.each([
 });
 
 it('a copy of the lecture is the lecture, also in reverse', () => {
-  const lecture = lessonAt('src/lessons/lectures/architecture.yaml');
+  const lecture = lessonAt('src/lessons/course/lectures/architecture.yaml');
   const text = yamlOf(lecture);
   expect(lessonOf(arranged(text, [...lecture.stops.keys()].reverse())).stops).toEqual(lecture.stops.toReversed());
   expect(lecture.stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(lecture.minutes);

@@ -1,6 +1,7 @@
 /** What "Add a stop" writes. Each plays as it is. */
 
-import { type Lesson, MARKING_RULES, type Step, type Stop } from '../../../model/lessons/lesson.ts';
+import { type Lesson, MARKING_RULES, type Stop } from '../../../lessons/format/lesson.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { CURRENT_VERSION } from '../../../model/versions/releases.ts';
 import { compactYaml } from '../lesson/of-run.ts';
 import { CLUSTER, HEALTHY } from './forms.ts';

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
-import { StopError } from '../../../export/steps.ts';
-import { translated } from '../../../lessons/overlay.ts';
-import type { Review } from '../../../model/lessons/calls.ts';
-import { type Lesson, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
-import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
-import { isHandsOn } from '../../../model/lessons/tasks.ts';
-import { hashOf } from '../../../model/lessons/variation.ts';
+import { StopError } from '../../../client/export/steps.ts';
+import type { Review } from '../../../lessons/format/calls.ts';
+import { type Lesson, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
+import { translated } from '../../../lessons/format/overlay.ts';
+import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
+import { isHandsOn } from '../../../lessons/format/tasks.ts';
+import { hashOf } from '../../../lessons/format/variation.ts';
 import { drawSheets, type HandoutPage } from '../handout/sheets.ts';
 import { type Objection, objectionsOf, useReview } from '../lesson/use-review.ts';
 

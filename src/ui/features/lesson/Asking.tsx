@@ -1,6 +1,6 @@
 import { useId } from 'react';
-import { MISCONCEPTIONS } from '../../../lessons/misconceptions.ts';
-import { DONT_KNOW, type Question } from '../../../model/lessons/lesson.ts';
+import { DONT_KNOW, type Question } from '../../../lessons/format/lesson.ts';
+import { MISCONCEPTIONS } from '../../../lessons/format/misconceptions.ts';
 import { Icon } from '../../kit/icons.tsx';
 import styles from './lesson.module.css';
 import { Prose } from './Prose.tsx';

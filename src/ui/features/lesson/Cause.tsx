@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { Cause as Explanation, Goal } from '../../../model/lessons/lesson.ts';
+import type { Cause as Explanation, Goal } from '../../../lessons/format/lesson.ts';
 import { FIRST_VIEW, isIdea } from '../../../model/view-addresses.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { direct } from '../../session/direction.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';
@@ -12,7 +13,7 @@ import { Printed } from './Printed.tsx';
 import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
 import { showOwnView } from './stop-view.ts';
-import { call, lessonStore, stopDataNow, stopOf } from './store.ts';
+import { lessonStore, stopDataNow, stopOf } from './store.ts';
 import { TEXT } from './text.ts';
 
 /** Explains a goal that was met. For as long as it is shown, the picture shows the cluster as it was while it was broken. */
@@ -23,7 +24,7 @@ export function Cause({ goal: { cause, wrongFixes } }: { readonly goal: Goal }) 
     const state = lessonStore(session).getState();
     const since = state.visits[state.index]?.at;
     if (cause === undefined || since === undefined) return;
-    call(session, 'cause', { stopData: stopDataNow(session), since }).then(setOutputs, (error) =>
+    call(session, 'lessons', 'cause', { stopData: stopDataNow(session), since }).then(setOutputs, (error) =>
       report(session, error),
     );
     return showBroken(session, cause, since);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { TEXT, textOfFailure } from '../../../lessons/attempt-text.ts';
-import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
+import type { FailedAttempt } from '../../../lessons/format/tasks.ts';
+import { TEXT, textOfFailure } from '../../../lessons/homework/attempt-text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './FailureNotice.module.css';

@@ -1,8 +1,9 @@
 import { useEffect, useState } from 'react';
-import { isWithheld } from '../../../model/lessons/homework.ts';
-import { GOAL_SECONDS, type Goal as Wanted } from '../../../model/lessons/lesson.ts';
-import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
+import { isWithheld } from '../../../lessons/format/homework.ts';
+import { GOAL_SECONDS, type Goal as Wanted } from '../../../lessons/format/lesson.ts';
+import type { FailedAttempt } from '../../../lessons/format/tasks.ts';
 import { Button } from '../../kit/Button.tsx';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { useNow } from '../../session/selectors.ts';
 import { FailureNotice } from './FailureNotice.tsx';
@@ -12,7 +13,7 @@ import { Printed } from './Printed.tsx';
 import { Prose } from './Prose.tsx';
 import { report } from './runner.ts';
 import { Said } from './Said.tsx';
-import { call, lessonStore, stopDataNow } from './store.ts';
+import { lessonStore, stopDataNow } from './store.ts';
 import { TEXT } from './text.ts';
 import { useLesson } from './use-lesson.ts';
 
@@ -42,7 +43,7 @@ export function Goal({ goal }: { readonly goal: Wanted }) {
   useEffect(() => {
     if (since === undefined || now < since || isMet) return;
     const asked = lessonStore(session).getState();
-    call(session, 'streak', { stopData: stopDataNow(session), since }).then(
+    call(session, 'lessons', 'streak', { stopData: stopDataNow(session), since }).then(
       ({ seconds, lacksRest, reason, isMet, failure }) => {
         const { visits, index } = lessonStore(session).getState();
         if (visits !== asked.visits || index !== asked.index) return;

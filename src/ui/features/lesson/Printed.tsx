@@ -1,5 +1,5 @@
 import { createElement } from 'react';
-import type { PrintedLine } from '../../../model/lessons/calls.ts';
+import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
 import styles from './lesson.module.css';
 import { rowsOfLine, textOfRow } from './printed-rows.ts';
 import { TEXT } from './text.ts';

@@ -1,5 +1,6 @@
-import { type Call, callsTo } from '../../../stepping/stepper.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import { callsTo } from '../../../client/stepper.ts';
+import type { Call } from '../../../model/channel/calls.ts';
 import { TEXT } from './text.ts';
 
 /** An engine of its own for work that takes long, so that the page's cluster keeps running. */
@@ -21,7 +22,7 @@ export function openBackgroundEngine(): BackgroundEngine {
   source.create({ workers: 0, addons: false }, { playing: false, speed: 1 });
   const call = callsTo(source, () => new Error(TEXT.noEngine));
   return {
-    call: (name, given) => Promise.race([call(name, given), failure]),
+    call: (service, name, given) => Promise.race([call(service, name, given), failure]),
     close: () => source.close(),
   };
 }

@@ -1,6 +1,6 @@
 /** Which differences from a lesson's script matter to its sentences, and what is said about them. */
-import type { Difference } from '../../../model/lessons/comparison.ts';
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { Difference } from '../../../lessons/format/comparison.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
 import { ENGLISH_WORDS_FOR, TEXT } from './off-script-text.ts';
 
 export type Passage = 'opening' | 'ending';

@@ -3,12 +3,13 @@
 import type { Service } from '../../../model/api/generated/types.ts';
 import { usersPortOf } from '../../../model/apps/users-port.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
 import { ANY_NODE } from '../../../model/views/users.ts';
+import { call } from '../../session/calls.ts';
 import type { Session } from '../../session/session.ts';
 import { PER_SECOND, senderFor } from '../../session/users.ts';
-import { call, lessonStore } from './store.ts';
+import { lessonStore } from './store.ts';
 
 const FIRST_ANSWERS_MS = 400;
 
@@ -21,10 +22,10 @@ export async function bringUsers(session: Session): Promise<void> {
   const [to, another] = published.length > 0 ? published : all;
   if (to === undefined || another !== undefined) return;
   const from = senderFor(mirror, to);
-  await call(session, 'sendUsers', { to, from, via: ANY_NODE, perSecond: PER_SECOND, waits: true });
+  await call(session, 'run', 'sendUsers', { to, from, via: ANY_NODE, perSecond: PER_SECOND, waits: true });
   // In the middle of a slide the question is about this very moment, so no time may pass.
   const isMidway = lessonStore(session).getState().phase === 'playing';
-  await call(session, 'pass', mirror.now + (isMidway ? 0 : FIRST_ANSWERS_MS));
+  await call(session, 'run', 'pass', mirror.now + (isMidway ? 0 : FIRST_ANSWERS_MS));
 }
 
 /** The keys of the Services that have a ready pod, and whose first port is one for users. */

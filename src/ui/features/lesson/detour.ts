@@ -1,9 +1,10 @@
 /** A detour is free play in a branch that leaves a slide. The lesson is held meanwhile, and goes on as if it had never been. */
 
+import { Queue } from '../../../client/queue.ts';
 import type { DetourStart, LeftBySlides } from '../../../model/protocol/detour.ts';
-import { Queue } from '../../../stepping/queue.ts';
-import type { Speed } from '../../../worker/protocol.ts';
+import type { Speed } from '../../../model/protocol/playback.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { stepperOf } from '../../session/calls.ts';
 import { direct } from '../../session/direction.ts';
 import { perSession } from '../../session/per-session.ts';
 import { preferences } from '../../session/preferences.ts';
@@ -13,7 +14,7 @@ import { openView, type View } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
 import { bringUsers } from './detour-users.ts';
 import { goOnInTime, interrupt, tell, visitsSoFar, walkOf } from './runner.ts';
-import { type LessonPlace, type LessonState, lessonStore, stepperOf } from './store.ts';
+import { type LessonPlace, type LessonState, lessonStore } from './store.ts';
 import type { TellingPlace } from './telling.ts';
 
 /** What a lesson that is held needs to go on. Its stop, answers and visits stay in the store. */

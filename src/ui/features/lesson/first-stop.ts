@@ -1,13 +1,14 @@
 /** The cluster in which a lesson begins, which the engine can prepare before the lesson is opened. */
+
+import type { Entry } from '../../../lessons/format/calls.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { variablesOf } from '../../../lessons/format/variation.ts';
+import { stopDataOf } from '../../../lessons/walk/visits.ts';
 import type { ClusterOptions } from '../../../model/cluster.ts';
-import type { Entry } from '../../../model/lessons/calls.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import { variablesOf } from '../../../model/lessons/variation.ts';
-import { stopDataOf } from '../../../stepping/stops.ts';
+import { call } from '../../session/calls.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { call } from './store.ts';
 
 interface Preparation {
   /** The first stop that the engine was given while the lesson's cover was shown, and the run that it is in. */
@@ -39,8 +40,8 @@ export function prepareLesson(session: Session, lesson: Lesson, seed?: number): 
   const run = Math.max(session.mirror.run, 0) + 1;
   createCluster(session, options, { playing: false, speed: 'story' });
   // Nearly every lesson types commands. If this call fails, the first stop that has one asks again.
-  call(session, 'loadTerminal', null).catch(() => {});
-  const entry = call(session, 'enter', stopDataOf({ lesson, variables, visits: [] }, 0));
+  call(session, 'lessons', 'loadTerminal', null).catch(() => {});
+  const entry = call(session, 'lessons', 'enter', stopDataOf({ lesson, variables, visits: [] }, 0));
   // A mistake is reported when the lesson is opened.
   entry.catch(() => {});
   preparationOf(session).prepared = { lesson, seed: options.seed, run, entry };

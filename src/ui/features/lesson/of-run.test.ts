@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { forgetParts, partMissedIn } from '../../../engine/kernel/parts.ts';
 import { loadAllParts } from '../../../engine/parts.ts';
-import { lessonOf } from '../../../lessons/test-example.ts';
-import type { StopRun } from '../../../model/lessons/calls.ts';
-import { CHECKED_SEEDS } from '../../../model/lessons/lesson.ts';
+import { draftOf, goOnDrafting } from '../../../lessons/draft/draft.ts';
+import type { StopRun } from '../../../lessons/format/calls.ts';
+import { CHECKED_SEEDS } from '../../../lessons/format/lesson.ts';
+import { lessonOf } from '../../../lessons/homework/test-example.ts';
+import { flawsOf } from '../../../lessons/prove/proof.ts';
 import type { Act } from '../../../model/protocol/act.ts';
+import { Player } from '../../../runs/saving/test-runs.ts';
 import { findingsOf } from '../../../server/commands/lesson-findings.ts';
-import { flawsOf } from '../../../worker/lessons/proof.ts';
-import { Player } from '../../../worker/runs/test-runs.ts';
-import { draftOf, goOnDrafting } from '../../../worker/teaching/draft.ts';
 import { textOfDraft } from './of-run.ts';
 
 // `DRAFT_RUNS=100 DRAFT_SEED=7` tries more of them, each with as many seeds as `kube-orrery check`.

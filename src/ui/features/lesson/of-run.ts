@@ -1,7 +1,8 @@
 import { dump } from 'js-yaml';
-import type { Draft, DraftedStop } from '../../../model/lessons/calls.ts';
-import { type Lesson, MARKING_RULES, type Step, type Stop, shownAt, viewAt } from '../../../model/lessons/lesson.ts';
-import { firstNeededFor } from '../../../model/lessons/stop-kinds.ts';
+import type { Draft, DraftedStop } from '../../../lessons/format/calls.ts';
+import { type Lesson, MARKING_RULES, type Stop, shownAt, viewAt } from '../../../lessons/format/lesson.ts';
+import { firstNeededFor } from '../../../lessons/format/stop-kinds.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { slideOf } from './recorded-slide.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
-import type { Lesson, Stop } from '../../../model/lessons/lesson.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
-import { flawsOf } from '../../../worker/lessons/proof.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
+import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
+import { flawsOf } from '../../../lessons/prove/proof.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
 import { openEngine } from '../../../worker/open.ts';
-import type { ToWorker } from '../../../worker/protocol.ts';
 import { sentencesOn } from './contradictions.ts';
 import { noteOnReplaced } from './replaced.ts';
 import { restartStop } from './runner.ts';
@@ -11,7 +11,7 @@ import { Reader } from './test-reader.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };

@@ -1,17 +1,18 @@
 /** Knows whether the present stop's sentences are true of the reader's cluster. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { LessonError } from '../../../model/lessons/calls.ts';
-import type { ComparisonQuestion, Difference, StopPlace } from '../../../model/lessons/comparison.ts';
-import { isWorkedOn } from '../../../model/lessons/homework.ts';
-import { filled } from '../../../model/lessons/lesson.ts';
-import type { Visit } from '../../../stepping/stops.ts';
+import type { ComparisonQuestion, Difference, StopPlace } from '../../../lessons/format/comparison.ts';
+import { isWorkedOn } from '../../../lessons/format/homework.ts';
+import type { Visit } from '../../../lessons/walk/visits.ts';
+import { SetbackError } from '../../../model/steps/setback.ts';
+import { filled } from '../../../model/steps/steps.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { contradictionsOf } from './contradictions.ts';
-import { call, type LessonState, lessonStore } from './store.ts';
+import { type LessonState, lessonStore } from './store.ts';
 import { noteInVisit } from './task-steps.ts';
 import { useLesson } from './use-lesson.ts';
 
@@ -49,7 +50,7 @@ export async function compareWithScript(session: Session): Promise<OffScript> {
   const asked = lessonStore(session).getState();
   const question = questionOf(asked);
   if (question === undefined) return ON_SCRIPT;
-  const { opening, ending, inherited, names, made } = await call(session, 'compare', question);
+  const { opening, ending, inherited, names, made } = await call(session, 'lessons', 'compare', question);
   const state = lessonStore(session).getState();
   const visit = state.visits[state.index];
   const written = state.lesson?.stops[state.index];
@@ -84,7 +85,7 @@ export function useComparing(): void {
       await compareWithScript(session).catch((error) => {
         // The lesson's conclusion must not wait for ever.
         offScriptStore(session).setState({ ...ON_SCRIPT, place }, true);
-        if (!(error instanceof LessonError)) throw error;
+        if (!(error instanceof SetbackError)) throw error;
       });
       if (!isOver) timer = setTimeout(again, COMPARE_EVERY_MS);
     };

@@ -1,4 +1,4 @@
-import type { PrintedLine } from '../../../model/lessons/calls.ts';
+import type { PrintedLine } from '../../../model/steps/printed-lines.ts';
 import { TEXT } from './text.ts';
 
 export interface PrintedRow {

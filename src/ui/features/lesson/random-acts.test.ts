@@ -5,15 +5,15 @@
 
 import { expect, it, vi } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../../scripts/lesson-files.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
 import { SEED } from '../../../engine/testing/effort.ts';
+import { isWorkedOn } from '../../../lessons/format/homework.ts';
+import { hashOf } from '../../../lessons/format/variation.ts';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
-import { isWorkedOn } from '../../../model/lessons/homework.ts';
-import type { Step } from '../../../model/lessons/lesson.ts';
-import { hashOf } from '../../../model/lessons/variation.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
 import { openEngine } from '../../../worker/open.ts';
-import type { ToWorker } from '../../../worker/protocol.ts';
 import { sentencesOn } from './contradictions.ts';
 import type { OffScript } from './off-script.ts';
 import { restartStop } from './runner.ts';
@@ -21,7 +21,7 @@ import { Reader } from './test-reader.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };

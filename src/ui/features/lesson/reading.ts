@@ -1,6 +1,6 @@
-import { type Read, readGivenLesson } from '../../../lessons/read.ts';
+import { type Read, readGivenLesson } from '../../../lessons/read/read.ts';
 
-export { lineIn } from '../../../lessons/read.ts';
+export { lineIn } from '../../../lessons/read/read.ts';
 
 const EXAMPLES = import.meta.glob<string>(['../examples/*.yaml', '../../../model/install-files/metrics-server.yaml'], {
   query: '?raw',

@@ -1,8 +1,8 @@
 /** Chooses the title, the picture and the sentences for something that was done in a run. */
 
 import english from '../../../languages/en/recorded-slide.json';
-import type { DraftedStop } from '../../../model/lessons/calls.ts';
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { DraftedStop } from '../../../lessons/format/calls.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
 import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import type { BeatFact } from '../../../words/beat-facts.ts';

@@ -1,7 +1,7 @@
 /** Tells the reader what of their own work a step's preparation has taken away, and why. */
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
+import type { Visit } from '../../../lessons/walk/visits.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { Visit } from '../../../stepping/stops.ts';
 import { isAbout } from './contradictions.ts';
 import { TEXT } from './off-script-text.ts';
 

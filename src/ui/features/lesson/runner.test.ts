@@ -1,10 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { EXAMPLE } from '../../../lessons/test-example.ts';
-import { stopDataOf } from '../../../stepping/stops.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
+import { EXAMPLE } from '../../../lessons/homework/test-example.ts';
+import { stopDataOf } from '../../../lessons/walk/visits.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
 import { openEngine } from '../../../worker/open.ts';
-import type { ToWorker } from '../../../worker/protocol.ts';
+import { call } from '../../session/calls.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
 import { holdLesson, resumeLesson } from './detour.ts';
@@ -21,13 +22,13 @@ import {
   setAuto,
   skip,
 } from './runner.ts';
-import { call, isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
+import { isAtEnd, lessonStore, sentenceOf, stopOf } from './store.ts';
 
 vi.stubGlobal('document', { addEventListener: () => {} });
 // The page asks once, and keeps the object that it gets.
 const reducedMotion = { matches: true };
 vi.stubGlobal('matchMedia', () => reducedMotion);
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)) };
@@ -167,7 +168,7 @@ it('of what was typed only changes are moves', async () => {
 
 async function pass(session: Session, ms: number): Promise<void> {
   session.source.pause();
-  await call(session, 'pass', session.mirror.now + ms);
+  await call(session, 'run', 'pass', session.mirror.now + ms);
 }
 
 it('a jump among independent stops plays only its target, forward and back', async () => {
@@ -185,7 +186,7 @@ it('a jump among independent stops plays only its target, forward and back', asy
 
   // A rehearsal no longer counts once the teacher has done something.
   await goTo(session, 1);
-  await call(session, 'rehearse', stopDataOf(state(), 1));
+  await call(session, 'lessons', 'rehearse', stopDataOf(state(), 1));
   await session.source.input({ act: 'type', terminal: '1', text: 'kubectl delete configmap stop-a\n' });
   await pass(session, 2_000);
   await next(session);

@@ -1,18 +1,20 @@
 /** Plays a lesson on the stage. It needs a line to the engine and nothing of any page's shell. */
 
+import { Queue } from '../../../client/queue.ts';
+import type { Entry } from '../../../lessons/format/calls.ts';
+import { type Lesson, type Stop, shownAt } from '../../../lessons/format/lesson.ts';
+import { isPlayed } from '../../../lessons/format/stop-kinds.ts';
+import { isHandsOn } from '../../../lessons/format/tasks.ts';
+import { variablesOf } from '../../../lessons/format/variation.ts';
+import { DROPPED, Walk } from '../../../lessons/walk/walk.ts';
 import { HIDDEN_TERMINAL } from '../../../model/laptop.ts';
-import { type Entry, LessonError } from '../../../model/lessons/calls.ts';
-import { type Lesson, type Stop, shownAt } from '../../../model/lessons/lesson.ts';
-import { isPlayed } from '../../../model/lessons/stop-kinds.ts';
-import { isHandsOn } from '../../../model/lessons/tasks.ts';
-import { variablesOf } from '../../../model/lessons/variation.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
+import { SetbackError } from '../../../model/steps/setback.ts';
 import type { KubernetesVersion } from '../../../model/versions/releases.ts';
-import { Queue } from '../../../stepping/queue.ts';
-import { DROPPED, Walk } from '../../../stepping/walk.ts';
 import '../../../words/index.ts';
-import type { Speed } from '../../../worker/protocol.ts';
+import type { Speed } from '../../../model/protocol/playback.ts';
 import { markForeign } from '../../session/authorship.ts';
+import { call, stepperOf } from '../../session/calls.ts';
 import { createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { noteReaderPause } from '../../session/reader-pause.ts';
@@ -20,17 +22,7 @@ import type { Session } from '../../session/session.ts';
 import { readingMs, tellSince } from '../../session/story.ts';
 import { takeOptions, takePrepared } from './first-stop.ts';
 import { followLesson } from './stop-view.ts';
-import {
-  call,
-  isAtEnd,
-  type LessonPlace,
-  type LessonState,
-  lessonStore,
-  NO_LESSON,
-  sentenceOf,
-  stepperOf,
-  stopOf,
-} from './store.ts';
+import { isAtEnd, type LessonPlace, type LessonState, lessonStore, NO_LESSON, sentenceOf, stopOf } from './store.ts';
 import { areAllDone, keepMarks, marksOf, noteInVisit, taskQuestionOf } from './task-steps.ts';
 import { Telling, type TellingPlace } from './telling.ts';
 import { TEXT } from './text.ts';
@@ -231,7 +223,7 @@ export function setAuto(session: Session, auto: LessonState['auto']): void {
 
 /** Says in the store why the lesson cannot go on at a stop. */
 export async function report(session: Session, error: unknown, index = state(session).index): Promise<void> {
-  if (!(error instanceof LessonError)) throw error;
+  if (!(error instanceof SetbackError)) throw error;
   const { text, lesson } = state(session);
   const line =
     text === undefined
@@ -322,7 +314,7 @@ async function begin(session: Session, isTold = true, from?: TellingPlace): Prom
 async function solve(session: Session, count = Number.POSITIVE_INFINITY, show?: () => Promise<unknown>): Promise<void> {
   if (areAllDone(marksOf(state(session)))) return;
   session.source.pause();
-  const play = () => call(session, 'solve', { ...taskQuestionOf(state(session), count), terminal: '1' });
+  const play = () => call(session, 'lessons', 'solve', { ...taskQuestionOf(state(session), count), terminal: '1' });
   await play().catch(() => rewind(session).then(play));
   await show?.();
   noteInVisit(session, { isSkipped: count === Number.POSITIVE_INFINITY });

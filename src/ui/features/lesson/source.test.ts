@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { releasedIds, releasedTextsOf } from '../../../../scripts/released-lessons.ts';
-import { playAlike } from '../../../lessons/released-texts.ts';
-import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
+import { playAlike } from '../../../released/lessons/released-texts.ts';
 import { lessonAsSaved, lessonNamed, lessonOrLastText } from './source.ts';
 import { type LessonPlace, NO_LESSON, placeOf } from './store.ts';
 

@@ -1,17 +1,17 @@
 /** Where lessons come from: Orrery itself, a server, a link. */
 
-import { translated } from '../../../lessons/overlay.ts';
+import { type Lesson, MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
+import { translated } from '../../../lessons/format/overlay.ts';
+import { TEXT as MISTAKES } from '../../../lessons/read/text.ts';
 import {
   type LessonVersion,
   lessonIn,
   playAlike,
   type ReleasedText,
   textOfPlace,
-} from '../../../lessons/released-texts.ts';
-import { TEXT as MISTAKES } from '../../../lessons/text.ts';
-import { type Lesson, MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
+} from '../../../released/lessons/released-texts.ts';
+import { fromPayload } from '../../../runs/file/payload.ts';
 import { PAGE_TRANSLATION } from '../../../words/catalogue.ts';
-import { fromPayload } from '../../../worker/payload.ts';
 import { fetchFile } from '../../kit/hosts/fetch-file.ts';
 import { loadPhrases } from '../../kit/language.ts';
 import { readTextFile } from '../../kit/read-file.ts';
@@ -19,7 +19,7 @@ import { isPlaceIn } from './standing.ts';
 import type { LessonPlace } from './store.ts';
 import { TEXT } from './text.ts';
 
-const OWN = import.meta.glob<Lesson>('../../../lessons/**/*.yaml', { query: '?lesson', import: 'default' });
+const OWN = import.meta.glob<Lesson>('../../../lessons/course/**/*.yaml', { query: '?lesson', import: 'default' });
 const PATIENCE_MS = 10_000;
 
 /** A lesson that comes with Orrery, by the name of its file. */
@@ -33,7 +33,7 @@ export async function lessonNamed(id: string): Promise<Lesson | undefined> {
 
 /** The texts with which one of Orrery's own lessons was released, oldest first. */
 export const releasedTextsOf = async (id: string): Promise<readonly ReleasedText[]> =>
-  (await import('../../../lessons/load-released.ts')).loadReleasedTexts(id);
+  (await import('../../../released/lessons/load-released.ts')).loadReleasedTexts(id);
 
 /** A released text in the page's language. */
 export const versionOfText = (text: ReleasedText): LessonVersion => ({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
+import { EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { isPlaceIn } from './standing.ts';
 import { NO_LESSON, placeOf } from './store.ts';
 

@@ -1,5 +1,5 @@
 /** Where the reader stands in a lesson. Only a lesson that is being played needs this, so it is not in the store's file. */
-import { type Lesson, viewAt } from '../../../model/lessons/lesson.ts';
+import { type Lesson, viewAt } from '../../../lessons/format/lesson.ts';
 import { type LessonPlace, type LessonState, stopOf } from './store.ts';
 
 /** Whether the present stop's question waits for its answer. */

@@ -1,9 +1,9 @@
 /** Keeps the stage on what the present stop of a lesson shows. */
-import { objectsAt, shownAt } from '../../../model/lessons/lesson.ts';
-import { isHandsOn } from '../../../model/lessons/tasks.ts';
+import { objectsAt, shownAt } from '../../../lessons/format/lesson.ts';
+import { isHandsOn } from '../../../lessons/format/tasks.ts';
+import { viewOfStop } from '../../../lessons/walk/visits.ts';
 import { withOnly } from '../../../model/objects/only-objects.ts';
 import { FIRST_VIEW } from '../../../model/view-addresses.ts';
-import { viewOfStop } from '../../../stepping/stops.ts';
 import { direct } from '../../session/direction.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, type View } from '../../session/view.ts';

@@ -1,14 +1,13 @@
-import { type LessonCalls, LessonError, type StopData } from '../../../model/lessons/calls.ts';
-import type { ExamAttempt } from '../../../model/lessons/exam.ts';
-import { type Evidence, filled, type Names, type Stop } from '../../../model/lessons/lesson.ts';
+import type { StopData } from '../../../lessons/format/calls.ts';
+import type { ExamAttempt } from '../../../lessons/format/exam.ts';
+import type { Evidence, Stop } from '../../../lessons/format/lesson.ts';
+import { stopDataOf, type Visit, type Visited } from '../../../lessons/walk/visits.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { Stepper } from '../../../stepping/stepper.ts';
-import { stopDataOf, type Visit, type Visited } from '../../../stepping/stops.ts';
+import { filled, type Names } from '../../../model/steps/steps.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { keepCausesSecret } from '../../session/diagnosis/store.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
-import { TEXT } from './store-text.ts';
 
 /** `before`: the stop waits for a press or an answer. `playing`: its beats are told. `reached`: it has happened. */
 export type Phase = 'before' | 'playing' | 'reached';
@@ -147,17 +146,4 @@ export const placeOf = ({
 export function stopDataNow(session: Session): StopData {
   const state = lessonStore(session).getState();
   return stopDataOf(state, state.index);
-}
-
-export const stepperOf = perSession(
-  (session) => new Stepper(session, () => new LessonError({ why: 'refused', path: '', what: TEXT.noCluster })),
-);
-
-/** Asks the engine; rejects with a `LessonError` when the lesson cannot go on. */
-export function call<Name extends keyof LessonCalls>(
-  session: Session,
-  name: Name,
-  given: Parameters<LessonCalls[Name]>[0],
-): Promise<ReturnType<LessonCalls[Name]>> {
-  return stepperOf(session).call(name, given);
 }

@@ -1,7 +1,7 @@
 /** Where the reader stands in a stop with tasks. */
-import type { TaskQuestion } from '../../../model/lessons/calls.ts';
-import type { TaskMark } from '../../../model/lessons/tasks.ts';
-import { stopDataOf, type Visit } from '../../../stepping/stops.ts';
+import type { TaskQuestion } from '../../../lessons/format/calls.ts';
+import type { TaskMark } from '../../../lessons/format/tasks.ts';
+import { stopDataOf, type Visit } from '../../../lessons/walk/visits.ts';
 import type { Session } from '../../session/session.ts';
 import { type LessonState, lessonStore, stopOf } from './store.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { ClusterSource } from '../../../model/protocol/source.ts';
+import type { ClusterSource } from '../../../model/channel/source.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { Session } from '../../session/session.ts';

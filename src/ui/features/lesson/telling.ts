@@ -1,12 +1,13 @@
-import type { StopRun } from '../../../model/lessons/calls.ts';
+import { prefersReducedMotion } from '../../../client/client.ts';
+import type { StopRun } from '../../../lessons/format/calls.ts';
+import { isStepOfStop } from '../../../lessons/walk/visits.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
-import { isStepOfStop } from '../../../stepping/stops.ts';
-import { prefersReducedMotion } from '../../../worker/client.ts';
+import { stepperOf } from '../../session/calls.ts';
 import type { Session } from '../../session/session.ts';
 import { goToBeat, onceRead } from '../../session/story.ts';
 import type { KnownStory } from '../../session/told-stories.ts';
 import { playsWithoutBeats } from './standing.ts';
-import { lessonStore, stepperOf, stopOf } from './store.ts';
+import { lessonStore, stopOf } from './store.ts';
 
 /** Time without beats passes in steps over so long, so that requests and changes are seen. */
 const GLIDE = { ms: 2_000, stepMs: 50 };
@@ -242,7 +243,7 @@ export class Telling {
       // A slow machine shows fewer steps, and takes no longer.
       const share = (performance.now() - began + GLIDE.stepMs) / wholeMs;
       if (share >= 1) break;
-      await stepperOf(this.session).call('pass', from + (this.end - from) * share);
+      await stepperOf(this.session).call('run', 'pass', from + (this.end - from) * share);
       await new Promise((resolve) => setTimeout(resolve, GLIDE.stepMs));
     }
     if (this.request === 'leave') return;

@@ -1,12 +1,15 @@
 /** A reader of Learn without a page. A test that uses it connects the page's line to an engine in its own thread. */
+
+import { createWorkerSource } from '../../../client/client.ts';
+import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import type { Lesson, Step, Stop } from '../../../model/lessons/lesson.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
+import type { Step } from '../../../model/steps/steps.ts';
+import { call, stepperOf } from '../../session/calls.ts';
 import { createSession } from '../../session/create-session.ts';
 import { compareWithScript, type OffScript } from './off-script.ts';
 import { goTo, leaveStop, openLesson, solveTask } from './runner.ts';
-import { call, type LessonState, lessonStore, stepperOf, stopDataNow, stopOf } from './store.ts';
+import { type LessonState, lessonStore, stopDataNow, stopOf } from './store.ts';
 
 export class Reader {
   readonly session = createSession(createWorkerSource());
@@ -50,7 +53,7 @@ export class Reader {
     const stop = { name: '', tasks: [{ text: '', until: { seconds: '1..' }, solution: steps }] };
     const stopData = { ...stopDataNow(this.session), stop };
     await this.wait(1);
-    await call(this.session, 'solve', { stopData, since: this.session.mirror.now, marks: [] });
+    await call(this.session, 'lessons', 'solve', { stopData, since: this.session.mirror.now, marks: [] });
   }
 
   /** Does the step as its solution says. A goal stays open if that does not meet it. */
@@ -72,7 +75,7 @@ export class Reader {
     await this.perform(solution).catch(() => {});
     for (let seconds = 5; seconds <= 320; seconds *= 2) {
       await this.wait(seconds);
-      if ((await call(this.session, 'streak', question)).isMet)
+      if ((await call(this.session, 'lessons', 'streak', question)).isMet)
         return lessonStore(this.session).setState({ phase: 'reached' });
     }
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/test-example.ts';
+import { COMPLETE_EXAMPLE, lessonOf } from '../../../lessons/homework/test-example.ts';
 import { warningsOf } from './use-review.ts';
 
 it.each([

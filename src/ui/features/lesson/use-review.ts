@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import { textOfDoubt } from '../../../lessons/homework-text.ts';
-import type { Review } from '../../../model/lessons/calls.ts';
-import { type Item, itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Review } from '../../../lessons/format/calls.ts';
+import { type Item, itemsOf } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { textOfDoubt } from '../../../lessons/homework/homework-text.ts';
 import { openBackgroundEngine } from './background.ts';
 import { TEXT } from './text.ts';
 
@@ -27,7 +27,7 @@ export function useReview(lesson: Lesson | undefined, isHomework: boolean): read
     if (latest?.key === key) return setDone({ lesson, objections: latest.objections });
     const engine = openBackgroundEngine();
     void engine
-      .call('review', { lesson, isHomework })
+      .call('teaching', 'review', { lesson, isHomework })
       .then(
         (review) => {
           latest = { key, objections: objectionsOf(lesson, review) };

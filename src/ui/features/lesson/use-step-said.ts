@@ -1,4 +1,4 @@
-import { progressOf, type Said, whatIsSaid } from '../../../health/what-is-said.ts';
+import { progressOf, type Said, whatIsSaid } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
 import { useMirror } from '../../session/selectors.ts';
 import { playsWithoutBeats } from './standing.ts';

@@ -24,7 +24,7 @@ export default function FigureDialog(): ReactNode {
     const engine = openBackgroundEngine();
     const write = async ({ view }: Session): Promise<string> => {
       const { address, choices } = view.getState();
-      return figureText(await engine.call('actions', await takeMoment(session, true)), address, choices);
+      return figureText(await engine.call('teaching', 'actions', await takeMoment(session, true)), address, choices);
     };
     void write(session).then(setText, setText).finally(engine.close);
     return engine.close;

@@ -1,9 +1,9 @@
 /** "Copy as a figure": the Markdown of a figure that leads to the picture on the screen. */
 import { dump, loadAll } from 'js-yaml';
+import type { ActionsOfRun } from '../../../lessons/format/calls.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { ADD_ONS } from '../../../model/figures/figure.ts';
-import type { ActionsOfRun } from '../../../model/lessons/calls.ts';
-import type { Finding, Step } from '../../../model/lessons/lesson.ts';
+import type { Finding, Step } from '../../../model/steps/steps.ts';
 import type { UsersSpec } from '../../../model/views/users.ts';
 import { manifestOf } from '../../../scene/figure/add-ons.ts';
 import { commandOf } from '../../../scene/kit/sheet/acts.ts';

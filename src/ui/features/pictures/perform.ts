@@ -5,6 +5,7 @@ import { CURRENT_VERSION } from '../../../model/versions/releases.ts';
 import type { Attempt, Example, PictureAction } from '../../../scene/kit/scene.ts';
 import { commandOf } from '../../../scene/kit/sheet/acts.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
+import { call } from '../../session/calls.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
@@ -12,7 +13,7 @@ import { hasReaderPaused, playUnlessPaused } from '../../session/reader-pause.ts
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
-import { call, lessonStore } from '../lesson/store.ts';
+import { lessonStore } from '../lesson/store.ts';
 import { runInTerminal, runToEnd } from '../terminal/run.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
 import { type Scaling, scaleBy } from './scale.ts';
@@ -107,7 +108,7 @@ export async function startExample(session: Session, example: Example): Promise<
   setChoice(session, 'preparing', 'yes');
   createCluster(session, { seed: 1, version: CURRENT_VERSION, ...example.cluster }, { playing: false, speed: 1 });
   // The engine answers in order, so the new cluster is there when this returns.
-  await call(session, 'pass', 1);
+  await call(session, 'run', 'pass', 1);
   await setUp(session, example, isReaders ? speed : undefined);
   noteAsExample(session);
   noteAsExampleSoon(session);
@@ -127,7 +128,7 @@ async function setUp(session: Session, { steps, subject, choices = {} }: Example
   for (const step of opening === undefined ? steps : steps.slice(0, -1)) {
     if (mirror.run !== run) return;
     // Without time running, an act would never get its answer.
-    if ('waitMs' in step) await call(session, 'pass', mirror.now + step.waitMs);
+    if ('waitMs' in step) await call(session, 'run', 'pass', mirror.now + step.waitMs);
     else await Promise.all([attempt(session, step), source.play()]);
   }
   setChoice(session, 'preparing', undefined);

@@ -6,9 +6,9 @@ import { containersOf, type Template, templateOf } from '../../../model/api/pod-
 import { componentOf } from '../../../model/machines/address.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { type IdeaName, isViewAddress } from '../../../model/view-addresses.ts';
 import type { HealthName } from '../../../words/facts.ts';
 import { QUESTIONS } from '../../kit/picture-text.ts';

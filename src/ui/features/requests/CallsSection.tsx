@@ -14,7 +14,7 @@ import type { UsersView } from '../../../model/cluster.ts';
 import { isSystemKey, splitKey } from '../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
 import { storeOf } from '../../../model/objects/object-store.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { useSession } from '../../session/context.ts';
 import { followCalls, switchCall } from '../../session/users.ts';
 import { Section } from '../panel/parts.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Pod, Service } from '../../../model/api/generated/types.ts';
 import type { FollowedRequest, Packet } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/objects/keys.ts';

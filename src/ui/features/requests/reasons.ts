@@ -1,8 +1,8 @@
-import { causeOf } from '../../../health/finding-text.ts';
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { FollowedRequest } from '../../../model/cluster.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
 import { endpointsOf } from '../../../model/traffic/requests.ts';
+import { causeOf } from '../../../scene/health/finding-text.ts';
 import { TEXT } from './text.ts';
 
 /** What the cluster shows now of why a failed request went where it did: a label, a timer that still runs, old rules. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { withRequests } from '../../../client/mirror/request-spans.ts';
 import { begin, STORIES } from '../../../engine/testing/stories.ts';
-import { withRequests } from '../../../mirror/request-spans.ts';
 import type { SecondTally } from '../../../model/cluster.ts';
 import { destinationsOf } from '../../../model/traffic/requests.ts';
 import { percentNow } from '../../../model/traffic/tallies.ts';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Gateway } from '../../../model/api/gateway.ts';
 import type { Ingress, Pod } from '../../../model/api/generated/types.ts';
 import { isGateway, isHttpRoute, parentKey } from '../../../model/network/gateways.ts';

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { entryOf, mainUsers } from '../../../model/traffic/requests.ts';
 import panel from '../../kit/Panel.module.css';
 import { useCloud } from '../../session/cloud.ts';

@@ -1,6 +1,6 @@
 import { loadAll } from 'js-yaml';
 import type { KubernetesObject } from '../../../model/api/object.ts';
-import { valueAt } from '../../../model/dump/dumped.ts';
+import { valueAt } from '../../../model/api/unvalidated.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 

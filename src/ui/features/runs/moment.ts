@@ -1,8 +1,8 @@
 /** A moment is a run and how it was looked at: links, files, reloads and "Open in Orrery" carry the same. */
 
 import { isSystemKey } from '../../../model/objects/keys.ts';
+import { runToPayload } from '../../../runs/file/run-file.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
-import { runToPayload } from '../../../worker/run-file.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { dismissMenu } from '../../session/dismissed-menu.ts';
 import { loadRun } from '../../session/load-run.ts';

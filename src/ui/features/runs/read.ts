@@ -1,8 +1,8 @@
-import type { Selection } from '../../../model/protocol/selection.ts';
 import type { Telling } from '../../../model/protocol/story.ts';
+import type { Run } from '../../../model/runs/run.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
-import type { Run } from '../../../worker/protocol.ts';
-import { readRun } from '../../../worker/run-file.ts';
+import { readRun } from '../../../runs/file/run-file.ts';
 import type { Camera } from '../../session/camera.ts';
 import { TELLINGS } from '../../session/preferences.ts';
 import type { Detour } from '../lesson/detour.ts';

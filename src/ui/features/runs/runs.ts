@@ -10,7 +10,8 @@ import { TEXT } from './text.ts';
 const FRAGMENT = '#run=';
 
 const moments = () => import('./moment.ts');
-const textOfRun = async (run: Moment): Promise<string> => (await import('../../../worker/run-file.ts')).writeRun(run);
+const textOfRun = async (run: Moment): Promise<string> =>
+  (await import('../../../runs/file/run-file.ts')).writeRun(run);
 
 /** Whoever is given a detour gets its cluster, without the slides. */
 async function currentRun(session: Session): Promise<Moment> {
@@ -78,7 +79,7 @@ export async function loadRunOfAddress(session: Session): Promise<void> {
   const { hash } = location;
   if (!hash.startsWith(FRAGMENT)) return;
   await load(session, 'the link', async () =>
-    (await import('../../../worker/payload.ts')).fromPayload(hash.slice(FRAGMENT.length), 'run'),
+    (await import('../../../runs/file/payload.ts')).fromPayload(hash.slice(FRAGMENT.length), 'run'),
   );
 }
 

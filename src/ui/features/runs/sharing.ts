@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../../model/runs/options.ts';
+import type { ClusterOptions } from '../../../model/state/options.ts';
 import { perSession } from '../../session/per-session.ts';
 import { TEXT } from './text.ts';
 

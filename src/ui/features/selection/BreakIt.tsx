@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback } from 'react';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { brokenText } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/icons.tsx';

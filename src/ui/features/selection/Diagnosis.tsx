@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
-import { explanationOf, linkOf } from '../../../health/finding-text.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
+import { explanationOf, linkOf } from '../../../scene/health/finding-text.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { useFindingsOfPod } from '../../session/diagnosis/use-findings-of-pod.ts';
 import { useObject } from '../../session/selectors.ts';

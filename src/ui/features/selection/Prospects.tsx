@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { TEXT } from '../../../health/text.ts';
 import { type Finding, MANIFEST } from '../../../model/protocol/diagnosis.ts';
+import { TEXT } from '../../../scene/health/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { dismissRefusals } from '../../session/diagnosis/use-diagnosis.ts';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { componentOf } from '../../../model/machines/address.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import { Icon, type IconName } from '../../kit/icons.tsx';

@@ -5,8 +5,8 @@ import metricsServer from '../../../model/install-files/metrics-server.yaml?raw'
 import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
 import type { Act } from '../../../model/protocol/act.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
 import { targetOf } from '../../../model/protocol/command-line.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { patch, refOf } from '../../../scene/kit/sheet/acts.ts';
 import { TEXT } from '../../kit/free-play-text.ts';

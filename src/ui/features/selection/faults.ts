@@ -1,12 +1,12 @@
 /** What one click breaks or repairs. */
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Pod } from '../../../model/api/generated/types.ts';
 import type { ActiveFault, Fault, MachineView } from '../../../model/cluster.ts';
 import { componentOf, hostOf } from '../../../model/machines/address.ts';
-import { wiresOf } from '../../../model/machines/links.ts';
-import { powerCutsOf } from '../../../model/machines/power-cuts.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import { wiresOf } from '../../../model/state/links.ts';
+import { powerCutsOf } from '../../../model/state/power-cuts.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { canCrash } from '../../session/crashable.ts';
 import { startDrawing } from '../../session/partition-drawing.ts';
 import { isRunning, sideNamed } from '../../session/sides.ts';

@@ -1,4 +1,4 @@
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import type { Session } from '../../session/session.ts';

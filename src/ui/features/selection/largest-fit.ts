@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { cpuMillis as millicores } from '../../../model/api/quantity.ts';
 import { requestedOn, requestsOf } from '../../../model/pods/resource-requests.ts';

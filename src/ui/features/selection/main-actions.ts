@@ -1,5 +1,5 @@
 /** Chooses the few actions that stand beside a selection. */
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { TEXT } from '../../kit/free-play-text.ts';
 import type { IconName } from '../../kit/icons.tsx';
 import type { Session } from '../../session/session.ts';

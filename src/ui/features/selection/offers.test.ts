@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
+import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster, restore, type SimulatedCluster, type Snapshot } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
-import { Mirror } from '../../../mirror/mirror.ts';
 import type { Deployment, Pod } from '../../../model/api/generated/types.ts';
 import { commandLineOfAll } from '../../../model/protocol/command-line.ts';
 import web from '../examples/web.yaml?raw';

@@ -1,14 +1,14 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { ControllerRevision, Deployment, Pod, ReplicaSet } from '../../../model/api/generated/types.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import type { MachineView, ObjectRef } from '../../../model/cluster.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
-import { objectsOf } from '../../../model/protocol/cluster-state.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import { targetOf } from '../../../model/protocol/command-line.ts';
+import { objectsOf } from '../../../model/state/cluster-state.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { apiTime } from '../../../scene/kit/api-time.ts';
-import type { Input } from '../../../worker/protocol.ts';
 import { LABELS } from '../actions/labels.ts';
 import type { Offer } from './choice.ts';
 import { largestFit } from './largest-fit.ts';
@@ -52,7 +52,7 @@ function restart(ref: ObjectRef, now: number): Offer {
   const annotations = { 'kubectl.kubernetes.io/restartedAt': apiTime(now) };
   const patch = { spec: { template: { metadata: { annotations } } } };
   const line = sh`kubectl rollout restart ${targetOf(ref)}`;
-  const act: Input = { act: 'patch', ref, type: 'strategic', patch, line };
+  const act: Act = { act: 'patch', ref, type: 'strategic', patch, line };
   return { id: 'restart', label: T.restart, effect: T.restarts, acts: [act] };
 }
 
@@ -75,7 +75,7 @@ function undo(ref: ObjectRef, deployment: Deployment, mirror: Mirror): readonly 
   const line = sh`kubectl rollout undo ${targetOf(ref)}`;
   const patch = [{ op: 'replace', path: '/spec/template', value }];
   const images = template.spec?.containers.map(({ image }) => image).join(', ') ?? '';
-  const acts: Input[] = [{ act: 'patch', ref, type: 'json', patch, line }];
+  const acts: Act[] = [{ act: 'patch', ref, type: 'json', patch, line }];
   return [{ id: 'undo', label: T.undo, effect: T.goesBackTo(images), acts }];
 }
 
@@ -87,7 +87,7 @@ function undoRevision(ref: ObjectRef, { metadata }: KubernetesObject, mirror: Mi
   if (patch === undefined) return [];
   const line = sh`kubectl rollout undo ${targetOf(ref)}`;
   const images = patch.spec.template.spec?.containers.map(({ image }) => image).join(', ') ?? '';
-  const acts: Input[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
+  const acts: Act[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
   return [{ id: 'undo', label: T.undo, effect: T.goesBackTo(images), acts }];
 }
 
@@ -101,7 +101,7 @@ function askForLess(pod: Pod, mirror: Mirror): readonly Offer[] {
   const line = sh`kubectl set resources ${targetOf(ref)} --requests=cpu=${cpu}`;
   const resources = { requests: { cpu } };
   const patch = { spec: { template: { spec: { containers: [{ name: container.name, resources }] } } } };
-  const acts: Input[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
+  const acts: Act[] = [{ act: 'patch', ref, type: 'strategic', patch, line }];
   return [{ id: 'less', label: T.askForLess, effect: T.wouldFit(cpu), acts }];
 }
 
@@ -112,7 +112,7 @@ function nodeOffers(ref: ObjectRef, object: KubernetesObject, mirror: Mirror): r
     const pod = mirror.object<Pod>(key);
     return pod !== undefined && leavesWithDrain(pod) ? [refOf(key, pod)] : [];
   });
-  const acts: Input[] = [{ act: 'cordon', node, unschedulable: !isClosed }];
+  const acts: Act[] = [{ act: 'cordon', node, unschedulable: !isClosed }];
   const cordon: Offer = isClosed
     ? { id: 'uncordon', label: T.uncordon, effect: T.opens, acts }
     : { id: 'cordon', label: T.cordon, effect: T.closes, acts };

@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { deleting, patching } from '../../../engine/observe/diagnosis/repairs.ts';
 import { output } from '../../../engine/os/shell/test-box.ts';
-import { Mirror } from '../../../mirror/mirror.ts';
 import type { Container, Pod } from '../../../model/api/generated/types.ts';
 import { commandOf as commandOfChange } from '../../../model/drill/changes.ts';
 import { annotateCommand } from '../../../model/protocol/annotating.ts';

@@ -1,6 +1,6 @@
 /** Mistypes a Service's selector, and repairs one that matches nothing. */
 
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Service } from '../../../model/api/generated/types.ts';
 import { isIdle } from '../../../model/network/service-workloads.ts';
 import { keyIn, splitKey } from '../../../model/objects/keys.ts';

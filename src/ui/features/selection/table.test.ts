@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
+import { Mirror } from '../../../client/mirror/mirror.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { perform } from '../../../engine/inputs/acts/acts.ts';
-import { Mirror } from '../../../mirror/mirror.ts';
 import type { Deployment, Node } from '../../../model/api/generated/types.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
-import type { ClusterOptions } from '../../../model/runs/options.ts';
+import type { ClusterOptions } from '../../../model/state/options.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { readyOf } from '../../../scene/kit/apps.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { mainActions } from './main-actions.ts';

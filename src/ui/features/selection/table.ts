@@ -2,7 +2,7 @@
 import { componentOf } from '../../../model/machines/address.ts';
 import { keyIn } from '../../../model/objects/keys.ts';
 import { traitsOf } from '../../../model/objects/kinds.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { commandOf, scale } from '../../../scene/kit/sheet/acts.ts';
 import { replicasOf } from '../../../scene/kit/status.ts';
 import { TEXT } from '../../kit/free-play-text.ts';

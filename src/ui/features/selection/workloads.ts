@@ -7,7 +7,7 @@ import { tcpPortsOf } from '../../../model/apps/users-port.ts';
 import { isSystemKey, keyIn } from '../../../model/objects/keys.ts';
 import { kindsWhere } from '../../../model/objects/kinds.ts';
 import { selectsLabels } from '../../../model/objects/relations.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { byAge } from '../../../scene/kit/apps.ts';
 
 /** All of these kinds have the fields that are read here. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { Step } from '../../../model/lessons/lesson.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { code } from '../lesson/Prose.tsx';

@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { writeFileAct } from '../../../model/lessons/tasks.ts';
+import { writeFileAct } from '../../../model/laptop.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
 import { sh } from '../../../model/text/shell-word.ts';
 import { Button } from '../../kit/Button.tsx';

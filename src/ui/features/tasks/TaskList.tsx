@@ -1,7 +1,8 @@
 import { type ComponentType, createContext, type ReactNode, use, useState } from 'react';
-import { isWithheld } from '../../../model/lessons/homework.ts';
-import type { Step, Task } from '../../../model/lessons/lesson.ts';
-import { solutionLines } from '../../../model/lessons/tasks.ts';
+import { isWithheld } from '../../../lessons/format/homework.ts';
+import type { Task } from '../../../lessons/format/lesson.ts';
+import { solutionLines } from '../../../lessons/format/tasks.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { FailureNotice } from '../lesson/FailureNotice.tsx';
 import { Prose } from '../lesson/Prose.tsx';

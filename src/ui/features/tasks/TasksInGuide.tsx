@@ -1,4 +1,4 @@
-import { editedIn } from '../../../model/lessons/stop-files.ts';
+import { editedIn } from '../../../lessons/format/stop-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useSession } from '../../session/context.ts';
 import { showTab } from '../../session/view.ts';

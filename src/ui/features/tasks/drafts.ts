@@ -1,4 +1,4 @@
-import type { Task } from '../../../model/lessons/lesson.ts';
+import type { Task } from '../../../lessons/format/lesson.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 

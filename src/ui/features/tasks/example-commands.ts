@@ -1,4 +1,4 @@
-import type { Step } from '../../../model/lessons/lesson.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 
 /** The commands that an example consists of; undefined if it is YAML or JavaScript, or only a part of a command. */
 export function commandsIn(example: string): string[] | undefined {

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../model/api/object.ts';
 import { keyOf } from '../../../model/objects/keys.ts';
 import type { Outcome } from '../../../model/protocol/act.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 
 export type FileState = 'empty' | 'new' | 'differs' | 'same' | 'invalid';
 

@@ -1,6 +1,6 @@
 /** Keeps the files in the editor and those on the simulated laptop the same, whichever side changes them. */
-import type { EditedFile } from '../../../model/lessons/calls.ts';
-import { writeFileAct } from '../../../model/lessons/tasks.ts';
+import type { EditedFile } from '../../../lessons/format/calls.ts';
+import { writeFileAct } from '../../../model/laptop.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { perSession } from '../../session/per-session.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';

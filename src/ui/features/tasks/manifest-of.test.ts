@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../engine/cluster.ts';
 import { loadAllParts } from '../../../engine/parts.ts';
-import { lessonHostOf, Performer } from '../../../worker/lessons/performer.ts';
+import { Performer, stepHostOf } from '../../../runs/steps/performer.ts';
 import { manifestOf } from './manifest-of.ts';
 
 loadAllParts();
-const host = lessonHostOf(createCluster({ workers: 0 }));
+const host = stepHostOf(createCluster({ workers: 0 }));
 
 it.each([
   ['deployment', 'kubectl create deployment web --image=nginx --port=80'],

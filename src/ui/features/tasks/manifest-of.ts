@@ -1,7 +1,7 @@
 import { goYaml } from '../../../model/api/go-yaml.ts';
 import type { KubernetesObject } from '../../../model/api/object.ts';
+import { fieldsAt, remove } from '../../../model/api/unvalidated.ts';
 import { withoutDefaults } from '../../../model/dump/defaults.ts';
-import { fieldsAt, remove } from '../../../model/dump/dumped.ts';
 
 const BOOKKEEPING = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid', 'annotations'];
 const OWN_ANNOTATIONS = ['kubectl.kubernetes.io/last-applied-configuration', 'deployment.kubernetes.io/revision'];

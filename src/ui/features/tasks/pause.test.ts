@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { toggleClock } from '../lesson/clock.ts';
 import { lessonStore } from '../lesson/store.ts';

@@ -1,5 +1,5 @@
 /** A task is done in the engine a moment before the picture has shown it, and before its customers notice. */
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 import { unansweredOf } from '../../../model/traffic/tallies.ts';
 import { perSession } from '../../session/per-session.ts';

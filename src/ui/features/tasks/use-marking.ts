@@ -1,13 +1,14 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { LatestCommand, TaskReport } from '../../../model/lessons/calls.ts';
+import type { LatestCommand, TaskReport } from '../../../lessons/format/calls.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { report } from '../lesson/runner.ts';
-import { call, lessonStore, stopOf } from '../lesson/store.ts';
+import { lessonStore, stopOf } from '../lesson/store.ts';
 import { areAllDone, keepMarks, marksOf, openTaskOf, taskQuestionOf } from '../lesson/task-steps.ts';
 import { useLesson } from '../lesson/use-lesson.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
@@ -68,7 +69,7 @@ export async function mark(session: Session, passMs?: number, looksAhead = false
   const asked = lessonStore(session).getState();
   try {
     const { current: terminal, typedAt } = terminalsStore(session).getState();
-    const { marks, files, latest, damage, underWay } = await call(session, 'mark', {
+    const { marks, files, latest, damage, underWay } = await call(session, 'lessons', 'mark', {
       ...taskQuestionOf(asked),
       passMs,
       terminal,

@@ -1,5 +1,5 @@
-import { hasPicture } from '../../../model/lessons/stop-kinds.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import { hasPicture } from '../../../lessons/format/stop-kinds.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import type { Camera } from '../../session/camera.ts';
 import type { Direction } from '../../session/direction.ts';
 import { preferences } from '../../session/preferences.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { errorIn, mistakeOf } from '../../../model/lessons/tasks.ts';
+import { errorIn, mistakeOf } from '../../../model/text/common-mistakes.ts';
 import { useSession } from '../../session/context.ts';
 import { Coach, CommandCoach } from '../coach/Coach.tsx';
 import { habitOf, slipOf } from '../coach/commands.ts';

@@ -1,6 +1,6 @@
+import { Queue } from '../../../client/queue.ts';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
 import type { TerminalView } from '../../../model/protocol/terminal.ts';
-import { Queue } from '../../../stepping/queue.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';

@@ -1,5 +1,5 @@
 import type { TerminalSize, TerminalView } from '../../../model/cluster.ts';
-import type { Input } from '../../../worker/protocol.ts';
+import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
 import { perSession } from '../../session/per-session.ts';
@@ -50,7 +50,7 @@ const lessonOwnsPause = ({ lesson, phase, auto }: LessonState): boolean =>
   lesson !== undefined && !(phase === 'playing' && auto === 'nothing');
 
 /** Does something at a terminal, and sees to it that an answer comes although the clock is paused. */
-export async function act(session: Session, input: Extract<Input, { terminal: string }>): Promise<void> {
+export async function act(session: Session, input: Extract<Act, { terminal: string }>): Promise<void> {
   if (!session.source.isConnected()) return;
   const done = attempt(session, input);
   if (hasReaderPaused(session) || !lessonOwnsPause(lessonStore(session).getState()))
@@ -74,7 +74,7 @@ export function type(session: Session, text: string): void {
 }
 
 /** A command that only reads is answered by a copy of the cluster, so that looking at the past begins no branch. */
-async function typeInPast(session: Session, input: Extract<Input, { act: 'type' }>): Promise<void> {
+async function typeInPast(session: Session, input: Extract<Act, { act: 'type' }>): Promise<void> {
   const { terminal: id, text, size } = input;
   const place = placeNow(session);
   const output = await session.source.query({ ask: 'outputOfRead', id, text, size });

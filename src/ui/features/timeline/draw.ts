@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../mirror/mirror.ts';
+import type { Mirror } from '../../../client/mirror/mirror.ts';
 import type { Mark } from '../../../model/cluster.ts';
 import { durationText } from '../../../words/duration.ts';
 import { say } from '../../../words/index.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { ObjectRef, Trace as TraceData } from '../../../model/cluster.ts';
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { componentName } from '../../../scene/kit/components.ts';
 import { say } from '../../../words/index.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -1,7 +1,7 @@
 import { type News, repeated } from '../../../classroom/wire.ts';
+import type { LedRun, RunActs } from '../../../model/runs/run.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
-import type { LedRun, RunActs } from '../../../worker/protocol.ts';
-import { readRun } from '../../../worker/run-file.ts';
+import { readRun } from '../../../runs/file/run-file.ts';
 import { lessonStore, NO_LESSON } from '../../features/lesson/store.ts';
 import type { TeachersScreen } from '../../features/teach/scene.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';

@@ -1,5 +1,5 @@
 /** What the picture of an embed shows and offers, before Play and after it. */
-import type { Stop } from '../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../lessons/format/lesson.ts';
 import type { Guidance } from '../../../scene/kit/focus.ts';
 
 const CONTROLS = ['plug/*', 'scale-up/*', 'scale-down/*', 'fault/*', 'repair/*'];

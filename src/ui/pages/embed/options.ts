@@ -1,7 +1,7 @@
+import type { Speed } from '../../../model/protocol/playback.ts';
 import type { Telling } from '../../../model/protocol/story.ts';
 import type { KubernetesVersion } from '../../../model/versions/releases.ts';
 import type { LanguageCode } from '../../../words/languages.ts';
-import type { Speed } from '../../../worker/protocol.ts';
 import {
   type AddressOption,
   type Grammar,

@@ -3,7 +3,7 @@
  * first frame, `figures/player.js` comes with the first press, and `figures/export.js` with the first export.
  */
 import type { Measuring } from '../../../model/figures/size.ts';
-import type { Files } from '../../../model/lessons/lesson.ts';
+import type { Files } from '../../../model/steps/steps.ts';
 import type { Still } from '../../../scene/figure/drawing.ts';
 import type { Film, Touch } from '../../../scene/figure/film.ts';
 import type { SiteLook } from './look.ts';

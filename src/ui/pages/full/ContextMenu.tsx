@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
-import { isBetween } from '../../../model/machines/links.ts';
-import type { Link, Selection } from '../../../model/protocol/selection.ts';
+import { isBetween } from '../../../model/state/links.ts';
+import type { Link, Selection } from '../../../model/state/selection.ts';
 import { brokenText } from '../../../words/index.ts';
 import { groupedItems } from '../../features/selection/grouped-items.ts';
 import { TEXT as FAULTS } from '../../kit/fault-text.ts';

@@ -1,4 +1,4 @@
-import type { Command } from '../../../model/lessons/lesson.ts';
+import type { Command } from '../../../lessons/format/lesson.ts';
 import { code, Prose } from '../../features/lesson/Prose.tsx';
 
 export function Commands({ title, commands }: { readonly title: string; readonly commands: readonly Command[] }) {

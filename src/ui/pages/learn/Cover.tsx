@@ -1,7 +1,8 @@
-import type { LessonGroup } from '../../../lessons/course.ts';
+import type { LessonGroup } from '../../../lessons/course/course.ts';
+import type { Lesson, Stop } from '../../../lessons/format/lesson.ts';
+import { variablesOf } from '../../../lessons/format/variation.ts';
 import { ARCHITECTURE_PARTS, CHAPTERS } from '../../../model/architecture.ts';
-import { filled, type Lesson, type Stop } from '../../../model/lessons/lesson.ts';
-import { variablesOf } from '../../../model/lessons/variation.ts';
+import { filled } from '../../../model/steps/steps.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Icon } from '../../kit/icons.tsx';
 import { Bar } from './Bar.tsx';

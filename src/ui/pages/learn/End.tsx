@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { type LessonState, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Exam, ExamAttempt } from '../../../model/lessons/exam.ts';
+import type { Exam, ExamAttempt } from '../../../lessons/format/exam.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { stopOf } from '../../features/lesson/store.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Exam, ExamAttempt } from '../../../model/lessons/exam.ts';
+import type { Exam, ExamAttempt } from '../../../lessons/format/exam.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,5 +1,4 @@
-import { textOfFailure } from '../../../lessons/attempt-text.ts';
-import { DOMAINS, type Domain } from '../../../model/lessons/curriculum.ts';
+import { DOMAINS, type Domain } from '../../../lessons/format/curriculum.ts';
 import {
   type Exam,
   type ExamAttempt,
@@ -7,9 +6,10 @@ import {
   type ExamTask,
   examScoreOf,
   percentOf,
-} from '../../../model/lessons/exam.ts';
-import type { Step } from '../../../model/lessons/lesson.ts';
-import type { FailedAttempt } from '../../../model/lessons/tasks.ts';
+} from '../../../lessons/format/exam.ts';
+import type { FailedAttempt } from '../../../lessons/format/tasks.ts';
+import { textOfFailure } from '../../../lessons/homework/attempt-text.ts';
+import type { Step } from '../../../model/steps/steps.ts';
 import { sh, withInput } from '../../../model/text/shell-word.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Icon } from '../../kit/icons.tsx';

@@ -1,4 +1,4 @@
-import { type Exam, type ExamAttempt, type ExamTask, earnedBy } from '../../../model/lessons/exam.ts';
+import { type Exam, type ExamAttempt, type ExamTask, earnedBy } from '../../../lessons/format/exam.ts';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './exam.module.css';

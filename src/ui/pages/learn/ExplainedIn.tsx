@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { PageData } from './catalogue.ts';
 import { TEXT } from './text.ts';
 

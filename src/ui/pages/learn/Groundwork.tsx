@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { addressOf, type PageData } from './catalogue.ts';
 import { progress } from './progress/progress.ts';
 import { TEXT } from './text.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { MAX_LESSON_BYTES } from '../../../model/lessons/lesson.ts';
+import { MAX_LESSON_BYTES } from '../../../lessons/format/lesson.ts';
 import { whyNotJson } from '../../../words/files.ts';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
 import { chooseFile, saveFile } from '../../kit/files.ts';

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { numberedHeadingAt } from '../../../lessons/homework-text.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { numberedHeadingAt } from '../../../lessons/homework/homework-text.ts';
 import { WhatIsMissing } from '../../features/hand-in/WhatIsMissing.tsx';
 import { WrittenAnswer } from '../../features/hand-in/WrittenAnswer.tsx';
 import { openHomework, workStore } from '../../features/hand-in/work.ts';

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { type HandIn, type Item, isWorkedOn, itemsOf } from '../../../model/lessons/homework.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import { isPrediction } from '../../../model/lessons/stop-kinds.ts';
-import { stopDataOf } from '../../../stepping/stops.ts';
+import { type HandIn, type Item, isWorkedOn, itemsOf } from '../../../lessons/format/homework.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { isPrediction } from '../../../lessons/format/stop-kinds.ts';
+import { stopDataOf } from '../../../lessons/walk/visits.ts';
 import { HandInDialog, ScoreDialog } from '../../features/hand-in/HandInDialog.tsx';
 import { openItemsOf } from '../../features/hand-in/open-items.ts';
 import {
@@ -20,13 +20,14 @@ import { TEXT } from '../../features/homework/text.ts';
 import { Onward } from '../../features/lesson/Onward.tsx';
 import { answer, leaveStop } from '../../features/lesson/runner.ts';
 import { isAsking } from '../../features/lesson/standing.ts';
-import { call, lessonStore, stopOf } from '../../features/lesson/store.ts';
+import { lessonStore, stopOf } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { saveFiles } from '../../features/tasks/files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import form from '../../kit/Form.module.css';
 import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import styles from './step/frame.module.css';
@@ -148,7 +149,10 @@ export function HomeworkButtons() {
     saveFiles(session);
     keepGoal(session);
     const now = lessonStore(session).getState();
-    const isPossible = await call(session, 'tryEnter', stopDataOf(now, now.index + 1)).then(Boolean, () => false);
+    const isPossible = await call(session, 'lessons', 'tryEnter', stopDataOf(now, now.index + 1)).then(
+      Boolean,
+      () => false,
+    );
     const isSeen = now.index + 1 < (workStore(session).getState().whole?.stops.length ?? 0);
     if (!isPossible) setDialog('blocked');
     else await (isSeen ? revisit(session, now.index + 1) : leaveStop(session, now.index));

@@ -1,6 +1,6 @@
 import { type ComponentType, lazy, useEffect, useState, useSyncExternalStore } from 'react';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
-import { toPayload } from '../../../worker/payload.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { toPayload } from '../../../runs/file/payload.ts';
 import { namesLesson } from '../../features/lesson/recognise.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Bar } from './Bar.tsx';

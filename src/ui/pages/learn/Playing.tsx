@@ -1,7 +1,7 @@
 import { lazy, useCallback, useEffect, useState } from 'react';
-import { type Lesson, viewAt } from '../../../model/lessons/lesson.ts';
-import { isHandsOn } from '../../../model/lessons/tasks.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import { type Lesson, viewAt } from '../../../lessons/format/lesson.ts';
+import { isHandsOn } from '../../../lessons/format/tasks.ts';
 import { askedVersion } from '../../features/lesson/asked-version.ts';
 import { prepareLesson } from '../../features/lesson/first-stop.ts';
 import { Problems } from '../../features/lesson/Problems.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { DIFFICULTIES, DOMAINS, type Domain, TOPICS } from '../../../model/lessons/curriculum.ts';
+import { DIFFICULTIES, DOMAINS, type Domain, TOPICS } from '../../../lessons/format/curriculum.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
 import { Done } from './Done.tsx';

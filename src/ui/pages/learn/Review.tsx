@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Asking, Verdict } from '../../features/lesson/Asking.tsx';
 import { Prose } from '../../features/lesson/Prose.tsx';
 import { Article } from './Article.tsx';

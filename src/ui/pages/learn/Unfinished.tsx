@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { Icon } from '../../kit/icons.tsx';
 import { Article } from './Article.tsx';

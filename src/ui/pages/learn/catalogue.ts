@@ -1,5 +1,5 @@
-import type { LessonGroup } from '../../../lessons/course.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { LessonGroup } from '../../../lessons/course/course.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { TEXT } from './text.ts';
 
 /** What lists say of a lesson of the course. */

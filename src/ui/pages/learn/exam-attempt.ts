@@ -1,9 +1,10 @@
 /** An attempt at an exam is part of the lesson's place, so it is kept with the cluster across a reload. */
 import { useEffect } from 'react';
-import { type Exam, type ExamAttempt, examScoreOf, percentOf } from '../../../model/lessons/exam.ts';
+import { type Exam, type ExamAttempt, examScoreOf, percentOf } from '../../../lessons/format/exam.ts';
 import { report } from '../../features/lesson/runner.ts';
-import { call, lessonStore, stopDataNow } from '../../features/lesson/store.ts';
+import { lessonStore, stopDataNow } from '../../features/lesson/store.ts';
 import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';
 import { note, progress, progressIdOf } from './progress/progress.ts';
@@ -45,7 +46,7 @@ export function useAttempt(exam: Exam): ExamAttempt | undefined {
 
 async function mark(session: Session, exam: Exam, since: number): Promise<void> {
   const asked = lessonStore(session).getState();
-  const { marks, failures } = await call(session, 'markExam', { stopData: stopDataNow(session), since });
+  const { marks, failures } = await call(session, 'lessons', 'markExam', { stopData: stopDataNow(session), since });
   if (lessonStore(session).getState().attempt?.startedAt !== asked.attempt?.startedAt) return;
   changeAttempt(session, { marks, failures });
   const id = progressIdOf(asked);

@@ -1,5 +1,5 @@
-import { type LessonVersion, revisionOf, textOfProgress } from '../../../lessons/released-texts.ts';
-import type { Lesson } from '../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { type LessonVersion, revisionOf, textOfProgress } from '../../../released/lessons/released-texts.ts';
 import { openLesson } from '../../features/lesson/runner.ts';
 import { lessonAsSaved, releasedTextsOf, versionOfText } from '../../features/lesson/source.ts';
 import { workToResume } from '../../features/runs/kept.ts';

@@ -1,6 +1,6 @@
 /** What the narrator says at a step. Its names and numbers are the cluster's. */
 import { shortHost } from '../../../model/machines/short-host.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { outageOf } from './outage.ts';
 import { TEXT } from './text.ts';

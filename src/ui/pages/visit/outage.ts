@@ -1,7 +1,7 @@
 /** How far the cluster has come with an outage. The narrator says only what follows from this. */
 import type { Node, Pod } from '../../../model/api/generated/types.ts';
 import { podState } from '../../../model/pods/pod-status.ts';
-import { type ClusterState, objectsOf } from '../../../model/protocol/cluster-state.ts';
+import { type ClusterState, objectsOf } from '../../../model/state/cluster-state.ts';
 import { mainUsers } from '../../../model/traffic/requests.ts';
 
 export interface Outage {

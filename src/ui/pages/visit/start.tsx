@@ -1,6 +1,6 @@
 /** The page of a first visit. src/boot.ts runs it in place of src/main.tsx, to which it hands its run at the end. */
 import { type ReactNode, useState } from 'react';
-import { createWorkerSource, loadVisitRecording } from '../../../worker/client.ts';
+import { createWorkerSource, loadVisitRecording } from '../../../client/client.ts';
 import { renderPage } from '../../kit/failures/render-page.tsx';
 import { rememberVisit, TOUR } from '../../kit/first-visit.ts';
 import { takeFontsAfter } from '../../kit/fonts.ts';

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
-import { record } from '../../../headless/record-visit.ts';
+import { createWorkerSource } from '../../../client/client.ts';
+import type { LineListeners } from '../../../client/engine-connection.ts';
+import { Stepper } from '../../../client/stepper.ts';
+import type { ToWorker } from '../../../model/channel/messages.ts';
 import type { RecordedVisit } from '../../../model/runs/first-visit.ts';
 import { countEndpoints } from '../../../model/traffic/requests.ts';
 import { COMPONENT_PARTS } from '../../../scene/map/parts.ts';
-import { Stepper } from '../../../stepping/stepper.ts';
-import { createWorkerSource } from '../../../worker/client.ts';
-import type { LineListeners } from '../../../worker/engine-connection.ts';
+import { record } from '../../../server/headless/record-visit.ts';
 import { openEngine } from '../../../worker/open.ts';
-import type { ToWorker } from '../../../worker/protocol.ts';
 import { createSession } from '../../session/create-session.ts';
 import type { Session } from '../../session/session.ts';
 import { detourNarrationOf } from './detour-narration.ts';
@@ -26,7 +26,7 @@ let live: Session;
 
 vi.stubGlobal('document', { addEventListener: () => {}, querySelector: () => null });
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
-vi.mock('../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => post({ type: 'pause' }) };
@@ -60,7 +60,7 @@ it.each([ONE, TWO, THREE])('the engine goes on where the recording is after the 
   expect(tour.store.getState()).toMatchObject({ step: 'cut', shown: live });
   const last = recording.cuts[node]?.at(-1)?.frame;
   live.source.pause();
-  await live.source.query({ ask: 'lesson', call: 'pass', with: last?.now ?? 0 });
+  await live.source.query({ ask: 'call', service: 'run', name: 'pass', given: last?.now ?? 0 });
   const [theirs, ours] = [recorded, live].map(({ mirror }) =>
     mirror.podsOnNode(node).filter((key) => key.includes('/shop-')),
   );

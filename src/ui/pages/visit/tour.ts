@@ -3,6 +3,8 @@
  * branch of its own, so the run that the script describes never changes.
  */
 import { createStore } from 'zustand/vanilla';
+import { Queue } from '../../../client/queue.ts';
+import { Stepper } from '../../../client/stepper.ts';
 import type { TrailEntry } from '../../../model/pictures/trail.ts';
 import {
   pullingPlug,
@@ -12,8 +14,6 @@ import {
   VISIT_SETUP,
 } from '../../../model/runs/first-visit.ts';
 import { switchPower } from '../../../scene/kit/sheet/acts.ts';
-import { Queue } from '../../../stepping/queue.ts';
-import { Stepper } from '../../../stepping/stepper.ts';
 import { createCluster } from '../../session/cluster.ts';
 import type { Session } from '../../session/session.ts';
 import { outageOf } from './outage.ts';

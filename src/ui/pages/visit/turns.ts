@@ -1,7 +1,7 @@
 /** Three times, the reader does a part's job before the part does it. */
 
 import { isSystemKey } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { workersOf } from './outage.ts';
 import type { Step } from './steps.ts';
 import { TEXT } from './text.ts';

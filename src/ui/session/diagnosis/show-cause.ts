@@ -1,5 +1,5 @@
 import type { Finding } from '../../../model/protocol/diagnosis.ts';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import type { Session } from '../session.ts';
 import { select, showDetails } from '../view.ts';
 

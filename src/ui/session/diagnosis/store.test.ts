@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/lesson-files.ts';
 import { createCluster } from '../../../engine/index.ts';
-import { troubleOf } from '../../../health/at-rest.ts';
+import { troubleOf } from '../../../scene/health/at-rest.ts';
 import { lessonStore } from '../../features/lesson/store.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { chainToCause, diagnosisStore } from './store.ts';
@@ -23,7 +23,7 @@ it('has the chain from the users to the cause, and gives both up during a challe
     expect.stringMatching(/^Pod\/default\/web-/),
     'node/kind-worker',
   ]);
-  lessonStore(session).setState({ lesson: lessonAt('src/lessons/challenges/no-room.yaml') });
+  lessonStore(session).setState({ lesson: lessonAt('src/lessons/course/challenges/no-room.yaml') });
   expect(chainToCause(store.getState())).toEqual([]);
   expect(troubleOf([], store.getState())).toEqual({ lead: 'web answers 0 % of requests.', rest: '' });
   expect(JSON.stringify(store.getState())).not.toContain('kind-worker');

@@ -1,7 +1,7 @@
 /** Has the engine work out what becomes of the findings, for as long as a component shows that. */
 import { useEffect } from 'react';
-import { isHarmful } from '../../../health/what-is-said.ts';
 import { type Prognosis, timeOfOutlook } from '../../../model/protocol/diagnosis.ts';
+import { isHarmful } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../context.ts';
 import { perSession } from '../per-session.ts';
 import { useMirror } from '../selectors.ts';

@@ -1,7 +1,7 @@
-import { outlookText } from '../../../health/finding-text.ts';
-import { TEXT } from '../../../health/text.ts';
-import { isHarmful } from '../../../health/what-is-said.ts';
 import type { Finding, Repair } from '../../../model/protocol/diagnosis.ts';
+import { outlookText } from '../../../scene/health/finding-text.ts';
+import { TEXT } from '../../../scene/health/text.ts';
+import { isHarmful } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../context.ts';
 import { useMirror } from '../selectors.ts';
 import { usePrognoses } from './use-prognoses.ts';

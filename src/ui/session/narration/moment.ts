@@ -1,6 +1,7 @@
 /** Collects what could be said about the moment that a session shows, and has one of it chosen. */
-import { type Moment, type Progress, progressOf, type Said, whatIsSaid } from '../../../health/what-is-said.ts';
+
 import type { Beat } from '../../../model/protocol/story.ts';
+import { type Moment, type Progress, progressOf, type Said, whatIsSaid } from '../../../scene/health/what-is-said.ts';
 import { diagnosisStore } from '../diagnosis/store.ts';
 import type { Session } from '../session.ts';
 import { hasNextBeat } from '../story.ts';

@@ -1,8 +1,8 @@
 import { type ComponentType, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Said, Verdict } from '../../../health/what-is-said.ts';
 import type { Beat } from '../../../model/protocol/story.ts';
 import { drawsMap } from '../../../model/view-addresses.ts';
+import type { Said, Verdict } from '../../../scene/health/what-is-said.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import type { Situation } from '../../../scene/kit/scene.ts';
 import { comingText, type Sentence, sentenceOf, waitText, writtenSentence } from '../../../scene/kit/sentence.ts';

@@ -1,6 +1,6 @@
 /** A sentence repeats the colours of the things that it names: an app's hue, and blue for the component that acts. */
 import { splitKey } from '../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
 import { Apps } from '../../../scene/kit/apps.ts';
 import { BRAND } from '../../../scene/kit/colours.ts';
 import { componentName } from '../../../scene/kit/components.ts';

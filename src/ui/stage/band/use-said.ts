@@ -1,7 +1,7 @@
 /** Keeps what is said up to date, and measures how long a step has been on the screen. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Said } from '../../../health/what-is-said.ts';
+import type { Said } from '../../../scene/health/what-is-said.ts';
 import { useSession } from '../../session/context.ts';
 import { useDiagnosis } from '../../session/diagnosis/use-diagnosis.ts';
 import { progressIn, saidIn, type Voices } from '../../session/narration/moment.ts';

@@ -1,6 +1,6 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
-import { isBetween } from '../../../model/machines/links.ts';
+import { isBetween } from '../../../model/state/links.ts';
 import { TEXT } from '../../../scene/kit/diagram-text.ts';
 import { type Point, svgPath } from '../../../scene/kit/geometry.ts';
 import type { Scene, Wire } from '../../../scene/kit/scene.ts';

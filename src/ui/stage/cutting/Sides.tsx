@@ -1,7 +1,7 @@
 import { useStore as useFlowStore } from '@xyflow/react';
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { sideOfPart } from '../../../model/machines/links.ts';
+import { sideOfPart } from '../../../model/state/links.ts';
 import { bottom, type Rect, right } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { useSession } from '../../session/context.ts';

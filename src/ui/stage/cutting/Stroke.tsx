@@ -1,6 +1,6 @@
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useEffect, useEffectEvent, useState } from 'react';
-import { sideOfPart } from '../../../model/machines/links.ts';
+import { sideOfPart } from '../../../model/state/links.ts';
 import { type Point, pathOf, svgPath } from '../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { TEXT } from '../../kit/fault-text.ts';

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../model/api/generated/types.ts';
-import { sideOfPart } from '../../../model/machines/links.ts';
+import { sideOfPart } from '../../../model/state/links.ts';
 import { TEXT } from '../../kit/active-fault-text.ts';
 import { spokenSide } from '../../session/fault-sides.ts';
 import { drawingStore, press, type Side } from '../../session/partition-drawing.ts';

@@ -1,10 +1,11 @@
 /** Paints the messages that are on their way. It reads the session, and knows nothing of React. */
+
+import { prefersReducedMotion } from '../../../client/client.ts';
 import type { MessageView } from '../../../model/cluster.ts';
 import { distanceTo, type Path, type Point, pointAt } from '../../../scene/kit/geometry.ts';
 import { flyingAt, hueOfMessage, MOST_DOTS, messageMarks, pathsIn, shareOf } from '../../../scene/kit/motion.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
 import { hasFactWords, messageLabel } from '../../../words/first-words.ts';
-import { prefersReducedMotion } from '../../../worker/client.ts';
 import { colour } from '../../kit/colours.ts';
 import { virtualNow } from '../../session/playback.ts';
 import { preferences } from '../../session/preferences.ts';

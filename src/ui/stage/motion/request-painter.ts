@@ -1,8 +1,9 @@
 /** Paints the requests that are on their way, and says when they have to be painted again. It knows nothing of React. */
+
+import { prefersReducedMotion } from '../../../client/client.ts';
 import { Beads } from '../../../scene/kit/beads.ts';
 import { beadMarks } from '../../../scene/kit/motion.ts';
 import type { Scene } from '../../../scene/kit/scene.ts';
-import { prefersReducedMotion } from '../../../worker/client.ts';
 import { virtualNow } from '../../session/playback.ts';
 import type { Session } from '../../session/session.ts';
 import { MotionCanvas, type Screen } from './canvas.ts';

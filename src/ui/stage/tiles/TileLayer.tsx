@@ -11,7 +11,7 @@ import {
   useRef,
 } from 'react';
 import { useStore } from 'zustand';
-import type { Selection } from '../../../model/protocol/selection.ts';
+import type { Selection } from '../../../model/state/selection.ts';
 import { clamp, type Point, rect } from '../../../scene/kit/geometry.ts';
 import { type Box, cellAt, type Scene, type Tiles } from '../../../scene/kit/scene.ts';
 import { nodeLabel } from '../../../scene/kit/status.ts';

@@ -1,6 +1,6 @@
 /** What an operator wants and finds for one parent, for the views that draw its loop. */
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
-import type { ControllerLoop } from '../../../../model/views/controller-loop.ts';
+import type { ControllerLoop } from '../../../../model/protocol/controller-loop.ts';
 import { objectKey } from '../../../api/client/index.ts';
 import { childrenOf } from './reconcile.ts';
 import { controllerIn, informerOf, type OperatorProcess, PARENTS } from './state.ts';

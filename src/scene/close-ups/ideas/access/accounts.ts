@@ -1,10 +1,10 @@
 /** The rows of the table of ServiceAccounts: what runs as each, and what it may do where. */
 
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { accountsOf, ownWorkloadsIn } from '../../../../model/apps/app-accounts.ts';
 import { groupRightsOf, isFarReaching, risksBeyondWildcardsOf } from '../../../../model/apps/group-rights.ts';
 import { privilegesOf } from '../../../../model/apps/privileges.ts';
 import { halfOf, type Risk, risksOf, rolesGranting } from '../../../../model/apps/risks.ts';
+import { accountsOf, ownWorkloadsIn } from '../../../../model/drill/app-accounts.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { storeOf } from '../../../../model/objects/object-store.ts';
 import { podTemplateOf } from '../../../../model/objects/references.ts';

@@ -3,7 +3,7 @@
 import type { Role, RoleBinding } from '../../../../model/api/generated/types.ts';
 import { keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { BoundRole, Identity, Permit } from '../../../../model/pictures/access.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { BAD, CANVAS, GOOD, INK, OUTLINE, SOFT, SURFACE } from '../../../kit/colours.ts';
 import { bottom, centre, type Point, point, type Rect, rect } from '../../../kit/geometry.ts';
 import { attemptOf, remove } from '../../../kit/sheet/acts.ts';

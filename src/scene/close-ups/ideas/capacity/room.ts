@@ -2,7 +2,7 @@
 import type { ConfigMap, Node, Pod } from '../../../../model/api/generated/types.ts';
 import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
 import { requestsOf } from '../../../../model/pods/resource-requests.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { type App, byAge, templateOf } from '../../../kit/apps.ts';
 import { amountIn, parseAmount, type Resource } from '../../../kit/sheet/amounts.ts';
 import {

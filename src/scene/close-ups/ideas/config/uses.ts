@@ -1,7 +1,7 @@
 /** Which keys of ConfigMaps and Secrets a container reads, and by which way. */
 import type { ConfigMap, Container, KeyToPath, Pod, Volume } from '../../../../model/api/generated/types.ts';
 import { keyOf } from '../../../../model/objects/keys.ts';
-import type { ClusterState } from '../../../../model/protocol/cluster-state.ts';
+import type { ClusterState } from '../../../../model/state/cluster-state.ts';
 
 export interface Use {
   /** The key of the ConfigMap or Secret. */

@@ -5,7 +5,7 @@ import { selects } from '../../../../model/api/selectors.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import type { PodLife } from '../../../../model/pictures/past.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { type App, byAge, templateOf } from '../../../kit/apps.ts';
 import { workersOf } from '../../../kit/sheet/nodes.ts';
 import { takesRoom } from '../../../kit/sheet/scheduling.ts';

@@ -2,7 +2,7 @@
 import type { Node, Pod } from '../../../../model/api/generated/types.ts';
 import { isSystemKey, keyIn } from '../../../../model/objects/keys.ts';
 import { requestsOf } from '../../../../model/pods/resource-requests.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { byAge } from '../../../kit/apps.ts';
 import { BAD, INK, ON_APP, SOFT, SURFACE, SYSTEM_COLOUR } from '../../../kit/colours.ts';
 import { point, type Rect, rect, right } from '../../../kit/geometry.ts';

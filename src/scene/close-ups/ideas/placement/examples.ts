@@ -1,4 +1,4 @@
-import type { MachineSpec } from '../../../../model/runs/options.ts';
+import type { MachineSpec } from '../../../../model/state/options.ts';
 import type { Example } from '../../../kit/scene.ts';
 import { patch, scale } from '../../../kit/sheet/acts.ts';
 import { apply, UNTIL_READY, workload } from '../../../kit/sheet/examples.ts';

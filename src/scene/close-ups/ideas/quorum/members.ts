@@ -1,5 +1,5 @@
 /** The members of etcd as they see themselves, and the sides into which a cut divides them. */
-import type { ActiveFault } from '../../../../model/protocol/faults.ts';
+import type { ActiveFault } from '../../../../model/state/faults.ts';
 import { type ComponentView, viewOf } from '../../../../model/views/components.ts';
 import type { EtcdView } from '../../../../model/views/etcd.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

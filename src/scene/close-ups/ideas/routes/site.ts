@@ -8,7 +8,7 @@ import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
 import type { ProxyQuestion, RouteRule } from '../../../../model/pictures/network.ts';
 import type { PastRequest } from '../../../../model/pictures/past.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { selects } from '../../../kit/apps.ts';
 import { workersOf } from '../../../kit/sheet/nodes.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';

@@ -3,7 +3,7 @@ import { keyIn } from '../../../../model/objects/keys.ts';
 import { traitsOf } from '../../../../model/objects/kinds.ts';
 import { servingContainer } from '../../../../model/pictures/serving-container.ts';
 import type { Shutdown } from '../../../../model/pictures/workloads.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { type App, selects, templateOf } from '../../../kit/apps.ts';
 import { BAD, GOOD, OUTLINE, SOFT } from '../../../kit/colours.ts';
 import { point } from '../../../kit/geometry.ts';

@@ -7,7 +7,7 @@ import type {
   Pod,
 } from '../../../../model/api/generated/types.ts';
 import { keyIn, keyOf } from '../../../../model/objects/keys.ts';
-import { objectsOf } from '../../../../model/protocol/cluster-state.ts';
+import { objectsOf } from '../../../../model/state/cluster-state.ts';
 import { containerName, statusOf } from '../../../kit/sheet/opened-pod.ts';
 import type { Sheet } from '../../../kit/sheet/sheet.ts';
 import { appOf, fittest, livesOf, subjectOf } from '../../../kit/sheet/subjects.ts';

@@ -1,10 +1,10 @@
 /** A reader in front of a picture, without a browser: for the tests. */
 import { createCluster, Lookahead, perform, type SimulatedCluster } from '../../../../engine/index.ts';
-import { answered, watchCluster } from '../../../../headless/scene.ts';
 import type { Act } from '../../../../model/protocol/act.ts';
 import type { Beat } from '../../../../model/protocol/story.ts';
-import type { ClusterOptions } from '../../../../model/runs/options.ts';
+import type { ClusterOptions } from '../../../../model/state/options.ts';
 import type { IdeaName } from '../../../../model/view-addresses.ts';
+import { answered, watchCluster } from '../../../../server/headless/scene.ts';
 import type { Focus } from '../../../kit/focus.ts';
 import type { Size } from '../../../kit/geometry.ts';
 import type { Box, Scene, View } from '../../../kit/scene.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Mirror } from '../../../../mirror/mirror.ts';
+import type { Mirror } from '../../../../client/mirror/mirror.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
-import { toPayload } from '../../../../worker/payload.ts';
+import { toPayload } from '../../../../runs/file/payload.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import form from '../../../kit/Form.module.css';

@@ -1,6 +1,6 @@
+import { toPayload } from '../../../../runs/file/payload.ts';
+import { runToPayload } from '../../../../runs/file/run-file.ts';
 import { say } from '../../../../words/index.ts';
-import { toPayload } from '../../../../worker/payload.ts';
-import { runToPayload } from '../../../../worker/run-file.ts';
 import { lessonStore, linkedNameOf } from '../../../features/lesson/store.ts';
 import { takeMoment } from '../../../features/runs/moment.ts';
 import { mayShare } from '../../../features/runs/sharing.ts';

@@ -1,5 +1,5 @@
-import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
-import { fromPayload } from '../../../../worker/payload.ts';
+import { showsControlPlane } from '../../../../model/shown-parts.ts';
+import { fromPayload } from '../../../../runs/file/payload.ts';
 import { loadFile } from '../../../kit/load-file.ts';
 import type { EmbedOptions } from '../options.ts';
 import { PICTURED_WORKERS, readPicture, type Still, stillLayoutFor } from '../picture.ts';

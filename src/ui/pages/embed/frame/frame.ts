@@ -1,4 +1,4 @@
-import { toPayload } from '../../../../worker/payload.ts';
+import { toPayload } from '../../../../runs/file/payload.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
 import { readPicture, type Still } from '../picture.ts';
 import type { Bookmark, Player } from '../player-api.ts';

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { Goal, Hints } from '../../../features/lesson/Goal.tsx';
 import { TaskList } from '../../../features/tasks/TaskList.tsx';
 import { useMarking } from '../../../features/tasks/use-marking.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { runToPayload } from '../../../../worker/run-file.ts';
+import { runToPayload } from '../../../../runs/file/run-file.ts';
 import { followMoment } from '../../../features/runs/moment.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { useSession } from '../../../session/context.ts';

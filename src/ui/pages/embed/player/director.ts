@@ -1,7 +1,8 @@
-import { Queue } from '../../../../stepping/queue.ts';
-import { runFromPayload, runToPayload } from '../../../../worker/run-file.ts';
-import { call, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { Queue } from '../../../../client/queue.ts';
+import { runFromPayload, runToPayload } from '../../../../runs/file/run-file.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { call } from '../../../session/calls.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
 import { isExercise } from '../guidance.ts';
@@ -65,7 +66,7 @@ export class Director {
       if (teller === 'reader') session.direction.setState({ only });
       // Acts of the same instant make one story, which would begin with the earlier act again.
       if (teller === 'reader' && session.story.getState().story?.since === session.mirror.now)
-        await call(session, 'pass', session.mirror.now + 1);
+        await call(session, 'run', 'pass', session.mirror.now + 1);
       send();
       this.store.setState({ show: await showFromNow(session, this.show.title) });
       if (teller === 'page') return;

@@ -1,4 +1,4 @@
-import { shownAt } from '../../../../model/lessons/lesson.ts';
+import { shownAt } from '../../../../lessons/format/lesson.ts';
 import { beatText, say } from '../../../../words/index.ts';
 import { lessonStore, sentenceOf, stopOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import { releasedTextsOf } from '../../../../../scripts/released-lessons.ts';
-import { COURSE } from '../../../../lessons/course.ts';
-import { indexOfStop } from '../../../../lessons/stop-names.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import { COURSE } from '../../../../lessons/course/course.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { indexOfStop } from '../../../../released/lessons/stop-names.ts';
 import { withStops } from './lesson-show.ts';
 
-const ours = (id: string) => ({ id, source: lessonAt(`src/lessons/basics/${id}.yaml`) });
+const ours = (id: string) => ({ id, source: lessonAt(`src/lessons/course/basics/${id}.yaml`) });
 
 it.each(COURSE.basics)('an embed can still name every stop that %s was released with', async (id) => {
   const found = ours(id);

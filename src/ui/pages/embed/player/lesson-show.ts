@@ -1,5 +1,5 @@
-import { indexOfStop } from '../../../../lessons/stop-names.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { indexOfStop } from '../../../../released/lessons/stop-names.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
 import * as runner from '../../../features/lesson/runner.ts';
 import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../features/lesson/source.ts';

@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client';
+import { createWorkerSource } from '../../../../client/client.ts';
 import type { Outcome } from '../../../../model/protocol/act.ts';
-import { createWorkerSource } from '../../../../worker/client.ts';
-import { readAct } from '../../../../worker/run-file.ts';
+import { readAct } from '../../../../runs/file/run-file.ts';
 import { lessonStore } from '../../../features/lesson/store.ts';
 import { retryScripts, waitForRetry } from '../../../kit/failures/missing-scripts.ts';
 import { Page } from '../../../kit/failures/Page.tsx';

@@ -1,4 +1,4 @@
-import type { Mirror } from '../../../../mirror/mirror.ts';
+import type { Mirror } from '../../../../client/mirror/mirror.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
 import { componentOf } from '../../../../model/machines/address.ts';
 import { podState } from '../../../../model/pods/pod-status.ts';

@@ -1,5 +1,5 @@
-import type { Run } from '../../../../worker/protocol.ts';
-import { stepperOf } from '../../../features/lesson/store.ts';
+import type { Run } from '../../../../model/runs/run.ts';
+import { stepperOf } from '../../../session/calls.ts';
 import { loadRun } from '../../../session/load-run.ts';
 import type { Session } from '../../../session/session.ts';
 import { nextBeat, onceRead } from '../../../session/story.ts';

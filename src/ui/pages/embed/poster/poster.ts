@@ -1,4 +1,4 @@
-import { showsControlPlane } from '../../../../model/lessons/shown-parts.ts';
+import { showsControlPlane } from '../../../../model/shown-parts.ts';
 import { svg } from '../../figure/dom.ts';
 import { FilmScreen as Painter } from '../../figure/picture.ts';
 import { type PicturedNode, type Still, stillLayoutFor, type Target } from '../picture.ts';

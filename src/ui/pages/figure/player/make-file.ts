@@ -7,7 +7,7 @@ import {
   movieOf,
   pngOf,
   svgOf,
-} from '../../../../export/index.ts';
+} from '../../../../client/export/index.ts';
 import { plainText } from '../../../../model/figures/figure.ts';
 import { type Film, frameAt, sceneAt } from '../../../../scene/figure/film.ts';
 import { type Caption, captionScene } from '../../../../scene/kit/caption.ts';

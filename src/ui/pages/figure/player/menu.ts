@@ -1,6 +1,7 @@
 /** The one menu that holds all that leaves the page. */
+
+import { toPayload } from '../../../../runs/file/payload.ts';
 import { type Film, frameAt } from '../../../../scene/figure/film.ts';
-import { toPayload } from '../../../../worker/payload.ts';
 import { copyText, saveFile } from '../../../kit/files.ts';
 import { fullPageAt, servesPages } from '../../../kit/host-pages.ts';
 import { type FigureScope, type FileOrder, loadScript } from '../api.ts';

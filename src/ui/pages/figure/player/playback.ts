@@ -10,7 +10,7 @@ import {
   type Values,
   valuesOf,
 } from '../../../../model/figures/controls.ts';
-import type { Files } from '../../../../model/lessons/lesson.ts';
+import type { Files } from '../../../../model/steps/steps.ts';
 import { drawingOf } from '../../../../scene/figure/drawing.ts';
 import { type Film, type FilmFrame, frameAt, frameIndexAt, sceneAt } from '../../../../scene/figure/film.ts';
 import type { Move } from '../../../../scene/figure/live.ts';

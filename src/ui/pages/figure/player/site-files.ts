@@ -1,7 +1,7 @@
 /** Fetches the files that a figure names, where no build has put them into the page. */
 
 import { MAX_FIGURE_FILE_BYTES } from '../../../../model/figures/figure.ts';
-import type { Files } from '../../../../model/lessons/lesson.ts';
+import type { Files } from '../../../../model/steps/steps.ts';
 import { decodeFile } from '../../../../model/text/decode-text.ts';
 import { readAnyFile } from '../../../kit/read-any-file.ts';
 

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { componentOf } from '../../../../model/machines/address.ts';
+import type { CompareWith } from '../../../../model/protocol/comparison.ts';
 import { durationText } from '../../../../words/duration.ts';
-import type { CompareWith } from '../../../../worker/protocol.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Dialog } from '../../../kit/Dialog.tsx';
 import parts from '../../../kit/Form.module.css';

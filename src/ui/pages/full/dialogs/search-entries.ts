@@ -1,8 +1,8 @@
 /** Everything that the search box finds. */
 
 import english from '../../../../languages/en/search.json';
-import lessons from '../../../../lessons/course.ts?titles';
-import { phrase } from '../../../../lessons/overlay.ts';
+import lessons from '../../../../lessons/course/course.ts?titles';
+import { phrase } from '../../../../lessons/format/overlay.ts';
 import { isSystemKey, keyIn, splitKey } from '../../../../model/objects/keys.ts';
 import { search } from '../../../../model/objects/search.ts';
 import { IDEAS } from '../../../../model/view-addresses.ts';

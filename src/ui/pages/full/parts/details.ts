@@ -1,6 +1,6 @@
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
-import type { Selection } from '../../../../model/protocol/selection.ts';
+import type { Selection } from '../../../../model/state/selection.ts';
 import { drawsMap } from '../../../../model/view-addresses.ts';
 import { isOpened } from '../../../features/actions/lesson-actions.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';

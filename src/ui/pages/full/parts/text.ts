@@ -1,6 +1,6 @@
 import english from '../../../../languages/en/app.json';
+import type { LoadReport, Missed } from '../../../../model/runs/run.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
-import type { LoadReport, Missed } from '../../../../worker/protocol.ts';
 
 const MESSAGES = catalogue('app', english);
 

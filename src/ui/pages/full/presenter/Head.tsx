@@ -2,9 +2,9 @@
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Said } from '../../../../health/what-is-said.ts';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { drawsMap } from '../../../../model/view-addresses.ts';
+import type { Said } from '../../../../scene/health/what-is-said.ts';
 import { waitText } from '../../../../scene/kit/sentence.ts';
 import { Goal } from '../../../features/lesson/Goal.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';

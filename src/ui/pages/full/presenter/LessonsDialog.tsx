@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { COURSE } from '../../../../lessons/course.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import { COURSE } from '../../../../lessons/course/course.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { chooseLesson, makeLesson } from '../../../features/editor/lessons.ts';
 import { openHandout } from '../../../features/export/lesson-files.ts';
 import { draftText, openLessonEditor } from '../../../features/lesson/draft.ts';

@@ -1,7 +1,7 @@
 /** The pages of a slide that take the picture's place. */
 import { createElement } from 'react';
 import { useStore } from 'zustand';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { BulletList, Prose } from '../../../features/lesson/Prose.tsx';
 import { textOfRow } from '../../../features/lesson/printed-rows.ts';
 import { stopOf } from '../../../features/lesson/store.ts';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { detourStore } from '../../../features/lesson/detour.ts';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';

@@ -1,4 +1,4 @@
-import type { StopRun } from '../../../../model/lessons/calls.ts';
+import type { StopRun } from '../../../../lessons/format/calls.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { minuteText } from '../../../kit/time.ts';
 import { useNow } from '../../../session/selectors.ts';

@@ -20,9 +20,9 @@ export async function keepDetour(session: Session): Promise<void> {
   say(session, TEXT.keep.working);
   const engine = openBackgroundEngine();
   try {
-    let made = await engine.call('draft', { ...run, detour: { start, leadIn } });
+    let made = await engine.call('teaching', 'draft', { ...run, detour: { start, leadIn } });
     // The slides keep the run's seed, so no other seed is waited for.
-    while ('tried' in made) made = made.early ?? (await engine.call('draft', null));
+    while ('tried' in made) made = made.early ?? (await engine.call('teaching', 'draft', null));
     if (made.stops.length === 0) return say(session, TEXT.keep.nothing);
     reopenDraft(textOfDetour(leadIn, made, `${TEXT.labels.whatIf} ${stopOf(state)?.name}`, layers));
     say(session, TEXT.keep.done(leadIn.stops.length + made.stops.length));

@@ -1,5 +1,5 @@
-import { progressOf } from '../../../../health/what-is-said.ts';
-import { DONT_KNOW } from '../../../../model/lessons/lesson.ts';
+import { DONT_KNOW } from '../../../../lessons/format/lesson.ts';
+import { progressOf } from '../../../../scene/health/what-is-said.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import {
@@ -13,11 +13,12 @@ import {
   solveTask,
 } from '../../../features/lesson/runner.ts';
 import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
-import { call, isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';
 import type { Move } from '../../../features/teach/notes-line.ts';
 import { wallStore } from '../../../features/teach/wall.ts';
 import { explainNothing } from '../../../kit/terms/explaining.ts';
+import { call } from '../../../session/calls.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
@@ -152,7 +153,7 @@ function moveInStory(session: Session, to: Exclude<Move, 'blank'>): void {
     if (playing) session.source.play();
   }
   // While the clock runs in real time for a command, the story only keeps up with it.
-  else if (coming && rate === 1) void call(session, 'pass', coming.to);
+  else if (coming && rate === 1) void call(session, 'run', 'pass', coming.to);
   else runAction(session, 'step');
 }
 

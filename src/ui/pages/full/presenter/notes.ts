@@ -1,4 +1,4 @@
-import type { Question } from '../../../../model/lessons/lesson.ts';
+import type { Question } from '../../../../lessons/format/lesson.ts';
 import { beatText } from '../../../../words/index.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { comingBeat } from '../../../features/lesson/runner.ts';

@@ -1,5 +1,5 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
-import type { PrintedLine } from '../../../../model/lessons/calls.ts';
+import type { PrintedLine } from '../../../../model/steps/printed-lines.ts';
 import { ONLY_LOOKS, REFUSAL } from '../../../features/lesson/command-kinds.ts';
 import { rowsOfLine } from '../../../features/lesson/printed-rows.ts';
 

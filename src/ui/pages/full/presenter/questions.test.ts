@@ -3,26 +3,26 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import { createCluster, perform, type SimulatedCluster } from '../../../../engine/index.ts';
 import { SEED } from '../../../../engine/testing/effort.ts';
+import { filesAt } from '../../../../lessons/format/stop-files.ts';
+import { enter } from '../../../../lessons/play/stops.ts';
 import type { Pod } from '../../../../model/api/generated/types.ts';
-import { filesAt } from '../../../../model/lessons/stop-files.ts';
 import { VISIT_CLUSTER, VISIT_SETUP } from '../../../../model/runs/first-visit.ts';
 import { unansweredOf } from '../../../../model/traffic/tallies.ts';
 import { ANY_NODE, type UsersView } from '../../../../model/views/users.ts';
-import { lessonHostOf } from '../../../../worker/lessons/performer.ts';
-import { enter } from '../../../../worker/lessons/stops.ts';
+import { stepHostOf } from '../../../../runs/steps/performer.ts';
 import { SHOP_SETUP } from '../../../features/free-play/shop.ts';
 import { PER_SECOND } from '../../../session/users.ts';
 import { QUESTIONS, type Question, type Share } from './test-questions.ts';
 
 const AS_IN_THE_PAGE = { shortcuts: false } as const;
 
-const lesson = lessonAt('src/lessons/lectures/architecture.yaml');
+const lesson = lessonAt('src/lessons/course/lectures/architecture.yaml');
 
 /** A slide without users gets those that a detour brings. */
 function slide(title: string): SimulatedCluster {
   const index = lesson.stops.findIndex(({ name }) => name === title);
   const cluster = createCluster({ ...lesson.cluster, seed: 1, ...AS_IN_THE_PAGE });
-  enter(lessonHostOf(cluster), { stop: lesson.stops[index]!, files: filesAt(lesson, index), names: {} });
+  enter(stepHostOf(cluster), { stop: lesson.stops[index]!, files: filesAt(lesson, index), names: {} });
   if (cluster.isAsked) return cluster;
   cluster.ask({ to: 'Service/default/shop', via: ANY_NODE, perSecond: PER_SECOND, waits: true });
   cluster.advance(400);

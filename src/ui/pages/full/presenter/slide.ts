@@ -1,8 +1,9 @@
 /** What stands on the wall at a moment of a lesson or a run. A slide has pages, which the clicker turns. */
 
-import { filled, type Stop } from '../../../../model/lessons/lesson.ts';
-import { editedIn, filesAt } from '../../../../model/lessons/stop-files.ts';
-import { isPrediction } from '../../../../model/lessons/stop-kinds.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
+import { editedIn, filesAt } from '../../../../lessons/format/stop-files.ts';
+import { isPrediction } from '../../../../lessons/format/stop-kinds.ts';
+import { filled } from '../../../../model/steps/steps.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
 import { type LessonState, lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';

@@ -1,6 +1,6 @@
 /** For tests: what students ask about a shop with three replicas on three workers, and what a real cluster answers. */
 import type { Act } from '../../../../model/protocol/act.ts';
-import type { Fault } from '../../../../model/protocol/faults.ts';
+import type { Fault } from '../../../../model/state/faults.ts';
 
 /** How many of the users' requests are answered. `some` is clearly fewer than all, and clearly more than none. */
 export type Share = 'all' | 'some' | 'none';

@@ -1,10 +1,11 @@
 import { useEffect } from 'react';
-import { isPlayed } from '../../../../model/lessons/stop-kinds.ts';
+import { isPlayed } from '../../../../lessons/format/stop-kinds.ts';
+import { stopDataOf } from '../../../../lessons/walk/visits.ts';
 import { isViewAddress } from '../../../../model/view-addresses.ts';
 import { loadView } from '../../../../scene/views.ts';
-import { stopDataOf } from '../../../../stepping/stops.ts';
-import { call, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 
 /** By then the engine has answered what the stop's first picture asks of it. */
@@ -26,7 +27,8 @@ export function useRehearsal(): void {
     const stop = stopOf(state);
     if (waiting === undefined || waiting.stopRun || stop?.tasks || !isPlayed(stop)) return;
     // A stop that fails is reported when it is begun.
-    const rehearse = (): void => void call(session, 'rehearse', stopDataOf(state, state.index)).catch(() => undefined);
+    const rehearse = (): void =>
+      void call(session, 'lessons', 'rehearse', stopDataOf(state, state.index)).catch(() => undefined);
     const timer = setTimeout(rehearse, AFTER_MS);
     return () => clearTimeout(timer);
   }, [session, waiting]);

@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createWorkerSource } from '../../../../client/client.ts';
+import type { LineListeners } from '../../../../client/engine-connection.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import type { RestRequest } from '../../../../model/api/rest.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
-import { createWorkerSource } from '../../../../worker/client.ts';
-import type { LineListeners } from '../../../../worker/engine-connection.ts';
+import type { ToWorker } from '../../../../model/channel/messages.ts';
 import { openEngine } from '../../../../worker/open.ts';
-import type { ToWorker } from '../../../../worker/protocol.ts';
 import { beginDetour, detourStore, endDetour } from '../../../features/lesson/detour.ts';
 import { draftText } from '../../../features/lesson/draft.ts';
 import { goTo, next, openLesson } from '../../../features/lesson/runner.ts';
-import { call, lessonStore } from '../../../features/lesson/store.ts';
+import { lessonStore } from '../../../features/lesson/store.ts';
 import { openMoment, takeMoment } from '../../../features/runs/moment.ts';
+import { call } from '../../../session/calls.ts';
 import { createSession } from '../../../session/create-session.ts';
 import type { Session } from '../../../session/session.ts';
 import { keepDetour } from './keep-detour.ts';
@@ -18,7 +19,7 @@ import { watchForDetours } from './what-if.ts';
 vi.stubGlobal('document', { addEventListener: () => {} });
 vi.stubGlobal('addEventListener', () => {});
 vi.stubGlobal('matchMedia', () => ({ matches: true }));
-vi.mock('../../../../worker/engine-connection.ts', () => ({
+vi.mock('../../../../client/engine-connection.ts', () => ({
   openLine({ hear }: LineListeners) {
     const post = openEngine((message) => queueMicrotask(() => hear(message)));
     return { post: (message: ToWorker) => queueMicrotask(() => post(message)), close: () => {} };
@@ -49,7 +50,7 @@ async function slide(): Promise<object> {
 async function runBlog(): Promise<void> {
   await session.source.input({ act: 'type', terminal: '1', text: 'kubectl run blog --image=nginx\n' });
   await until(detour);
-  await call(session, 'pass', session.mirror.now + 5_000);
+  await call(session, 'run', 'pass', session.mirror.now + 5_000);
   expect(session.mirror.object(BLOG)).toBeDefined();
 }
 

@@ -2,8 +2,8 @@ import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { type LabTask, tasksOf } from '../../../../labs/settings.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
-import { call } from '../../../features/lesson/store.ts';
 import { Icon } from '../../../kit/icons.tsx';
+import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
 import { setState } from './jobs.ts';
@@ -52,9 +52,10 @@ function followTasks(session: Session, page: string, tasks: readonly LabTask[]):
     if (lookedAt !== session.mirror.now) {
       lookedAt = session.mirror.now;
       // A condition can be impossible to look at for a while, as when the reader has deleted the cluster.
-      const holds = await call(session, 'holding', { conditions: open.map(({ until }) => until), since }).catch(
-        () => [],
-      );
+      const holds = await call(session, 'lessons', 'holding', {
+        conditions: open.map(({ until }) => until),
+        since,
+      }).catch(() => []);
       for (const [i, task] of open.entries()) if (holds[i]) setState(session, idOf(page, task), 'done');
     }
     if (!isOver) timer = setTimeout(look, LOOK_EVERY_MS);

@@ -1,7 +1,8 @@
 /** The lab's browser asks with curl, at a terminal that is not shown. Its requests are part of the run like any other. */
+
+import { Queue } from '../../../../client/queue.ts';
 import type { Ingress, Node, Pod, Service } from '../../../../model/api/generated/types.ts';
 import { quoted } from '../../../../model/text/shell-word.ts';
-import { Queue } from '../../../../stepping/queue.ts';
 import { plain } from '../../../features/terminal/paint.ts';
 import { lookAt } from '../../../features/terminal/run.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';

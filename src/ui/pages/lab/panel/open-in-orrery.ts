@@ -1,5 +1,5 @@
 /** Continues the lab's run in the full page, in a new tab. */
-import { runToPayload, writeRun } from '../../../../worker/run-file.ts';
+import { runToPayload, writeRun } from '../../../../runs/file/run-file.ts';
 import { saveFile } from '../../../kit/files.ts';
 import { fullPageAt } from '../../../kit/host-pages.ts';
 import type { Session } from '../../../session/session.ts';

@@ -1,8 +1,8 @@
 /** Opens the panel of a lab in its frame. */
 
 import { createRoot } from 'react-dom/client';
+import { createWorkerSource } from '../../../../client/client.ts';
 import { readSavedLab } from '../../../../labs/saved-lab.ts';
-import { createWorkerSource } from '../../../../worker/client.ts';
 import { draftsOf } from '../../../features/terminal/typed.ts';
 import { Page } from '../../../kit/failures/Page.tsx';
 import { SessionContext } from '../../../session/context.ts';

@@ -8,7 +8,7 @@ const STORE = 'labs';
 
 export interface Kept {
   readonly lab?: string;
-  /** See src/worker/runs/resume-point.ts. */
+  /** See src/runs/saving/resume-point.ts. */
   readonly resume?: { readonly build: string; readonly point: string };
 }
 

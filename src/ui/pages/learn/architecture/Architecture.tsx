@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { createWorkerSource } from '../../../../client/client.ts';
 import { CHOSEN_PART, isArchitecturePart } from '../../../../model/architecture.ts';
 import type { Action } from '../../../../scene/kit/scene.ts';
-import { createWorkerSource } from '../../../../worker/client.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';
 import { isAtEnd, type LessonState, stopOf } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';

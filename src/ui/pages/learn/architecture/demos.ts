@@ -1,8 +1,9 @@
 /** Plays the architecture's demos with the runner of lessons. Each begins in the same cluster at rest. */
-import { ALL_AT_WORK, AT_WORK, lessonOfDemo, STOPPED } from '../../../../lessons/architecture.ts';
+
+import { Queue } from '../../../../client/queue.ts';
+import { ALL_AT_WORK, AT_WORK, lessonOfDemo, STOPPED } from '../../../../lessons/course/architecture.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { type ArchitecturePart, CHOSEN_PART } from '../../../../model/architecture.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
-import { Queue } from '../../../../stepping/queue.ts';
 import { goTo, interrupt, next, openLesson, restartStop, setAuto } from '../../../features/lesson/runner.ts';
 import { lessonStore, placeOf } from '../../../features/lesson/store.ts';
 import type { Session } from '../../../session/session.ts';

@@ -1,6 +1,7 @@
 /** Which steps of a lesson the reader has done. A lesson is done once none of its tasks is left. */
-import { revisionOf } from '../../../../lessons/released-texts.ts';
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
+
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { revisionOf } from '../../../../released/lessons/released-texts.ts';
 import { isAtEnd, type LessonState } from '../../../features/lesson/store.ts';
 import { areAllDone } from '../../../features/lesson/task-steps.ts';
 import { note, progress, progressIdOf, schedule } from './progress.ts';

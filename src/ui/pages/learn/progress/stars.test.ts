@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
-import type { Visit } from '../../../../stepping/stops.ts';
+import type { Visit } from '../../../../lessons/walk/visits.ts';
 import { type LessonState, NO_LESSON } from '../../../features/lesson/store.ts';
 import { progress } from './progress.ts';
 import { noteProgress } from './solved.ts';
 import { earnedIn, isWon } from './stars.ts';
 
 const visit: Visit = { at: 0, from: 0, names: {}, marks: [{ isDone: true }] };
-const lesson = lessonAt('src/lessons/basics/first-pod.yaml');
+const lesson = lessonAt('src/lessons/course/basics/first-pod.yaml');
 
 const atCrash = (answer: number, change?: Partial<Visit>): LessonState => ({
   ...NO_LESSON,
@@ -37,7 +37,7 @@ it('gives a second star for a puzzle', () => {
 });
 
 it('rates a challenge by help and by moves', () => {
-  const fixed = { ...atCrash(0), index: 0, lesson: lessonAt('src/lessons/challenges/no-answer.yaml') };
+  const fixed = { ...atCrash(0), index: 0, lesson: lessonAt('src/lessons/course/challenges/no-answer.yaml') };
   expect(earnedIn({ ...fixed, moves: 1 })).toEqual(['fixed', 'unaided', 'par']);
   expect(earnedIn({ ...fixed, moves: 2 })).toEqual(['fixed', 'unaided']);
   expect(earnedIn({ ...fixed, moves: 1, sawSolution: true })).toEqual(['fixed']);

@@ -1,5 +1,5 @@
 /** What the reader can earn in a lesson. A star that was missed can be earned on a later visit. */
-import type { Goal, Lesson, Stop } from '../../../../model/lessons/lesson.ts';
+import type { Goal, Lesson, Stop } from '../../../../lessons/format/lesson.ts';
 import type { LessonState } from '../../../features/lesson/store.ts';
 import { areAllDone } from '../../../features/lesson/task-steps.ts';
 

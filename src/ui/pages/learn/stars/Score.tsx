@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
-import { errorIn } from '../../../../model/lessons/tasks.ts';
+import type { Lesson, Stop } from '../../../../lessons/format/lesson.ts';
+import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { useEndedAsScripted } from '../../../features/lesson/off-script.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { areCustomersFailing } from '../../../features/tasks/until-shown.ts';

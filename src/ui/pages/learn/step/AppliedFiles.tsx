@@ -1,4 +1,5 @@
-import type { Files, Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
+import type { Files } from '../../../../model/steps/steps.ts';
 import styles from './tools.module.css';
 
 /** The files that a stop is about to apply, so that the reader knows what is asked for. */

@@ -1,8 +1,8 @@
 /** What the step asks, what came of it, and the way on. They stand together, and nothing else on the page narrates. */
 
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
-import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import { isWorkedOn } from '../../../../lessons/format/homework.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { Question } from '../../../features/lesson/Question.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { CookLines } from '../../../../model/lessons/lesson.ts';
-import { errorIn } from '../../../../model/lessons/tasks.ts';
+import type { CookLines } from '../../../../lessons/format/lesson.ts';
+import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { ON_APP } from '../../../../scene/kit/colours.ts';
 import { useEndedAsScripted, useOffScript } from '../../../features/lesson/off-script.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';

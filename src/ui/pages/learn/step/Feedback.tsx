@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import type { Task } from '../../../../model/lessons/lesson.ts';
-import type { TaskMark } from '../../../../model/lessons/tasks.ts';
+import type { Task } from '../../../../lessons/format/lesson.ts';
+import type { TaskMark } from '../../../../lessons/format/tasks.ts';
 import { TEXT as COACH } from '../../../features/coach/text.ts';
 import { useOffScript } from '../../../features/lesson/off-script.ts';
 import { restartStop } from '../../../features/lesson/runner.ts';

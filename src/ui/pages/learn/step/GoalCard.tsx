@@ -1,4 +1,4 @@
-import type { Goal as Wanted } from '../../../../model/lessons/lesson.ts';
+import type { Goal as Wanted } from '../../../../lessons/format/lesson.ts';
 import { Goal, Hints } from '../../../features/lesson/Goal.tsx';
 import { Said } from '../../../features/lesson/Said.tsx';
 import { isAtEnd } from '../../../features/lesson/store.ts';

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { errorIn } from '../../../../model/lessons/tasks.ts';
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { kindsWhere } from '../../../../model/objects/kinds.ts';
+import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { ObjectEditor, replaceCommand } from '../../../features/tasks/ObjectEditor.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { useSession } from '../../../session/context.ts';

@@ -1,7 +1,7 @@
 /** Where the cluster has left the lesson's script, the page says what it has instead, and offers the way back. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Difference } from '../../../../model/lessons/comparison.ts';
+import type { Difference } from '../../../../lessons/format/comparison.ts';
 import { contradictionsOf, sentencesOn } from '../../../features/lesson/contradictions.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { useAwaitsConclusion, useOffScript } from '../../../features/lesson/off-script.ts';

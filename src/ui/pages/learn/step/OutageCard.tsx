@@ -1,7 +1,8 @@
 /** The card of an outage: its trigger, its chain of causes, and the fixes to try. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Step, Stop, Outage as Told } from '../../../../model/lessons/lesson.ts';
+import type { Stop, Outage as Told } from '../../../../lessons/format/lesson.ts';
+import type { Step } from '../../../../model/steps/steps.ts';
 import { toggleClock } from '../../../features/lesson/clock.ts';
 import { Onward } from '../../../features/lesson/Onward.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';

@@ -1,4 +1,4 @@
-import type { Outage } from '../../../../model/lessons/lesson.ts';
+import type { Outage } from '../../../../lessons/format/lesson.ts';
 import { Prose } from '../../../features/lesson/Prose.tsx';
 import { useSession } from '../../../session/context.ts';
 import styles from './outage.module.css';

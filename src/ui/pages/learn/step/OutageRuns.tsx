@@ -1,7 +1,7 @@
 import { type PointerEvent, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Outage } from '../../../../model/lessons/lesson.ts';
-import { outageRuns } from '../../../../scene/close-ups/outage-runs.ts';
+import { outageRuns } from '../../../../lessons/charts/outage-runs.ts';
+import type { Outage } from '../../../../lessons/format/lesson.ts';
 import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
 import type { Answers } from '../../../../scene/kit/questions.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import { isNamed } from '../../../../model/lessons/lesson.ts';
-import { isForPicture } from '../../../../model/lessons/tasks.ts';
+import { isForPicture } from '../../../../lessons/format/tasks.ts';
+import { isNamed } from '../../../../model/shown-parts.ts';
 import { bottom, type Rect, rect, right } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../../model/lessons/lesson.ts';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { goTo } from '../../../features/lesson/runner.ts';
 import { TEXT as LESSON } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';

@@ -1,7 +1,8 @@
 import { useState } from 'react';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import type { TerminalView } from '../../../../model/cluster.ts';
-import type { PrintedLine } from '../../../../model/lessons/calls.ts';
-import type { Files, Stop } from '../../../../model/lessons/lesson.ts';
+import type { PrintedLine } from '../../../../model/steps/printed-lines.ts';
+import type { Files } from '../../../../model/steps/steps.ts';
 import { type Answers, queryId } from '../../../../scene/kit/questions.ts';
 import { durationText } from '../../../../words/duration.ts';
 import { Printed } from '../../../features/lesson/Printed.tsx';

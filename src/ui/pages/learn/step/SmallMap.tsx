@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import type { LessonMap } from '../../../../model/lessons/lesson-map.ts';
+import type { LessonMap } from '../../../../lessons/format/lesson-map.ts';
 import { markShapes } from '../../../../scene/kit/drawing/shapes.ts';
 import { bottom, inset, type Rect, right } from '../../../../scene/kit/geometry.ts';
 import type { Layer, Scene, View } from '../../../../scene/kit/scene.ts';

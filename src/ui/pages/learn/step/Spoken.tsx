@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import type { Task } from '../../../../model/lessons/lesson.ts';
-import type { TaskMark } from '../../../../model/lessons/tasks.ts';
+import type { Task } from '../../../../lessons/format/lesson.ts';
+import type { TaskMark } from '../../../../lessons/format/tasks.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { sentencesOn } from '../../../features/lesson/contradictions.ts';
 import { onwardLabel } from '../../../features/lesson/Onward.tsx';

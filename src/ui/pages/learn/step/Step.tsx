@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react';
-import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import type { Lesson, Stop } from '../../../../model/lessons/lesson.ts';
+import { isWorkedOn } from '../../../../lessons/format/homework.ts';
+import type { Lesson, Stop } from '../../../../lessons/format/lesson.ts';
 import { Control } from '../../../features/experiment/Control.tsx';
 import { useAwaitsConclusion, useComparing } from '../../../features/lesson/off-script.ts';
 import { Problems } from '../../../features/lesson/Problems.tsx';

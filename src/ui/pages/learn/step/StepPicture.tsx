@@ -1,9 +1,9 @@
 import { lazy, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import { shownAt } from '../../../../model/lessons/lesson.ts';
-import { isLessonMap, type LessonMap, mapAt } from '../../../../model/lessons/lesson-map.ts';
-import { hasShopAt } from '../../../../model/lessons/tasks.ts';
+import { isWorkedOn } from '../../../../lessons/format/homework.ts';
+import { shownAt } from '../../../../lessons/format/lesson.ts';
+import { isLessonMap, type LessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
+import { hasShopAt } from '../../../../lessons/format/tasks.ts';
 import { FIRST_VIEW } from '../../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../../features/diagram/ClusterDiagram.tsx';
 import { isAsking } from '../../../features/lesson/standing.ts';

@@ -4,10 +4,11 @@ import { point } from '../../../../scene/kit/geometry.ts';
 import { marksOf } from '../../../../scene/kit/sheet/marks.ts';
 import { person } from '../../../../scene/kit/sheet/shapes.ts';
 import { code } from '../../../features/lesson/Prose.tsx';
-import { call, stopDataNow } from '../../../features/lesson/store.ts';
+import { stopDataNow } from '../../../features/lesson/store.ts';
 import { TEXT } from '../../../features/lesson/text.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Shapes } from '../../../kit/Shapes.tsx';
+import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import { useNow } from '../../../session/selectors.ts';
 import styles from './picture.module.css';
@@ -24,7 +25,7 @@ export function Symptom({ command }: { readonly command: string }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is tried again as time passes.
   useEffect(() => {
     // The goal's own measuring reports a cluster that cannot be asked.
-    call(session, 'symptom', stopDataNow(session)).then(setOutput, () => setOutput(undefined));
+    call(session, 'lessons', 'symptom', stopDataNow(session)).then(setOutput, () => setOutput(undefined));
   }, [session, now, isMet]);
   return (
     <div className={styles.symptom} data-met={isMet} data-shop="">

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
+import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../features/lesson/Asking.tsx';
 import { FailureNotice } from '../../../features/lesson/FailureNotice.tsx';
 import { Prose } from '../../../features/lesson/Prose.tsx';

@@ -1,10 +1,10 @@
 import { type CSSProperties, lazy, type RefObject, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
-import { editedIn } from '../../../../model/lessons/stop-files.ts';
-import { errorIn, isForPicture } from '../../../../model/lessons/tasks.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
+import { editedIn } from '../../../../lessons/format/stop-files.ts';
+import { isForPicture } from '../../../../lessons/format/tasks.ts';
+import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { Cause } from '../../../features/lesson/Cause.tsx';
-import { call } from '../../../features/lesson/store.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { draftsStore } from '../../../features/tasks/drafts.ts';
 import { TEXT as TASKS } from '../../../features/tasks/text.ts';
@@ -14,6 +14,7 @@ import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Tabs } from '../../../kit/Tabs.tsx';
+import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
 import { usePlayback } from '../../../session/selectors.ts';
@@ -110,7 +111,7 @@ export function Tools({ stop, tools, onAgain }: ToolsProps) {
     }),
   );
   const wait = (ms: number): Promise<unknown> =>
-    goal ? call(session, 'pass', session.playback.getState().frameNow + ms) : mark(session, ms);
+    goal ? call(session, 'run', 'pass', session.playback.getState().frameNow + ms) : mark(session, ms);
   const panels = [
     'terminal' as const,
     ...(goal ? (['yaml'] as const) : []),

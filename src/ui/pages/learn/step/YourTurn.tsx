@@ -1,6 +1,6 @@
 /** The reader starts a stop's actions by hand: with a button in the picture, or by typing its command. */
 import { type FormEvent, useState } from 'react';
-import type { Stop } from '../../../../model/lessons/lesson.ts';
+import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { type Point, pathOf, pointAt } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
 import { longestPiece } from '../../../../scene/kit/wires.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { createCluster } from '../../../../engine/cluster.ts';
 import { loadAllParts } from '../../../../engine/parts.ts';
-import type { Task } from '../../../../model/lessons/lesson.ts';
-import { lessonHostOf, Performer } from '../../../../worker/lessons/performer.ts';
-import { outputSince } from '../../../../worker/lessons/typed-commands.ts';
+import type { Task } from '../../../../lessons/format/lesson.ts';
+import { Performer, stepHostOf } from '../../../../runs/steps/performer.ts';
+import { outputSince } from '../../../../runs/steps/typed-commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
 import { adviceOn, answerToLoss } from './advice.ts';
 
@@ -16,7 +16,7 @@ const TASK: Task = {
 const MARK = { isDone: false, hint: 0 };
 
 loadAllParts();
-const host = lessonHostOf(createCluster({ workers: 0 }));
+const host = stepHostOf(createCluster({ workers: 0 }));
 const { habits, slips } = TEXT;
 const HELPER = 'helper-5895966cc8-tcpzc';
 const PODS = [`Pod/default/${HELPER}`, 'Pod/default/helper-5895966cc8-v98n9'];

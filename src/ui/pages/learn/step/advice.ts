@@ -1,7 +1,8 @@
-import type { Damage, LatestCommand } from '../../../../model/lessons/calls.ts';
-import type { Conditions } from '../../../../model/lessons/conditions.ts';
-import type { Task } from '../../../../model/lessons/lesson.ts';
-import { errorIn, type TaskMark } from '../../../../model/lessons/tasks.ts';
+import type { Damage, LatestCommand } from '../../../../lessons/format/calls.ts';
+import type { Task } from '../../../../lessons/format/lesson.ts';
+import type { TaskMark } from '../../../../lessons/format/tasks.ts';
+import type { Conditions } from '../../../../model/steps/conditions.ts';
+import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { habitOf, slipOf } from '../../../features/coach/commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
 import { appliesFile, type Draft, needsApply } from '../../../features/tasks/drafts.ts';

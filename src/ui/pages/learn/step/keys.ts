@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { isWorkedOn } from '../../../../model/lessons/homework.ts';
+import { isWorkedOn } from '../../../../lessons/format/homework.ts';
 import { awaitsConclusion } from '../../../features/lesson/off-script.ts';
 import { answer, next, previous } from '../../../features/lesson/runner.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';

@@ -1,10 +1,11 @@
 /** The runs of an outage: the first without a fix, and the latest with one. Each is a branch of the cluster's history. */
-import type { OutageRun } from '../../../../model/lessons/outage.ts';
+import type { OutageRun } from '../../../../lessons/format/outage.ts';
 import { report, restartStop } from '../../../features/lesson/runner.ts';
-import { call, lessonStore, stopDataNow, stopOf } from '../../../features/lesson/store.ts';
+import { lessonStore, stopDataNow, stopOf } from '../../../features/lesson/store.ts';
 import { forgetFiles, saveFiles } from '../../../features/tasks/files.ts';
 import { mark } from '../../../features/tasks/use-marking.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { call } from '../../../session/calls.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 
@@ -64,7 +65,7 @@ export async function pullTrigger(session: Session): Promise<void> {
   if (presentRun(runsStore(session).getState()) !== undefined) return;
   await whileBusy(session, async () => {
     saveFiles(session);
-    keep(session, await call(session, 'outage', { stopData: stopDataNow(session) }));
+    keep(session, await call(session, 'lessons', 'outage', { stopData: stopDataNow(session) }));
     session.source.speed(stopOf(lessonStore(session).getState())?.speed ?? 2);
     session.source.play();
   });
@@ -77,7 +78,7 @@ export const rewind = (session: Session, fix?: Remedy): Promise<void> =>
     const { visits, index } = lessonStore(session).getState();
     if (session.playback.getState().newest > (visits[index]?.at ?? 0)) await restartStop(session);
     forgetFiles(session);
-    if (typeof fix === 'number') await call(session, 'fix', { stopData: stopDataNow(session), index: fix });
+    if (typeof fix === 'number') await call(session, 'lessons', 'fix', { stopData: stopDataNow(session), index: fix });
     session.source.speed(1);
     session.source.play();
   });
@@ -87,7 +88,7 @@ async function look(session: Session): Promise<void> {
   const run = presentRun(asked);
   if (asked.isBusy || run?.result !== undefined) return;
   if (run === undefined) return asked.fix === 'own' ? mark(session) : undefined;
-  const seen = await call(session, 'outage', { stopData: stopDataNow(session), run });
+  const seen = await call(session, 'lessons', 'outage', { stopData: stopDataNow(session), run });
   if (runsStore(session).getState() === asked) keep(session, seen);
 }
 

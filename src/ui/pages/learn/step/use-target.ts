@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'react';
-import { isLessonMap, mapAt } from '../../../../model/lessons/lesson-map.ts';
-import type { Target } from '../../../../model/lessons/target.ts';
+import { isLessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
+import type { Target } from '../../../../model/pictures/target.ts';
 import { withTarget } from '../../../../scene/map/target.ts';
 import { isAsking } from '../../../features/lesson/standing.ts';
-import { call, type LessonState, lessonStore } from '../../../features/lesson/store.ts';
+import { type LessonState, lessonStore } from '../../../features/lesson/store.ts';
 import { openTaskOf, taskQuestionOf } from '../../../features/lesson/task-steps.ts';
 import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 
 /** Names the present visit of a stop, if its tasks have targets. Work that is marked keeps its secrets. */
@@ -22,7 +23,7 @@ export function useTarget(): void {
   const [known, setKnown] = useState<{ readonly visit: string; readonly targets: readonly Target[] }>();
   useEffect(() => {
     if (visit === undefined) return;
-    call(session, 'targets', taskQuestionOf(lessonStore(session).getState())).then(
+    call(session, 'lessons', 'targets', taskQuestionOf(lessonStore(session).getState())).then(
       (targets) => setKnown({ visit, targets }),
       // The marking of the same tasks reports what has gone wrong.
       () => setKnown(undefined),

@@ -1,9 +1,9 @@
 /** Which of the reader's tools are shown, and what they point at. */
 import { type RefObject, useRef, useState } from 'react';
-import { isWorkedOn } from '../../../../model/lessons/homework.ts';
-import type { Stop, Task } from '../../../../model/lessons/lesson.ts';
-import { editedIn } from '../../../../model/lessons/stop-files.ts';
-import { isForPicture } from '../../../../model/lessons/tasks.ts';
+import { isWorkedOn } from '../../../../lessons/format/homework.ts';
+import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
+import { editedIn } from '../../../../lessons/format/stop-files.ts';
+import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { hasControllerCode } from '../../../../model/operators.ts';
 import type { LessonState } from '../../../features/lesson/store.ts';
 import { openTaskOf } from '../../../features/lesson/task-steps.ts';

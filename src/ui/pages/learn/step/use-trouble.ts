@@ -1,5 +1,5 @@
-import { situationOf } from '../../../../health/at-rest.ts';
 import { MANIFEST } from '../../../../model/protocol/diagnosis.ts';
+import { situationOf } from '../../../../scene/health/at-rest.ts';
 import { useDiagnosis } from '../../../session/diagnosis/use-diagnosis.ts';
 
 /** What free play would say about the app that is least well. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { Mirror } from '../../../../mirror/mirror.ts';
+import { Mirror } from '../../../../client/mirror/mirror.ts';
 import type { Diagnosis } from '../../../../model/protocol/diagnosis.ts';
-import { Player } from '../../../../worker/runs/test-runs.ts';
+import { Player } from '../../../../runs/saving/test-runs.ts';
 import { TestHost } from '../../../../worker/test-host.ts';
 import { newestOf } from './current.ts';
 

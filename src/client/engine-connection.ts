@@ -1,0 +1,99 @@
+import type { FromWorker, ToWorker } from '../model/channel/messages.ts';
+import engineUrl from '../worker/engine.worker.ts?worker&url';
+import { joinPieces, type Piece } from '../worker/frames/frame-pieces.ts';
+import type { EngineScope } from '../worker/open.ts';
+import { workerAddresses } from './worker-addresses.ts';
+
+/** What carries messages to an engine. */
+export interface EngineConnection {
+  post(message: ToWorker): void;
+  close(): void;
+}
+
+type Hear = (message: FromWorker) => void;
+type Way = (hear: Hear, fail: (reason: string) => void) => EngineConnection;
+
+/**
+ * The build makes one classic script of the engine, which a sandboxed frame may load from any server; the development
+ * server has modules.
+ */
+const isModule = import.meta.env.DEV;
+
+/** Who wants to know how it went. */
+export interface LineListeners {
+  hear(message: FromWorker): void;
+  /** No worker could start: the engine runs in the page's own thread. */
+  fallback(reason: string): void;
+  /** It runs nowhere. */
+  missing(reason: string): void;
+}
+
+/** Opens the line to an engine: in a worker if one can start, however long that takes; else in this thread. */
+export function openLine({ hear, fallback, missing }: LineListeners, wantsPage = false): EngineConnection {
+  /** What was said to an engine that is not known to live: the next one has to hear it too. */
+  let said: ToWorker[] | undefined = [];
+  let line: EngineConnection | undefined;
+
+  const attempt = ([way, ...others]: readonly Way[], reason: string): void => {
+    if (way === undefined) {
+      missing(reason);
+      return;
+    }
+    if (way === inPage) fallback(reason);
+    try {
+      const opened = way(
+        (message) => {
+          said = undefined;
+          if (message.type !== 'alive') hear(message);
+        },
+        (why) => {
+          if (said === undefined) return;
+          opened.close();
+          attempt(others, why);
+        },
+      );
+      line = opened;
+      for (const message of said ?? []) opened.post(message);
+    } catch (error) {
+      attempt(others, error instanceof Error ? error.message : String(error));
+    }
+  };
+
+  if (wantsPage) attempt([inPage], 'asked for by the address');
+  else attempt([...workerAddresses(engineUrl).map(inWorker), inPage], '');
+  return {
+    post: (message) => {
+      said?.push(message);
+      line?.post(message);
+    },
+    close: () => line?.close(),
+  };
+}
+
+function inWorker(addressOf: () => string): Way {
+  return (hear, fail) => {
+    const worker = new Worker(addressOf(), { type: isModule ? 'module' : 'classic' });
+    const join = joinPieces(hear);
+    worker.onmessage = (event: MessageEvent<Piece>) => join(event.data);
+    // What goes wrong once it speaks, it says itself.
+    worker.onerror = (event) => fail(event.message || 'the worker could not be started');
+    return { post: (message) => worker.postMessage(message), close: () => worker.terminate() };
+  };
+}
+
+function inPage(hear: Hear, fail: (reason: string) => void): EngineConnection {
+  const script = document.createElement('script');
+  const unsent: ToWorker[] = [];
+  let tell = (message: ToWorker): void => void unsent.push(message);
+  script.onload = () => {
+    const { openEngine } = globalThis as EngineScope;
+    // As through a worker: the receiver never runs inside the sender.
+    if (openEngine !== undefined) tell = openEngine((message) => queueMicrotask(() => hear(message)));
+    for (const message of unsent) tell(message);
+  };
+  script.onerror = () => fail('the engine could not be loaded');
+  if (isModule) script.type = 'module';
+  script.src = engineUrl;
+  document.head.append(script);
+  return { post: (message) => tell(message), close: () => tell({ type: 'pause' }) };
+}

@@ -1,0 +1,46 @@
+/** Finds out whether the reader has done enough for a task, while the cluster is still at work on it. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
+import { Watch } from '../../runs/steps/watch.ts';
+import type { Task } from '../format/lesson.ts';
+
+const LOOKS_AHEAD_MS = 35_000;
+/** A single command that changes nothing is not worth a look ahead. */
+export const READS = /^(k(ubectl)? (get|describe|logs|top)|ls|curl)\b[^;|&]*$/;
+
+interface Forecast {
+  /** When the stop began. */
+  readonly since: number;
+  /** The task, and what the reader had done. */
+  readonly about: string;
+  /** The task is done before this time. */
+  readonly doneBy: number | undefined;
+}
+
+/** Looking ahead is too slow to repeat several times a second, so it happens once for each command. */
+const forecasts = new WeakMap<SimulatedCluster, Forecast>();
+
+const faultsIn = ({ faults }: SimulatedCluster): string => faults.map(({ id }) => id).join();
+
+/** Whether an open task gets done in a copy of the cluster in which nobody does any more, but not within `soonMs`. */
+export function isUnderWay(cluster: SimulatedCluster, start: SimulatedCluster, { until }: Task, soonMs = 0): boolean {
+  const lines = commandsSince(cluster, terminalLengths(start)).flatMap(({ line }) =>
+    line === '' || READS.test(line) ? [] : line,
+  );
+  const isOnlyTyped = [until].flat().every((one) => [one.any ?? one].flat(2).every(({ ran, output }) => ran ?? output));
+  let forecast = forecasts.get(cluster);
+  // A switch or a plug in the picture is work too, also once it has been put back.
+  const hasActed = lines.length > 0 || faultsIn(cluster) !== faultsIn(start) || forecast?.since === start.now;
+  if (!hasActed || isOnlyTyped) return false;
+  const about = JSON.stringify([start.now, until, lines, faultsIn(cluster)]);
+  if (forecast?.about !== about) {
+    const copy = cluster.fork();
+    const watch = new Watch(copy, start);
+    const isDone = new Performer(stepHostOf(copy), {}, watch).pass(LOOKS_AHEAD_MS, () => watch.holds(until));
+    const doneBy = isDone && copy.now - cluster.now >= soonMs ? cluster.now + LOOKS_AHEAD_MS : undefined;
+    forecast = { since: start.now, about, doneBy };
+    forecasts.set(cluster, forecast);
+  }
+  return forecast.doneBy !== undefined && cluster.now < forecast.doneBy;
+}

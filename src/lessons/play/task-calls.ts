@@ -1,0 +1,129 @@
+/** What the page asks about a stop with tasks while the reader works on it. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import { filled } from '../../model/steps/steps.ts';
+import { errorIn } from '../../model/text/common-mistakes.ts';
+import type { History } from '../../runs/history/history.ts';
+import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
+import { commandsSince, terminalLengths } from '../../runs/steps/typed-commands.ts';
+import { Watch } from '../../runs/steps/watch.ts';
+import type { StopData, Streak, TaskQuestion, TaskReport } from '../format/calls.ts';
+import { editedIn } from '../format/stop-files.ts';
+import type { FailedAttempt } from '../format/tasks.ts';
+import { streakOf } from '../mark/goals.ts';
+import {
+  blameOn,
+  breachOf,
+  type Exercise,
+  exercisesOf,
+  followInvariants,
+  hasInvariants,
+  isFollowed,
+  withFindingsOf,
+} from '../mark/invariants.ts';
+import { relapseOf, showRelapse } from '../mark/lasting.ts';
+import { markTasks, solveTasks, tickTasks } from '../mark/tasks.ts';
+import { isUnderWay } from '../mark/under-way.ts';
+import { damageIn } from './damage.ts';
+
+/** Going back to the start of a stop is too slow to repeat several times a second. */
+const starts = new WeakMap<SimulatedCluster, SimulatedCluster>();
+
+export function startAt(history: History, since: number): SimulatedCluster {
+  const known = starts.get(history.cluster);
+  const start = known?.now === since ? known : (history.playheadAt(since)?.cluster ?? history.cluster.fork());
+  starts.set(history.cluster, start);
+  return start;
+}
+
+/** The start of an attempt. After a rewind or a reload, the attempt is replayed once to check its invariants. */
+export function startOfAttempt(history: History, stopData: StopData, since: number): SimulatedCluster {
+  const { cluster } = history;
+  const start = startAt(history, since);
+  const exercises = exercisesOf(stopData);
+  const head = hasInvariants(exercises, start) && !isFollowed(new Watch(cluster, start)) && history.playheadAt(since);
+  if (head) {
+    followInvariants(new Watch(head.cluster, start), exercises);
+    head.replayTo(history.script, cluster.now);
+    withFindingsOf(head.cluster, cluster);
+  }
+  return start;
+}
+
+/**
+ * Lets the reader watch the fault come back. They are only told in homework, which has no solutions, and
+ * whose hand-in holds nothing but the student's own input.
+ */
+function shownRelapse(
+  history: History,
+  start: SimulatedCluster,
+  all: readonly Exercise[],
+  index = 0,
+): FailedAttempt | undefined {
+  const watch = new Watch(history.cluster, start);
+  const exercise = all[index] as Exercise;
+  if (!history.isPast && exercise.solution.length > 0) showRelapse(history, watch, exercise);
+  const relapse = relapseOf(watch, exercise);
+  if (relapse?.why === 'relapse' && relapse.isShown) blameOn(watch, relapse);
+  return relapse ?? breachOf(watch, exercise);
+}
+
+export function reportOnGoal(history: History, stopData: StopData, since: number): Streak {
+  const start = startOfAttempt(history, stopData, since);
+  const streak = streakOf(history.cluster, stopData, start);
+  if (streak.failure?.why !== 'relapse') return streak;
+  return { ...streak, failure: shownRelapse(history, start, exercisesOf(stopData)) };
+}
+
+/** A shorter wait is over before a sentence about it can be read. */
+const READING_MS = 2_500;
+const MOST_OUTPUT = 2_000;
+const PROMPT = /(\$|root@\S+#) \n$/;
+
+/** Marks the tasks, after letting `passMs` go by. What holds only for a moment on the way counts too. */
+export function reportOn(history: History, question: TaskQuestion): TaskReport {
+  const { stopData, since, marks: before, passMs, terminal, looksAhead } = question;
+  const { cluster } = history;
+  const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
+  const start = startOfAttempt(history, stopData, since);
+  let marks = before;
+  if (passMs !== undefined) {
+    const performer = new Performer(history, {}, new Watch(cluster, start));
+    performer.onLook = () => {
+      marks = tickTasks(performer.watch, tasks, marks);
+    };
+    performer.pass(passMs);
+    cluster.publish();
+  }
+  const files = editedIn(stopData.stop).map((name) => ({
+    name,
+    text: cluster.laptopFile(name) ?? '',
+    original: start.laptopFile(name) ?? '',
+  }));
+  const typed = commandsSince(cluster, terminalLengths(start), true).find((one) => one.terminal === terminal);
+  const latest = typed?.line
+    ? { line: typed.line, output: typed.output.replace(PROMPT, '').slice(0, MOST_OUTPUT).trim() }
+    : undefined;
+  const originals = files.map(({ original }) => original);
+  const damage = damageIn(cluster, start, tasks, originals);
+  marks = markTasks(new Watch(cluster, start), tasks, marks);
+  const open = marks.findIndex(({ isDone }) => !isDone);
+  if (marks[open]?.failure?.why === 'relapse')
+    marks = marks.with(open, { isDone: false, failure: shownRelapse(history, start, tasks, open) });
+  const task = marks.some(({ failure }) => failure) ? undefined : tasks[open];
+  // A hint or the answer to an error takes the place of the forecast, and should not have to wait for it.
+  const wantsForecast = looksAhead && marks[open]?.hint === undefined && errorIn(latest?.output ?? '') === undefined;
+  const soonMs = READING_MS * (stopData.stop.speed ?? 1);
+  const underWay = wantsForecast && task && isUnderWay(cluster, start, task, soonMs) ? open : undefined;
+  return { marks, files, latest, damage, underWay };
+}
+
+/** Plays the solutions of the open tasks. They are tried in a copy first, so nothing happens if they fail. */
+export function solve(history: History, { stopData, since, marks, terminal }: TaskQuestion): void {
+  const tasks = filled(stopData.stop.tasks ?? [], stopData.names);
+  const start = startOfAttempt(history, stopData, since);
+  const view = terminal === undefined ? undefined : history.cluster.terminal(terminal, Number.MAX_SAFE_INTEGER);
+  const isFree = view?.waitsFor === 'command' && view.host === undefined;
+  for (const host of [stepHostOf(withFindingsOf(history.cluster)), history])
+    solveTasks(host, new Watch(host.cluster, start), tasks, marks, undefined, isFree ? terminal : undefined);
+  history.cluster.publish();
+}

@@ -1,0 +1,225 @@
+import { readYaml } from '../../engine/api/read-yaml.ts';
+import { lineOfField } from '../../engine/api/yaml.ts';
+import { completed, FaultError } from '../../engine/inputs/faults/catalogue.ts';
+import { checkOptions } from '../../engine/setup/options.ts';
+import { type Files, filled, type Step } from '../../model/steps/steps.ts';
+import { withOwnCommandsCounted } from '../../released/lessons/old-rules/lessons.ts';
+import { withFormerStarts } from '../../released/lessons/old-rules/starts.ts';
+import {
+  type Control,
+  type Lesson,
+  MAX_LESSON_BYTES,
+  type Outage,
+  type Stop,
+  type Variation,
+} from '../format/lesson.ts';
+import { MISCONCEPTIONS } from '../format/misconceptions.ts';
+import { variablesOf } from '../format/variation.ts';
+import { type Complaint, complaintsOf } from './check.ts';
+import { VERSION } from './schema/actions.ts';
+import { fieldOf, formOf, type Schema, typeOf } from './schema/forms.ts';
+import { LESSON_SCHEMA } from './schema/lesson.ts';
+import { longFormOf } from './schema/short-actions.ts';
+import { withMarking } from './strict-marking.ts';
+import { TEXT } from './text.ts';
+
+const MOST_MISTAKES = 12;
+
+export interface Mistake {
+  /** From 1. */
+  readonly line: number;
+  /** Where, what, and what would be right. */
+  readonly message: string;
+  /** The same without the line. */
+  readonly what: string;
+}
+
+export type Read = { readonly lesson: Lesson } | { readonly mistakes: readonly Mistake[] };
+
+/** Reads the text of a lesson file; those of the `examples` that it applies by name become files of its own. */
+export function readLesson(text: string, examples: Files = {}): Read {
+  if (text.length > MAX_LESSON_BYTES) return wrong(1, TEXT.tooLong(MAX_LESSON_BYTES));
+  const { documents, mistake } = readYaml(text);
+  if (mistake !== undefined)
+    return { mistakes: [mistakeAt(mistake.line, TEXT.notYaml(mistake.cause, mistake.isCertain === true))] };
+  const [document, second] = documents;
+  const lesson = document?.value as Lesson;
+  if (document === undefined || typeOf(lesson) !== 'object' || !(lesson.lesson ?? lesson.stops))
+    return wrong(1, TEXT.noLesson);
+  if (second !== undefined) return { mistakes: [mistakeAt(second.line, TEXT.oneDocument)] };
+  const ofForm = [...complaintsOf(lesson, LESSON_SCHEMA)];
+  const whole = ofForm.length > 0 ? lesson : withExamples(spelledOut(lesson, LESSON_SCHEMA) as Lesson, examples);
+  const complaints = ofForm.length > 0 ? ofForm : [...ofSense(whole)];
+  if (complaints.length === 0) return { lesson: withMarking(withOwnCommandsCounted(whole)) };
+  return {
+    mistakes: complaints.slice(0, MOST_MISTAKES).map(([path, what]) => mistakeAt(lineOfField(document, path), what)),
+  };
+}
+
+/** Reads another kind of file that describes a cluster, such as a lab's settings. `name` stands for the file in a message. */
+export function readAgainst<Value extends Pick<Lesson, 'cluster'>>(
+  text: string,
+  schema: Schema,
+  name: string,
+): { readonly value: Value } | { readonly mistakes: readonly Mistake[] } {
+  const { documents, mistake } = readYaml(text);
+  if (mistake !== undefined)
+    return { mistakes: [mistakeAt(mistake.line, TEXT.notYaml(mistake.cause, mistake.isCertain === true))] };
+  const given = documents[0]?.value ?? null;
+  const ofForm = [...complaintsOf(given, schema, '', name)];
+  const value = (ofForm.length > 0 ? {} : spelledOut(given, schema)) as Value;
+  const mistakes = [...ofForm, ...ofCluster(value.cluster)].map(([path, what]) => mistakeAt(lineIn(text, path), what));
+  return mistakes.length === 0 ? { value } : { mistakes: mistakes.slice(0, MOST_MISTAKES) };
+}
+
+/** The line of a lesson's text in which a field such as `stops[2].until` stands. */
+export const lineIn = (text: string, path: string): number => lineOfField({ value: null, line: 1, text }, path);
+
+const wrong = (line: number, message: string): Read => ({ mistakes: [{ line, message, what: message }] });
+
+const mistakeAt = (line: number, what: string): Mistake => ({ line, message: TEXT.at(line, what), what });
+
+/** A valid value, with the long form of each action in it, and each version as a text. */
+export function spelledOut(value: unknown, schema: Schema | undefined): unknown {
+  if (schema?.title === 'action') return longFormOf(value);
+  if (schema === VERSION) return String(value);
+  const form = schema && formOf(schema, typeOf(value));
+  if (form?.items) return (value as unknown[]).map((item) => spelledOut(item, form.items));
+  if (form?.properties === undefined) return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([name, field]) => [name, spelledOut(field, fieldOf(form, name))]),
+  );
+}
+
+function withExamples(lesson: Lesson, examples: Files): Lesson {
+  const applied = lesson.stops
+    .flatMap(stepsOf)
+    .map(([, step]) => typeof step === 'object' && 'apply' in step && step.apply);
+  const used = Object.entries(examples).filter(([name]) => applied.includes(name));
+  return used.length === 0 ? lesson : { ...lesson, files: { ...Object.fromEntries(used), ...lesson.files } };
+}
+
+/** All actions of a stop, each with its path. */
+function stepsOf({ prepare, do: acts, control, goal, exam, outage, tasks = [] }: Stop): (readonly [string, Step])[] {
+  const lists = {
+    prepare,
+    do: acts,
+    'control.do': control?.do,
+    'goal.solution': goal?.solution,
+    ...Object.fromEntries(exam?.tasks.map((task, i) => [`exam.tasks[${i}].prepare`, task.prepare]) ?? []),
+    ...Object.fromEntries(exam?.tasks.map((task, i) => [`exam.tasks[${i}].solution`, task.solution]) ?? []),
+    ...Object.fromEntries(goal?.wrongFixes?.map((fix, i) => [`goal.wrongFixes[${i}].do`, fix.do]) ?? []),
+    ...Object.fromEntries(outage?.fixes.map((fix, i) => [`outage.fixes[${i}].do`, fix.do]) ?? []),
+    ...Object.fromEntries(tasks.map(({ solution }, i) => [`tasks[${i}].solution`, solution])),
+    ...Object.fromEntries(control?.choices?.map((choice, i) => [`control.choices[${i}].do`, choice.do]) ?? []),
+  };
+  return Object.entries(lists).flatMap(([path, steps = []]) =>
+    steps.map((step, i) => [`${path}[${i}]`, step] as const),
+  );
+}
+
+const isFileName = (name: string): boolean => /^\w[\w.-]*$/.test(name);
+
+/** What no schema can say. */
+function* ofSense({ stops, cluster, files = {}, vary = {} }: Lesson): Generator<Complaint> {
+  for (const [name, values] of Object.entries(vary)) yield* ofVariation(name, values);
+  yield* ofCluster(cluster);
+  for (const name of Object.keys(files)) if (!isFileName(name)) yield [`files[${name}]`, TEXT.fileName(name)];
+  for (const [i, stop] of stops.entries())
+    for (const [path, what] of ofStop(filled(stop, variablesOf({ vary })), files)) yield [`stops[${i}].${path}`, what];
+}
+
+function* ofCluster(cluster: Lesson['cluster'] = {}): Generator<Complaint> {
+  try {
+    checkOptions(cluster);
+  } catch (error) {
+    yield ['cluster', `${(error as Error).message}.`];
+  }
+}
+
+function* ofVariation(name: string, values: Variation): Generator<Complaint> {
+  const rows = [values].flat().map((value) => (typeof value === 'object' ? Object.keys(value).sort() : [name]));
+  const badName = rows.flat().find((one) => !/^[a-z]\w*$/.test(one));
+  if (badName !== undefined) yield [`vary[${name}]`, TEXT.variableName(badName)];
+  if (new Set(rows.map(String)).size > 1) yield [`vary[${name}]`, TEXT.sameVariables(name)];
+}
+
+function* ofStop(stop: Stop, files: Files): Generator<Complaint> {
+  const { question, control, goal } = stop;
+  if (question && question.answers.filter(({ right }) => right).length !== 1) yield ['question.answers', TEXT.oneRight];
+  if (question && control && control.asked === undefined) yield ['control', TEXT.asked];
+  for (const [i, { misconception: name }] of question?.answers.entries() ?? [])
+    if (name !== undefined && /^[a-z-]+$/.test(name) && !Object.hasOwn(MISCONCEPTIONS, name))
+      yield [`question.answers[${i}].misconception`, TEXT.misconception(name)];
+  const isPlain = question?.answers.every(({ happens }) => happens === undefined);
+  for (const [i, { right, misconception, reply, happens }] of question?.answers.entries() ?? []) {
+    if (right ? misconception !== undefined : !isPlain && (right ?? misconception ?? reply) === undefined)
+      yield [`question.answers[${i}]`, TEXT.rightOrWrong];
+    if (!isPlain && happens === undefined) yield [`question.answers[${i}]`, TEXT.allHappen];
+  }
+  const marked = [
+    ['goal', goal] as const,
+    ...(stop.tasks ?? []).map((task, i) => [`tasks[${i}]`, task] as const),
+    ...(stop.exam?.tasks ?? []).map((task, i) => [`exam.tasks[${i}]`, task] as const),
+  ];
+  for (const [path, one] of marked)
+    if (/"(reaches|connects|can|succeeds)":/.test(JSON.stringify(one?.always ?? [])))
+      yield [`${path}.always`, TEXT.costlyInvariant];
+  if (stop.touch && !(stop.tasks ?? goal)) yield ['touch', TEXT.nothingToTouch];
+  if (stop.nudge && !stop.touch) yield ['nudge', TEXT.nothingToNudge];
+  if (stop.typed && typeof stop.do?.find((step) => typeof step === 'string') !== 'string')
+    yield ['typed', TEXT.nothingToType];
+  if (stop.buttonAt !== undefined && !(stop.button && stop.do)) yield ['buttonAt', TEXT.noButton];
+  if (control) yield* ofControl(control);
+  const excluded = goal ? ['do', 'until', 'control', 'question'] : control ? ['do', 'until'] : [];
+  for (const other of excluded) if (other in stop) yield [other, TEXT.alone(goal ? 'goal' : 'control', other)];
+  for (const other of stop.tasks ? ['do', 'until', 'control', 'goal', 'button'] : [])
+    if (other in stop) yield [other, TEXT.alone('tasks', other)];
+  for (const other of stop.exam ? ['do', 'until', 'control', 'question', 'goal', 'tasks', 'button'] : [])
+    if (other in stop) yield [other, TEXT.alone('exam', other)];
+  for (const other of stop.writtenAnswer ? ['question', 'goal', 'tasks', 'exam', 'outage'] : [])
+    if (other in stop) yield [other, TEXT.alone('writtenAnswer', other)];
+  if (stop.endsAfterSeconds !== undefined && stop.until) yield ['until', TEXT.alone('endsAfterSeconds', 'until')];
+  if (stop.outage) yield* ofOutage(stop, stop.outage);
+  const value = control?.slider?.to ?? 1;
+  for (const [path, step] of stepsOf(stop)) {
+    const what = ofStep(filled(step, { value, valueMs: value * 1000 }), files);
+    if (what !== undefined) yield [path, what];
+  }
+}
+
+function* ofOutage(stop: Stop, { fixes, also, unmet }: Outage): Generator<Complaint> {
+  if (!(stop.button && stop.do)) yield ['outage', TEXT.noTrigger];
+  if (!fixes.some(({ works }) => works)) yield ['outage.fixes', TEXT.noFix];
+  if (also && !unmet) yield ['outage.also', TEXT.missing('unmet', '"outage"', undefined)];
+  for (const other of ['until', 'question', 'typed', 'buttonAt'])
+    if (other in stop) yield [other, TEXT.alone('outage', other)];
+}
+
+function* ofControl({ slider, choices = [], start, asked }: Control): Generator<Complaint> {
+  const { from, to } = slider ?? { from: 0, to: choices.length - 1 };
+  if (to <= from) yield ['control.slider', TEXT.slider];
+  for (const [name, value = from] of Object.entries({ start, asked }))
+    if (value < from || value > to || !(slider || Number.isInteger(value)))
+      yield [`control.${name}`, TEXT.between(`"${name}"`, slider ? 'number' : 'integer', from, to)];
+}
+
+function ofStep(step: Step, files: Files): string | undefined {
+  if (typeof step !== 'object') return undefined;
+  if ('apply' in step && !/:/.test(step.apply) && !Object.hasOwn(files, step.apply)) return TEXT.noFile(step.apply);
+  const badName = 'write' in step ? Object.keys(step.write).find((name) => !isFileName(name)) : undefined;
+  if (badName !== undefined) return TEXT.fileName(badName);
+  try {
+    if ('break' in step) completed(step.break);
+    return undefined;
+  } catch (error) {
+    if (error instanceof FaultError) return `${error.message}.`;
+    throw error;
+  }
+}
+
+/** For a lesson that is not one of Orrery's own, and so may have been written for an earlier release. */
+export function readGivenLesson(text: string, examples?: Files): Read {
+  const read = readLesson(text, examples);
+  return 'lesson' in read ? { lesson: withFormerStarts(read.lesson) } : read;
+}

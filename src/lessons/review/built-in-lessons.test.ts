@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { lessonAt, lessonPaths } from '../../../scripts/lesson-files.ts';
+import { loadAllParts } from '../../engine/parts.ts';
+import { textOfDoubt } from '../homework/homework-text.ts';
+import { reviewOf } from './review.ts';
+
+loadAllParts();
+
+const marked = lessonPaths().filter((path) =>
+  lessonAt(path).stops.some(({ tasks, goal, exam }) => tasks ?? goal ?? exam),
+);
+
+it.each(marked)('no wrong fix passes in %s', { timeout: 600_000 }, (path) => {
+  const { doubts, end } = reviewOf({ lesson: lessonAt(path), triesFixes: true });
+  expect([end, doubts.map(textOfDoubt)]).toEqual([undefined, []]);
+});

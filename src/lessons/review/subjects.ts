@@ -1,0 +1,72 @@
+/** Which objects a task's sentences, steps and conditions are about. */
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { KubernetesObject } from '../../model/api/object.ts';
+import type { Condition, Conditions } from '../../model/steps/conditions.ts';
+import type { Step } from '../../model/steps/steps.ts';
+import { fieldAt } from '../../runs/steps/fields.ts';
+
+export const textsOf = (step: Step): string[] =>
+  typeof step === 'string' ? [step] : 'apply' in step ? [step.apply] : 'write' in step ? Object.values(step.write) : [];
+
+const ONLY_LOOKS =
+  /^(sleep|echo|cat|ls|curl|helm (search|show|list|status|history)|kubectl (exec .* -- (ls|cat|printenv)|get|describe|logs|top|wait|auth|explain|rollout (status|history)))\b/;
+
+/** A solution may write a file as it is, in case the reader has changed it. */
+export function changesSomething(step: Step, cluster: SimulatedCluster): boolean {
+  if (typeof step === 'string') return !ONLY_LOOKS.test(step) || /[>|]/.test(step);
+  if (!('write' in step)) return !('wait' in step);
+  const lines = (text = ''): string => text.replace(/^\s*#.*\n/gm, '').trim();
+  return Object.entries(step.write).some(([name, text]) => lines(cluster.laptopFile(name)) !== lines(text));
+}
+
+export const nameOf = (step: Step): string =>
+  typeof step === 'string'
+    ? (step.split('\n')[0] ?? '')
+    : 'write' in step
+      ? `write: ${Object.keys(step.write).join(', ')}`
+      : JSON.stringify(step).replaceAll('"', '').slice(0, 80);
+
+/** The steps on one line, without the middle of a long manifest. */
+export const commandsOf = (steps: readonly Step[]): string =>
+  steps.map((step) => nameOf(step).replace(/^(.{120}).{60,}(.{40})$/, '$1…$2')).join('; ');
+
+/** The steps with each command of a simple line by itself. */
+export const singleSteps = (steps: readonly Step[]): Step[] =>
+  steps.flatMap((step): Step[] =>
+    typeof step === 'string' && !/['"\n$]/.test(step) ? step.split(/ *(?:&&|;) +/) : [step],
+  );
+
+/** The name has to be whole: `web-cache` does not name `web`. */
+export const isNamedIn = (text: string, { metadata: { name = '' } }: KubernetesObject): boolean =>
+  new RegExp(`(?<![\\w-])${name.replace(/[^\w-]/g, '\\$&')}(?![\\w-])`, 'i').test(text);
+
+/** The keys of a manifest and of labels are no names, and neither is an image with its tag. */
+export const isUsedBy = (steps: readonly Step[], object: KubernetesObject): boolean =>
+  steps.flatMap(textsOf).some((text) => isNamedIn(text.replace(/[\w.-]+(=|:(?!\d+(?![\w.])))/g, ' '), object));
+
+const leavesOf = (conditions: Conditions): Condition[] =>
+  [conditions].flat().flatMap((one) => [one, ...[...(one.any ?? []), one.not ?? []].flatMap(leavesOf)]);
+
+/** Whether conditions look at an object, or at the pods of a workload. */
+export function isCountedBy(conditions: Conditions, object: KubernetesObject): boolean {
+  const { kind, metadata } = object;
+  const labels = fieldAt(object, `${kind === 'Pod' ? '' : 'spec.template.'}metadata.labels`) ?? {};
+  const pairs = Object.entries(labels).map((pair) => pair.join('='));
+  const selects = (pods = ''): boolean =>
+    (kind === 'Pod' && pods === metadata.name) ||
+    (kind === 'StatefulSet' && pods.replace(/-\d+$/, '') === metadata.name) ||
+    pods.split(',').every((pair) => pairs.includes(pair.trim()));
+  return leavesOf(conditions).some((one) => {
+    const target = one.reaches ?? one.connects ?? '';
+    const [, targetKind, namespace, which] = /^(Service|Pod)\/([^/]+)\/([^/:]+)/.exec(target) ?? [];
+    if (namespace === metadata.namespace && targetKind === 'Pod' && selects(which)) return true;
+    if (kind === 'Service' && targetKind !== 'Pod' && isNamedIn(which ?? target, object)) return true;
+    if (isUsedBy([one.succeeds ?? one.ran ?? ''], object)) return true;
+    if (!['*', metadata.namespace].includes(one.namespace ?? 'default')) return false;
+    return (
+      (one.objects ?? one.writes) === `${kind}/${metadata.name}` ||
+      (kind === 'Service' && (one.endpoints ?? one.rules) === metadata.name) ||
+      [one.pods, one.restarts, one.containers, one.logs, one.queued, one.throttled, one.in, one.from].some(selects)
+    );
+  });
+}

@@ -1,0 +1,27 @@
+import type { KubernetesObject } from './object.ts';
+
+/** Nothing has validated the objects of a text, so their fields are read by path and may have any type. */
+export type Fields = Record<string, unknown>;
+
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export const valueAt = (value: unknown, ...path: readonly string[]): unknown =>
+  path.reduce((inner, name) => (isFields(inner) ? inner[name] : undefined), value);
+
+export function fieldsAt(value: unknown, ...path: readonly string[]): Fields {
+  const found = valueAt(value, ...path);
+  return isFields(found) ? found : {};
+}
+
+export function listAt(value: unknown, ...path: readonly string[]): Fields[] {
+  const found = valueAt(value, ...path);
+  return Array.isArray(found) ? found.filter(isFields) : [];
+}
+
+/** Whether an object was read from a cluster. Only an API server sets these fields. */
+export const isDumped = ({ metadata }: KubernetesObject): boolean => Boolean(metadata.uid || metadata.resourceVersion);
+
+export function remove(from: Fields, ...names: readonly string[]): void {
+  for (const name of names) delete from[name];
+}

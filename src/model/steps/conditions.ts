@@ -1,0 +1,89 @@
+/** What a lesson or a figure can count in a cluster. docs/reference/conditions.md explains each field. */
+
+export const POD_STATES = ['ready', 'unready', 'placed', 'unplaced', 'leaving', 'new', 'old', 'evictable'] as const;
+
+export const MEASURES = [
+  'pods',
+  'restarts',
+  'containers',
+  'objects',
+  'writes',
+  'stoppedApps',
+  'endpoints',
+  'rules',
+  'requests',
+  'load',
+  'queued',
+  'throttled',
+  'strain',
+  'messages',
+  'running',
+  'faults',
+  'output',
+  'ran',
+  'logs',
+  'file',
+  'reaches',
+  'connects',
+  'can',
+  'canBeyond',
+  'succeeds',
+] as const;
+
+export type Measure = (typeof MEASURES)[number];
+
+/** `3`, `3..5`, `3..` or `..5`. */
+export type Range = number | string;
+
+/** Something that is counted in the cluster, and how many of it there have to be. */
+export interface Condition extends Partial<Readonly<Record<Measure, string>>> {
+  readonly seconds?: Range;
+  readonly are?: (typeof POD_STATES)[number];
+  readonly node?: string;
+  readonly namespace?: string;
+  readonly where?: Where;
+  /** The users whose `load` is measured. */
+  readonly of?: string;
+  /** The pods that hold the `file`. */
+  readonly in?: string;
+  readonly container?: string;
+  /** Who sends the requests of `reaches` and `connects`: pods, a node, `outside` or `newcomer`. */
+  readonly from?: string;
+  readonly host?: string;
+  readonly status?: Range;
+  /** The user that `can` and `canBeyond` ask about. */
+  readonly as?: string;
+  readonly contains?: Scalar | readonly Scalar[];
+  readonly any?: readonly Conditions[];
+  readonly not?: Conditions;
+  /** `output` and `ran` look only at the last command of each terminal. */
+  readonly latest?: boolean;
+  /** `output` leaves out dry runs, and `ran` the failures of any program. `objects` are read as they take effect. */
+  readonly strict?: boolean;
+  /** It is measured as in the first release with homework. Only src/released/lessons/old-rules/ sets it. */
+  readonly legacy?: boolean;
+  readonly count?: Range;
+}
+
+export type Scalar = string | number | boolean;
+
+/** What the fields of an object have to be, by their paths. */
+export type Where = Readonly<Record<string, Scalar | FieldTest>>;
+
+/** All of its parts have to hold. */
+export interface FieldTest {
+  readonly is?: Scalar;
+  readonly not?: Scalar;
+  readonly oneOf?: readonly Scalar[];
+  readonly atLeast?: string | number;
+  readonly atMost?: string | number;
+  readonly above?: string | number;
+  readonly below?: string | number;
+  readonly exists?: boolean;
+  readonly contains?: Scalar | readonly Scalar[];
+  readonly length?: Range;
+  readonly has?: Where;
+}
+
+/** Of a list all have to hold. */
+export type Conditions = Condition | readonly Condition[];

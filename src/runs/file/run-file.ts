@@ -1,0 +1,244 @@
+import type { Act } from '../../model/protocol/act.ts';
+import type { SavedChoices } from '../../model/protocol/choices.ts';
+import type { Run, RunInput } from '../../model/runs/run.ts';
+import { MOST_WORKERS, tooManyWorkers } from '../../model/runs/sizes.ts';
+import { messageOf, type TextMistake } from '../../model/text/mistake.ts';
+import { readJson } from '../../model/text/read-json.ts';
+import { fromPayload, toPayload } from './payload.ts';
+
+const RUN_FORMAT = 'orrery-run';
+const RUN_VERSION = 2;
+/** A file holds several of the longest manifests. */
+export const MAX_FILE_CHARS = 64 * 1024 * 1024;
+const MIB = 1024 * 1024;
+/** Beyond this the ticks of virtual time are no longer exact. At the highest speed the page gets there in 100 days. */
+const MAX_UNTIL_MS = 2 ** 43;
+/** What a run from a stranger may ask of this machine. */
+const MAX_MACHINES = MOST_WORKERS + 14;
+
+/** What is wrong with a run that somebody gave us, as a sentence. */
+export class RunError extends Error {
+  override name = 'RunError';
+
+  /** `mistake` is there if the text is not even JSON. */
+  constructor(
+    message: string,
+    readonly mistake?: TextMistake,
+  ) {
+    super(message);
+  }
+}
+
+/** Reads a saved run; throws a `RunError` that says what is wrong with it and where. */
+export function readRun(text: string): Run {
+  if (text.length > MAX_FILE_CHARS) throw new RunError(`the run is larger than ${MAX_FILE_CHARS / MIB} MiB`);
+  const json = readJson(text);
+  if ('mistake' in json) throw new RunError(`the run is not valid JSON: ${messageOf(json.mistake)}`, json.mistake);
+  const run = record(json.value, 'the run');
+  if (run.format !== RUN_FORMAT) throw new RunError('this is no run of Orrery: its "format" is not "orrery-run"');
+  if (run.version !== RUN_VERSION) {
+    const version = typeof run.version === 'number' ? String(run.version) : 'unknown';
+    throw new RunError(`the run is of version ${version}; this page reads version ${RUN_VERSION}`);
+  }
+  const options = record(run.options, 'options');
+  checkOptions(options);
+  const inputs = list(run.inputs, 'inputs');
+  const until = record(run.until, 'until');
+  const read = inputs.map((input, i) => readInput(input, `inputs[${i}]`));
+  const end = position(until, 'until');
+  read.reduce((before, input, i) => {
+    if (input.at < before) throw new RunError(`inputs[${i}].at: an input cannot come before the one that precedes it`);
+    return input.at;
+  }, 0);
+  if (read.some(({ at }) => at > end.at)) throw new RunError('until.at: the run ends before its last input');
+  return {
+    format: RUN_FORMAT,
+    version: RUN_VERSION,
+    statesLeniency: true,
+    name: typeof run.name === 'string' && run.name.trim() !== '' ? run.name.slice(0, 60) : 'main',
+    options: run.statesLeniency === true ? options : { lenient: true, ...options },
+    inputs: read,
+    until: end,
+    ...(run.shown !== undefined && { shown: shownIn(run.shown, end.at) }),
+    ...(typeof run.digest === 'string' && { digest: run.digest.slice(0, 64) }),
+    ...(run.ending !== undefined && { ending: readEnding(run.ending) }),
+    ...(run.choices !== undefined && { choices: readChoices(run.choices) }),
+  };
+}
+
+function readEnding(value: unknown): Run['ending'] {
+  checkTexts(value, 'ending', Object.keys(record(value, 'ending')));
+  return value as Run['ending'];
+}
+
+function readChoices(value: unknown): SavedChoices {
+  for (const [key, values] of Object.entries(record(value, 'choices'))) {
+    const where = `choices[${JSON.stringify(key)}]`;
+    for (const [index, chosen] of Object.entries(record(values, where)))
+      if (!/^\d+$/.test(index) || typeof chosen !== 'string' || !/^[a-z0-9.-]{1,253}$/.test(chosen))
+        throw new RunError(`${where}[${index}]: not a generated name or address`);
+  }
+  return value as SavedChoices;
+}
+
+function checkOptions(options: Record<string, unknown>): void {
+  for (const name of ['seed', 'workers', 'controlPlanes', 'etcdMembers']) {
+    const value = options[name];
+    if (value !== undefined && !(Number.isInteger(value) && (value as number) >= 0))
+      throw new RunError(`options.${name}: not a whole number`);
+  }
+  for (const name of ['zones', 'machines']) if (options[name] !== undefined) list(options[name], `options.${name}`);
+  for (const [i, machine] of ((options.machines ?? []) as readonly unknown[]).entries()) {
+    const { name, role } = record(machine, `options.machines[${i}]`);
+    if (typeof name !== 'string' || typeof role !== 'string')
+      throw new RunError(`options.machines[${i}]: no name or no role`);
+  }
+  const refusal = tooManyWorkers(options);
+  if (refusal !== undefined) throw new RunError(refusal);
+  const machines = Number(options.workers ?? 0) + ((options.machines as unknown[] | undefined)?.length ?? 0);
+  const more = Number(options.controlPlanes ?? 0) + Number(options.etcdMembers ?? 0);
+  if (machines + more > MAX_MACHINES) throw new RunError(`options: more than ${MAX_MACHINES} machines`);
+}
+
+function readInput(value: unknown, where: string): RunInput {
+  const entered = record(value, where);
+  const input = readAct(entered.input, `${where}.input`);
+  const { refused, failed } = entered;
+  return {
+    ...position(entered, where),
+    input,
+    ...(refused === true && { refused }),
+    ...(failed === true && { failed }),
+  };
+}
+
+/** Checks an act that comes from outside; throws a `RunError` that says what is wrong below `where`. */
+export function readAct(value: unknown, where: string): Act {
+  const input = record(value, where);
+  const must = (name: string, type: string): void => {
+    if (typeof input[name] !== type) throw new RunError(`${where}.${name}: not a ${type}`);
+  };
+  switch (input.act) {
+    case 'apply':
+      must('text', 'string');
+      break;
+    case 'delete':
+    case 'evict':
+      checkRef(input.ref, `${where}.ref`);
+      break;
+    case 'scale':
+      checkRef(input.ref, `${where}.ref`);
+      must('replicas', 'number');
+      break;
+    case 'patch':
+      checkRef(input.ref, `${where}.ref`);
+      must('type', 'string');
+      must('patch', 'object');
+      must('line', 'string');
+      break;
+    case 'cordon':
+      must('node', 'string');
+      must('unschedulable', 'boolean');
+      break;
+    case 'drain':
+      must('node', 'string');
+      for (const [i, pod] of list(input.pods, `${where}.pods`).entries()) checkRef(pod, `${where}.pods[${i}]`);
+      break;
+    case 'etcd':
+    case 'machine':
+      if (typeof record(input.command, `${where}.command`).do !== 'string')
+        throw new RunError(`${where}.command.do: not a string`);
+      break;
+    case 'type':
+      must('terminal', 'string');
+      must('text', 'string');
+      if (input.inherits !== undefined) must('inherits', 'string');
+      break;
+    case 'download':
+      must('terminal', 'string');
+      must('status', 'number');
+      must('text', 'string');
+      break;
+    case 'copyFiles':
+      must('terminal', 'string');
+      checkTexts(input.files, `${where}.files`, Object.keys(record(input.files, `${where}.files`)));
+      break;
+    case 'leaveEditor':
+      must('terminal', 'string');
+      if (input.text !== undefined) must('text', 'string');
+      break;
+    case 'request':
+      checkTexts(input.request, `${where}.request`, ['method', 'path']);
+      break;
+    case 'stream':
+      must('call', 'number');
+      if (input.text !== undefined) must('text', 'string');
+      break;
+    case 'allowWebhooks':
+      break;
+    case 'answerWebhook':
+      checkTexts(input.answer, `${where}.answer`, ['server', 'text']);
+      break;
+    case 'inject':
+      if (typeof record(input.fault, `${where}.fault`).kind !== 'string')
+        throw new RunError(`${where}.fault.kind: not a string`);
+      break;
+    case 'heal':
+      if (input.id !== undefined) must('id', 'string');
+      break;
+    case 'ask':
+      if (typeof record(input.users, `${where}.users`).to !== 'string')
+        throw new RunError(`${where}.users.to: not a string`);
+      break;
+    case 'stopAsking':
+      if (input.name !== undefined) must('name', 'string');
+      break;
+    default:
+      throw new RunError(`${where}.act: there is no act ${JSON.stringify(input.act) ?? 'of no name'}`);
+  }
+  return input as unknown as Act;
+}
+
+const checkRef = (value: unknown, where: string): void => checkTexts(value, where, ['kind', 'name']);
+
+function checkTexts(value: unknown, where: string, names: readonly string[]): void {
+  const ref = record(value, where);
+  for (const name of names) if (typeof ref[name] !== 'string') throw new RunError(`${where}.${name}: not a string`);
+}
+
+function position(value: Record<string, unknown>, where: string): { readonly at: number; readonly after: number } {
+  const { at, after } = value;
+  if (typeof at !== 'number' || !(at >= 0 && at <= MAX_UNTIL_MS))
+    throw new RunError(`${where}.at: not a time between 0 and ${MAX_UNTIL_MS} ms`);
+  if (!Number.isInteger(after) || (after as number) < 0) throw new RunError(`${where}.after: not a number of messages`);
+  return { at, after: after as number };
+}
+
+function shownIn(at: unknown, end: number): number {
+  if (typeof at !== 'number' || !(at >= 0 && at <= end))
+    throw new RunError(`shown: not a time of the run, 0 to ${end}`);
+  return at;
+}
+
+function record(value: unknown, where: string): Record<string, unknown> {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new RunError(`${where}: not an object`);
+  return value as Record<string, unknown>;
+}
+
+function list(value: unknown, where: string): readonly unknown[] {
+  if (!Array.isArray(value)) throw new RunError(`${where}: not a list`);
+  return value;
+}
+
+/** A run as the text of a file: indented, unless only the compact form can be opened again. */
+export function writeRun(run: Run): string {
+  const indented = JSON.stringify(run, null, 1);
+  return indented.length > MAX_FILE_CHARS ? JSON.stringify(run) : indented;
+}
+
+/** The run as the payload of an address; throws when it is too long. */
+export const runToPayload = (run: Run): Promise<string> => toPayload(JSON.stringify(run), 'run');
+
+/** Reads what `runToPayload` made; throws for what is too long, cut off, damaged or of something else. */
+export const runFromPayload = async (payload: string): Promise<Run> => readRun(await fromPayload(payload, 'run'));

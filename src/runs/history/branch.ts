@@ -1,0 +1,46 @@
+import type { Choice, Moment, Position } from '../../engine/cluster.ts';
+import { isBefore, type Playhead, type RecordedInput, type Script } from './playhead.ts';
+
+/** A checkpoint of a branch. */
+export interface Kept extends Position {
+  readonly moment: Moment;
+  /** How many inputs of the branch came before. */
+  readonly entered: number;
+  readonly pending: Playhead['pending'];
+  /** Engine work since the beginning of the run, in ms. */
+  readonly work: number;
+  readonly bytes: number;
+}
+
+/** One future of a run: its inputs and its checkpoints. */
+export interface Branch extends Script {
+  readonly id: number;
+  name: string;
+  readonly parent?: number;
+  /** Where it left its parent. */
+  readonly forkedAt: number;
+  readonly inputs: RecordedInput[];
+  kept: Kept[];
+  end: Position;
+  /** The last random choice before its end. */
+  lastChoice: Choice | undefined;
+}
+
+/** What a branch has up to a position, with so many of its inputs. */
+export const upTo = (
+  { inputs, kept }: Branch,
+  end: Position,
+  entered: number,
+): Pick<Branch, 'inputs' | 'kept' | 'end'> => ({
+  inputs: inputs.slice(0, entered),
+  kept: kept.filter((one) => !isBefore(end, one) && one.entered <= entered),
+  end,
+});
+
+/** A name for the branch that begins with an act. */
+export function nameOf(title: string, known: readonly Branch[]): string {
+  const name = title.slice(0, 40);
+  let n = 1;
+  while (known.some((branch) => branch.name === (n === 1 ? name : `${name} (${n})`))) n++;
+  return n === 1 ? name : `${name} (${n})`;
+}

@@ -1,0 +1,110 @@
+import type { SimulatedCluster } from '../../engine/cluster.ts';
+import type { Branch, Kept } from './branch.ts';
+import type { Playhead } from './playhead.ts';
+
+/** Memory for the past of all branches together; beyond it moments are thinned out, the oldest most. */
+export const HISTORY_BYTES = 96 * 2 ** 20;
+/** Engine work between two kept moments: about what going to a moment costs at most. */
+const KEPT_EVERY_MS = 30;
+/** The same in messages: clocks may stand still. */
+const KEPT_EVERY_MESSAGES = 3_000;
+/** A moment of many objects costs more: keeping it must stay a small part of the work. */
+const WORK_PER_COST = 6;
+/** A large cluster has memory for only a few moments, so most of those that it kept at that rate would be dropped. */
+const LARGE = { workPerCost: 24, messages: 100 * KEPT_EVERY_MESSAGES };
+const MACHINES_PER_LIMIT = 350;
+/** Up to so much work, going to a moment counts as quick. */
+const QUICK_MS = 4 * KEPT_EVERY_MS;
+/** The few moments of a large cluster lie almost evenly: an older one counts half only after so much work. */
+const LARGE_AGE_MS = 30_000;
+/** About what each message before a moment adds to its memory: the objects that it wrote; measured. */
+const MESSAGE_BYTES = 180;
+
+/** Decides which moments of a run's branches are kept, within a limit of memory. */
+export class Checkpoints {
+  /** Engine work since the last kept moment, in ms. */
+  work = 0;
+  /** What keeping a moment has cost lately, in ms. */
+  private cost = 0;
+  private readonly all: readonly Branch[];
+  private readonly now: () => number;
+  private readonly isLarge: boolean;
+
+  constructor(all: readonly Branch[], realNow: () => number, isLarge: boolean) {
+    this.all = all;
+    this.now = realNow;
+    this.isLarge = isLarge;
+  }
+
+  /** One moment of the largest cluster takes half of what a small one has for all. */
+  limitFor(cluster: SimulatedCluster): number {
+    return HISTORY_BYTES * Math.ceil(cluster.kernel.machines.size / MACHINES_PER_LIMIT);
+  }
+
+  private last({ kept }: Branch): Kept {
+    return kept[kept.length - 1] as Kept;
+  }
+
+  isDue(branch: Branch, fewer = 1): boolean {
+    const messages = branch.end.after - this.last(branch).after;
+    const every = this.isLarge ? LARGE : { workPerCost: WORK_PER_COST, messages: KEPT_EVERY_MESSAGES };
+    const workMs = Math.max(KEPT_EVERY_MS, this.cost * every.workPerCost);
+    return this.work >= fewer * workMs || messages >= fewer * every.messages;
+  }
+
+  /** Keeps the newest moment of the branch that is shown, unless it has been kept already. */
+  keep(shown: Branch, { entered, pending, cluster }: Playhead): boolean {
+    const from = this.now();
+    const { kept } = shown;
+    const { at, after } = cluster.position;
+    const before = kept[kept.length - 1];
+    if (before?.at === at && before.after === after && before.entered === entered) return false;
+    const moment = cluster.moment();
+    const bytes = moment.bytes + (after - (before?.after ?? after)) * MESSAGE_BYTES;
+    kept.push({ at, after, moment, entered, pending, work: (before?.work ?? 0) + this.work, bytes });
+    this.work = 0;
+    const cost = this.now() - from;
+    this.cost = this.isLarge ? cost : (3 * this.cost + cost) / 4;
+    while (this.bytes() > this.limitFor(cluster) && this.thinOut(shown));
+    return true;
+  }
+
+  bytes(): number {
+    const counted = new Set<Kept>();
+    let bytes = 0;
+    for (const { kept } of this.all) {
+      for (const moment of kept) {
+        if (counted.has(moment)) continue;
+        counted.add(moment);
+        bytes += moment.bytes;
+      }
+    }
+    return bytes;
+  }
+
+  /** Lets go of the moment that will be missed least; false when only firsts and lasts are left. */
+  private thinOut(shown: Branch): boolean {
+    let best: { kept: Kept; loss: number } | undefined;
+    for (const branch of this.all) {
+      const { kept } = branch;
+      const isShown = branch === shown;
+      const end = this.last(branch).work;
+      for (let i = 1; i < kept.length - 1; i++) {
+        const [before, moment, after] = kept.slice(i - 1, i + 2) as [Kept, Kept, Kept];
+        const age = 1 + (end - moment.work) / (this.isLarge ? LARGE_AGE_MS : QUICK_MS);
+        const loss = ((after.work - before.work) / age) * (isShown ? 1 : 0.1);
+        if (best === undefined || loss < best.loss) best = { kept: moment, loss };
+      }
+    }
+    if (best === undefined) return false;
+    for (const branch of this.all) branch.kept = branch.kept.filter((moment) => moment !== best.kept);
+    return true;
+  }
+
+  /** From when on every moment of this branch is quick to reach. */
+  quickFrom({ kept }: Branch): number {
+    let i = kept.length - 1;
+    while (i > 0 && (kept[i] as Kept).work - (kept[i - 1] as Kept).work <= QUICK_MS + this.cost * WORK_PER_COST) i--;
+    return (kept[i] as Kept).at;
+  }
+}

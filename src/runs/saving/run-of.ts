@@ -1,0 +1,54 @@
+import type { ClusterOptions } from '../../engine/cluster.ts';
+import type { Query } from '../../model/channel/query.ts';
+import type { Run, RunActs, RunInput } from '../../model/runs/run.ts';
+import type { History } from '../history/history.ts';
+import { isBefore, type RecordedInput } from '../history/playhead.ts';
+import { digestOf } from './digest.ts';
+import { endingOf } from './ending.ts';
+import { choicesToSave } from './saved-choices.ts';
+
+const NO_SCRIPT = { name: '', inputs: [], end: { at: 0, after: 0 }, lastChoice: undefined };
+
+const savedInput = ({ at, after, input, refusal, failure, during }: RecordedInput): RunInput => ({
+  at,
+  after,
+  input,
+  ...(refusal !== undefined && { refused: true }),
+  ...((failure ?? during?.failure) !== undefined && { failed: true }),
+});
+
+/** With the digest and a summary of its end, so that whoever replays it can tell whether it ends the same. */
+export function wholeRunOf(history: History, options: ClusterOptions, sight?: object): Run {
+  const end = history.playheadAt(Number.POSITIVE_INFINITY)?.cluster;
+  return { ...runOf(history, options, sight), ...(end && { digest: digestOf(end), ending: endingOf(end) }) };
+}
+
+/** The shown branch as a run; without a history, an empty one. The objects that `sight` names keep their names too. */
+export function runOf(history: History | undefined, options: ClusterOptions, sight?: object): Run {
+  const { inputs, end, name, lastChoice } = history?.script ?? NO_SCRIPT;
+  const here = history?.cluster.position ?? end;
+  // Where the engine stopped, no moment has been reached yet.
+  const until = isBefore(end, here) ? here : end;
+  // In JSON a line break would become a letter at the beginning of the next word.
+  const text = JSON.stringify([inputs.map(({ input }) => input), sight]).replace(/\\[nrt]/g, ' ');
+  const choices = choicesToSave(lastChoice, text, history?.cluster.kernel.choices.saved);
+  const run = {
+    format: 'orrery-run',
+    version: 2,
+    statesLeniency: true,
+    name,
+    options,
+    inputs: inputs.map(savedInput),
+    until,
+    choices,
+  } as const;
+  return isBefore(here, end) ? { ...run, shown: here.at } : run;
+}
+
+/** What of the present branch is news to somebody who knows so much. */
+export function actsOf(known: Query & { ask: 'acts' }, branch: string, { script, cluster }: History): RunActs {
+  const from = known.branch === branch ? known.from : 0;
+  const choices = from === 0 ? cluster.kernel.choices.saved : undefined;
+  const inputs = script.inputs.slice(from).map(savedInput);
+  return { branch, options: cluster.options, ...(choices && { choices }), from, inputs };
+}

@@ -1,0 +1,132 @@
+/**
+ * Chooses what is said about a moment, on every page and in figures and videos. It knows no words, so a page loads only
+ * those of the voices that it has.
+ */
+import type { Caption, HealthLine } from '../../model/cluster.ts';
+import type { Diagnosis, Finding } from '../../model/protocol/diagnosis.ts';
+import type { Beat } from '../../model/protocol/story.ts';
+import type { ClusterState } from '../../model/state/cluster-state.ts';
+import { mainUsers } from '../../model/traffic/requests.ts';
+import type { Situation } from '../kit/scene.ts';
+
+/**
+ * How far a step of a story is. `ahead`: the time before it is still being skipped. `read`: it is the last one, and has
+ * stood for long enough. `outdated`: more has happened since.
+ */
+export type Progress = 'ahead' | 'moving' | 'shown' | 'read' | 'outdated';
+
+export interface Step {
+  readonly beat: Beat;
+  readonly progress: Progress;
+  /** It has been ahead or moving for long, because the clock was paused or the engine is busy. */
+  readonly isStalled?: boolean;
+}
+
+export interface Examined extends Diagnosis {
+  readonly health: readonly HealthLine[];
+}
+
+/** What could be said. A page leaves out what it does not have. */
+export interface Moment {
+  /** The words of a lesson or a figure that hold now. */
+  readonly written?: Situation;
+  readonly step?: Step;
+  /** What the picture says about itself. */
+  readonly picture?: Situation;
+  /** The newest thing that has happened while the clock runs at a fixed speed. */
+  readonly event?: Caption;
+  /** A diagnosis takes time, so it is asked for only if it may be said. It is undefined until it is known. */
+  examine?(): Examined | undefined;
+}
+
+/** How the cluster is now. A `health` line is a passing trouble without a finding, such as an election. */
+export type Verdict =
+  | { readonly voice: 'finding'; readonly finding: Finding }
+  | { readonly voice: 'health'; readonly health: readonly HealthLine[] }
+  | { readonly voice: 'calm'; readonly apps: number };
+
+export type Said =
+  | Verdict
+  | { readonly voice: 'written' | 'picture'; readonly words: Situation }
+  /** `coming` is a step that is marked as not having happened yet. `wait` says only that time passes before it. */
+  | { readonly voice: 'step' | 'coming' | 'wait' | 'earlier'; readonly beat: Beat }
+  | { readonly voice: 'event'; readonly event: Caption }
+  | { readonly voice: 'none' };
+
+export function whatIsSaid(moment: Moment): Said {
+  const { written, step, picture, event, examine } = moment;
+  if (written !== undefined) return { voice: 'written', words: written };
+  const isOver = step?.progress === 'read' || step?.progress === 'outdated';
+  // Without a diagnosis, nothing can take the place of the last step.
+  if (step !== undefined && (!isOver || examine === undefined)) return ofStep(step, moment);
+  if (picture !== undefined) return { voice: 'picture', words: picture };
+  const examined = examine?.();
+  const trouble = examined && troubleIn(examined);
+  const areUsersHit = trouble?.voice === 'finding' && trouble.finding.harm === 'users';
+  if (event !== undefined && !areUsersHit) return { voice: 'event', event };
+  if (trouble !== undefined) return trouble;
+  if (step?.progress === 'read') return { voice: 'step', beat: step.beat };
+  return examined ? calmIn(examined) : { voice: 'none' };
+}
+
+/** These steps sum up what stands in the way. The diagnosis follows that to its cause. */
+const ENDINGS: ReadonlySet<Beat['fact']['say']> = new Set(['app-stuck', 'calls-broken', 'only-retries']);
+
+/** These steps count what is ready at their end, so they are not true while they move. Others tell of an action. */
+const RESULTS: ReadonlySet<Beat['fact']['say']> = new Set([
+  'pods-ready',
+  'apps-ready',
+  'members-ready',
+  'rollout-done',
+]);
+
+/** The kubelet meets these failures at every try, so they are no news once the diagnosis has them. */
+const TRIED_AGAIN: ReadonlySet<Beat['fact']['say']> = new Set(['image-missing', 'container-crashed', 'probe-failed']);
+
+function ofStep({ beat, progress, isStalled }: Step, { examine }: Moment): Said {
+  if (progress === 'outdated') return { voice: 'earlier', beat };
+  if (ENDINGS.has(beat.fact.say) && examine !== undefined) {
+    const finding = findingAbout(beat, examine()?.findings ?? []);
+    if (finding !== undefined) return { voice: 'finding', finding };
+    if (progress !== 'shown') return { voice: 'wait', beat };
+  }
+  if (progress === 'ahead') {
+    const examined = isStalled ? examine?.() : undefined;
+    return (examined && troubleIn(examined)) ?? { voice: 'wait', beat };
+  }
+  // What is said of requests holds all through its step.
+  if (progress !== 'moving' || beat.isOfRequests) return { voice: 'step', beat };
+  if (RESULTS.has(beat.fact.say)) return { voice: 'coming', beat };
+  if (!isStalled) return { voice: 'step', beat };
+  const known = TRIED_AGAIN.has(beat.fact.say) ? findingAbout(beat, examine?.()?.findings ?? []) : undefined;
+  return known === undefined ? { voice: 'coming', beat } : { voice: 'finding', finding: known };
+}
+
+function findingAbout({ fact, objects }: Beat, findings: readonly Finding[]): Finding | undefined {
+  const isAbout = ({ chain, symptoms }: Finding): boolean =>
+    fact.say === 'only-retries' || [...chain, ...symptoms.map(({ of }) => of)].some((key) => objects.includes(key));
+  return findings.find((finding) => finding.harm !== 'starts' && isAbout(finding));
+}
+
+/** Undefined while nothing is wrong, or pods are only starting. */
+export function troubleIn({ findings: [first], health }: Examined): Verdict | undefined {
+  if (first !== undefined && isHarmful(first)) return { voice: 'finding', finding: first };
+  return health.some(({ state }) => state !== 'works') ? { voice: 'health', health } : undefined;
+}
+
+export const calmIn = ({ apps, findings: [finding] }: Diagnosis): Verdict =>
+  finding === undefined ? { voice: 'calm', apps } : { voice: 'finding', finding };
+
+export const isHarmful = ({ harm }: Finding): boolean => harm !== 'starts' && harm !== 'blocked';
+
+/** So shortly before a step, a stopwatch already shows its time. */
+const NEAR_MS = 1_000;
+
+/** The progress of a step that is being played, by what the picture shows. */
+export function progressOf(beat: Beat, { now, users }: Pick<ClusterState, 'now' | 'users'>): Progress {
+  if (now >= beat.to) return 'shown';
+  const isSkipping = beat.from + (beat.laterMs ?? 0) - now > NEAR_MS;
+  const areAllServed = (mainUsers(users)?.served?.percent ?? 100) === 100;
+  const awaitsUsers = beat.fact.say === (areAllServed ? 'requests-fail' : 'requests-healed');
+  return isSkipping || awaitsUsers ? 'ahead' : 'moving';
+}

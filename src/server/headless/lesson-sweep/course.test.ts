@@ -1,0 +1,7 @@
+import { expect, it } from 'vitest';
+import { lessonAt } from '../../../../scripts/lesson-files.ts';
+import { flawsInSweep, lessonsIn } from './test-sweep.ts';
+
+it.each(lessonsIn('course'))('%s plays as it says, and its pictures show what it needs', (path) => {
+  expect(flawsInSweep(path, lessonAt(path))).toEqual([]);
+});

@@ -1,0 +1,202 @@
+import type { Message } from '../../engine/cluster.ts';
+import type { Playback, Speed } from '../../model/protocol/playback.ts';
+import type { History } from '../../runs/history/history.ts';
+import { type Skip, skipOf } from './pace.ts';
+import { type StoryPart, Storyteller } from './storyteller.ts';
+
+/** Real time between ticks: about one per animation frame. */
+export const TICK_MS = 16;
+/**
+ * The same at 1×, where a message is over before the eye could follow it, and above 1× in a large cluster, where each
+ * frame costs much; and with only heartbeats and requests.
+ */
+const REAL_TIME_TICK_MS = 48;
+const CALM_TICK_MS = 80;
+/** How far a step looks for the next visible message. */
+const STEP_LIMIT_MS = 600_000;
+/** A command waits so long for the look ahead, and then goes on beside it: a loop has no end to look at. */
+const COMMAND_WAITS_MS = 300;
+
+/** An act that takes longer than this, in virtual time, is waiting for something that its story should tell. */
+const INTERRUPTION_MS = 250;
+
+/** In a paused cluster a command gets this much virtual time to answer. One that needs more waits for Play. */
+const ANSWER_MS = 3_000;
+
+interface TypedCommand {
+  readonly terminal: string;
+  readonly at: number;
+}
+
+/** How virtual time goes on: beat by beat, at a speed, or in steps. */
+export class Player {
+  playing = false;
+  /** Whether time goes on for real programs that talk to the cluster: then nothing else moves it. */
+  isVisited: () => boolean = () => false;
+  readonly story: Storyteller;
+  /** Change it with `setSpeed`. */
+  speed: Speed = 'story';
+  /** For how long a command has stood still because its story is not known yet. */
+  private lookedMs = 0;
+  /** While a step is made: where it began. */
+  private steppedFrom: number | undefined;
+  /** The command for which a paused cluster runs. */
+  private command: TypedCommand | undefined;
+
+  constructor(tell: (part: StoryPart) => void) {
+    this.story = new Storyteller(tell);
+  }
+
+  /** Whether time moves, or is going to. */
+  isGoing(history: History): boolean {
+    if (this.isVisited()) return this.story.isBusy;
+    if (this.command !== undefined) return true;
+    return this.story.isBusy || (this.playing && (this.speed !== 'story' || this.isWaitedFor(history)));
+  }
+
+  /**
+   * A story waits for its reader, and at its end time stands still. But a command that still runs is not to wait, nor
+   * are users when nothing is left to tell: then time goes on as theirs does.
+   */
+  private isWaitedFor({ cluster }: History): boolean {
+    if (this.speed !== 'story' || !this.playing) return false;
+    return cluster.isTypedIn || (this.story.isTold && cluster.isAsked);
+  }
+
+  /** Real time until the next tick. */
+  tickMs({ cluster, isLarge }: History): number {
+    const isRealTime = this.speed === 1 || this.speed === 'story' || (isLarge && this.speed > 1);
+    if (!isRealTime || this.story.isBusy || this.isVisited() || cluster.isTypedIn) return TICK_MS;
+    return cluster.settled ? CALM_TICK_MS : REAL_TIME_TICK_MS;
+  }
+
+  setSpeed(speed: Speed, history: History | undefined): void {
+    const isTold = speed === 'story' && this.speed !== 'story';
+    this.speed = speed;
+    if (speed !== 'story') this.story.hold();
+    if (isTold && this.playing) this.story.release();
+    if (isTold && history !== undefined) this.story.find(history);
+  }
+
+  /** Time has jumped. Looking ahead in a large cluster is too much work for a story that nobody reads. */
+  findStory(history: History): void {
+    this.command = undefined;
+    if (this.speed === 'story' || !history.isLarge) this.story.find(history);
+    else this.story.leave(undefined);
+  }
+
+  play(): void {
+    this.playing = true;
+    this.command = undefined;
+    // At a fixed speed, the rest of a story must not carry the clock minutes ahead.
+    if (this.speed === 'story') this.story.release();
+  }
+
+  pause(): void {
+    this.playing = false;
+    this.command = undefined;
+    this.story.hold();
+  }
+
+  /** Lets a paused cluster run until the command that was just typed has answered. It stays paused. */
+  answerCommand(history: History, terminal: string): void {
+    if (this.playing || this.isVisited()) return;
+    // The first step of the story may be minutes away, so it is not told unasked.
+    if (this.speed === 'story') this.story.find(history);
+    this.command = { terminal, at: history.cluster.now };
+  }
+
+  private advanceCommand(history: History, { terminal, at }: TypedCommand, realMs: number, stop: () => boolean): void {
+    const { cluster } = history;
+    const latest = at + ANSWER_MS;
+    const waitsForReader = (): boolean => {
+      const { waitsFor, download } = cluster.terminal(terminal, Number.MAX_SAFE_INTEGER);
+      return waitsFor === 'editor' || waitsFor === 'line' || download !== undefined;
+    };
+    const hasAnswered = (): boolean => cluster.now > at && (!cluster.isTypedIn || waitsForReader());
+    history.advanceTo(Math.min(cluster.now + realMs, latest), () => hasAnswered() || stop());
+    if (hasAnswered() || cluster.now >= latest) this.command = undefined;
+  }
+
+  /** The user did something; with `still` the first beat of what follows is told at once. */
+  begin(history: History, still?: boolean): void {
+    if (this.speed !== 'story') {
+      this.story.end(history);
+      return;
+    }
+    const told = this.story.actsToldAt(history.cluster.now);
+    this.story.begin(history);
+    if (still !== undefined && !this.isVisited()) this.story.goOn(told + 1, still);
+  }
+
+  get isInStory(): boolean {
+    return this.speed === 'story' && !this.story.isTold && !this.isVisited();
+  }
+
+  /**
+   * A click in the middle of a story takes effect at once. Its request needs a few milliseconds, and the steps that fall
+   * into them would otherwise keep the reader waiting. The story goes on with what follows from both.
+   */
+  interrupt(history: History, isAnswered: () => boolean): void {
+    this.story.begin(history);
+    const latest = history.cluster.now + INTERRUPTION_MS;
+    while (!isAnswered() && history.cluster.now < latest) history.advanceTo(history.cluster.now + 1);
+    this.story.find(history);
+  }
+
+  /** Moves on by what belongs to so much real time; `stop` says when the processor has had enough. */
+  advance(history: History, realMs: number, stop: () => boolean): void {
+    const { story, command } = this;
+    if (command !== undefined) {
+      this.advanceCommand(history, command, realMs, stop);
+      return;
+    }
+    const wasBusy = story.isBusy;
+    this.lookedMs =
+      wasBusy && !story.isMoving && this.playing && history.cluster.isTypedIn ? this.lookedMs + realMs : 0;
+    if (wasBusy) story.advance(history, realMs, stop);
+    if (!wasBusy || (this.lookedMs > COMMAND_WAITS_MS && !story.isMoving)) {
+      history.advanceTo(history.cluster.now + realMs * (this.speed === 'story' ? 1 : this.speed), stop);
+      if (this.speed === 'story') this.story.keepUp(history.cluster.now);
+    }
+  }
+
+  /** Virtual per real time for real programs: never slower than their own clocks. */
+  get visitedRate(): number {
+    return this.speed === 'story' ? 1 : Math.max(1, this.speed);
+  }
+
+  /** Moves on for them; the story keeps up. */
+  advanceVisited(history: History, realMs: number, stop: () => boolean): void {
+    this.story.keepUp(history.cluster.now);
+    history.advanceTo(history.cluster.now + realMs * this.visitedRate, stop);
+  }
+
+  /** To the moment after the next message that a viewer can see (of that component) has arrived. */
+  step(history: History, component: string | undefined): void {
+    const { cluster } = history;
+    const { now } = cluster;
+    // At rest there are only heartbeats: the next one, rather than minutes without a word.
+    const isAtRest = cluster.settled && cluster.nextFaultAt === undefined && !history.isPast;
+    const isOf = (address: string): boolean => address === component || address.startsWith(`${component}@`);
+    const shows = ({ periodic, from, to }: Message): boolean =>
+      (isAtRest || !periodic) && from !== to && (component === undefined || isOf(from) || isOf(to));
+    this.playing = false;
+    this.steppedFrom = now;
+    history.advanceTo(now + STEP_LIMIT_MS, shows);
+    this.steppedFrom = undefined;
+    this.findStory(history);
+  }
+
+  /** What the page is told with a frame of that time. */
+  playback(history: History): Playback {
+    const { playing, speed, story } = this;
+    const { now } = history.cluster;
+    const skipped: Skip | undefined = this.steppedFrom === undefined ? story.takeSkip() : skipOf(this.steppedFrom, now);
+    if (this.isVisited()) return { playing, speed, rate: this.visitedRate, told: story.positionAt(now) };
+    if (speed !== 'story') return { playing, speed, rate: playing ? speed : 0, ...(skipped && { skipped }) };
+    const told = story.positionAt(now);
+    const rate = !story.isBusy && this.isWaitedFor(history) ? 1 : story.rate;
+    return { playing, speed, rate, ...(skipped && { skipped }), ...(told && { told }) };
+  }
+}

@@ -1,0 +1,360 @@
+import { Lookahead } from '../../engine/cluster.ts';
+import type { FromWorker } from '../../model/channel/messages.ts';
+import { type Beat, beatsUntil, type Telling, type Told } from '../../model/protocol/story.ts';
+import { isLarge } from '../../model/runs/sizes.ts';
+import type { History } from '../../runs/history/history.ts';
+import { Motion, type Skip } from './pace.ts';
+import type { Stop } from './ticks.ts';
+
+/** What the page is told of a story; the host knows of which run it is. */
+export type StoryPart = Omit<Extract<FromWorker, { type: 'story' }>, 'type' | 'run'>;
+
+/** A story of a branch, as far as it has been looked at. */
+interface Line {
+  readonly id: number;
+  readonly telling: Telling;
+  readonly since: number;
+  /** Something else was done then, and another story began. */
+  readonly until: number;
+  beats: readonly Beat[];
+  isWhole: boolean;
+  /** When nothing was left to happen; once it is whole. */
+  endsAt: number;
+  /** When anything happens in it, as far as that is known. */
+  readonly changes: readonly number[];
+}
+
+/** So many beats beyond the reader's are known at most: chaos has no end. */
+const KNOWN_AHEAD = 40;
+
+/** The steps that tell an act which takes no time. */
+const ACTS: ReadonlySet<Beat['fact']['say']> = new Set(['broken', 'zone-lost', 'outside-told']);
+
+/** Tells stories: looks ahead in a copy of the cluster, and takes the real one from beat to beat when it is asked to. */
+export class Storyteller {
+  isOneByOne = false;
+  private readonly post: (part: StoryPart) => void;
+  private telling: Telling = 'gist';
+  private nextId = 1;
+  /** By branch, in the order of time. */
+  private readonly lines = new Map<number, readonly Line[]>();
+  private branch = 0;
+  private line: Line | undefined;
+  /** The beat that is told, or was last; -1 before the first. */
+  private place = -1;
+  /** Whether the place is still to be found, because the story is not yet known as far as this. */
+  private isFinding = false;
+  /** How many more beats were asked for. */
+  private wanted = 0;
+  private isStill = false;
+  /** The last position that was given out. */
+  private said: Told | undefined;
+  private look: Lookahead | undefined;
+  private motion: Motion | undefined;
+  private isHeld = false;
+
+  constructor(post: (part: StoryPart) => void) {
+    this.post = post;
+  }
+
+  // --- which story -----------------------------------------------------------------------------------------------
+
+  /** Another run. */
+  forget(): void {
+    this.lines.clear();
+    this.leave(undefined);
+  }
+
+  /** Whether the story has no step left that ends after that time. */
+  isOverAt(now: number): boolean {
+    return this.line === undefined || (this.line.isWhole && this.line.beats.every(({ to }) => to <= now));
+  }
+
+  /** Something was done to the cluster, which ends the story that was told. */
+  end(history: History): void {
+    const { branch, cluster } = history;
+    const { now } = cluster;
+    // A new branch has its parent's past.
+    const lines = this.lines.get(branch) ?? (this.lines.get(this.branch) ?? []).filter(({ since }) => since < now);
+    // Time may have been skipped further than the look ahead has come. The rest is found when somebody returns.
+    const unseen = this.look && this.look.now < now && !history.isLarge ? this.line : undefined;
+    this.lines.set(
+      branch,
+      lines.map((line) => (line.since < now ? endedAt(line, now, line !== unseen) : line)),
+    );
+    this.branch = branch;
+    this.leave(undefined);
+  }
+
+  /** What follows from what was just done is a new story. */
+  begin(history: History): void {
+    this.end(history);
+    this.tellFrom(history, history.cluster.now);
+  }
+
+  /** Time has jumped: finds the story that this moment belongs to, and where in it this is. */
+  find(history: History): void {
+    const { branch, cluster } = history;
+    const { now } = cluster;
+    const line = this.lines.get(branch)?.findLast(({ since, until }) => since <= now && now < until);
+    this.motion = undefined;
+    this.wanted = 0;
+    this.branch = branch;
+    if (line === undefined) {
+      // Nobody has told of it yet, as in a run that was opened: it began with what was done last.
+      // In a large cluster, going through that again would take as long as it did the first time.
+      const since = isLarge(cluster.options) ? undefined : history.lastActAt;
+      this.leave(undefined);
+      if (since !== undefined) this.tellFrom(history, since);
+      else if (history.isPast || !cluster.settled) this.tellFrom(history, now);
+    } else {
+      if (line !== this.line) this.leave(line);
+      if (!line.isWhole && this.look === undefined) this.tellFrom(history, line.since);
+    }
+    this.isFinding = true;
+    this.findPlace(now);
+  }
+
+  /** How much is told from now on; the present story is told anew. */
+  tell(telling: Telling, history: History | undefined): void {
+    if (telling === this.telling) return;
+    this.telling = telling;
+    if (history === undefined || this.line === undefined) return;
+    this.tellFrom(history, this.line.since);
+    this.isFinding = true;
+  }
+
+  /** Goes on with another story, or with none. */
+  leave(line: Line | undefined): void {
+    this.line = line;
+    this.place = -1;
+    this.isFinding = false;
+    this.wanted = 0;
+    this.look = undefined;
+    this.motion = undefined;
+  }
+
+  /** Looks at what follows from a moment of this branch: that is the present story now. */
+  tellFrom(history: History, since: number): void {
+    const { copy, until } = history.ahead(since);
+    const look = new Lookahead(copy, this.telling, until);
+    const line: Line = {
+      changes: look.changes,
+      id: this.nextId++,
+      telling: this.telling,
+      since,
+      until,
+      beats: [],
+      isWhole: false,
+      endsAt: since,
+    };
+    this.leave(line);
+    this.branch = history.branch;
+    this.look = look;
+    const others = (this.lines.get(this.branch) ?? []).filter((other) => other.since !== since);
+    const before = others.filter((other) => other.since < since).map((other) => endedAt(other, since));
+    this.lines.set(this.branch, [...before, line, ...others.filter((other) => other.since > since)]);
+  }
+
+  private findPlace(now: number): void {
+    const { line } = this;
+    if (line === undefined || !this.isFinding) return;
+    this.place = line.beats.findLastIndex(({ to }) => to <= now);
+    this.isFinding = !line.isWhole && this.place === line.beats.length - 1;
+  }
+
+  // --- what the reader asks for ----------------------------------------------------------------------------------
+
+  /** Tells everything that is left, at once. */
+  rush(history: History): void {
+    if (this.line === undefined && !history.cluster.settled) this.begin(history);
+    if (this.line !== undefined) this.goOn(Number.POSITIVE_INFINITY, true);
+  }
+
+  /** Tells the next beat, or a later one; `still`: without its motion. */
+  goOn(beats = 1, still = false): void {
+    this.wanted += beats;
+    this.isStill = still;
+    this.isHeld = false;
+    // What still moves is done at once, unless it is only to go on after a pause.
+    if (beats > 0 || still) this.motion?.finish();
+  }
+
+  /** Where time has to go back to for a beat that was told: its place, and its moment. */
+  earlier(to: 'previous' | number): { readonly place: number; readonly at: number } | undefined {
+    const place = to === 'previous' ? this.place - 1 : to;
+    const beat = this.line?.beats[place];
+    // A beat that was paused on its way has not been told yet.
+    if (place === this.place && this.isHeld && this.isMoving) return undefined;
+    return beat === undefined || place > this.place ? undefined : { place, at: beat.to };
+  }
+
+  /** Of the present story. */
+  get id(): number | undefined {
+    return this.line?.id;
+  }
+
+  get told(): number {
+    return this.place;
+  }
+
+  /** How many acts of this very moment have been told. A story that begins now begins with them again. */
+  actsToldAt(now: number): number {
+    if (this.line?.since !== now) return 0;
+    return this.line.beats.slice(0, this.place + 1).filter(({ to, fact }) => to === now && ACTS.has(fact.say)).length;
+  }
+
+  /** Time has gone back to the moment of that beat. */
+  standAt(place: number): void {
+    this.place = place;
+    this.isFinding = false;
+  }
+
+  /** Time has gone on by itself: what happened meanwhile has been seen. */
+  keepUp(now: number): void {
+    const place = this.line?.beats.findLastIndex(({ to }) => to <= now) ?? -1;
+    if (!this.isFinding && place > this.place) this.place = place;
+  }
+
+  hold(): void {
+    this.isHeld = true;
+  }
+
+  release(): void {
+    this.isHeld = false;
+  }
+
+  // --- time ------------------------------------------------------------------------------------------------------
+
+  /** Whether there is something to do: to look ahead, or to move. */
+  get isBusy(): boolean {
+    return this.isLooking || (this.motion !== undefined && !this.isHeld) || this.canGoOn;
+  }
+
+  /** Whether the reader has asked for a beat that is not known yet. */
+  get keepsReaderWaiting(): boolean {
+    return this.canGoOn && this.isLooking && this.line?.beats[this.place + 1] === undefined;
+  }
+
+  /** Whether a beat is under way. */
+  get isMoving(): boolean {
+    return this.motion !== undefined;
+  }
+
+  /** Whether nothing is left to tell. */
+  get isTold(): boolean {
+    return this.line === undefined || (this.line.isWhole && this.place >= this.line.beats.length - 1);
+  }
+
+  private get isLooking(): boolean {
+    return this.look !== undefined && (this.line?.beats.length ?? 0) - this.place <= KNOWN_AHEAD;
+  }
+
+  private get canGoOn(): boolean {
+    return this.motion === undefined && this.wanted > 0 && !this.isFinding;
+  }
+
+  /** Virtual per real time, just now. */
+  get rate(): number {
+    return this.isHeld ? 0 : (this.motion?.rate ?? 0);
+  }
+
+  takeSkip(): Skip | undefined {
+    return this.motion?.takeSkip();
+  }
+
+  /** Where in the story the cluster is. On the way to its end nothing stands long enough to be read: that is not told. */
+  positionAt(now: number): Told | undefined {
+    const { line, place, motion } = this;
+    if (this.wanted === Number.POSITIVE_INFINITY && this.said?.story === line?.id) return this.said;
+    const isOutdated = motion === undefined && line !== undefined && hasOutlived(line, place, now, this.look?.now);
+    this.said = line && {
+      story: line.id,
+      beat: place,
+      isShown: motion === undefined,
+      ...(isOutdated && { isOutdated }),
+    };
+    return this.said;
+  }
+
+  /** Moves on by what belongs to so much real time, and looks ahead. */
+  advance(history: History, realMs: number, stop: Stop): void {
+    if (this.canGoOn) this.beginNext(history);
+    if (this.motion !== undefined && !this.isHeld) this.move(history, this.motion, realMs, stop);
+    if (this.isLooking) this.lookOn(history, stop);
+  }
+
+  private beginNext(history: History): void {
+    const { line } = this;
+    const beat = line?.beats[this.place + 1];
+    const { now } = history.cluster;
+    if (line === undefined || beat === undefined) {
+      if (this.look !== undefined) return;
+      // What was done next in the past begins the next story.
+      const { until } = line ?? { until: Number.POSITIVE_INFINITY };
+      const { wanted } = this;
+      this.wanted = 0;
+      // Where it has come to was not told on the way.
+      if (wanted === Number.POSITIVE_INFINITY) history.cluster.publish();
+      if (until === Number.POSITIVE_INFINITY || wanted === Number.POSITIVE_INFINITY) return;
+      history.advanceTo(until);
+      this.find(history);
+      this.wanted = wanted;
+      return;
+    }
+    this.place++;
+    this.wanted--;
+    const isLast = line.isWhole && this.place === line.beats.length - 1;
+    this.motion = new Motion(beat, now, isLast ? Math.max(beat.to, line.endsAt) : beat.to, this.isOneByOne);
+    if (this.wanted > 0 || this.isStill) this.motion.finish();
+  }
+
+  private move(history: History, motion: Motion, realMs: number, stop: Stop): void {
+    history.advanceTo(motion.after(realMs), stop);
+    if (history.cluster.now < motion.to) return;
+    this.motion = undefined;
+    history.cluster.publish();
+  }
+
+  private lookOn(history: History, stop: Stop): void {
+    const { look, line } = this;
+    if (look === undefined || line === undefined) return;
+    const isWhole = look.goOn(stop);
+    const first = line.beats.length;
+    if (look.beats.length === first && !isWhole) return;
+    const beats = look.beats.slice(first);
+    line.beats = [...line.beats, ...beats];
+    line.isWhole = isWhole;
+    const { id, telling, since } = line;
+    this.post({ branch: this.branch, id, telling, since, first, beats, isWhole });
+    const { cluster } = history;
+    if (isWhole) {
+      line.endsAt = look.endsAt;
+      this.look = undefined;
+      const last = line.beats.at(-1);
+      // It was told before it was known what comes of it.
+      if (this.place === line.beats.length - 1 && this.motion === undefined && last !== undefined)
+        if (cluster.now < line.endsAt) this.motion = new Motion(last, cluster.now, line.endsAt);
+    }
+    this.findPlace(cluster.now);
+    cluster.publish();
+  }
+}
+
+/** Whether something has happened between the moment at which a beat is shown and now, or that is not known yet. */
+function hasOutlived(
+  { beats, isWhole, endsAt, changes }: Line,
+  place: number,
+  now: number,
+  lookedUntil = now,
+): boolean {
+  const { to = now } = beats[place] ?? {};
+  const shownAt = isWhole && place === beats.length - 1 ? Math.max(to, endsAt) : to;
+  return now > shownAt && (lookedUntil < now || changes.some((at) => at > shownAt && at <= now));
+}
+
+/** What would have come later in a story did not come. */
+function endedAt(line: Line, at: number, isWhole = true): Line {
+  if (line.until <= at) return line;
+  return { ...line, until: at, isWhole, endsAt: at, beats: beatsUntil(line.beats, at) };
+}
