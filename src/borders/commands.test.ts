@@ -15,8 +15,8 @@ const SHOWING = [
 
 /** These write a lesson's variables, or join parts that are quoted already. */
 const EXCEPTIONS = [
-  'ui/features/lesson-editor/forms.ts',
-  'ui/features/lesson/recorded-slide.ts',
+  'ui/lessons/editor/forms.ts',
+  'ui/lessons/player/recorded-slide.ts',
   'own-app/import/chart.ts',
   'own-app/import/steps.ts',
 ];

@@ -6,6 +6,7 @@ import { LESSONS_IN_WORKER } from './test-engine-rules.ts';
 import {
   folderCircle,
   type Import,
+  isAmong,
   isForTests,
   isIn,
   isOfPage,
@@ -24,7 +25,14 @@ describe('imports of the page', () => {
     ['ui/features/terminal.tsx', "import { createCluster } from '../../engine';", 'engine'],
     ['ui/features/terminal.tsx', "export { createCluster } from '../../engine/index.ts';", 'engine'],
     ['ui/features/runs/runs.ts', "import { TEXT } from '../../pages/full/text.ts';", 'features may not import pages'],
-    ['ui/features/teach/Poll.tsx', "const page = import('../../pages/full/App.tsx');", 'features may not import pages'],
+    ['ui/lessons/teach/Poll.tsx', "const page = import('../../pages/full/App.tsx');", 'lessons may not import pages'],
+    [
+      'ui/features/drill/store.ts',
+      "import { next } from '../../lessons/player/runner.ts';",
+      'features may not import lessons',
+    ],
+    ['ui/features/drill/store.ts', "import type { Stop } from '../../../lessons/format/lesson.ts';", 'stand on top'],
+    ['client/stepper.ts', "import type { Stop } from '../lessons/format/lesson.ts';", 'stand on top'],
     [
       'ui/stage/Diagram.tsx',
       "import { runAction } from '../features/actions/actions.ts';",
@@ -92,7 +100,7 @@ const circleOfPage = (files: Parameters<typeof folderCircle>[0]): string[] =>
   folderCircle(files, (path) => (isIn(path, 'ui/stage') ? 'ui/stage' : posix.dirname(path)));
 
 /** The folders of src/ui from the bottom up. Each may import itself and those before it. */
-const LAYERS = ['kit', 'session', 'stage', 'features', 'pages', 'testing'];
+const LAYERS = ['kit', 'session', 'stage', 'features', 'lessons', 'pages', 'testing'];
 const SHARED = [
   'ui',
   'scene',
@@ -109,6 +117,7 @@ const SHARED = [
   'classroom',
   'languages/en',
 ];
+const BELOW_LESSONS = ['client', 'ui/kit', 'ui/session', 'ui/stage', 'ui/features'];
 const OF_WORKER = ['figures/client', 'worker/part-scripts'];
 
 function whyWrongInUi(file: string, target: string): string | undefined {
@@ -126,18 +135,19 @@ function whyWrong(file: string, { specifier, target }: Import): string | undefin
   if (
     isIn(file, 'scene') &&
     specifier !== 'lucide' &&
-    !['scene', 'model', 'words', 'languages/en', 'engine'].some((area) => isIn(target ?? '', area))
+    !isAmong(target, 'scene', 'model', 'words', 'languages/en', 'engine')
   )
     return 'a scene imports only the model and words';
   if (isIn(file, 'client') && /^react|\.tsx$/.test(specifier)) return 'the client needs no React';
   if (target === undefined) return undefined;
   if (isIn(file, 'client') && isIn(target, 'ui')) return 'the client may not import the page';
-  if (isIn(file, 'client/mirror') && !['client/mirror', 'model'].some((area) => isIn(target, area)))
+  if (isIn(file, 'client/mirror') && !isAmong(target, 'client/mirror', 'model'))
     return 'the mirror knows only the model';
   if (isIn(file, 'client') && isIn(target, 'worker')) return undefined;
-  if (LESSONS_IN_WORKER.some((folder) => isIn(target, folder))) return 'lessons are played and marked in the worker';
+  if (isAmong(target, ...LESSONS_IN_WORKER)) return 'lessons are played and marked in the worker';
   if (isIn(target, 'engine')) return 'the page imports nothing from the engine, not even types: use the model';
+  if (isAmong(file, ...BELOW_LESSONS) && isAmong(target, 'lessons', 'released/lessons')) return 'lessons stand on top';
   if (isIn(file, 'ui') && isIn(target, 'ui')) return whyWrongInUi(file, target);
-  if (SHARED.some((area) => isIn(target, area)) || OF_WORKER.includes(target)) return undefined;
+  if (isAmong(target, ...SHARED) || OF_WORKER.includes(target)) return undefined;
   return `the page may import ${[...SHARED, ...OF_WORKER].join(', ')}, but not ${target}`;
 }

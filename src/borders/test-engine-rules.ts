@@ -1,6 +1,6 @@
 /** What each folder below the page may import. */
 
-import { type Import, isIn, type Rule, withoutEnding } from './test-imports.ts';
+import { type Import, isAmong, isIn, type Rule, withoutEnding } from './test-imports.ts';
 
 /**
  * The folders of src/engine from the bottom up. Each may import itself and those before it. The files beside them,
@@ -47,9 +47,6 @@ export const whyWrong: Rule = (file, arrow) => {
   if (rule === undefined) throw new Error(`there is no rule for the folder ${area}`);
   return rule(file, arrow);
 };
-
-const isAmong = (target: string | undefined, ...areas: readonly string[]): boolean =>
-  target !== undefined && areas.some((area) => isIn(target, area));
 
 const RULES: Readonly<Record<string, Rule>> = {
   words: (file, { specifier, target }) =>
@@ -110,7 +107,7 @@ function whyWrongInLessons(file: string, arrow: Import): string | undefined {
   if (isAmong(target, 'engine', ...LESSONS_IN_WORKER))
     return LESSON_READER.includes(file) ? undefined : 'only the reader of lessons knows the engine';
   return target === undefined ||
-    isAmong(target, 'lessons', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client/stepper')
+    isAmong(target, 'lessons', 'released', 'model', 'words', 'languages/en', 'scene/kit', 'client')
     ? undefined
     : 'lessons know no worker and no page';
 }

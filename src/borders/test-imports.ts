@@ -163,3 +163,6 @@ export function syntax(file: string, source: string): SyntaxNode[] {
 export function isNode(value: unknown): value is SyntaxNode {
   return typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
 }
+
+export const isAmong = (target: string | undefined, ...areas: readonly string[]): boolean =>
+  target !== undefined && areas.some((area) => isIn(target, area));

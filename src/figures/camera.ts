@@ -1,13 +1,12 @@
 /** Draws a figure's cluster as it is now: as the map with its cards, as the picture of an idea, or as another view. */
 
-import { isLessonMap } from '../lessons/format/lesson-map.ts';
 import type { Pod } from '../model/api/generated/types.ts';
 import { controlActions } from '../model/figures/controls.ts';
 import type { Figure } from '../model/figures/figure.ts';
 import { type FigureLayout, sizeOf } from '../model/figures/size.ts';
 import { isSystemKey, keyOf } from '../model/objects/keys.ts';
 import { mainMessages } from '../model/protocol/main-messages.ts';
-import { IDEAS, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
+import { IDEAS, isLessonMap, isMap, parseViewAddress, VIEW_NAMES, type ViewName } from '../model/view-addresses.ts';
 import { podsOf } from '../runs/steps/counting.ts';
 import type { Watch } from '../runs/steps/watch.ts';
 import type { FigureSight } from '../scene/figure/context.ts';

@@ -6,7 +6,7 @@ import { choicesToSave } from '../runs/saving/saved-choices.ts';
 import { TESTED_IDEAS } from '../scene/close-ups/ideas/testing/languages.ts';
 import { Reader } from '../scene/close-ups/ideas/testing/reader.ts';
 import { blocksInMarkdown } from '../server/figures/blocks.ts';
-import { figureText } from '../ui/features/pictures/figure-text.ts';
+import { figureText } from '../ui/lessons/as-figure/figure-text.ts';
 import { checkFigure, loadFigures, readFigure } from './index.ts';
 
 await loadFigures();

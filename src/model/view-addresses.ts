@@ -108,3 +108,5 @@ export function viewFor(address: string, state: ClusterState): string {
 
 /** For a message that says which addresses there are. */
 export const VIEW_LIST = `${VIEW_NAMES.join(', ')} (${IDEAS.join(', ')})`;
+
+export const isLessonMap = (address = ''): boolean => address === 'idea/cluster' || isMap(address);

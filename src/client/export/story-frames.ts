@@ -1,6 +1,6 @@
 /** The frames of a video: each step's messages travel at the pace of the page, and then its sentence stands to be read. */
 
-import { isLessonMap } from '../../lessons/format/lesson-map.ts';
+import { isLessonMap } from '../../model/view-addresses.ts';
 import { progressOf, whatIsSaid } from '../../scene/health/what-is-said.ts';
 import { Beads } from '../../scene/kit/beads.ts';
 import type { Focus } from '../../scene/kit/focus.ts';

@@ -1,8 +1,6 @@
 /** A lesson that shows a map at any stop has it throughout, and its other views are close-ups of that map. */
-import { isMap } from '../../model/view-addresses.ts';
+import { isLessonMap } from '../../model/view-addresses.ts';
 import { type Lesson, shownAt } from './lesson.ts';
-
-export const isLessonMap = (address = ''): boolean => address === 'idea/cluster' || isMap(address);
 
 export interface LessonMap {
   readonly address: string;

@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
 import { FONT_FACES } from '../../client/export/fonts.ts';
-import { StopError } from '../../client/export/steps.ts';
 import { type SvgFileOptions, svgOf } from '../../client/export/svg.ts';
 import { checkOptions } from '../../engine/setup/options.ts';
 import { ofSetback } from '../../lessons/prove/proof.ts';
 import { lineIn, readGivenLesson } from '../../lessons/read/read.ts';
+import { StopError } from '../../lessons/walk/lesson-steps.ts';
 import { MAP_LAYERS, parseLayers } from '../../model/map-layers.ts';
 import { isRunText } from '../../model/runs/run.ts';
 import type { ClusterOptions } from '../../model/state/options.ts';

@@ -1,12 +1,11 @@
 /** Looks at the pictures of a lesson as a reader on a desk and on a phone would. */
 import type { StopData } from '../../lessons/format/calls.ts';
 import { type Lesson, objectsAt, shownAt, viewAt } from '../../lessons/format/lesson.ts';
-import { isLessonMap } from '../../lessons/format/lesson-map.ts';
 import type { Flaw, Observer, StopObserver } from '../../lessons/prove/proof.ts';
 import { withOnly } from '../../model/objects/only-objects.ts';
 import { isNamed } from '../../model/shown-parts.ts';
 import { filled } from '../../model/steps/steps.ts';
-import { isMap, isViewAddress } from '../../model/view-addresses.ts';
+import { isLessonMap, isMap, isViewAddress } from '../../model/view-addresses.ts';
 import type { Box } from '../../scene/kit/scene.ts';
 import { answered, type Views, type WatchedCluster, watchCluster } from './scene.ts';
 

@@ -2,7 +2,6 @@
 import { createCluster, type SimulatedCluster } from '../../engine/cluster.ts';
 import { loadAllParts } from '../../engine/parts.ts';
 import { type Lesson, objectsAt, shownAt, type Task, viewAt } from '../../lessons/format/lesson.ts';
-import { isLessonMap } from '../../lessons/format/lesson-map.ts';
 import { filesAt } from '../../lessons/format/stop-files.ts';
 import { isForPicture, type TaskMark } from '../../lessons/format/tasks.ts';
 import { variablesOf } from '../../lessons/format/variation.ts';
@@ -11,6 +10,7 @@ import { enter, play } from '../../lessons/play/stops.ts';
 import { withOnly } from '../../model/objects/only-objects.ts';
 import { SetbackError } from '../../model/steps/setback.ts';
 import { filled } from '../../model/steps/steps.ts';
+import { isLessonMap } from '../../model/view-addresses.ts';
 import { Performer, stepHostOf } from '../../runs/steps/performer.ts';
 import { Watch } from '../../runs/steps/watch.ts';
 import type { Box } from '../../scene/kit/scene.ts';

@@ -1,7 +1,8 @@
 /** The picture of a lesson or a saved run at one of its steps, without a browser. */
 import { Replay } from '../../client/export/replay.ts';
-import { beginningsOf, lessonSteps, type Step, storySteps } from '../../client/export/steps.ts';
+import { beginningsOf, type Step, storySteps } from '../../client/export/steps.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { lessonSteps } from '../../lessons/walk/lesson-steps.ts';
 import type { Telling } from '../../model/protocol/story.ts';
 import type { Run } from '../../model/runs/run.ts';
 import { FIRST_VIEW } from '../../model/view-addresses.ts';

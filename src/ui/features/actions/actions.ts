@@ -4,6 +4,8 @@ import { chooseFiles } from '../../kit/files.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { STORY_TEXT } from '../../kit/story-text.ts';
+import { toggleClock } from '../../session/clock.ts';
+import { guideOf, hasLesson } from '../../session/guide.ts';
 import { preferences, THEMES } from '../../session/preferences.ts';
 import { say } from '../../session/said.ts';
 import { isInPast, returnToNewest, stepBack } from '../../session/seek.ts';
@@ -11,13 +13,12 @@ import type { Session } from '../../session/session.ts';
 import { stepOut } from '../../session/step-out.ts';
 import { hasNextBeat, hasPreviousBeat, nextBeat, previousBeat } from '../../session/story.ts';
 import { openBreak, openView, showTab } from '../../session/view.ts';
-import { toggleClock } from '../lesson/clock.ts';
 import { copyLink, openRun, saveRun } from '../runs/runs.ts';
 import { keepKeysForTerminal } from '../terminal/type-ahead.ts';
 import { type Action, connected } from './action.ts';
 import { CLUSTER_ACTIONS } from './cluster-actions.ts';
 import { LABELS } from './labels.ts';
-import { hasLesson, LESSON_ACTIONS, turnLesson } from './lesson-actions.ts';
+import { LESSON_ACTIONS } from './lesson-actions.ts';
 
 export type { Action } from './action.ts';
 
@@ -42,7 +43,8 @@ const TIME: readonly Action[] = [
     group: 'time',
     enabled: connected,
     run: (session) => {
-      if (turnLesson(session, 'next')) return;
+      const turn = guideOf(session)?.turn;
+      if (turn) return turn('next');
       const told = session.story.getState();
       // What still moves is done at once.
       if (hasNextBeat(told) || told.told?.isShown === false) nextBeat(session);
@@ -57,7 +59,8 @@ const TIME: readonly Action[] = [
     group: 'time',
     enabled: connected,
     run: (session) => {
-      if (turnLesson(session, 'previous')) return;
+      const turn = guideOf(session)?.turn;
+      if (turn) return turn('previous');
       if (hasPreviousBeat(session.story.getState())) return previousBeat(session);
       session.source.pause();
       stepBack(session);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { CommonMistake } from '../../../model/text/common-mistakes.ts';
-import { Prose } from '../lesson/Prose.tsx';
+import { Prose } from '../../kit/Prose.tsx';
 import styles from './Coach.module.css';
 import { TEXT } from './text.ts';
 

@@ -1,4 +1,5 @@
 /** The drill of a page. It runs in a second engine, and goes on while one of its rows is being watched. */
+
 import { createStore } from 'zustand';
 import { openLine } from '../../../client/client.ts';
 import { Replay } from '../../../client/export/replay.ts';
@@ -12,6 +13,7 @@ import type { Run } from '../../../model/runs/run.ts';
 import type { ClusterOptions } from '../../../model/state/options.ts';
 import { type DrillOrder, type DrillProgress, drill } from '../../../own-app/report/run.ts';
 import { staleAnswers, stillUnconfirmed } from '../../../own-app/shared/unconfirmed.ts';
+import { closeLesson } from '../../session/guide.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { perSession } from '../../session/per-session.ts';
 import { say } from '../../session/said.ts';
@@ -20,7 +22,6 @@ import { hasNextBeat } from '../../session/story.ts';
 import { openView } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
 import { doubtsAround } from '../import/last-import.ts';
-import { closeLesson } from '../lesson/runner.ts';
 import { PAGE } from './text.ts';
 
 export interface Order extends DrillOrder {

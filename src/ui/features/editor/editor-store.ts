@@ -1,6 +1,7 @@
 import type { Mirror } from '../../../client/mirror/mirror.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import type { InputResult } from '../../session/cluster.ts';
+import { lessonSupport } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
@@ -54,7 +55,7 @@ const shownPlace = (mirror: Mirror): string => `${mirror.run} ${mirror.branch}`;
  */
 export async function applyText(session: Session, text: string, title?: string): Promise<void> {
   const applies = appliesOf(session);
-  if (editorStore(session).getState().isLesson) return (await import('./lessons.ts')).playLesson(session, text);
+  if (editorStore(session).getState().isLesson) return lessonSupport()?.play(session, text);
   if (
     editorStore(session).getState().isApplying &&
     applies.askedIn === shownPlace(session.mirror) &&

@@ -2,12 +2,14 @@ import { isRunText } from '../../../model/runs/run.ts';
 import { decodeFile } from '../../../model/text/decode-text.ts';
 import { beginsAsList, isFromCluster } from '../../../own-app/shared/dump-files.ts';
 import { ARCHIVE_NAME, MOST_FILE_BYTES } from '../../../own-app/shared/repository-files.ts';
+import { chooseFile } from '../../kit/files.ts';
+import { isLessonText } from '../../kit/lesson-signs.ts';
 import { readTextFile } from '../../kit/read-file.ts';
+import { lessonSupport } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
 import { openEditorWith, showTab } from '../../session/view.ts';
 import { isComposeText } from '../coach/compose.ts';
 import { type FoundFile, openImport, repositoryOf, withProgress } from '../import/open.ts';
-import { isLessonText } from '../lesson/recognise.ts';
 import { loadRunText } from '../runs/runs.ts';
 import { editorStore } from './editor-store.ts';
 import { chosenFiles, droppedFiles } from './folders.ts';
@@ -27,6 +29,9 @@ export function openText(session: Session, text: string, title?: string): void {
 export async function openFiles(session: Session, files: readonly File[]): Promise<void> {
   if (files.length > 0) await open(session, async () => chosenFiles(files));
 }
+
+export const chooseLesson = (session: Session): void =>
+  chooseFile('.yaml,.yml', (file) => void openFiles(session, [file]));
 
 export async function openDropped(session: Session, dropped: readonly (File | FileSystemEntry)[]): Promise<void> {
   if (dropped.length > 0) await open(session, () => droppedFiles(dropped));
@@ -74,7 +79,7 @@ const isHandIn = (text: string): boolean =>
 /** Among homework every file gets a row, whatever a student has made of it. */
 async function mark(session: Session, found: readonly FoundFile[]): Promise<void> {
   const files = await Promise.all(found.map(async ({ path, file }) => ({ path, file: await file() })));
-  await (await import('../homework/marking.ts')).addFiles(session, files);
+  await lessonSupport()?.markHomework(session, files);
 }
 
 function refuse(session: Session, problem: string): void {
@@ -92,6 +97,6 @@ async function openOne(session: Session, found: FoundFile): Promise<void> {
   if ('problem' in read) return refuse(session, read.problem);
   if (isRunText(read.text)) return loadRunText(session, read.text, name);
   if (size > MOST_FILE_BYTES) return refuse(session, TEXT.tooBig(name));
-  if (isLessonText(read.text)) return (await import('./lessons.ts')).playLesson(session, read.text);
+  if (isLessonText(read.text)) return lessonSupport()?.play(session, read.text);
   openText(session, `${read.text.trimEnd()}\n`, name);
 }

@@ -1,8 +1,9 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
+import { isLessonText } from '../../kit/lesson-signs.ts';
+import { lessonSupport } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
-import { isLessonText } from '../lesson/recognise.ts';
 import { editorStore } from './editor-store.ts';
 
 const CHECK_AFTER_MS = 700;
@@ -11,10 +12,9 @@ const CHECK_AFTER_MS = 700;
 export async function completeLesson(context: CompletionContext): Promise<CompletionResult | null> {
   const word = context.matchBefore(/\w[\w-]*/);
   if (!isLessonText(context.state.sliceDoc(0, 4_000)) || (word === null && !context.explicit)) return null;
-  const { offersAfter } = await import('../../../lessons/read/completion.ts');
   return {
     from: word?.from ?? context.pos,
-    options: offersAfter(context.state.sliceDoc(0, context.pos)),
+    options: (await lessonSupport()?.offersAfter(context.state.sliceDoc(0, context.pos))) ?? [],
     validFor: /^[\w-]*$/,
   };
 }
@@ -24,11 +24,8 @@ export const lessonChecker = (session: Session): Extension =>
   ViewPlugin.define((view) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const check = async (): Promise<void> => {
-      const { read } = await import('../lesson/reading.ts');
-      const result = read(view.state.doc.toString());
-      editorStore(session).setState({
-        remarks: 'mistakes' in result ? result.mistakes.map((mistake) => ({ ...mistake, severity: 'error' })) : [],
-      });
+      const mistakes = (await lessonSupport()?.mistakesIn(view.state.doc.toString())) ?? [];
+      editorStore(session).setState({ remarks: mistakes.map((mistake) => ({ ...mistake, severity: 'error' })) });
     };
     const changed = (): void => {
       clearTimeout(timer);

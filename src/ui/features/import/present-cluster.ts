@@ -4,8 +4,8 @@ import type { ClusterOptions } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { speedFor } from '../../../model/runs/sizes.ts';
 import { createCluster } from '../../session/cluster.ts';
+import { guideOf } from '../../session/guide.ts';
 import type { Session } from '../../session/session.ts';
-import { lessonStore } from '../lesson/store.ts';
 import { lastImport } from './last-import.ts';
 
 export interface PresentCluster {
@@ -15,7 +15,7 @@ export interface PresentCluster {
 
 /** Undefined if it belongs to a lesson or a class. An earlier import of the repository `name` counts as work to build on. */
 export async function presentCluster(session: Session, name: string): Promise<PresentCluster | undefined> {
-  if (lessonStore(session).getState().lesson !== undefined || session.playback.getState().led) return undefined;
+  if (guideOf(session) !== undefined || session.playback.getState().led) return undefined;
   const run = await session.source.query({ ask: 'run', isQuick: true });
   if (!run) return undefined;
   if (run.options.copy !== undefined) return { options: { version: run.options.version }, holds: 'work' };

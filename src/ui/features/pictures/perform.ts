@@ -7,13 +7,13 @@ import { commandOf } from '../../../scene/kit/sheet/acts.ts';
 import { STAGE_TEXT } from '../../kit/picture-text.ts';
 import { call } from '../../session/calls.ts';
 import { attempt, createCluster } from '../../session/cluster.ts';
+import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import { isPast } from '../../session/playback.ts';
 import { hasReaderPaused, playUnlessPaused } from '../../session/reader-pause.ts';
 import type { Session } from '../../session/session.ts';
 import { openView, setChoice } from '../../session/view.ts';
 import { when } from '../../session/when.ts';
-import { lessonStore } from '../lesson/store.ts';
 import { runInTerminal, runToEnd } from '../terminal/run.ts';
 import { terminalsStore } from '../terminal/terminals.ts';
 import { type Scaling, scaleBy } from './scale.ts';
@@ -61,7 +61,7 @@ function forget(session: Session, name: string, value: string): void {
 
 /** A lesson, a class or an embed decides by itself how time runs. */
 const isFreePlay = (session: Session): boolean =>
-  lessonStore(session).getState().lesson === undefined && session.playback.getState().led === undefined;
+  guideOf(session) === undefined && session.playback.getState().led === undefined;
 
 /** A page that begins with a picture begins at its speed, unless the address names one. After that only the reader changes it. */
 function setPace(session: Session, speed: Speed | undefined): void {

@@ -1,6 +1,7 @@
 import { store, stored } from '../../kit/stored.ts';
 import { reportSaving } from '../../kit/unsaved.ts';
 import { isOwnRun } from '../../session/authorship.ts';
+import { guideOf } from '../../session/guide.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { FREE_PLAY, keptUnder, keyOf } from './kept.ts';
@@ -16,12 +17,11 @@ export function keepWork(session: Session, addressOf: () => string | undefined):
   let isWarned = false;
   return followMoment(session, (moment) => {
     const address = addressOf();
-    const place = moment.sight.lesson?.place;
-    const isUnderWay = session.past.getState().loading !== undefined || (place && !(place.index in place.visits));
-    if (address === undefined || isUnderWay) return;
+    const guide = guideOf(session);
+    if (address === undefined || session.past.getState().loading !== undefined || guide?.isUnderWay) return;
     // The address alone makes such a cluster again.
-    if (session.mirror.run === 1 && moment.inputs.length === 0 && place === undefined) forget(address);
-    else if (!keep(address, moment, isOwnRun(session)) && !isWarned) {
+    if (session.mirror.run === 1 && moment.inputs.length === 0 && guide === undefined) forget(address);
+    else if (!keep(address, moment, isOwnRun(session), guide?.isUnsolved ?? false) && !isWarned) {
       say(session, TEXT.tooLargeForReload);
       isWarned = true;
     }
@@ -34,15 +34,10 @@ function forget(address: string): void {
 }
 
 /** False when it is too large for any browser. */
-function keep(address: string, moment: Moment, isOwn: boolean): boolean {
-  const place = moment.sight.lesson?.place;
-  const isUnsolved =
-    (place?.moves !== undefined && place.phase !== 'reached') ||
-    (place?.attempt !== undefined && place.attempt.marks === undefined) ||
-    place?.visits.some(({ marks }) => marks) === true;
+function keep(address: string, moment: Moment, isOwn: boolean, isUnsolved: boolean): boolean {
   const text = [address, JSON.stringify(moment), JSON.stringify({ isOwn, isUnsolved })].join('\n');
   if (text.length > MOST_CHARACTERS) return false;
-  reportSaving('run', place === undefined ? writeFreePlay(address, text) : write(keyOf(address), text));
+  reportSaving('run', moment.sight.lesson === undefined ? writeFreePlay(address, text) : write(keyOf(address), text));
   return true;
 }
 

@@ -5,18 +5,13 @@ import { runToPayload } from '../../../runs/file/run-file.ts';
 import { clamp } from '../../../scene/kit/geometry.ts';
 import { runThatStopped } from '../../session/cluster.ts';
 import { dismissMenu } from '../../session/dismissed-menu.ts';
+import { closeLesson, guideOf, guideStore, lessonSupport } from '../../session/guide.ts';
 import { loadRun } from '../../session/load-run.ts';
 import { preferences } from '../../session/preferences.ts';
 import { keepRowOrder, rowOrderOf } from '../../session/row-order.ts';
-import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { tell } from '../../session/story.ts';
 import { openView, select, setChoice } from '../../session/view.ts';
-import { detourStore, restoreDetour } from '../lesson/detour.ts';
-import { closeLesson, openLesson } from '../lesson/runner.ts';
-import { lessonAsSaved } from '../lesson/source.ts';
-import { lessonStore, placeOf, stopOf } from '../lesson/store.ts';
-import { TEXT } from './later-text.ts';
 import { type Moment, readMoment, type Sight } from './read.ts';
 import { mayShare, sharing } from './sharing.ts';
 import { TEXT as RUNS } from './text.ts';
@@ -42,7 +37,6 @@ function rowsOf(session: Session): Sight['rows'] {
 }
 
 export function sightNow(session: Session): Sight {
-  const lesson = lessonStore(session).getState();
   return {
     telling: preferences.getState().telling,
     selection: session.view.getState().selection ?? undefined,
@@ -50,8 +44,7 @@ export function sightNow(session: Session): Sight {
     layers: session.view.getState().choices.layers,
     rows: rowsOf(session),
     camera: session.camera.getState().shown,
-    lesson: lesson.lesson && { id: lesson.id, text: lesson.text, place: placeOf(lesson) },
-    detour: detourStore(session).getState().detour,
+    ...guideOf(session)?.save(),
   };
 }
 
@@ -62,39 +55,20 @@ export const fragmentOf = async (moment: Moment): Promise<string> => `#run=${awa
 export async function openMoment(session: Session, text: string): Promise<void> {
   const moment = readMoment(text);
   if (sharing(session).isLive && !mayShare(moment)) throw new Error(RUNS.keptPrivate);
-  const { telling, lesson: saved } = moment.sight;
-  const version = saved && saved.text === undefined ? await lessonAsSaved(saved.id ?? '', saved.place) : undefined;
-  const source = saved?.text ?? version?.lesson;
-  const release = version?.release;
+  const { telling, lesson } = moment.sight;
+  const openLesson = lesson === undefined ? undefined : await lessonSupport()?.fetchSaved(session, moment.sight);
   if (telling !== undefined) tell(session, telling);
   if (!(await loadRun(session, moment))) return;
   // In a run of an earlier version the selected pod may have another name now.
   const sight: Sight = session.past.getState().loaded?.sight ?? moment.sight;
-  const { selection = null, lesson, detour } = sight;
   keepRowOrder(session, { order: sight.rows, arrivals: sight.rows });
   closeLesson(session);
-  if (lesson && source) {
-    // A stop that was playing must not go on in the detour's cluster.
-    const place = detour ? { ...lesson.place, phase: 'before' as const } : lesson.place;
-    const isOpen = await openLesson(session, source, { id: lesson.id, release, place, auto: 'nothing' });
-    if (isOpen && detour) restoreDetour(session, detour, lesson.place);
-  }
-  if (release !== undefined) say(session, TEXT.lessonRewritten);
-  else if (saved && source === undefined) say(session, TEXT.lessonGone);
+  await openLesson?.(sight);
   if (sight.view !== undefined) openView(session, sight.view);
   if (sight.layers !== undefined) setChoice(session, 'layers', sight.layers);
-  select(session, selection);
+  select(session, sight.selection ?? null);
   dismissMenu(session);
   session.camera.setState({ shown: sight.camera, wanted: sight.camera });
-  showWaitingQuestion(session);
-}
-
-/** It stands in the guide, which a small screen keeps closed. */
-function showWaitingQuestion(session: Session): void {
-  const state = lessonStore(session).getState();
-  if (state.phase !== 'before' || stopOf(state)?.question === undefined) return;
-  preferences.setState({ leftOpen: true });
-  session.view.setState({ sheet: 'guide' });
 }
 
 /** A moment is taken no more often than that; a large one less often. */
@@ -129,7 +103,7 @@ export function followMoment(session: Session, take: (moment: Moment) => unknown
     clearTimeout(timer);
     timer = setTimeout(hand);
   };
-  const stores = [session.playback, lessonStore(session), session.view, session.camera];
+  const stores = [session.playback, guideStore(session), session.view, session.camera];
   const stops = [...stores.map((store) => store.subscribe(changed)), session.mirror.subscribe('marks', acted)];
   changed();
   return () => {

@@ -3,13 +3,13 @@ import type { Run } from '../../../model/runs/run.ts';
 import type { Selection } from '../../../model/state/selection.ts';
 import { isViewAddress } from '../../../model/view-addresses.ts';
 import { readRun } from '../../../runs/file/run-file.ts';
+import { has, type Shape } from '../../kit/has-shape.ts';
 import type { Camera } from '../../session/camera.ts';
+import type { SavedGuide } from '../../session/guide.ts';
 import { TELLINGS } from '../../session/preferences.ts';
-import type { Detour } from '../lesson/detour.ts';
-import type { LessonPlace } from '../lesson/store.ts';
 
 /** How somebody looked at a run. */
-export interface Sight {
+export interface Sight extends SavedGuide {
   readonly telling?: Telling;
   readonly selection?: Selection;
   /** The address of the view. */
@@ -19,10 +19,6 @@ export interface Sight {
   /** The ids of the map's rows, from the top. */
   readonly rows?: readonly string[];
   readonly camera?: Camera;
-  /** By its name, or with its text. */
-  readonly lesson?: { readonly id?: string; readonly text?: string; readonly place: LessonPlace };
-  /** The run is a detour from that place. */
-  readonly detour?: Detour;
 }
 
 /** A saved run with one more field, which versions that do not know it pass over. */
@@ -41,13 +37,11 @@ export function readMoment(text: string): Moment {
     ...(typeof layers === 'string' && { layers }),
     ...(Array.isArray(rows) && rows.every((id) => typeof id === 'string') && { rows }),
     ...(has(camera, { x: 'number', y: 'number', zoom: 'number' }) && camera.zoom > 0 && { camera }),
-    ...(typeof (lesson?.text ?? lesson?.id) === 'string' && isPlace(lesson.place) && { lesson }),
-    ...(isDetour(detour) && { detour }),
+    ...(lesson !== undefined && { lesson }),
+    ...(detour !== undefined && { detour }),
   };
   return { ...run, sight };
 }
-
-type Shape = Readonly<Record<string, 'string' | 'number' | 'object'>>;
 
 const SELECTIONS = new Map<string, Shape>([
   ['object', { key: 'string' }],
@@ -56,23 +50,3 @@ const SELECTIONS = new Map<string, Shape>([
   ['message', { id: 'number' }],
   ['ghost', { component: 'string' }],
 ]);
-
-const has = (value: unknown, shape: Shape = {}): boolean =>
-  Object.entries(shape).every(([name, type]) => typeof (Object(value)[name] ?? undefined) === type);
-
-const isDetour = (detour: Detour): boolean =>
-  has(detour, { auto: 'string' }) &&
-  has(detour.start, { at: 'number', after: 'number', inputs: 'number' }) &&
-  (detour.leftBySlides === undefined || Array.isArray(detour.leftBySlides?.faults)) &&
-  has(detour.held, { at: 'number' }) &&
-  has(detour.held.view, { address: 'string', choices: 'object', outer: 'string' }) &&
-  isViewAddress(detour.held.view.address);
-
-const isPlace = (place: LessonPlace): boolean =>
-  has(place, { index: 'number', phase: 'string', answers: 'object' }) &&
-  Number.isInteger(place.moves ?? 0) &&
-  (place.attempt === undefined ||
-    (has(place.attempt, { startedAt: 'number' }) && Array.isArray(place.attempt.flagged))) &&
-  Array.isArray(place.visits) &&
-  place.index in place.visits &&
-  place.visits.every((visit) => has(visit, { at: 'number', names: 'object' }));

@@ -1,10 +1,10 @@
 import { store, stored } from '../../kit/stored.ts';
 import { markOwnFrom } from '../../session/authorship.ts';
+import { guideOf } from '../../session/guide.ts';
 import { playUnlessPaused } from '../../session/reader-pause.ts';
 import { say } from '../../session/said.ts';
 import type { Session } from '../../session/session.ts';
 import { openView } from '../../session/view.ts';
-import { lessonStore } from '../lesson/store.ts';
 import { addressNow, type Kept } from './kept.ts';
 import { loadRunText } from './runs.ts';
 import { TEXT } from './text.ts';
@@ -49,6 +49,5 @@ async function bringBack(session: Session, { moment, isOwn }: Kept): Promise<voi
   if (isCancelled || error !== undefined || missed !== undefined || failing !== undefined) return;
   session.past.setState({ loaded: undefined });
   say(session, TEXT.backAfterReload);
-  if (stored('sessionStorage', PLAYING) && lessonStore(session).getState().lesson === undefined)
-    playUnlessPaused(session);
+  if (stored('sessionStorage', PLAYING) && guideOf(session) === undefined) playUnlessPaused(session);
 }

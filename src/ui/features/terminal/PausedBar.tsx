@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/Button.tsx';
+import { toggleClock } from '../../session/clock.ts';
 import { useSession } from '../../session/context.ts';
+import { guideStore } from '../../session/guide.ts';
 import { readerPauseStore } from '../../session/reader-pause.ts';
 import { usePlayback } from '../../session/selectors.ts';
-import { toggleClock } from '../lesson/clock.ts';
-import { lessonStore } from '../lesson/store.ts';
 import styles from './Terminal.module.css';
 import { terminalsStore } from './terminals.ts';
 import { TEXT } from './text.ts';
@@ -15,7 +15,7 @@ export function PausedBar(): ReactNode {
   const session = useSession();
   const isPlaying = usePlayback(({ playing }) => playing);
   const hasTyped = useStore(terminalsStore(session), ({ isOwn }) => isOwn);
-  const hasLesson = useStore(lessonStore(session), ({ lesson }) => lesson !== undefined);
+  const hasLesson = useStore(guideStore(session), ({ guide }) => guide !== undefined);
   const { isPaused } = useStore(readerPauseStore(session));
   if (isPlaying || !hasTyped || (hasLesson && !isPaused)) return null;
   return (

@@ -2,11 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { errorIn, mistakeOf } from '../../../model/text/common-mistakes.ts';
 import { useSession } from '../../session/context.ts';
+import { guideStore } from '../../session/guide.ts';
 import { Coach, CommandCoach } from '../coach/Coach.tsx';
 import { habitOf, slipOf } from '../coach/commands.ts';
 import { showsCompose } from '../coach/compose.ts';
 import { TEXT } from '../coach/text.ts';
-import { useLesson } from '../lesson/use-lesson.ts';
 import { plain } from './paint.ts';
 import { terminalsStore } from './terminals.ts';
 
@@ -28,9 +28,7 @@ export function TerminalCoach({ isInLesson = false }: { readonly isInLesson?: bo
     const start = Math.max(0, typedAt.end - shown.from);
     return plain(shown.text.slice(start, start + MOST_READ));
   });
-  const isRepairing = useLesson(
-    ({ lesson, index, phase }) => lesson?.stops[index]?.goal !== undefined && phase !== 'reached',
-  );
+  const isRepairing = useStore(guideStore(session), ({ guide }) => guide?.asksForRepair);
   if (isRepairing && REPLACED.test(printed)) return <CommandCoach text={TEXT.sameTemplate} />;
   if (!isInLesson && showsCompose(printed)) return <Coach advice="composeFile" />;
   const [line = ''] = printed.replace(/^\$ /, '').split('\n', 1);

@@ -1,10 +1,10 @@
 import { Queue } from '../../../client/queue.ts';
 import { isAtLaptopPrompt } from '../../../model/laptop.ts';
 import type { TerminalView } from '../../../model/protocol/terminal.ts';
+import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { showTab } from '../../session/view.ts';
-import { lessonStore } from '../lesson/store.ts';
 import { showTerminal, terminalsStore, type } from './terminals.ts';
 
 /** A line waits this long for the one that a click has run just before it, so that quick clicks share a terminal. */
@@ -42,8 +42,8 @@ async function runNow(session: Session, line: string): Promise<void> {
   const free = (await Promise.all(all.map((id) => lookAt(session, id)))).find(isAtLaptopPrompt);
   showTerminal(session, free?.id);
   // In Present mode, a slide shows the command and its output by itself.
-  const { lesson, isHeld } = lessonStore(session).getState();
-  if (!session.view.getState().presenting || !lesson || isHeld) showTab(session, 'terminal');
+  const guide = guideOf(session);
+  if (!session.view.getState().presenting || !guide || guide.isHeld) showTab(session, 'terminal');
   type(session, `${line}\n`);
   queue.typedAt = performance.now();
 }

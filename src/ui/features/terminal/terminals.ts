@@ -2,11 +2,11 @@ import type { TerminalSize, TerminalView } from '../../../model/cluster.ts';
 import type { Act } from '../../../model/protocol/act.ts';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { attempt } from '../../session/cluster.ts';
+import { guideOf } from '../../session/guide.ts';
 import { perSession } from '../../session/per-session.ts';
 import { hasReaderPaused } from '../../session/reader-pause.ts';
 import { isInPast } from '../../session/seek.ts';
 import type { Session } from '../../session/session.ts';
-import { type LessonState, lessonStore } from '../lesson/store.ts';
 
 /** Characters that are kept of the terminal; the engine remembers more. */
 const MOST = 200_000;
@@ -45,16 +45,11 @@ export const terminalsStore = perSession(() =>
   }),
 );
 
-/** A lesson stops the clock by itself while it waits for the reader. */
-const lessonOwnsPause = ({ lesson, phase, auto }: LessonState): boolean =>
-  lesson !== undefined && !(phase === 'playing' && auto === 'nothing');
-
 /** Does something at a terminal, and sees to it that an answer comes although the clock is paused. */
 export async function act(session: Session, input: Extract<Act, { terminal: string }>): Promise<void> {
   if (!session.source.isConnected()) return;
   const done = attempt(session, input);
-  if (hasReaderPaused(session) || !lessonOwnsPause(lessonStore(session).getState()))
-    session.source.answerCommand?.(input.terminal);
+  if (hasReaderPaused(session) || !guideOf(session)?.ownsPause) session.source.answerCommand?.(input.terminal);
   else if (!session.playback.getState().playing) session.source.play();
   await done;
   readerOf(session).ownEpoch = session.mirror.epoch;
@@ -68,8 +63,8 @@ export function type(session: Session, text: string): void {
   terminalsStore(session).setState({ typedAt: { terminal, end: shown ? shown.from + shown.text.length : 0 } });
   const input = { act: 'type', terminal, text, ...(size && { size }) } as const;
   // A lesson marks what has been typed, so there every command belongs to the run.
-  const { lesson, isHeld } = lessonStore(session).getState();
-  const isLookingBack = isInPast(session) && (lesson === undefined || isHeld);
+  const guide = guideOf(session);
+  const isLookingBack = isInPast(session) && (guide === undefined || guide.isHeld);
   void (isLookingBack ? typeInPast(session, input) : act(session, input));
 }
 

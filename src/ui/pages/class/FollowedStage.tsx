@@ -1,17 +1,17 @@
 import { lazy } from 'react';
 import { isIdea } from '../../../model/view-addresses.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
-import { BulletList } from '../../features/lesson/Prose.tsx';
-import { Spotlight } from '../../features/teach/Spotlight.tsx';
-import type { TeachersScreen } from '../../features/teach/scene.ts';
-import { STUDENT } from '../../features/teach/text.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { BulletList } from '../../kit/Prose.tsx';
+import { Spotlight } from '../../lessons/teach/Spotlight.tsx';
+import type { TeachersScreen } from '../../lessons/teach/scene.ts';
+import { STUDENT } from '../../lessons/teach/text.ts';
 import { usePlayback } from '../../session/selectors.ts';
 import styles from './pages.module.css';
 import { Typed } from './Typed.tsx';
 
 const Experiment = lazy(() =>
-  import('../../features/teach/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
+  import('../../lessons/teach/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
 );
 
 /** The teacher's stage, drawn for this screen by an engine of its own. */

@@ -1,5 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { Button } from '../../kit/Button.tsx';
+import form from '../../kit/Form.module.css';
+import { createImmerStore } from '../../kit/immer-store.ts';
 import {
   type FromNotes,
   MOVE_KEYS,
@@ -8,12 +11,9 @@ import {
   openNotesLine,
   type ToNotes,
   type WallCopy,
-} from '../../features/teach/notes-line.ts';
-import { Poll } from '../../features/teach/Poll.tsx';
-import { NOTES } from '../../features/teach/text.ts';
-import { Button } from '../../kit/Button.tsx';
-import form from '../../kit/Form.module.css';
-import { createImmerStore } from '../../kit/immer-store.ts';
+} from '../../lessons/teach/notes-line.ts';
+import { Poll } from '../../lessons/teach/Poll.tsx';
+import { NOTES } from '../../lessons/teach/text.ts';
 import { useSession } from '../../session/context.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';

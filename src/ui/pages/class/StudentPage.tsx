@@ -1,13 +1,13 @@
 import { lazy } from 'react';
 import { useStore } from 'zustand';
-import { Poll } from '../../features/teach/Poll.tsx';
-import type { Asked, TeachersScreen } from '../../features/teach/scene.ts';
-import { POLL, STUDENT } from '../../features/teach/text.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
 import { Logo } from '../../kit/Logo.tsx';
 import { SINGLE_FILE_SITE } from '../../kit/single-file.ts';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
+import { Poll } from '../../lessons/teach/Poll.tsx';
+import type { Asked, TeachersScreen } from '../../lessons/teach/scene.ts';
+import { POLL, STUDENT } from '../../lessons/teach/text.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback, useView } from '../../session/selectors.ts';
 import { select, selectionId } from '../../session/view.ts';

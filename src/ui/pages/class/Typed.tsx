@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { STUDENT } from '../../features/teach/text.ts';
 import { plain } from '../../features/terminal/paint.ts';
+import { STUDENT } from '../../lessons/teach/text.ts';
 import { useSession } from '../../session/context.ts';
 import styles from './pages.module.css';
 

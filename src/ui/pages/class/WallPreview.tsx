@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import type { WallCopy } from '../../features/teach/notes-line.ts';
-import { NOTES } from '../../features/teach/text.ts';
 import { useSize } from '../../kit/use-size.ts';
+import type { WallCopy } from '../../lessons/teach/notes-line.ts';
+import { NOTES } from '../../lessons/teach/text.ts';
 import styles from './pages.module.css';
 
 /** A small copy of the wall. Its frame has the wall's size, and so its layout, and runs no scripts. */

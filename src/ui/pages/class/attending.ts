@@ -1,12 +1,12 @@
 import { isKey, newSecret } from '../../../classroom/seal.ts';
 import { Student, type StudentState } from '../../../classroom/student.ts';
-import { brokerProblem } from '../../features/teach/class-link.ts';
-import type { TeachersScreen } from '../../features/teach/scene.ts';
-import { STUDENT } from '../../features/teach/text.ts';
 import { askToContact } from '../../kit/hosts/consent.tsx';
 import { createImmerStore } from '../../kit/immer-store.ts';
 import { socketOf } from '../../kit/offer.ts';
 import { store, stored } from '../../kit/stored.ts';
+import { brokerProblem } from '../../lessons/teach/class-link.ts';
+import type { TeachersScreen } from '../../lessons/teach/scene.ts';
+import { STUDENT } from '../../lessons/teach/text.ts';
 import { perSession } from '../../session/per-session.ts';
 import type { Session } from '../../session/session.ts';
 import { explore, follow } from './following.ts';

@@ -1,11 +1,10 @@
 import { lazy, type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { drawsMap, isIdea } from '../../../model/view-addresses.ts';
-import { isOpened } from '../../features/actions/lesson-actions.ts';
 import { listenToKeys } from '../../features/actions/shortcuts.ts';
 import { ClusterDiagram } from '../../features/diagram/ClusterDiagram.tsx';
 import { DropZone } from '../../features/editor/DropZone.tsx';
 import { OpenHealth } from '../../features/health/Health.tsx';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { CommandNote } from '../../features/selection/CommandNote.tsx';
 import { TimelineNotice } from '../../features/timeline/Timeline.tsx';
 import { AfterPaint } from '../../kit/AfterPaint.tsx';
@@ -16,7 +15,10 @@ import { TEXT as FREE_PLAY } from '../../kit/free-play-text.ts';
 import { Handle } from '../../kit/Handle.tsx';
 import { Explanation } from '../../kit/terms/Explanation.tsx';
 import { MEDIUM, PHONE, useMedia, WIDE, WIDE_AND_LOW, WIDE_AND_LOWER } from '../../kit/use-media.ts';
+import { LESSON_SUPPORT } from '../../lessons/guide/support.ts';
+import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { useSession } from '../../session/context.ts';
+import { guideStore, supportLessons } from '../../session/guide.ts';
 import { useIsDrawing } from '../../session/partition-drawing.ts';
 import { preferences, showTheme } from '../../session/preferences.ts';
 import { useComparison, useDrawnView, usePreferences, useView } from '../../session/selectors.ts';
@@ -30,11 +32,13 @@ import { EndsDifferently, Notices } from './parts/Notices.tsx';
 import { TEXT } from './parts/text.ts';
 import { useSelectionMenu } from './parts/use-selection-menu.tsx';
 
+supportLessons(LESSON_SUPPORT);
+
 const Inspector = lazy(() =>
   import('../../features/inspector/Inspector.tsx').then(({ Inspector }) => ({ default: Inspector })),
 );
 const Guide = lazy(() =>
-  import('../../features/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
+  import('../../lessons/guide/OpenLesson.tsx').then(({ OpenLesson }) => ({ default: OpenLesson })),
 );
 const Presenter = lazy(() => import('./presenter/Presenter.tsx').then(({ Presenter }) => ({ default: Presenter })));
 const DrawingBar = lazy(() =>
@@ -52,7 +56,7 @@ export function App({ addressProblems }: { readonly addressProblems: readonly st
   const isPhone = useMedia(PHONE);
   const isBarWide = useMedia(WIDE_BAR);
   const showsGuide = useShowsGuide();
-  const hasLesson = useLesson(isOpened);
+  const hasLesson = useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson);
   useEffect(() => showTheme(document.documentElement, theme), [theme]);
   useEffect(() => listenToKeys(session, document), [session]);
   // A phone has no room for layers that nobody has asked for.
@@ -117,7 +121,7 @@ function useShowsGuide(): 'column' | 'over' | undefined {
   // Two diagrams need the room.
   const isComparing = useComparison((state) => state.what !== null);
   const isDockBeside = useIsDockBeside();
-  if (!useLesson(isOpened)) return undefined;
+  if (!useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson)) return undefined;
   if (isMedium && !isComparing && !isDockBeside) return isOpen ? 'column' : undefined;
   return sheet === 'guide' ? 'over' : undefined;
 }
@@ -262,7 +266,7 @@ function Below() {
 function OnPhone({ stage }: ArrangementProps) {
   const session = useSession();
   const sheet = useView((state) => state.sheet);
-  const hasLesson = useLesson(isOpened);
+  const hasLesson = useStore(guideStore(useSession()), ({ hasLesson }) => hasLesson);
   const showsDetails = useShowsDetails();
   const closeDrawer = (): void => session.view.setState({ sheet: null, selection: null });
   const shown = sheet ?? (showsDetails ? 'inspector' : null);

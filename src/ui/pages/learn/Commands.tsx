@@ -1,5 +1,5 @@
 import type { Command } from '../../../lessons/format/lesson.ts';
-import { code, Prose } from '../../features/lesson/Prose.tsx';
+import { code, Prose } from '../../kit/Prose.tsx';
 
 export function Commands({ title, commands }: { readonly title: string; readonly commands: readonly Command[] }) {
   return (

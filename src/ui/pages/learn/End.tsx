@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { Prose } from '../../features/lesson/Prose.tsx';
-import { type LessonState, stopOf } from '../../features/lesson/store.ts';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { Prose } from '../../kit/Prose.tsx';
+import { type LessonState, stopOf } from '../../lessons/player/store.ts';
+import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import { addressOf, OPERATOR_LESSONS, onShelf, type PageData, standingOf } from './catalogue.ts';

@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
 import type { Exam, ExamAttempt } from '../../../lessons/format/exam.ts';
-import { Problems } from '../../features/lesson/Problems.tsx';
-import { Prose } from '../../features/lesson/Prose.tsx';
-import { stopOf } from '../../features/lesson/store.ts';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { Prose } from '../../kit/Prose.tsx';
 import { useMedia } from '../../kit/use-media.ts';
+import { Problems } from '../../lessons/player/Problems.tsx';
+import { stopOf } from '../../lessons/player/store.ts';
+import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { useSession } from '../../session/context.ts';
 import type { Catalogue } from './catalogue.ts';
 import { ExamBar } from './ExamBar.tsx';

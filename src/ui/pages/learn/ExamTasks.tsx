@@ -1,5 +1,5 @@
 import { type Exam, type ExamAttempt, type ExamTask, earnedBy } from '../../../lessons/format/exam.ts';
-import { Prose } from '../../features/lesson/Prose.tsx';
+import { Prose } from '../../kit/Prose.tsx';
 import { useSession } from '../../session/context.ts';
 import styles from './exam.module.css';
 import { changeAttempt } from './exam-attempt.ts';

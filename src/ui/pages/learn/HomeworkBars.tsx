@@ -4,8 +4,12 @@ import { type HandIn, type Item, isWorkedOn, itemsOf } from '../../../lessons/fo
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { isPrediction } from '../../../lessons/format/stop-kinds.ts';
 import { stopDataOf } from '../../../lessons/walk/visits.ts';
-import { HandInDialog, ScoreDialog } from '../../features/hand-in/HandInDialog.tsx';
-import { openItemsOf } from '../../features/hand-in/open-items.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import form from '../../kit/Form.module.css';
+import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
+import { HandInDialog, ScoreDialog } from '../../lessons/hand-in/HandInDialog.tsx';
+import { openItemsOf } from '../../lessons/hand-in/open-items.ts';
 import {
   isAtWork,
   keepGoal,
@@ -15,18 +19,14 @@ import {
   startStepAnew,
   workNow,
   workStore,
-} from '../../features/hand-in/work.ts';
-import { TEXT } from '../../features/homework/text.ts';
-import { Onward } from '../../features/lesson/Onward.tsx';
-import { answer, leaveStop } from '../../features/lesson/runner.ts';
-import { isAsking } from '../../features/lesson/standing.ts';
-import { lessonStore, stopOf } from '../../features/lesson/store.ts';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
-import { saveFiles } from '../../features/tasks/files.ts';
-import { Button } from '../../kit/Button.tsx';
-import { Dialog } from '../../kit/Dialog.tsx';
-import form from '../../kit/Form.module.css';
-import { StorageWarning } from '../../kit/failures/StorageWarning.tsx';
+} from '../../lessons/hand-in/work.ts';
+import { TEXT } from '../../lessons/homework/text.ts';
+import { Onward } from '../../lessons/player/Onward.tsx';
+import { answer, leaveStop } from '../../lessons/player/runner.ts';
+import { isAsking } from '../../lessons/player/standing.ts';
+import { lessonStore, stopOf } from '../../lessons/player/store.ts';
+import { useLesson } from '../../lessons/player/use-lesson.ts';
+import { saveFiles } from '../../lessons/tasks/files.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import { usePlayback } from '../../session/selectors.ts';

@@ -1,8 +1,8 @@
 import { type ComponentType, lazy, useEffect, useState, useSyncExternalStore } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { toPayload } from '../../../runs/file/payload.ts';
-import { namesLesson } from '../../features/lesson/recognise.ts';
 import { Boundary } from '../../kit/failures/Boundary.tsx';
+import { namesLesson } from '../../kit/lesson-signs.ts';
 import { Bar } from './Bar.tsx';
 import { CheatSheet } from './CheatSheet.tsx';
 import { Cover } from './Cover.tsx';
@@ -18,7 +18,7 @@ const Architecture = lazy(() =>
   import('./architecture/Architecture.tsx').then(({ Architecture }) => ({ default: Architecture })),
 );
 const Review = lazy(() => import('./Review.tsx').then(({ Review }) => ({ default: Review })));
-const Handout = lazy(() => import('../../features/handout/Handout.tsx').then(({ Handout }) => ({ default: Handout })));
+const Handout = lazy(() => import('../../lessons/handout/Handout.tsx').then(({ Handout }) => ({ default: Handout })));
 const Homework = lazy(() => import('./Homework.tsx').then(({ Homework }) => ({ default: Homework })));
 
 function onHash(changed: () => void): () => void {

@@ -1,9 +1,9 @@
 /** After the last operator lesson, the reader takes their operator along: into free play, or as a file. */
 import { type ReactNode, useEffect, useState } from 'react';
 import { fragmentOf, takeMoment } from '../../features/runs/moment.ts';
-import { filesStore } from '../../features/tasks/files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { saveFile } from '../../kit/files.ts';
+import { filesStore } from '../../lessons/tasks/files.ts';
 import { useSession } from '../../session/context.ts';
 import { TEXT } from './text.ts';
 

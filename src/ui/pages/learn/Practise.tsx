@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { DIFFICULTIES, DOMAINS, type Domain, TOPICS } from '../../../lessons/format/curriculum.ts';
-import { TEXT as LESSON } from '../../features/lesson/text.ts';
+import { TEXT as LESSON } from '../../lessons/player/text.ts';
 import { addressOf, type Catalogue, type Listing, onShelf } from './catalogue.ts';
 import { Done } from './Done.tsx';
 import { PRACTICE } from './practice-text.ts';

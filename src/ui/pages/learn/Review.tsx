@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { Asking, Verdict } from '../../features/lesson/Asking.tsx';
-import { Prose } from '../../features/lesson/Prose.tsx';
+import { Prose } from '../../kit/Prose.tsx';
+import { Asking, Verdict } from '../../lessons/player/Asking.tsx';
 import { Article } from './Article.tsx';
 import { addressOf } from './catalogue.ts';
 import { note, progress, schedule } from './progress/progress.ts';

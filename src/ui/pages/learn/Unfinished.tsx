@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { TEXT as LESSON } from '../../features/lesson/text.ts';
 import { Icon } from '../../kit/icons.tsx';
+import { TEXT as LESSON } from '../../lessons/player/text.ts';
 import { Article } from './Article.tsx';
 import { Commands } from './Commands.tsx';
 import type { PageData } from './catalogue.ts';

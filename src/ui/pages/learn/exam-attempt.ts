@@ -1,9 +1,9 @@
 /** An attempt at an exam is part of the lesson's place, so it is kept with the cluster across a reload. */
 import { useEffect } from 'react';
 import { type Exam, type ExamAttempt, examScoreOf, percentOf } from '../../../lessons/format/exam.ts';
-import { report } from '../../features/lesson/runner.ts';
-import { lessonStore, stopDataNow } from '../../features/lesson/store.ts';
-import { useLesson } from '../../features/lesson/use-lesson.ts';
+import { report } from '../../lessons/player/runner.ts';
+import { lessonStore, stopDataNow } from '../../lessons/player/store.ts';
+import { useLesson } from '../../lessons/player/use-lesson.ts';
 import { call } from '../../session/calls.ts';
 import { useSession } from '../../session/context.ts';
 import type { Session } from '../../session/session.ts';

@@ -1,9 +1,10 @@
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { type LessonVersion, revisionOf, textOfProgress } from '../../../released/lessons/released-texts.ts';
-import { openLesson } from '../../features/lesson/runner.ts';
-import { lessonAsSaved, releasedTextsOf, versionOfText } from '../../features/lesson/source.ts';
 import { workToResume } from '../../features/runs/kept.ts';
 import { readMoment } from '../../features/runs/read.ts';
+import { openLesson } from '../../lessons/player/runner.ts';
+import { placeIn } from '../../lessons/player/saved-place.ts';
+import { lessonAsSaved, releasedTextsOf, versionOfText } from '../../lessons/player/source.ts';
 import { markOwnFrom } from '../../session/authorship.ts';
 import { loadRun } from '../../session/load-run.ts';
 import type { Session } from '../../session/session.ts';
@@ -26,7 +27,7 @@ export async function resume(session: Session, asked?: Asked): Promise<boolean> 
   const moment = kept && (await unlessDamaged(() => readMoment(kept.moment)));
   if (!moment) return false;
   const { sight, ...run } = moment;
-  const { text, place, id = asked?.id } = sight.lesson ?? {};
+  const { text, place, id = asked?.id } = placeIn(sight).lesson ?? {};
   if (place === undefined || (asked && asked.index !== place.index)) return false;
   const version = text === undefined ? await lessonAsSaved(id ?? '', place, asked?.lesson) : undefined;
   const source = text ?? version?.lesson;

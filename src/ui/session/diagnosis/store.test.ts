@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../scripts/lesson-files.ts';
 import { createCluster } from '../../../engine/index.ts';
 import { troubleOf } from '../../../scene/health/at-rest.ts';
-import { lessonStore } from '../../features/lesson/store.ts';
+import { lessonStore } from '../../lessons/player/store.ts';
 import { createTestSession } from '../../testing/session.ts';
 import { chainToCause, diagnosisStore } from './store.ts';
 

@@ -2,10 +2,10 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
-import { stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { clockText } from '../../../kit/time.ts';
+import { stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
 import figureStyles from '../../figure/figure.css?inline';

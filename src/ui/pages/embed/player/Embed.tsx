@@ -1,14 +1,14 @@
 import { lazy, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { Prose } from '../../../features/lesson/Prose.tsx';
-import { isAsking } from '../../../features/lesson/standing.ts';
-import { sentenceOf, stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { AddressNotice } from '../../../kit/AddressNotice.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { Prose } from '../../../kit/Prose.tsx';
 import { Explanation } from '../../../kit/terms/Explanation.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
+import { isAsking } from '../../../lessons/player/standing.ts';
+import { sentenceOf, stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePlayback, useView } from '../../../session/selectors.ts';
 import { Words } from '../../../stage/Diagram.tsx';
@@ -24,10 +24,10 @@ import { OpenLink } from './OpenLink.tsx';
 import type { Show } from './show.ts';
 
 const Control = lazy(() =>
-  import('../../../features/experiment/Control.tsx').then(({ Control }) => ({ default: Control })),
+  import('../../../lessons/experiment/Control.tsx').then(({ Control }) => ({ default: Control })),
 );
 const Question = lazy(() =>
-  import('../../../features/lesson/Question.tsx').then(({ Question }) => ({ default: Question })),
+  import('../../../lessons/player/Question.tsx').then(({ Question }) => ({ default: Question })),
 );
 const Exercise = lazy(() => import('./Exercise.tsx').then(({ Exercise }) => ({ default: Exercise })));
 const Sketch = lazy(() => import('./Sketch.tsx').then(({ Sketch }) => ({ default: Sketch })));

@@ -1,11 +1,11 @@
 import { lazy, useLayoutEffect } from 'react';
 import type { Action } from '../../../../scene/kit/scene.ts';
 import { renderFollowed } from '../../../features/diagram/render-followed.tsx';
-import { viewOf } from '../../../features/lesson/stop-view.ts';
-import { stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { useMedia } from '../../../kit/use-media.ts';
+import { viewOf } from '../../../lessons/player/stop-view.ts';
+import { stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 import { Diagram } from '../../../stage/Diagram.tsx';

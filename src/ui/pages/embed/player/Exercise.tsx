@@ -1,9 +1,9 @@
 import { lazy } from 'react';
 import type { Stop } from '../../../../lessons/format/lesson.ts';
-import { Goal, Hints } from '../../../features/lesson/Goal.tsx';
-import { TaskList } from '../../../features/tasks/TaskList.tsx';
-import { useMarking } from '../../../features/tasks/use-marking.ts';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
+import { Goal, Hints } from '../../../lessons/player/Goal.tsx';
+import { TaskList } from '../../../lessons/tasks/TaskList.tsx';
+import { useMarking } from '../../../lessons/tasks/use-marking.ts';
 import styles from './Embed.module.css';
 
 const Terminal = lazy(() =>

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { drawsMap } from '../../../../model/view-addresses.ts';
-import { stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useDrawnView } from '../../../session/selectors.ts';
 import { isExercise } from '../guidance.ts';
 import type { EmbedOptions } from '../options.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { lessonStore } from '../../../features/lesson/store.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
 import type { EmbedOptions } from '../options.ts';
 import { sketchOf } from '../poster/poster.ts';

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { lessonStore } from '../../../features/lesson/store.ts';
 import { STORY_TEXT } from '../../../kit/story-text.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
 import { useSession } from '../../../session/context.ts';
 import { Controls, showShare } from '../../figure/controls.ts';
 import { present } from '../../figure/dom.ts';

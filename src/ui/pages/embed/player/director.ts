@@ -1,7 +1,7 @@
 import { Queue } from '../../../../client/queue.ts';
 import { runFromPayload, runToPayload } from '../../../../runs/file/run-file.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { call } from '../../../session/calls.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';

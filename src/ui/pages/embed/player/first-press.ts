@@ -1,4 +1,4 @@
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { select } from '../../../session/view.ts';
 import { when } from '../../../session/when.ts';

@@ -1,9 +1,10 @@
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { indexOfStop } from '../../../../released/lessons/stop-names.ts';
 import { PAGE_TRANSLATION } from '../../../../words/catalogue.ts';
-import * as runner from '../../../features/lesson/runner.ts';
-import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../features/lesson/source.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
+import * as runner from '../../../lessons/player/runner.ts';
+import { lessonOfAddress, releasedTextsOf, versionOfText } from '../../../lessons/player/source.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
+import { closeLesson } from '../../../session/guide.ts';
 import type { Session } from '../../../session/session.ts';
 import { when } from '../../../session/when.ts';
 import { type EmbedOptions, linkOf } from '../options.ts';
@@ -142,7 +143,7 @@ class LessonShow implements Show {
 
   close(): void {
     this.#unsubscribe();
-    runner.closeLesson(this.session);
+    closeLesson(this.session);
   }
 
   #update(): void {

@@ -1,8 +1,8 @@
 /** Carries out what the reader presses in an embed's picture. It is loaded with the first press. */
 import type { Action, Attempt } from '../../../../scene/kit/scene.ts';
 import { perform } from '../../../features/diagram/perform.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
 import { scaleBy } from '../../../features/pictures/scale.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
 import { attempt } from '../../../session/cluster.ts';
 import type { Session } from '../../../session/session.ts';
 import type { Director } from './director.ts';

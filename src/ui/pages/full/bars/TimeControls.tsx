@@ -1,19 +1,18 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { movesClock } from '../../../features/lesson/clock.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { MenuButton } from '../../../kit/Menu.tsx';
 import { minuteText, rateText } from '../../../kit/time.ts';
 import { useSession } from '../../../session/context.ts';
+import { guideStore } from '../../../session/guide.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
 import { TEXT } from '../parts/text.ts';
 import styles from './BottomBar.module.css';
 import { timeItems } from './time-items.ts';
 
 export function TimeControls(): ReactNode {
-  const isLessonPlaying = useStore(lessonStore(useSession()), movesClock);
+  const isLessonPlaying = useStore(guideStore(useSession()), ({ guide }) => guide?.movesClock === true);
   const isPlaying = usePlayback((state) => state.playing) || isLessonPlaying;
   const label = isPlaying ? TEXT.pause : TEXT.play;
   return (

@@ -7,9 +7,9 @@ const CreateDialog = lazy(() => import('../../../features/free-play/CreateDialog
 const BreakDialog = lazy(() => import('../../../features/faults/BreakDialog.tsx'));
 const NewClusterDialog = lazy(() => import('./NewClusterDialog.tsx'));
 const BridgeDialog = lazy(() => import('../../../features/bridge/BridgeDialog.tsx'));
-const ClassDialog = lazy(() => import('../../../features/teach/ClassDialog.tsx'));
+const ClassDialog = lazy(() => import('../../../lessons/teach/ClassDialog.tsx'));
 const LessonsDialog = lazy(() => import('../presenter/LessonsDialog.tsx'));
-const LessonEditor = lazy(() => import('../../../features/lesson-editor/LessonEditor.tsx'));
+const LessonEditor = lazy(() => import('../../../lessons/editor/LessonEditor.tsx'));
 const SearchDialog = lazy(() => import('./SearchDialog.tsx'));
 const ImportDialog = lazy(() => import('../../../features/import/ImportDialog.tsx'));
 const CallsDialog = lazy(() => import('../../../features/calls/CallsDialog.tsx'));
@@ -18,11 +18,11 @@ const LegendDialog = lazy(() => import('./LegendDialog.tsx'));
 const HistoryDialog = lazy(() => import('./HistoryDialog.tsx'));
 const ReportDialog = lazy(() => import('./ReportDialog.tsx'));
 const DrillPage = lazy(() => import('../../../features/drill/DrillPage.tsx'));
-const FigureDialog = lazy(() => import('../../../features/pictures/FigureDialog.tsx'));
+const FigureDialog = lazy(() => import('../../../lessons/as-figure/FigureDialog.tsx'));
 const EmbedDialog = lazy(() => import('../../embed/copy/EmbedDialog.tsx'));
-const ExportDialog = lazy(() => import('../../../features/export/ExportDialog.tsx'));
-const SetDialog = lazy(() => import('../../../features/homework/SetDialog.tsx'));
-const MarkDialog = lazy(() => import('../../../features/homework/MarkDialog.tsx'));
+const ExportDialog = lazy(() => import('../export/ExportDialog.tsx'));
+const SetDialog = lazy(() => import('../../../lessons/homework/SetDialog.tsx'));
+const MarkDialog = lazy(() => import('../../../lessons/homework/MarkDialog.tsx'));
 
 /** At most one dialog is open; which one is in `view.dialog`. */
 export function Dialogs() {

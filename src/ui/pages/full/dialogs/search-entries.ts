@@ -130,7 +130,7 @@ function actionsOnObjects(session: Session, words: readonly string[]): Entry[] {
 /** A slide's headline speaks of its own picture, so another one is shown in a detour. */
 async function outsideSlide(session: Session, open: () => void): Promise<void> {
   if (session.view.getState().presenting) {
-    const { beginDetour } = await import('../../../features/lesson/detour.ts');
+    const { beginDetour } = await import('../../../lessons/player/detour.ts');
     await beginDetour(session);
   }
   open();

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { say } from '../../../../words/first-words.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { copyRun, saveRun } from '../../../features/runs/runs.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { ReloadButton } from '../../../kit/failures/Boundary.tsx';
 import { Icon, type IconName } from '../../../kit/icons.tsx';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { usePast, usePlayback, useView } from '../../../session/selectors.ts';
 import styles from './Notices.module.css';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { Editor } from '../../../features/editor/Editor.tsx';
-import { filesStore } from '../../../features/tasks/files.ts';
-import { ManifestEditor } from '../../../features/tasks/ManifestEditor.tsx';
+import { filesStore } from '../../../lessons/tasks/files.ts';
+import { ManifestEditor } from '../../../lessons/tasks/ManifestEditor.tsx';
 import { useSession } from '../../../session/context.ts';
 import { useView } from '../../../session/selectors.ts';
 

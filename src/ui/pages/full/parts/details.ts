@@ -1,9 +1,10 @@
+import { useStore } from 'zustand';
 import { splitKey } from '../../../../model/objects/keys.ts';
 import { WORKLOAD_KINDS } from '../../../../model/objects/kinds.ts';
 import type { Selection } from '../../../../model/state/selection.ts';
 import { drawsMap } from '../../../../model/view-addresses.ts';
-import { isOpened } from '../../../features/actions/lesson-actions.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { useSession } from '../../../session/context.ts';
+import { guideStore } from '../../../session/guide.ts';
 import { preferences } from '../../../session/preferences.ts';
 import { useComparison, usePreferences, useView } from '../../../session/selectors.ts';
 import type { Session } from '../../../session/session.ts';
@@ -19,7 +20,7 @@ function isActedOn(selection: Selection): boolean {
 
 /** In free play the map keeps its room while the reader acts on it, until they ask for details. */
 export function useShowsDetails(): boolean {
-  const hasLesson = useLesson(isOpened);
+  const hasLesson = useStore(guideStore(useSession()), (guiding) => guiding.hasLesson);
   const isComparing = useComparison(({ what }) => what !== null);
   const isPresenting = useView(({ presenting }) => presenting);
   const isWanted = usePreferences(({ detailsOpen }) => detailsOpen) || (hasLesson && !isPresenting) || isComparing;

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { beginDetour } from '../../../features/lesson/detour.ts';
-import { isAsking } from '../../../features/lesson/standing.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
-import { ClassButton } from '../../../features/teach/ClassButton.tsx';
-import { wallStore } from '../../../features/teach/wall.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { clockText } from '../../../kit/time.ts';
+import { beginDetour } from '../../../lessons/player/detour.ts';
+import { isAsking } from '../../../lessons/player/standing.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
+import { ClassButton } from '../../../lessons/teach/ClassButton.tsx';
+import { wallStore } from '../../../lessons/teach/wall.ts';
 import { useSession } from '../../../session/context.ts';
 import { useNow, usePlayback } from '../../../session/selectors.ts';
 import styles from './Presenter.module.css';

@@ -3,7 +3,7 @@ import type { Beat } from '../../../../model/protocol/story.ts';
 import type { Situation } from '../../../../scene/kit/scene.ts';
 import { comingText, waitText } from '../../../../scene/kit/sentence.ts';
 import AtRest from '../../../features/health/AtRest.tsx';
-import { wordsOfStep } from '../../../features/lesson/step-words.ts';
+import { wordsOfStep } from '../../../lessons/player/step-words.ts';
 import { useSaid } from '../../../stage/Diagram.tsx';
 import { Fitted } from './Fitted.tsx';
 import { Sentence } from './Sentence.tsx';

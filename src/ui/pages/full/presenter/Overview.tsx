@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Dialog } from '../../../kit/Dialog.tsx';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { goToSlide } from './moves.ts';
 import styles from './Presenter.module.css';

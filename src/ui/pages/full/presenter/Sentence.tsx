@@ -1,7 +1,7 @@
 import { createElement, Fragment, type ReactNode } from 'react';
 import { BRAND } from '../../../../scene/kit/colours.ts';
 import { componentName } from '../../../../scene/kit/components.ts';
-import { Prose } from '../../../features/lesson/Prose.tsx';
+import { Prose } from '../../../kit/Prose.tsx';
 import { Named } from '../../../stage/Diagram.tsx';
 import styles from './slide.module.css';
 

@@ -1,6 +1,6 @@
 import type { StopRun } from '../../../../lessons/format/calls.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { minuteText } from '../../../kit/time.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useNow } from '../../../session/selectors.ts';
 import styles from './slide.module.css';
 import { TEXT } from './text.ts';

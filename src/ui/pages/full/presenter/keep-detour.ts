@@ -1,9 +1,9 @@
-import { openBackgroundEngine } from '../../../features/lesson/background.ts';
-import { detourStore } from '../../../features/lesson/detour.ts';
-import { reopenDraft } from '../../../features/lesson/draft.ts';
-import { leadInOf, textOfDetour } from '../../../features/lesson/of-run.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { TEXT as LESSON } from '../../../features/lesson/text.ts';
+import { openBackgroundEngine } from '../../../lessons/player/background.ts';
+import { detourStore } from '../../../lessons/player/detour-store.ts';
+import { reopenDraft } from '../../../lessons/player/draft.ts';
+import { leadInOf, textOfDetour } from '../../../lessons/player/of-run.ts';
+import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
+import { TEXT as LESSON } from '../../../lessons/player/text.ts';
 import { say } from '../../../session/said.ts';
 import type { Session } from '../../../session/session.ts';
 import { TEXT } from './text.ts';

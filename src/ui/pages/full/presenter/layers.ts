@@ -1,8 +1,8 @@
 /** A projector has room for the traffic and one more layer of the map. */
 import { type MapLayer, parseLayers } from '../../../../model/map-layers.ts';
-import { viewOf } from '../../../features/lesson/stop-view.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { viewOf } from '../../../lessons/player/stop-view.ts';
+import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';

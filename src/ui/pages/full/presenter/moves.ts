@@ -1,7 +1,9 @@
 import { DONT_KNOW } from '../../../../lessons/format/lesson.ts';
 import { progressOf } from '../../../../scene/health/what-is-said.ts';
 import { runAction } from '../../../features/actions/actions.ts';
-import { detourStore, endDetour } from '../../../features/lesson/detour.ts';
+import { explainNothing } from '../../../kit/terms/explaining.ts';
+import { endDetour } from '../../../lessons/player/detour.ts';
+import { detourStore } from '../../../lessons/player/detour-store.ts';
 import {
   answer,
   goTo,
@@ -11,13 +13,12 @@ import {
   setAuto,
   skip,
   solveTask,
-} from '../../../features/lesson/runner.ts';
-import { isAsking, playsWithoutBeats } from '../../../features/lesson/standing.ts';
-import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { openTaskOf } from '../../../features/lesson/task-steps.ts';
-import type { Move } from '../../../features/teach/notes-line.ts';
-import { wallStore } from '../../../features/teach/wall.ts';
-import { explainNothing } from '../../../kit/terms/explaining.ts';
+} from '../../../lessons/player/runner.ts';
+import { isAsking, playsWithoutBeats } from '../../../lessons/player/standing.ts';
+import { isAtEnd, lessonStore, stopOf } from '../../../lessons/player/store.ts';
+import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import type { Move } from '../../../lessons/teach/notes-line.ts';
+import { wallStore } from '../../../lessons/teach/wall.ts';
 import { call } from '../../../session/calls.ts';
 import { perSession } from '../../../session/per-session.ts';
 import { say } from '../../../session/said.ts';

@@ -1,7 +1,7 @@
 /** Makes what commands have printed fit a slide, and finds the lines that matter. */
 import type { PrintedLine } from '../../../../model/steps/printed-lines.ts';
-import { ONLY_LOOKS, REFUSAL } from '../../../features/lesson/command-kinds.ts';
-import { rowsOfLine } from '../../../features/lesson/printed-rows.ts';
+import { ONLY_LOOKS, REFUSAL } from '../../../lessons/player/command-kinds.ts';
+import { rowsOfLine } from '../../../lessons/player/printed-rows.ts';
 
 export interface Row {
   /** `later` has the seconds of a `sleep` as its text, and `more` the number of lines that are left out. */

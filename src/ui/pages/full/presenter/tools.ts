@@ -1,13 +1,13 @@
 import { isInside } from '../../../../model/view-addresses.ts';
 import { runAction } from '../../../features/actions/actions.ts';
 import { isPressable, isWriting } from '../../../features/actions/shortcuts.ts';
-import { beginDetour, endDetour } from '../../../features/lesson/detour.ts';
-import { showOwnView, viewOf } from '../../../features/lesson/stop-view.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
-import { MOVE_KEYS } from '../../../features/teach/notes-line.ts';
-import { type Wall, wallStore } from '../../../features/teach/wall.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import type { IconName } from '../../../kit/icons.tsx';
+import { beginDetour, endDetour } from '../../../lessons/player/detour.ts';
+import { showOwnView, viewOf } from '../../../lessons/player/stop-view.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
+import { MOVE_KEYS } from '../../../lessons/teach/notes-line.ts';
+import { type Wall, wallStore } from '../../../lessons/teach/wall.ts';
 import { leaveView } from '../../../session/inside.ts';
 import { drawingStore } from '../../../session/partition-drawing.ts';
 import { preferences } from '../../../session/preferences.ts';

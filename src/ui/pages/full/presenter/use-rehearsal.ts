@@ -3,8 +3,8 @@ import { isPlayed } from '../../../../lessons/format/stop-kinds.ts';
 import { stopDataOf } from '../../../../lessons/walk/visits.ts';
 import { isViewAddress } from '../../../../model/view-addresses.ts';
 import { loadView } from '../../../../scene/views.ts';
-import { lessonStore, stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { lessonStore, stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 

@@ -1,4 +1,4 @@
-import type { WallCopy } from '../../../features/teach/notes-line.ts';
+import type { WallCopy } from '../../../lessons/teach/notes-line.ts';
 
 const COPY_EVERY_MS = 250;
 

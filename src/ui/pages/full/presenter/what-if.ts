@@ -1,7 +1,8 @@
 /** Decides when a slide gives way to a detour. */
 import { isIdea } from '../../../../model/view-addresses.ts';
-import { beginDetour, detourStore, endDetour } from '../../../features/lesson/detour.ts';
-import { type LessonState, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { beginDetour, endDetour } from '../../../lessons/player/detour.ts';
+import { detourStore } from '../../../lessons/player/detour-store.ts';
+import { type LessonState, lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import { preferences } from '../../../session/preferences.ts';
 import type { Session } from '../../../session/session.ts';
 

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { type LabTask, tasksOf } from '../../../../labs/settings.ts';
-import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Icon } from '../../../kit/icons.tsx';
+import { Prose } from '../../../kit/Prose.tsx';
 import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';

@@ -2,8 +2,8 @@ import { createElement, Fragment, type ReactNode } from 'react';
 import english from '../../../../languages/en/architecture.json' with { type: 'json' };
 import { type ArchitecturePart, CHAPTERS } from '../../../../model/architecture.ts';
 import { catalogue } from '../../../../words/catalogue.ts';
-import { Prose } from '../../../features/lesson/Prose.tsx';
 import { Icon } from '../../../kit/icons.tsx';
+import { Prose } from '../../../kit/Prose.tsx';
 import type { Shown } from './demos.ts';
 
 export const TEXT = catalogue('architecture', english);

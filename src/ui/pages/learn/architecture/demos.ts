@@ -4,8 +4,8 @@ import { Queue } from '../../../../client/queue.ts';
 import { ALL_AT_WORK, AT_WORK, lessonOfDemo, STOPPED } from '../../../../lessons/course/architecture.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { type ArchitecturePart, CHOSEN_PART } from '../../../../model/architecture.ts';
-import { goTo, interrupt, next, openLesson, restartStop, setAuto } from '../../../features/lesson/runner.ts';
-import { lessonStore, placeOf } from '../../../features/lesson/store.ts';
+import { goTo, interrupt, next, openLesson, restartStop, setAuto } from '../../../lessons/player/runner.ts';
+import { lessonStore, placeOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { setChoice } from '../../../session/view.ts';
 

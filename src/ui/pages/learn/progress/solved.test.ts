@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { type LessonState, NO_LESSON } from '../../../features/lesson/store.ts';
+import { type LessonState, NO_LESSON } from '../../../lessons/player/store.ts';
 import { note, progress } from './progress.ts';
 import { noteProgress, unsolvedIn } from './solved.ts';
 

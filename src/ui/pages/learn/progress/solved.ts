@@ -2,8 +2,8 @@
 
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { revisionOf } from '../../../../released/lessons/released-texts.ts';
-import { isAtEnd, type LessonState } from '../../../features/lesson/store.ts';
-import { areAllDone } from '../../../features/lesson/task-steps.ts';
+import { isAtEnd, type LessonState } from '../../../lessons/player/store.ts';
+import { areAllDone } from '../../../lessons/player/task-steps.ts';
 import { note, progress, progressIdOf, schedule } from './progress.ts';
 import { earnedIn, starId } from './stars.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lessonAt } from '../../../../../scripts/lesson-files.ts';
 import type { Visit } from '../../../../lessons/walk/visits.ts';
-import { type LessonState, NO_LESSON } from '../../../features/lesson/store.ts';
+import { type LessonState, NO_LESSON } from '../../../lessons/player/store.ts';
 import { progress } from './progress.ts';
 import { noteProgress } from './solved.ts';
 import { earnedIn, isWon } from './stars.ts';

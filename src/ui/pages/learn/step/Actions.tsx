@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { previous } from '../../../features/lesson/runner.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { TEXT } from '../../../features/tasks/text.ts';
+import { previous } from '../../../lessons/player/runner.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { TEXT } from '../../../lessons/tasks/text.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Leading } from './Card.tsx';
 import styles from './card.module.css';

@@ -1,8 +1,8 @@
-import { openLesson } from '../../../features/lesson/runner.ts';
-import { lessonNamed } from '../../../features/lesson/source.ts';
-import { lessonStore } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { openLesson } from '../../../lessons/player/runner.ts';
+import { lessonNamed } from '../../../lessons/player/source.ts';
+import { lessonStore } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Session } from '../../../session/session.ts';
 import { forgetSteps } from '../progress/solved.ts';

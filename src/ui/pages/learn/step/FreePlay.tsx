@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { fragmentOf, takeMoment } from '../../../features/runs/moment.ts';
-import { TEXT } from '../../../features/tasks/text.ts';
 import { Button } from '../../../kit/Button.tsx';
+import { TEXT } from '../../../lessons/tasks/text.ts';
 import { useSession } from '../../../session/context.ts';
 
 /** The cluster goes along, with its files and its terminal. The lesson stays here, for the Back button. */

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import type { Scene } from '../../../../scene/kit/scene.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { readProgress } from '../progress/progress.ts';
 import { OwnPieces } from '../stars/OwnShop.tsx';
 import styles from './picture.module.css';

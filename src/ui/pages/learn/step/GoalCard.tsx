@@ -1,12 +1,12 @@
 import type { Goal as Wanted } from '../../../../lessons/format/lesson.ts';
-import { Goal, Hints } from '../../../features/lesson/Goal.tsx';
-import { Said } from '../../../features/lesson/Said.tsx';
-import { isAtEnd } from '../../../features/lesson/store.ts';
-import { TEXT } from '../../../features/lesson/text.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { Example } from '../../../features/tasks/Example.tsx';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/icons.tsx';
+import { Goal, Hints } from '../../../lessons/player/Goal.tsx';
+import { Said } from '../../../lessons/player/Said.tsx';
+import { isAtEnd } from '../../../lessons/player/store.ts';
+import { TEXT } from '../../../lessons/player/text.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { Example } from '../../../lessons/tasks/Example.tsx';
 import { Aims } from '../stars/Score.tsx';
 import { Actions } from './Actions.tsx';
 import type { CardProps } from './Card.tsx';

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { waitText } from '../../../../scene/kit/sentence.ts';
-import { Said } from '../../../features/lesson/Said.tsx';
-import { TEXT } from '../../../features/lesson/text.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { useStepSaid } from '../../../features/lesson/use-step-said.ts';
+import { Said } from '../../../lessons/player/Said.tsx';
+import { TEXT } from '../../../lessons/player/text.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { useStepSaid } from '../../../lessons/player/use-step-said.ts';
 import styles from './card.module.css';
 import { beatSentence } from './Spoken.tsx';
 

@@ -1,5 +1,5 @@
 import type { Outage } from '../../../../lessons/format/lesson.ts';
-import { Prose } from '../../../features/lesson/Prose.tsx';
+import { Prose } from '../../../kit/Prose.tsx';
 import { useSession } from '../../../session/context.ts';
 import styles from './outage.module.css';
 import type { KeptRun } from './outage-runs.ts';

@@ -3,10 +3,10 @@ import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { isNamed } from '../../../../model/shown-parts.ts';
 import { bottom, type Rect, rect, right } from '../../../../scene/kit/geometry.ts';
 import type { Scene } from '../../../../scene/kit/scene.ts';
-import { isAsking } from '../../../features/lesson/standing.ts';
-import { stopOf } from '../../../features/lesson/store.ts';
-import { openTaskOf } from '../../../features/lesson/task-steps.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { isAsking } from '../../../lessons/player/standing.ts';
+import { stopOf } from '../../../lessons/player/store.ts';
+import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import styles from './picture.module.css';
 
 /** More rings than this would point at nothing. */

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { goTo } from '../../../features/lesson/runner.ts';
-import { TEXT as LESSON } from '../../../features/lesson/text.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { goTo } from '../../../lessons/player/runner.ts';
+import { TEXT as LESSON } from '../../../lessons/player/text.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import { unsolvedIn } from '../progress/solved.ts';
 import styles from './frame.module.css';

@@ -5,9 +5,9 @@ import { bottom, inset, type Rect, right } from '../../../../scene/kit/geometry.
 import type { Layer, Scene, View } from '../../../../scene/kit/scene.ts';
 import { placeOf } from '../../../../scene/map/place.ts';
 import { loadView } from '../../../../scene/views.ts';
-import { showOwnView } from '../../../features/lesson/stop-view.ts';
 import { Icon } from '../../../kit/icons.tsx';
 import { Shapes } from '../../../kit/Shapes.tsx';
+import { showOwnView } from '../../../lessons/player/stop-view.ts';
 import { useSession } from '../../../session/context.ts';
 import { useNow, useView } from '../../../session/selectors.ts';
 import { openView } from '../../../session/view.ts';

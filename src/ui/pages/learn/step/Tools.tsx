@@ -4,16 +4,16 @@ import type { Stop } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
 import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
-import { Cause } from '../../../features/lesson/Cause.tsx';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { draftsStore } from '../../../features/tasks/drafts.ts';
-import { TEXT as TASKS } from '../../../features/tasks/text.ts';
-import { latestStore, mark, useIsRunning } from '../../../features/tasks/use-marking.ts';
 import { TerminalCoach } from '../../../features/terminal/TerminalCoach.tsx';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Boundary } from '../../../kit/failures/Boundary.tsx';
 import { Tabs } from '../../../kit/Tabs.tsx';
+import { Cause } from '../../../lessons/player/Cause.tsx';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { draftsStore } from '../../../lessons/tasks/drafts.ts';
+import { TEXT as TASKS } from '../../../lessons/tasks/text.ts';
+import { latestStore, mark, useIsRunning } from '../../../lessons/tasks/use-marking.ts';
 import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 import { isPast } from '../../../session/playback.ts';
@@ -30,7 +30,7 @@ export const Terminal = lazy(() =>
 const Events = lazy(() => import('../../../features/events/Events.tsx').then(({ Events }) => ({ default: Events })));
 const Manifests = lazy(() => import('./Manifests.tsx').then(({ Manifests }) => ({ default: Manifests })));
 const ManifestEditor = lazy(() =>
-  import('../../../features/tasks/ManifestEditor.tsx').then(({ ManifestEditor }) => ({ default: ManifestEditor })),
+  import('../../../lessons/tasks/ManifestEditor.tsx').then(({ ManifestEditor }) => ({ default: ManifestEditor })),
 );
 
 const WAIT_SECONDS = 30;

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import type { Scene } from '../../../../scene/kit/scene.ts';
-import { restartStop } from '../../../features/lesson/runner.ts';
-import { stopOf } from '../../../features/lesson/store.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
-import { TEXT } from '../../../features/tasks/text.ts';
 import { Icon } from '../../../kit/icons.tsx';
+import { restartStop } from '../../../lessons/player/runner.ts';
+import { stopOf } from '../../../lessons/player/store.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
+import { TEXT } from '../../../lessons/tasks/text.ts';
 import { useSession } from '../../../session/context.ts';
 import styles from './your-turn.module.css';
 

@@ -5,7 +5,7 @@ import type { Conditions } from '../../../../model/steps/conditions.ts';
 import { errorIn } from '../../../../model/text/common-mistakes.ts';
 import { habitOf, slipOf } from '../../../features/coach/commands.ts';
 import { TEXT } from '../../../features/coach/text.ts';
-import { appliesFile, type Draft, needsApply } from '../../../features/tasks/drafts.ts';
+import { appliesFile, type Draft, needsApply } from '../../../lessons/tasks/drafts.ts';
 import { TEXT as STEP } from './text.ts';
 
 export interface Advice {

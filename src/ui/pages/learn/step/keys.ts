@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { isWorkedOn } from '../../../../lessons/format/homework.ts';
-import { awaitsConclusion } from '../../../features/lesson/off-script.ts';
-import { answer, next, previous } from '../../../features/lesson/runner.ts';
-import { isAsking } from '../../../features/lesson/standing.ts';
-import { isAtEnd, lessonStore, stopOf } from '../../../features/lesson/store.ts';
+import { awaitsConclusion } from '../../../lessons/player/off-script.ts';
+import { answer, next, previous } from '../../../lessons/player/runner.ts';
+import { isAsking } from '../../../lessons/player/standing.ts';
+import { isAtEnd, lessonStore, stopOf } from '../../../lessons/player/store.ts';
 import type { Session } from '../../../session/session.ts';
 import { useFocus } from './use-focus.ts';
 import { waitsForReader } from './YourTurn.tsx';

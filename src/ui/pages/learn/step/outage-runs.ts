@@ -1,10 +1,10 @@
 /** The runs of an outage: the first without a fix, and the latest with one. Each is a branch of the cluster's history. */
 import type { OutageRun } from '../../../../lessons/format/outage.ts';
-import { report, restartStop } from '../../../features/lesson/runner.ts';
-import { lessonStore, stopDataNow, stopOf } from '../../../features/lesson/store.ts';
-import { forgetFiles, saveFiles } from '../../../features/tasks/files.ts';
-import { mark } from '../../../features/tasks/use-marking.ts';
 import { createImmerStore } from '../../../kit/immer-store.ts';
+import { report, restartStop } from '../../../lessons/player/runner.ts';
+import { lessonStore, stopDataNow, stopOf } from '../../../lessons/player/store.ts';
+import { forgetFiles, saveFiles } from '../../../lessons/tasks/files.ts';
+import { mark } from '../../../lessons/tasks/use-marking.ts';
 import { call } from '../../../session/calls.ts';
 import { perSession } from '../../../session/per-session.ts';
 import type { Session } from '../../../session/session.ts';

@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'react';
-import { isLessonMap, mapAt } from '../../../../lessons/format/lesson-map.ts';
+import { mapAt } from '../../../../lessons/format/lesson-map.ts';
 import type { Target } from '../../../../model/pictures/target.ts';
+import { isLessonMap } from '../../../../model/view-addresses.ts';
 import { withTarget } from '../../../../scene/map/target.ts';
-import { isAsking } from '../../../features/lesson/standing.ts';
-import { type LessonState, lessonStore } from '../../../features/lesson/store.ts';
-import { openTaskOf, taskQuestionOf } from '../../../features/lesson/task-steps.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
+import { isAsking } from '../../../lessons/player/standing.ts';
+import { type LessonState, lessonStore } from '../../../lessons/player/store.ts';
+import { openTaskOf, taskQuestionOf } from '../../../lessons/player/task-steps.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { call } from '../../../session/calls.ts';
 import { useSession } from '../../../session/context.ts';
 

@@ -5,12 +5,12 @@ import type { Stop, Task } from '../../../../lessons/format/lesson.ts';
 import { editedIn } from '../../../../lessons/format/stop-files.ts';
 import { isForPicture } from '../../../../lessons/format/tasks.ts';
 import { hasControllerCode } from '../../../../model/operators.ts';
-import type { LessonState } from '../../../features/lesson/store.ts';
-import { openTaskOf } from '../../../features/lesson/task-steps.ts';
-import { useLesson } from '../../../features/lesson/use-lesson.ts';
 import { runInTerminal } from '../../../features/terminal/run.ts';
 import { terminalsStore } from '../../../features/terminal/terminals.ts';
 import { useMedia } from '../../../kit/use-media.ts';
+import type { LessonState } from '../../../lessons/player/store.ts';
+import { openTaskOf } from '../../../lessons/player/task-steps.ts';
+import { useLesson } from '../../../lessons/player/use-lesson.ts';
 import { useSession } from '../../../session/context.ts';
 import type { Held } from './Frame.tsx';
 

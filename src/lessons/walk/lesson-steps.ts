@@ -1,0 +1,141 @@
+/** The steps of a lesson in a replay, with their captions. Videos, handouts and `kube-orrery render` draw them. */
+
+import { createStore } from 'zustand/vanilla';
+import { beatStep, type Step } from '../../client/export/steps.ts';
+import type { Telling } from '../../model/protocol/story.ts';
+import type { PrintedLine } from '../../model/steps/printed-lines.ts';
+import { SetbackError } from '../../model/steps/setback.ts';
+import { type Files, filled } from '../../model/steps/steps.ts';
+import { LOOK_BEYOND_MS, type StopData } from '../format/calls.ts';
+import { type Lesson, type Stop, shownAt, startOf } from '../format/lesson.ts';
+import { editedIn } from '../format/stop-files.ts';
+import { isPlayed } from '../format/stop-kinds.ts';
+import { variablesOf } from '../format/variation.ts';
+import { isStepOfStop, stopDataOf, type Visited, viewOfStop } from './visits.ts';
+import { Walk } from './walk.ts';
+import '../../words/index.ts';
+import type { Replay } from '../../client/export/replay.ts';
+import { TEXT as STAGE } from '../../scene/kit/diagram-text.ts';
+
+export interface LessonStep extends Step {
+  /** The stop's place in the lesson, and the stop with its names filled in. */
+  readonly index: number;
+  readonly stop: Stop;
+  /** Each stop has one `before` and one `reached`, and between them the steps of its story if those were asked for. */
+  readonly phase: 'before' | 'playing' | 'reached';
+  /** The files that the stop edits, as the lesson provides them. */
+  readonly files?: Files;
+  readonly printed?: readonly PrintedLine[];
+  /** The value at which the stop's control is shown. */
+  readonly value?: number;
+}
+
+/** A lesson cannot go on at one of its stops. */
+export class StopError extends Error {
+  override name = 'StopError';
+  readonly index: number;
+  readonly setback: SetbackError['setback'];
+
+  constructor(index: number, { message, setback }: SetbackError) {
+    super(`stops[${index}].${message}`);
+    this.index = index;
+    this.setback = setback;
+  }
+}
+
+/** Plays a lesson in a new cluster. Tasks and goals are solved with their solutions, and a control is set as its question has it. */
+export async function* lessonSteps(replay: Replay, lesson: Lesson, telling?: Telling): AsyncGenerator<LessonStep> {
+  const seed = lesson.cluster?.seed ?? 1;
+  await replay.create({ ...lesson.cluster, seed });
+  const store = createStore<Visited>(() => ({ lesson, variables: variablesOf(lesson, seed), visits: [] }));
+  const walk = new Walk(replay.stepper, store, () => replay.state.now);
+  for (const index of lesson.stops.keys()) {
+    try {
+      await walk.enter(index);
+      yield* stopSteps(replay, walk, lesson, index, stopDataOf(store.getState(), index), telling);
+    } catch (error) {
+      throw error instanceof SetbackError ? new StopError(index, error) : error;
+    }
+  }
+}
+
+async function* stopSteps(
+  replay: Replay,
+  walk: Walk,
+  lesson: Lesson,
+  index: number,
+  stopData: StopData,
+  telling: Telling | undefined,
+): AsyncGenerator<LessonStep> {
+  const stop = filled(stopData.stop, stopData.names);
+  const view = viewOfStop(lesson, index, stopData.names);
+  const only = shownAt(lesson, index);
+  const note = `${STAGE.step(index + 1, lesson.stops.length)} · ${stop.name}`;
+  const began = replay.state.now;
+  const focus = { only, choices: stop.choices, ...((stop.prepare ?? stop.choices?.cards) && { commandsFrom: began }) };
+  const doneAt = (share: number): number => (index + share) / lesson.stops.length;
+  const still = (phase: LessonStep['phase'], ...sentences: (string | undefined)[]): LessonStep => {
+    const lines = sentences.flatMap((text) => (text === undefined ? [] : { text: text.replaceAll('`', '') }));
+    const done = doneAt(phase === 'before' ? 0 : 1);
+    return {
+      index,
+      stop,
+      phase,
+      view,
+      done,
+      to: replay.state.now,
+      focus: { ...focus, points: stop.look },
+      caption: { lines, note },
+    };
+  };
+  const reached = (): LessonStep => still('reached', stop.say ?? stop.intro);
+
+  const edited = Object.entries(stopData.files).filter(([name]) => editedIn(stop).includes(name));
+  const files = filled(Object.fromEntries(edited), stopData.names);
+  yield { ...still('before', stop.intro, stop.question?.ask, stop.goal?.text), files };
+  if (stop.control !== undefined) {
+    const value = stop.control.asked ?? startOf(stop.control);
+    // A control is tried aside, so the lesson goes on from the run as it was.
+    const run = await replay.query({ ask: 'run', isQuick: true });
+    const other = stop.control.choices?.[value]?.cluster;
+    if (other !== undefined) await replay.create({ ...run.options, ...other });
+    const { printed, end } = await replay.call('lessons', 'attempt', { stopData, value, isKept: true });
+    await replay.pass(end);
+    yield { ...reached(), printed, value };
+    await replay.load(run);
+  } else if (isPlayed(stop)) {
+    const { since, end, printed } = await walk.begin(index);
+    const story = telling && (await replay.call('run', 'story', { since, telling, until: end + LOOK_BEYOND_MS }));
+    const beats = story?.beats.filter((beat) => isStepOfStop(beat, end, only)) ?? [];
+    for (const [i, beat] of beats.entries()) {
+      const step = beatStep(beat, note);
+      yield {
+        ...step,
+        index,
+        stop,
+        view,
+        phase: 'playing',
+        focus: { ...step.focus, ...focus },
+        done: doneAt((i + 1) / (beats.length + 1)),
+      };
+    }
+    await replay.pass(end);
+    yield { ...reached(), printed };
+  } else {
+    await solve(replay, stopData);
+    yield reached();
+  }
+}
+
+/** After a repair, the users' requests show within this time that it has worked. */
+const RECOVERY_MS = 30_000;
+
+/** A version for students has no solutions. Its cluster stays as it is. */
+async function solve(replay: Replay, stopData: StopData): Promise<void> {
+  const { name, tasks, goal } = stopData.stop;
+  if (tasks?.every(({ solution }) => solution?.length > 0))
+    await replay.call('lessons', 'solve', { stopData, since: replay.state.now, marks: [] });
+  if (!goal?.solution?.length) return;
+  await replay.call('lessons', 'enter', { ...stopData, stop: { name, prepare: goal.solution } });
+  await replay.pass(replay.state.now + RECOVERY_MS);
+}

@@ -1,0 +1,49 @@
+/** A task is done in the engine a moment before the picture has shown it, and before its customers notice. */
+import type { ClusterState } from '../../../model/state/cluster-state.ts';
+import { mainUsers } from '../../../model/traffic/requests.ts';
+import { unansweredOf } from '../../../model/traffic/tallies.ts';
+import { perSession } from '../../session/per-session.ts';
+import type { Session } from '../../session/session.ts';
+import { lessonStore, stopOf } from '../player/store.ts';
+
+const LOOK_EVERY_MS = 600;
+/** Some tasks end with a broken shop on purpose. */
+const MOST_LOOKS = 5;
+
+export function areCustomersFailing({ users }: Pick<ClusterState, 'users'>): boolean {
+  const main = mainUsers(users);
+  return main?.isAsking === true && main.seconds.slice(-2).some((second) => unansweredOf(second) > 0);
+}
+
+const pictureOf = perSession(() => ({ isBehind: false }));
+
+/** Says that the picture is behind the cluster, until the returned function is called. */
+export function holdTicks(session: Session): () => void {
+  pictureOf(session).isBehind = true;
+  return () => {
+    pictureOf(session).isBehind = false;
+  };
+}
+
+/**
+ * Waits until the picture has caught up, and after a step's last task until the customers have had time to recover.
+ * False if the reader has left or restarted the step.
+ */
+export async function untilShown(session: Session, isLast: boolean): Promise<boolean> {
+  const picture = pictureOf(session);
+  if (!picture.isBehind && !(isLast && mainUsers(session.mirror.users)?.isAsking)) return true;
+  const store = lessonStore(session);
+  const begun = store.getState();
+  let isSameStep = true;
+  const stop = store.subscribe(({ isBusy, index, lesson }) => {
+    if (isBusy || index !== begun.index || lesson !== begun.lesson) isSameStep = false;
+  });
+  for (let look = 0; look < MOST_LOOKS; look++) {
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+    // What a prediction is about may be over in a few seconds.
+    const isRecovering = isLast && !stopOf(begun)?.question && areCustomersFailing(session.mirror);
+    if (!isSameStep || !(picture.isBehind || isRecovering)) break;
+  }
+  stop();
+  return isSameStep;
+}
