@@ -24,20 +24,23 @@ const FORMS: readonly RegExp[] = [
 const CAPITALS =
   /(?<=^\s*(?:kubectl|helm) (?:(?!-- |[|;'"]|set env ).)*\s)[A-Z]+(?:[_-][A-Z]+)*[_-](?:NAME|ID|IP)(?!\S)/g;
 
-/** No object's name has an underscore, so `pod_name` in that place is meant to be replaced. */
-const UNDERSCORED =
-  /(?<=^\s*kubectl (?:get|describe|delete|logs|exec|edit|scale) (?:(?!-- |[|;'"]).)*)(?<=[ /])[A-Za-z]+(?:_[A-Za-z]+)*_name(?!\S)/g;
+const NAMING_VERBS = 'get|describe|delete|logs|exec|edit';
+
+/** A whole word of that `form` among kubectl's own arguments, after one of those `verbs`. */
+const nameAfter = (verbs: string, form: string): RegExp =>
+  new RegExp(String.raw`(?<=^\s*kubectl (?:${verbs}) (?:(?!-- |[|;]).)*)(?<=[ /])${form}(?!\S)`, 'g');
+
+/** A word such as `pod_name`. Apart from roles and their bindings, no object's name can have an underscore. */
+const UNDERSCORED = nameAfter(`${NAMING_VERBS}|scale`, `(?<!['"].*)[A-Za-z]+(?:_[A-Za-z]+)*_name`);
 
 /** The pod of a ReplicaSet, a DaemonSet or a Job in the author's cluster. Its digit tells it from a word such as `https`. */
-const GENERATED_NAME = new RegExp(
-  `(?<=^\\s*kubectl (?:get|describe|delete|logs|exec|edit|label|attach|port-forward) (?:(?!-- ).)*)(?<=[ /])` +
-    `[a-z][a-z\\d-]*-(?:\\d{8,10}-[a-z\\d]{5}|(?=[a-z]*\\d)(?=\\d*[a-z])${GENERATED}{5})(?!\\S)`,
-  'g',
+const GENERATED_NAME = nameAfter(
+  `${NAMING_VERBS}|label|attach|port-forward`,
+  String.raw`[a-z][a-z\d-]*-(?:\d{8,10}-[a-z\d]{5}|(?=[a-z]*\d)(?=\d*[a-z])${GENERATED}{5})`,
 );
 
 /** The beginning of a generated name. After `label` and `taint`, such a word removes something instead. */
-const UNFINISHED =
-  /(?<=^\s*kubectl (?:get|describe|delete|logs|exec|edit) (?:(?!-- ).)*)(?<=[ /])[a-z\d][a-z\d-]*-(?!\S)/g;
+const UNFINISHED = nameAfter(NAMING_VERBS, String.raw`[a-z\d][a-z\d-]*-`);
 
 const isMarkup = (found: string, command: string): boolean =>
   found.startsWith('<') && (command.includes(`</${/\w+/.exec(found)}>`) || /^<(br|hr|p|html|none)>$/.test(found));

@@ -61,3 +61,7 @@ export const forwardedPorts = (command: string): string[] =>
 /** Whether it opens a shell or another program in a container, which then reads what is typed. */
 export const opensSession = (command: string): boolean =>
   programLines(command).some((line) => /^(kubectl|k|docker) (.* )?(-it|-ti|-i|--stdin)( |$)/.test(line));
+
+/** Whether it starts a further program in a container that runs anyway. */
+export const visitsContainer = (command: string): boolean =>
+  programLines(command).some((line) => /^(kubectl|k|docker) (?:(?!-- ).)*\bexec /.test(line));

@@ -37,6 +37,14 @@ it('takes back terminals that only watch or wait in a container, and leaves a fo
   expect(cluster.terminal('1').all).toEqual(['1', '2', '3']);
 });
 
+it('does not take back the shell of `kubectl run --rm -it`, because that would delete its pod', async () => {
+  const { cluster, type } = reader();
+  await type('kubectl run client --image=busybox --rm -it -- sh');
+  for (let i = 0; i < 4; i++) await type('kubectl get pods -w');
+  expect(await type('kubectl exec client -- true')).toBe('done');
+  expect(cluster.terminal('1').waitsFor).toBe('line');
+});
+
 it('tells of a copy only when it replaces a file with another text', async () => {
   const { cluster, typist, copies } = reader();
   for (const text of ['one\n', 'one\n', 'two\n']) await typist.do({ path: 'notes/a.txt', text });

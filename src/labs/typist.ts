@@ -7,7 +7,7 @@ import { quoted } from '../model/text/shell-word.ts';
 import type { Command } from './commands.ts';
 import type { Step, Writing } from './offers.ts';
 import { hasPlaceholder, type Placeholder, placeholderIn } from './placeholders.ts';
-import { forwardedPorts, isEndless, onlyWatches, opensSession, usesClusterTool } from './purposes.ts';
+import { forwardedPorts, isEndless, onlyWatches, opensSession, usesClusterTool, visitsContainer } from './purposes.ts';
 
 export type TerminalAct = Extract<Act, { readonly terminal: string }>;
 
@@ -166,8 +166,11 @@ export class Typist {
     const { id: current, all } = await desk.look(desk.current());
     for (const terminal of all.filter((id) => id !== current && /^\d+$/.test(id))) {
       const view = await desk.look(terminal);
-      const isWatching = isBusy(view) && onlyWatches(await desk.lastCommand(terminal));
-      if (!isWatching && view.waitsFor !== 'line') continue;
+      const running = await desk.lastCommand(terminal);
+      const isWatching = isBusy(view) && onlyWatches(running);
+      // Leaving the shell of `kubectl run -it` or `attach` would end its pod.
+      const isVisiting = view.waitsFor === 'line' && visitsContainer(running);
+      if (!isWatching && !isVisiting) continue;
       desk.act({ act: 'type', terminal, text: isWatching ? CTRL_C : CTRL_D });
       if (isAtLaptopPrompt(await this.#settled(terminal, LEAVING_MS))) return terminal;
     }

@@ -19,6 +19,18 @@ export function listAt(value: unknown, ...path: readonly string[]): Fields[] {
   return Array.isArray(found) ? found.filter(isFields) : [];
 }
 
+/** Every string in a value, at any depth. The names of fields are not among them. */
+export function stringsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
+}
+
+/** Every set of fields in a value, at any depth, including the value itself. */
+export function nestedFieldsOf(value: unknown): Fields[] {
+  if (Array.isArray(value)) return value.flatMap(nestedFieldsOf);
+  return isFields(value) ? [value, ...Object.values(value).flatMap(nestedFieldsOf)] : [];
+}
+
 /** Whether an object was read from a cluster. Only an API server sets these fields. */
 export const isDumped = ({ metadata }: KubernetesObject): boolean => Boolean(metadata.uid || metadata.resourceVersion);
 

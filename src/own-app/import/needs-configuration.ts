@@ -1,6 +1,6 @@
 /** The Secrets and ConfigMaps that an app expects. */
 
-import { type Fields, fieldsAt, listAt } from '../../model/api/unvalidated.ts';
+import { type Fields, fieldsAt, listAt, stringsIn } from '../../model/api/unvalidated.ts';
 import { imageNameOf, softwareOfImage } from '../../model/apps/known-images.ts';
 import { CREATED_BY } from '../../model/import/creators.ts';
 import { creatorOf } from './creators.ts';
@@ -42,7 +42,9 @@ export function configuration(app: App, kind: 'Secret' | 'ConfigMap'): Assumptio
 const passwordsFrom = (spec: Fields, name: string): string[] =>
   ['initContainers', 'containers']
     .flatMap((list) => listAt(spec, list))
-    .filter((one) => JSON.stringify(listAt(one, 'envFrom')).includes(JSON.stringify(name)))
+    .filter((one) =>
+      listAt(one, 'envFrom').some((source) => stringsIn([source.secretRef, source.configMapRef]).includes(name)),
+    )
     .flatMap(({ image }) => passwordOf(String(image)) ?? []);
 
 /** A mirror of the image needs it too, and a spare key in a placeholder does no harm. */

@@ -4,7 +4,7 @@ import { parseImageReference, pullError, type SimulatedCluster } from '../../eng
 import type { LabelSelector } from '../../model/api/generated/types.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import { selects } from '../../model/api/selectors.ts';
-import { type Fields, fieldsAt, listAt, valueAt } from '../../model/api/unvalidated.ts';
+import { type Fields, fieldsAt, listAt, stringsIn, valueAt } from '../../model/api/unvalidated.ts';
 import type { Unconfirmed } from '../../model/apps/evidence.ts';
 import type { Need } from '../../model/import/protocol.ts';
 import { definition, OPEN } from '../../model/install-files/builders.ts';
@@ -166,7 +166,7 @@ const MAKERS = [
 export const makersOf = ({ objects }: App, name: string): KubernetesObject[] =>
   objects
     .filter((one) => MAKERS.includes(one.kind))
-    .filter((one) => JSON.stringify([one.metadata.name, valueAt(one, 'spec')]).includes(JSON.stringify(name)));
+    .filter((one) => one.metadata.name === name || stringsIn(valueAt(one, 'spec')).includes(name));
 
 /** The keys of Secrets and ConfigMaps that a pod's variables and volumes require. */
 export function keysNamedIn(spec: unknown): NamedKey[] {

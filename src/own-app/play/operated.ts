@@ -4,14 +4,24 @@ import type { SimulatedCluster } from '../../engine/cluster.ts';
 import { groupOf, type KubernetesObject } from '../../model/api/object.ts';
 import type { Requests } from '../../model/api/quantity.ts';
 import { bytes, cpuMillis } from '../../model/api/quantity.ts';
-import { fieldsAt } from '../../model/api/unvalidated.ts';
+import { type Fields, fieldsAt, nestedFieldsOf } from '../../model/api/unvalidated.ts';
 import { declaredRoleOf } from '../../model/apps/app-roles.ts';
 import { isOperated } from '../../model/apps/operated.ts';
 import { keyIn } from '../../model/objects/keys.ts';
 import { customObjects } from './blind-spots.ts';
 
-const OF_PODS =
-  /"(replicas|instances|numberOfInstances|members|nodeSets|containers|imageName|chart|chartRef)":|"resources":\{"(limits|requests)":\{"(cpu|memory)"/;
+/** The fields, at any depth, with which a custom resource describes pods. */
+const OF_PODS = [
+  'replicas',
+  'instances',
+  'numberOfInstances',
+  'members',
+  'nodeSets',
+  'containers',
+  'imageName',
+  'chart',
+  'chartRef',
+];
 const COUNTS = ['replicas', 'replicaCount', 'instances', 'numberOfInstances', 'members', 'count', 'size'];
 export const MOST_REPLICAS = 1000;
 
@@ -36,8 +46,15 @@ const OF_SETTINGS = [
   'traefik.io',
 ];
 
+const asksForResources = (fields: Fields): boolean =>
+  ['limits', 'requests'].some((bound) =>
+    ['cpu', 'memory'].some((name) => name in fieldsAt(fields, 'resources', bound)),
+  );
+
+const describesPods = (fields: Fields): boolean => OF_PODS.some((name) => name in fields) || asksForResources(fields);
+
 const standsForPods = (one: KubernetesObject): boolean =>
-  isOperated(one) || OF_PODS.test(JSON.stringify(fieldsAt(one, 'spec')));
+  isOperated(one) || nestedFieldsOf(fieldsAt(one, 'spec')).some(describesPods);
 
 const resourcesOfApp = (cluster: SimulatedCluster): KubernetesObject[] =>
   customObjects(cluster).filter((one) => declaredRoleOf(one) !== 'tool');

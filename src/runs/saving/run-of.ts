@@ -1,4 +1,5 @@
 import type { ClusterOptions } from '../../engine/cluster.ts';
+import { isFields } from '../../model/api/unvalidated.ts';
 import type { Query } from '../../model/channel/query.ts';
 import type { Run, RunActs, RunInput } from '../../model/runs/run.ts';
 import type { History } from '../history/history.ts';
@@ -29,8 +30,7 @@ export function runOf(history: History | undefined, options: ClusterOptions, sig
   const here = history?.cluster.position ?? end;
   // Where the engine stopped, no moment has been reached yet.
   const until = isBefore(end, here) ? here : end;
-  // In JSON a line break would become a letter at the beginning of the next word.
-  const text = JSON.stringify([inputs.map(({ input }) => input), sight]).replace(/\\[nrt]/g, ' ');
+  const text = wordsOf([inputs.map(({ input }) => input), sight]).join(' ');
   const choices = choicesToSave(lastChoice, text, history?.cluster.kernel.choices.saved);
   const run = {
     format: 'orrery-run',
@@ -51,4 +51,10 @@ export function actsOf(known: Query & { ask: 'acts' }, branch: string, { script,
   const choices = from === 0 ? cluster.kernel.choices.saved : undefined;
   const inputs = script.inputs.slice(from).map(savedInput);
   return { branch, options: cluster.options, ...(choices && { choices }), from, inputs };
+}
+
+/** Whatever in a value can refer to a random choice. A patch may have a name as a key, and a node port as a number. */
+function wordsOf(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(wordsOf);
+  return isFields(value) ? wordsOf(Object.entries(value)) : [String(value ?? '')];
 }

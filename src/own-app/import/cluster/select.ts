@@ -1,7 +1,8 @@
 /** Which of a dump's objects and fields go into the copy. Nothing has validated them yet. */
+
 import { part } from '../../../engine/kernel/parts.ts';
 import { groupOf, type KubernetesObject } from '../../../model/api/object.ts';
-import { type Fields, fieldsAt, listAt, remove, valueAt } from '../../../model/api/unvalidated.ts';
+import { type Fields, fieldsAt, listAt, remove, stringsIn, valueAt } from '../../../model/api/unvalidated.ts';
 import { COPIED_AT_MS } from '../../../model/dump/cluster-copy.ts';
 import { dropSecretValues } from '../../../model/dump/secrets.ts';
 import { WORKLOAD_KINDS } from '../../../model/objects/kinds.ts';
@@ -76,7 +77,8 @@ const canRefusePods = (object: KubernetesObject): boolean =>
     .flatMap((webhook) => listAt(webhook, 'rules'))
     .some(
       ({ apiGroups, resources }) =>
-        /"\*?"/.test(JSON.stringify(apiGroups)) && /"(pods|\*)["/]/.test(JSON.stringify(resources)),
+        stringsIn(apiGroups).some((group) => group === '' || group === '*') &&
+        stringsIn(resources).some((resource) => /^(pods|\*)(\/|$)/.test(resource)),
     );
 
 const isHelmRelease = (object: KubernetesObject): boolean => valueAt(object, 'type') === 'helm.sh/release.v1';

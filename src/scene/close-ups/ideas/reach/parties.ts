@@ -1,5 +1,7 @@
 /** Who may be talking, and what the engine says of each pair. */
+
 import type { NetworkPolicy, Pod } from '../../../../model/api/generated/types.ts';
+import { fieldsAt, nestedFieldsOf, stringsIn } from '../../../../model/api/unvalidated.ts';
 import { passes, policiesOf } from '../../../../model/network/network-policies.ts';
 import { keyIn } from '../../../../model/objects/keys.ts';
 import { storeOf } from '../../../../model/objects/object-store.ts';
@@ -51,14 +53,16 @@ export const idleJobsOf = ({ apps }: Sheet): End[] =>
 
 /** The Jobs that no policy can tell apart, and that make the same calls. */
 export function alikeAmong({ state }: Sheet, jobs: readonly End[], callsOf: (job: End) => unknown): End[][] {
-  const rules = JSON.stringify((storeOf(state).list('NetworkPolicy') as NetworkPolicy[]).map(({ spec }) => spec));
+  const specs = (storeOf(state).list('NetworkPolicy') as NetworkPolicy[]).map(({ spec }) => spec);
+  const matchedKeys = nestedFieldsOf(specs).flatMap((fields) => Object.keys(fieldsAt(fields, 'matchLabels')));
+  const named = new Set([...matchedKeys, ...stringsIn(specs)]);
   const groups = new Map<string, End[]>();
   for (const job of jobs) {
     const { metadata, spec } = job.pod ?? (job.app && podTemplateOf(job.app.object)) ?? {};
     // A value that no policy names is as good as any other.
-    const labels = Object.entries(metadata?.labels ?? {}).flatMap(([key, value]) =>
-      rules.includes(`"${key}"`) ? `${key}=${rules.includes(`"${value}"`) ? value : '*'}` : [],
-    );
+    const labels = Object.entries(metadata?.labels ?? {})
+      .filter(([key]) => named.has(key))
+      .map(([key, value]) => `${key}=${named.has(value) ? value : '*'}`);
     const id = JSON.stringify([job.namespace, spec?.hostNetwork, labels.sort(), callsOf(job)]);
     groups.set(id, [...(groups.get(id) ?? []), job]);
   }
