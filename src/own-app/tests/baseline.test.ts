@@ -141,7 +141,8 @@ it.each<[Flags, string]>([
 });
 
 it.each([
-  ['', 'drill.json:1: This is not valid JSON'],
+  ['', 'drill.json: This file is empty'],
+  ['{', 'drill.json:1.*This is not valid JSON'],
   ['null', 'not the report of a drill'],
   ['{"format": "orrery-drill", "version": 2}', 'the format 2'],
   ['{"format": "orrery-drill", "version": 1, "unready": [{}]}', 'unready\\[0\\].workload is missing'],
