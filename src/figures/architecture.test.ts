@@ -25,7 +25,7 @@ describe('view: architecture', () => {
       const words = groups.flatMap(([, , , shapes]) => shapes.flatMap(([, , text]) => text ?? []));
       const names = ['API server', 'etcd', 'Controller manager', 'Scheduler', 'Cloud controller manager'];
       expect(words).toEqual(expect.arrayContaining([...names, 'kubelet', 'Container runtime', 'kube-proxy']));
-      expect(words.join()).toMatch(/quorum(:| needs) 2/);
+      expect(words.join()).toMatch(/needs 2 of 3|quorum: 2/);
       expect(new Set(touches?.map(({ act }) => act.do === 'choose' && act.value))).toEqual(new Set(ARCHITECTURE_PARTS));
     }
     const links = still.controls.parts?.map(({ id, link, chapter }) => [id, link ?? chapter]);
